@@ -6,8 +6,13 @@ import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { SECOND } from '../src/kernel/time.js';
-import { dilutionTexts, earlierBacklogTexts, expectationReasonText } from './expectation-reason.js';
-import { exemptText, growingReasonText, unclearTrendText } from './steadiness-text.js';
+import {
+  causeText,
+  dilutionTexts,
+  earlierBacklogTexts,
+  expectationReasonText,
+} from './expectation-reason.js';
+import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
 export function reasonText(reason: Reason): string {
   switch (reason.kind) {
@@ -44,6 +49,12 @@ export function reasonText(reason: Reason): string {
     case 'shortened':
       return `interrupted during the first run; this preliminary result covers the first ${formatCount(reason.covered_s)} of ${formatCount(Math.round(reason.duration_s))} s`;
   }
+}
+
+/** Like {@link reasonText}, without the advice on options. */
+export function reasonFact(reason: Reason): string {
+  if (reason.kind === 'expectation') return `${reason.expectation.text}: ${causeText(reason.expectation)}`;
+  return reason.kind === 'unclear backlog' ? unclearTrendFact(reason) : reasonText(reason);
 }
 
 export function huntReasonText(reason: HuntReason): string {

@@ -33,8 +33,10 @@ export function steadinessText(found: SteadinessResult): string {
 }
 
 /** Like {@link steadinessText}, without the option that lengthens runs that are too short. */
-export const steadinessFact = (found: SteadinessResult): string =>
-  'slowest' in found ? tooShortText(found) : steadinessText(found);
+export function steadinessFact(found: SteadinessResult): string {
+  if (found.kind !== 'too short') return steadinessText(found);
+  return 'backlog' in found ? capitalised(unclearTrendFact(found)) : tooShortText(found);
+}
 
 /** Says how a backlog grows, as the predicate of a sentence. */
 export function growthText({ isAtPeak, queueLimit }: GrowingBacklog): string {
@@ -47,14 +49,20 @@ export function growthText({ isAtPeak, queueLimit }: GrowingBacklog): string {
 export const growingReasonText = ({ backlog, explanation }: ReasonOf<'growing backlog'>): string =>
   `${explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`}: ${ratesOf(backlog)}`;
 
-export function unclearTrendText({ backlog, duration_s, needs_s, isChanging, day_s }: UnclearTrend): string {
+export const unclearTrendFact = ({ backlog, duration_s, day_s }: UnclearTrend): string =>
+  day_s === undefined
+    ? `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and may grow without bound: ${ratesOf(backlog)}`
+    : `the backlog of ${nameOf(backlog)} is ${formatNumber(backlog.to)} after ${seconds(duration_s)}, and the run ends before it has drained`;
+
+export function unclearTrendText(trend: UnclearTrend): string {
+  const { needs_s, isChanging, day_s } = trend;
   const next = `--set duration=${needs_s}s`;
   if (day_s !== undefined)
-    return `the backlog of ${nameOf(backlog)} is ${formatNumber(backlog.to)} after ${seconds(duration_s)}, and the run ends before it has drained. To see whether it grows from day to day, simulate two days${day_s > MANY_SECONDS ? ', compressed with day= in daily' : `: ${next}`}`;
+    return `${unclearTrendFact(trend)}. To see whether it grows from day to day, simulate two days${day_s > MANY_SECONDS ? ', compressed with day= in daily' : `: ${next}`}`;
   const advice = isChanging
     ? 'To decide, let the run continue after the last fault or change of load'
     : 'To decide, use longer runs';
-  return `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and may grow without bound: ${ratesOf(backlog)}. ${advice}: ${next}`;
+  return `${unclearTrendFact(trend)}. ${advice}: ${next}`;
 }
 
 /** Describes a growing backlog that does not fail the run. */

@@ -51,7 +51,7 @@ export const queue: Model<Broker> = {
   callees: [],
   like: PROGRAMS,
   appliesWhen,
-  checkParams,
+  checkParams: (p, groupsOf, _changesSize, _duration, nodes) => checkParams(p, groupsOf, nodes),
   measures,
   gauges,
   monitor,

@@ -29,11 +29,16 @@ export interface Outcomes {
   readonly failed: number;
 }
 
+/** The requests of clients, and the attempts at messages, records and scheduled jobs, for which no client waits. */
+export const WORK_KINDS = ['clients', 'unawaited'] as const;
+
+export type OutcomesByKind = Readonly<Record<(typeof WORK_KINDS)[number], Outcomes>>;
+
 /**
- * The client outcomes in three periods: `before` a release, `since` its start, and `afterwards`, which begins when the
- * release or its rollback finished.
+ * The outcomes in three periods: `before` a release, `since` its start, and `afterwards`, which begins when the release
+ * or its rollback finished.
  */
-export interface ReleaseTotals extends Readonly<Record<'before' | 'since' | 'afterwards', Outcomes>> {
+export interface ReleaseTotals extends Readonly<Record<'before' | 'since' | 'afterwards', OutcomesByKind>> {
   /** True if these totals were taken at the end of the run, and false if at the start of the next release. */
   readonly isLast: boolean;
   /** Whether the run ended while the release was neither complete nor being rolled back. */

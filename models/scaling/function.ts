@@ -10,7 +10,7 @@ import type { Ctx, Serverless, State, Warm } from './function/types.js';
 
 export const serverless: Model<Serverless> = {
   name: 'scaling/function',
-  kind: 'balancer',
+  kind: 'function',
   about:
     'A serverless function, with instances on demand, cold starts, idle expiry, scale to zero and a concurrency limit.',
   source:

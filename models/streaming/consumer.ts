@@ -102,6 +102,7 @@ function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
 
 export const consumer: Model<Consumer> = {
   name: 'streaming/consumer',
+  kind: 'consumer',
   about:
     'A service that consumes topics of a partitioned log as one consumer group, with rebalances, committed offsets and retry topics; it can behave like librdkafka or KafkaJS.',
   source:

@@ -40,7 +40,7 @@ const firstLeader = (nodes: readonly NodeView<State>[]) =>
 
 export const log: Model<Log> = {
   name: 'streaming/log',
-  kind: 'queue',
+  kind: 'log',
   about:
     'The brokers of a partitioned log like Apache Kafka, with leaders, in-sync replicas, batching and retention.',
   source: 'the design chapter of the Apache Kafka 4.0 documentation; KIP-101, KIP-279, KIP-903 and KIP-966',

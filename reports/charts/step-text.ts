@@ -4,7 +4,7 @@ import type { Reason } from '../../src/analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { causeText, dilutionTexts } from '../expectation-reason.js';
-import { reasonText } from '../reason-text.js';
+import { reasonFact, reasonText } from '../reason-text.js';
 import { growthText } from '../steadiness-text.js';
 import { short } from './text.js';
 
@@ -29,7 +29,7 @@ export function stepText(step: Step): string {
   if (main === undefined) return step.observed;
   if (main.kind === 'growing backlog')
     return `the backlog of ${main.backlog.group} ${growthText(main.backlog)}`;
-  if (main.kind !== 'expectation' || isOfSafety(main)) return reasonText(main);
+  if (main.kind !== 'expectation' || isOfSafety(main)) return reasonFact(main);
   if (isOverBudget(step)) return `${main.expectation.text} is violated: ${main.expectation.observed}`;
   return step.expectations
     .filter(({ verdict }) => verdict === main.expectation.verdict)

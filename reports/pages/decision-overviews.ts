@@ -45,7 +45,7 @@ import {
 } from '../charts/sizing.js';
 import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/step-text.js';
 import { quantity } from '../charts/text.js';
-import { reasonText, warningTexts } from '../reason-text.js';
+import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import { aside, basisOf, hinted, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
@@ -86,7 +86,10 @@ export function comparisonOverview(result: ComparisonResult): Overview {
   const reasons = [a, b].flatMap(({ verdict, reasons: [first] = [] }, i) =>
     first === undefined
       ? []
-      : remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, reasonText(first)),
+      : {
+          ...remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, reasonText(first)),
+          fact: sentence(reasonFact(first)),
+        },
   );
   const contrasts = familyContrasts(result);
   return {

@@ -157,7 +157,10 @@ const summaryOf = (parts: readonly Part[]): Block =>
     ),
   );
 
-/** The answer, its numbers and findings, and the chart that proves it. A remark of an earlier part is not repeated. */
+/**
+ * The answer, its numbers and findings, and the charts that prove and explain it. A remark of an earlier part is not
+ * repeated.
+ */
 function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]): Block[] {
   const shown = upTo(blocks, PRIORITY_MAX);
   const said = earlier.flatMap((each) => blocksOf(upTo(each.blocks, PRIORITY_MAX), 'remark'));
@@ -165,15 +168,22 @@ function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]):
     block.kind === 'remark'
       ? block.role !== 'finding' || said.every(({ text }) => text !== block.text)
       : ['answer', 'check', 'table', 'chain'].includes(block.kind);
-  const proof = blocksOf(shown, 'chart').find(({ isDiagram }) => !isDiagram);
+  const charts = blocksOf(shown, 'chart').filter(({ isDiagram }) => !isDiagram);
   return [
-    ...shown.filter(isWanted).flatMap(withoutCommandLine).flatMap(withRowsCapped),
-    ...(proof ? [proof] : []),
+    ...shown.filter(isWanted).flatMap(forReaders).flatMap(withRowsCapped),
+    ...charts.filter(({ isExplanation }, i) => i === 0 || isExplanation),
   ];
 }
 
-/** The readers of a document do not run the command, so they get the facts without the advice on options. */
-function withoutCommandLine(block: Block): Block[] {
+/** The readers of a document do not run the command, so they get facts in place of advice on options and references. */
+function forReaders(block: Block): Block[] {
+  if (block.kind === 'table')
+    return [
+      {
+        ...block,
+        rows: block.rows.map((cells) => cells.map((cell) => ({ ...cell, text: cell.fact ?? cell.text }))),
+      },
+    ];
   if (block.kind !== 'remark') return [block];
   const { options: _, isCommand, fact = block.text, ...rest } = block;
   return isCommand || fact === null ? [] : [{ ...rest, text: fact }];

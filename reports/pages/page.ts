@@ -139,6 +139,8 @@ export interface Cell {
   readonly text: string;
   /** A shorter text for use on a terminal. */
   readonly brief?: string;
+  /** What a design document says in place of `text`, which refers to another line of the screen. */
+  readonly fact?: string;
   /** Colours the cell by its verdict. */
   readonly verdict?: Verdict;
   /** A note in small type after the text. */
@@ -148,6 +150,8 @@ export interface Cell {
 }
 
 export interface ChartBlock {
+  /** Set if the chart explains the answer, so that a design document shows it after the chart that proves the answer. */
+  readonly isExplanation?: boolean;
   readonly kind: 'chart';
   readonly name: string;
   /** The title that is drawn in the chart. */

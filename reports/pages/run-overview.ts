@@ -8,7 +8,7 @@ import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
 import { caveatText, formatterOf } from '../expectation-reason.js';
-import { reasonText, warningTexts } from '../reason-text.js';
+import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { steadinessFact, steadinessText } from '../steadiness-text.js';
 import { adviceRemarks } from './advice.js';
 import { measuredCell } from './metric-cells.js';
@@ -36,9 +36,11 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const shown = result.expectations.flatMap(({ metric }) => (metric?.value == null ? [] : metric.name));
   const next = isAdvice ? [aside('Next', rest)] : adviceRemarks(result, shown);
   const diagram = system.find(({ name }) => name === 'system-graph');
-  const breakdown = system.filter(({ name }) => name === 'critical-path');
   // Without faults, the critical path is the best explanation of a latency.
   const isOfLatency = result.faults.length === 0 && leadBound(data)?.metric?.unit === 'ms';
+  const breakdown = system
+    .filter(({ name }) => name === 'critical-path')
+    .map((chart) => ({ ...chart, isExplanation: isOfLatency }));
   return {
     topic: result.question || 'Does the design meet its expectations?',
     question: questionText(result, result.settings),
@@ -78,7 +80,7 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): Overv
     (reason) => reason !== answered && reason.kind !== 'expectation' && !repeatsSteadiness(reason),
   );
   return [
-    ...others.map(reasonText).map(sentence),
+    ...others.map((reason) => ({ text: sentence(reasonText(reason)), fact: sentence(reasonFact(reason)) })),
     ...(warnsOfSteadiness
       ? [{ text: sentence(steadinessText(steadiness)), fact: sentence(steadinessFact(steadiness)) }]
       : []),
@@ -133,7 +135,9 @@ function failedText(data: Judged, expectation: ExpectationResult): string {
 }
 
 /** Takes the place of a value that the line of an expectation states. */
-const STATED: Cell = { text: 'see above' };
+const statedCell = (fact: string): Cell => ({ text: 'see above', fact });
+
+const isStated = (cell: Cell | string | undefined): boolean => typeof cell === 'object' && 'fact' in cell;
 
 type Cells = (Cell | string)[];
 
@@ -150,7 +154,7 @@ function clientTable({ result: { rows, faults, expectations } }: ReportData): Ov
   });
   const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
   const titles = ['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])];
-  const isNew = (_: unknown, i: number) => body.some((cells) => cells[i] !== STATED);
+  const isNew = (_: unknown, i: number) => body.some((cells) => !isStated(cells[i]));
   return {
     table: table(
       titles.filter(isNew),
@@ -176,7 +180,7 @@ function clientCells(
   bounded: readonly MetricResult[],
 ): Cells {
   const cell = (row: Row | undefined, text = cellOf(row)) =>
-    row !== undefined && bounded.some((metric) => isRowOf(metric, row)) ? STATED : text;
+    row !== undefined && bounded.some((metric) => isRowOf(metric, row)) ? statedCell(text) : text;
   const rate = of('throughput');
   return [
     cell(rate, rate?.value == null ? '–' : formatRate(rate.value)),
@@ -193,16 +197,18 @@ function regionRows(rows: readonly Row[], client: string, bounded: readonly Metr
     const [, region] = /^(.+)\.errors$/.exec(errors.measured ?? '') ?? [];
     if (region === undefined) return [];
     const success = errors.value === null ? '–' : formatRatio(1 - errors.value);
-    const isStated = ownBounded.some(({ measured }) => measured === `${region}.availability`);
+    const isBounded = ownBounded.some(({ measured }) => measured === `${region}.availability`);
     const latency = (at: number) => {
       const isIt = (key?: Pick<Row, 'measured' | 'quantile'>) =>
         key?.measured === region && key.quantile === at;
-      if (ownBounded.some(({ percentile }) => isIt(percentile))) return STATED;
       const row = own.find(isIt);
       // A failed operation is recorded as a measurement that never finished.
-      return cellOf(row?.missing === 'not finished' ? { ...row, missing: 'failed' } : row);
+      const text = cellOf(row?.missing === 'not finished' ? { ...row, missing: 'failed' } : row);
+      return ownBounded.some(({ percentile }) => isIt(percentile)) ? statedCell(text) : text;
     };
-    return [[`${client}.${region}`, '', isStated ? STATED : success, latency(0.5), latency(0.99)]];
+    return [
+      [`${client}.${region}`, '', isBounded ? statedCell(success) : success, latency(0.5), latency(0.99)],
+    ];
   });
 }
 

@@ -14,7 +14,7 @@ import {
 } from 'yaml';
 import type { Json } from '../kernel/json.js';
 
-type Path = readonly string[];
+export type Path = readonly string[];
 
 /** A value with a comment. It may occur anywhere inside a value of the draft. */
 export class Commented {
@@ -95,8 +95,10 @@ export class Draft {
     return node;
   }
 
-  text(): string {
+  /** @param omitted the paths of values to leave out, for a trial run */
+  text(omitted: readonly Path[] = []): string {
     const document = this.document.clone();
+    for (const path of omitted) document.deleteIn(path);
     const unknown = [
       ...Array.from(this.unknown, ([path, { what }]) => new Commented(path, what)),
       ...Array.from(this.guesses, ([setting, { path, reason }]) => ({

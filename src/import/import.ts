@@ -6,6 +6,7 @@ import { Draft } from './draft.js';
 import type { Found } from './found.js';
 import { applyLoadTests } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
+import { assumePolicies } from './policies.js';
 import { type MeanOf, reconcile } from './reconcile.js';
 import { accountOf, hasWork, warningsAbout } from './traces/accounting.js';
 import { analyse } from './traces/analyse.js';
@@ -47,7 +48,7 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
         `the scenario would have no work, because no usable span of a service has a duration. ${account} Export whole traces after their spans have ended`,
       );
     draft.preface.push(
-      `${account} The numbers after "n=" and "of" are sample sizes. A timeout is assumed to be unlimited if none was seen. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
+      `${account} The numbers after "n=" and "of" are sample sizes. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
     );
     found.account.push(account);
     found.warnings.push(...warningsAbout(system));
@@ -59,7 +60,8 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
     for (const text of options[option] ?? []) applyStated(draft, option, text);
   writeSteps(draft, system);
   guessCounts(draft);
-  reconcile(draft, found, system, loadTest, () => options.simulate?.(draft.text()));
+  assumePolicies(draft);
+  reconcile(draft, found, system, loadTest, (omitted) => options.simulate?.(draft.text(omitted)));
   const unread = [...new Set(found.problems.map(({ file }) => file.replace(/.*[\\/]/, '')))];
   if (unread.length > 0) found.warnings.push(`${listed(unread, 3)} could not be read in full.`);
   draft.preface.push(...found.warnings.map((warning) => `Warning: ${warning}`));

@@ -55,8 +55,6 @@ export function addPlaceholder(draft: Draft, name: string): void {
     target: name,
     arrivals: ARRIVALS,
     operations: { request: '100%' },
-    balance: 'round-robin',
-    timeout: '60s',
     history: false,
   });
   draft.guess(['clients', 'users', 'arrivals'], 'The files hold no rate.');

@@ -7,9 +7,11 @@
 import { formatDuration } from '../analysis/format.js';
 import { mean } from '../analysis/stats/interval.js';
 import { sumOf } from '../kernel/collect.js';
+import { listed } from '../kernel/text.js';
 import { type Duration, MILLISECOND } from '../kernel/time.js';
-import type { Draft } from './draft.js';
+import type { Draft, Path } from './draft.js';
 import type { Comparison, Found, Measurement } from './found.js';
+import { autoscalersIn } from './policies.js';
 import type { Operation, System } from './traces/system.js';
 import { completionsOf } from './traces/write-messaging.js';
 import { firstStepOf, writeSteps } from './traces/write-steps.js';
@@ -19,6 +21,9 @@ type Subject = { readonly target: string; readonly operation?: string } | { read
 
 /** Returns the simulated mean latency, or `undefined` if nothing succeeded. */
 export type MeanOf = (subject: Subject) => Duration | undefined;
+
+/** Runs the draft without the values at these paths. Returns `undefined` if the scenario is invalid. */
+type Simulate = (omitted?: readonly Path[]) => MeanOf | undefined;
 
 interface Measured extends Omit<Comparison, 'simulated'> {
   readonly subject: Subject;
@@ -41,7 +46,7 @@ export function reconcile(
   found: Found,
   system: System,
   loadTest: Measurement | undefined,
-  simulate: () => MeanOf | undefined,
+  simulate: Simulate,
 ): void {
   const all = [...measuredIn(system), ...(loadTest === undefined ? [] : ofLoadTest(draft, loadTest))];
   const first = all.length === 0 ? undefined : simulate();
@@ -58,16 +63,60 @@ export function reconcile(
   });
   if (padded.length > 0) writeSteps(draft, system);
   const last = (padded.length > 0 && simulate()) || first;
+  const runWithout = withoutAutoscalers(draft, simulate);
   for (const each of all) {
     const { name, samples, measured, subject, operation } = each;
     found.comparisons.push({ name, samples, measured, simulated: last(subject) });
     const isPrecise = samples >= TRACES_MIN && !hasQueued && !('done' in subject) && operation !== undefined;
     const simulated = (padded.includes(each) ? first : last)(subject);
-    if (!differs(each, simulated, isPrecise ? SMALL : LARGE)) continue;
-    const warning = warningOf(each, simulated, padded.includes(each), hasQueued);
+    const share = isPrecise ? SMALL : LARGE;
+    if (!differs(each, simulated, share)) continue;
+    const difference = `The imported scenario gives ${name} a mean latency of ${formatDuration(simulated!)}, but ${formatDuration(measured)} was measured.`;
+    const cause = simulated! > measured ? autoscalersBehind(each, share, draft, runWithout) : undefined;
+    const warning = `${difference} ${cause?.text ?? remarkOn(padded.includes(each), hasQueued && simulated! < measured)}`;
     found.warnings.push(warning);
-    if (operation !== undefined && !operation.service.broker) draft.guess(firstStepOf(operation), warning);
+    if (cause !== undefined)
+      for (const group of cause.groups) draft.guess(['nodes', group, 'params'], warning);
+    else if (operation !== undefined && !operation.service.broker)
+      draft.guess(firstStepOf(operation), warning);
   }
+}
+
+type RunWithout = (autoscalers: readonly string[]) => MeanOf | undefined;
+
+/** Each set of autoscalers is tried once. A group of fixed size may have no `lifecycle`. */
+function withoutAutoscalers(draft: Draft, simulate: Simulate): RunWithout {
+  const runs = new Map<string, MeanOf | undefined>();
+  const pathsOf = (name: string) => [
+    ['nodes', name],
+    ['nodes', String(draft.get(['nodes', name, 'params', 'group'])), 'lifecycle'],
+  ];
+  return (names) => {
+    if (!runs.has(names.join())) runs.set(names.join(), simulate(names.flatMap(pathsOf)));
+    return runs.get(names.join());
+  };
+}
+
+/** Finds one autoscaler, or else all of them, without which a rerun has the measured latency. */
+function autoscalersBehind(each: Measured, share: number, draft: Draft, runWithout: RunWithout) {
+  const all = autoscalersIn(draft);
+  const meanWithout = (groups: readonly string[]) => runWithout(groups)?.(each.subject);
+  const agrees = (groups: readonly string[]) =>
+    meanWithout(groups) !== undefined && !differs(each, meanWithout(groups), share);
+  if (all.length === 0 || !agrees(all)) return undefined;
+  const groups = all.map((name) => [name]).find(agrees) ?? all;
+  return {
+    groups,
+    text: `Without ${listed(groups, 3)}, it is ${formatDuration(meanWithout(groups)!)}, so the imported autoscaling differs from that of the measured system.`,
+  };
+}
+
+/** What is known about a difference whose cause no rerun has found. */
+function remarkOn(isPadded: boolean, lacksQueueing: boolean): string {
+  if (isPadded) return 'A wait step makes up the difference.';
+  return lacksQueueing
+    ? 'The traced requests waited for a pool or a thread, whose number may not be set.'
+    : 'The cause is not known.';
 }
 
 function measuredIn(system: System): readonly Measured[] {
@@ -108,21 +157,4 @@ function differs(
     simulated !== undefined &&
     Math.abs(measured - simulated) > Math.max(share * measured, 4 * standardError, least)
   );
-}
-
-function warningOf(
-  { name, measured, subject }: Measured,
-  simulated: Duration | undefined,
-  isPadded: boolean,
-  hasQueued: boolean,
-): string {
-  const difference = `The imported steps give ${name} a mean latency of ${formatDuration(simulated!)}, but ${formatDuration(measured)} was measured.`;
-  if (isPadded)
-    return `${difference} Its calls may depend on each other. A wait step makes up the difference.`;
-  if (simulated! > measured)
-    return `${difference} A capacity may be too small, the measured times may already include queueing, or the time of a callee may depend on its caller.`;
-  if ('done' in subject) return `${difference} The messages waited in the broker, or the clocks are skewed.`;
-  return hasQueued
-    ? `${difference} The traced requests waited for a pool or a thread, whose number may not be set.`
-    : `${difference} The scenario lacks part of the work or of the waiting.`;
 }

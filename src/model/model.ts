@@ -145,7 +145,16 @@ export interface NamedGroup {
   readonly model?: Pick<AnyModel, 'name' | 'operations' | 'traits'> | undefined;
 }
 
-type ComponentKind = 'client' | 'balancer' | 'service' | 'cache' | 'store' | 'queue';
+type ComponentKind =
+  | 'client'
+  | 'balancer'
+  | 'service'
+  | 'function'
+  | 'consumer'
+  | 'cache'
+  | 'store'
+  | 'queue'
+  | 'log';
 
 /** Faults of nodes and messages that some protocols do not tolerate. */
 export type FaultKind =
@@ -229,9 +238,10 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly appliesWhen?: AppliesWhen<NoInfer<P>>;
   /**
    * Checks constraints between parameters. Returns one entry per constraint: a problem, or `false` if it is met. A
-   * problem may list `causes`, the parameters that leave `param` without effect. If an experiment varies one of those
-   * parameters, `param` is reset to its default and no error is reported. `changesSize` refers to the model's own group.
-   * `duration` is the length of the run in ns, or `Infinity` if it is unknown. `nodes` is the size of the group, if known.
+   * problem may list `causes`, the parameters that leave `param` without effect, or `count` for the size of the group. If
+   * an experiment varies one of those, `param` is reset to its default and no error is reported. `changesSize` refers to
+   * the model's own group. `duration` is the length of the run in ns, or `Infinity` if it is unknown. `nodes` is the size
+   * of the group, if known.
    */
   readonly checkParams?: (
     params: ParamsOf<P>,

@@ -10,7 +10,8 @@ import { rttBetween } from '../sim/places/regions.js';
 import { gcOmissions } from './gc-notes.js';
 import { clientTree, nodeTree, type Tree } from './print.js';
 import { defaultSettings } from './read/params.js';
-import type { Scenario } from './scenario.js';
+import { slotsOf } from './resized.js';
+import type { NodeGroup, Scenario } from './scenario.js';
 import type { LoadedScenario } from './source.js';
 
 const FAULTS_MAX = 8;
@@ -25,7 +26,8 @@ export function assumptionsOf(
   varied?: string,
 ): Assumption[] {
   const { clients, nodes } = scenario;
-  const countOf = (name: string) => nodes.find((group) => group.name === name)?.count;
+  const slots = slotsOf(nodes, ({ model }) => models.get(model));
+  const countOf = (name: string) => slots.get(name) ?? nodes.find((group) => group.name === name)?.count;
   const used = [...new Set(nodes.map(({ model }) => model))].flatMap((name) => models.get(name) ?? []);
   return [
     ...(varied === undefined
@@ -44,7 +46,7 @@ export function assumptionsOf(
         ([name, value]) =>
           !entriesOf(defaults).some((each) => JSON.stringify(each) === JSON.stringify([name, value])),
       );
-      const lead = `${group.count} × ${group.model}`;
+      const lead = sizeText(group, slots.has(group.name));
       return {
         topic: `Nodes of ${group.name}`,
         lines: linesOf({ ...Object.fromEntries(changed), ...rest }, lead),
@@ -63,6 +65,11 @@ export function assumptionsOf(
     ),
     ...gcOmissions(scenario),
   ];
+}
+
+function sizeText({ count, model }: NodeGroup, changesSize: boolean): string {
+  if (!changesSize) return `${count} × ${model}`;
+  return count === 0 ? `${model}, started on demand` : `${count} × ${model} at the start`;
 }
 
 /** Splits a text at the full stops and semicolons outside parentheses, and quotes what it marks as code. */

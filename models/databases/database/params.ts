@@ -141,6 +141,12 @@ const FAILOVER_MIN = 100_000_000;
 
 export const checkParams = (p: Params, nodes: number | undefined) => [
   acksWithinGroup(p, nodes),
+  rule(
+    p.replication === 'sync' && nodes === 1,
+    'replication',
+    'the value async, because a database of one node has no replica to wait for (raise count to add replicas)',
+    'count',
+  ),
   ...(['pollEvery', 'checkpointEvery', 'backoff', 'waitTimeout', 'backupEvery'] as const).map((param) =>
     rule(p[param] === 0, param, 'more than 0s'),
   ),

@@ -299,7 +299,7 @@ export type Params = ParamsOf<typeof params>;
 const NEEDS_ACK = 'the default value, because this parameter has an effect only with ack: manual';
 
 /** Checks combinations of parameters. At this stage, a list of nodes holds one entry per group, not one per node. */
-export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[], nodes = 1) {
   const times = [
     'visibilityTimeout',
     'renewEvery',
@@ -346,6 +346,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'replication',
     ),
     ...checkAcknowledgement(p),
+    ...checkConfirmation(p, nodes),
     rule(p.visibilityTimeouts.includes(0), 'visibilityTimeouts', 'more than 0s'),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
   ];
@@ -395,6 +396,18 @@ const checkAcknowledgement = (p: Params) => [
   ),
   rule(p.ack === 'auto' && p.onFailure !== 'requeue', 'onFailure', NEEDS_ACK, 'ack'),
 ];
+
+/** Raft confirms and delivers a message when it commits. A single node uses Raft only for a soft limit. */
+function checkConfirmation(p: Params, nodes: number) {
+  const usesRaft = p.replication === 'raft' && (nodes > 1 || p.softLimit);
+  const causes = ['replication', 'count', 'softLimit'];
+  const because = (what: string) =>
+    `the default value, because with replication: raft a message is ${what} when a majority has it on disk (use replication: mirrors to change that)`;
+  return [
+    rule(usesRaft && p.confirm !== 'mirrors', 'confirm', because('confirmed'), ...causes),
+    rule(usesRaft && p.deliverEarly, 'deliverEarly', because('delivered only'), ...causes),
+  ];
+}
 
 const WITH_RAFT = { replication: ['raft'] };
 

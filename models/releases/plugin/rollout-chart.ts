@@ -22,7 +22,7 @@ import {
   type Span,
   sumOf,
 } from '../../../src/plugin.js';
-import { type ReleaseEvent, versionCounts } from '../channels.js';
+import { type ReleaseEvent, versionCounts, WORK_KINDS } from '../channels.js';
 import { rollout } from '../rollout.js';
 import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
@@ -104,7 +104,9 @@ export const rolloutChart: FamilyChart = {
  * The panels of client metrics. If nothing failed before the first release, the error line stays at zero until then.
  */
 export function usersPanels(level: SizeCourse, [first]: readonly Released[], height: number): Panel[] {
-  const onset = first?.totals?.before.failed === 0 && { zeroUntil_s: first.events[0]!.at / SECOND };
+  const onset = WORK_KINDS.every((kind) => first?.totals?.before[kind].failed === 0) && {
+    zeroUntil_s: first!.events[0]!.at / SECOND,
+  };
   return panelsOf(level, [level], '', height).map((panel) =>
     panel.unit === 'ratio' ? { ...panel, lines: panel.lines.map((line) => ({ ...line, ...onset })) } : panel,
   );

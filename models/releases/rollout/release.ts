@@ -1,7 +1,14 @@
 /** The course of a release: its stages, the checks of its gate, its rollback, and its measures. */
 
 import { formatRatio, type Instant, type Process, SECOND } from '../../../src/model/index.js';
-import { type Outcomes, type ReleaseEvent, releaseEvents, releaseTotals } from '../channels.js';
+import {
+  type Outcomes,
+  type OutcomesByKind,
+  type ReleaseEvent,
+  releaseEvents,
+  releaseTotals,
+  WORK_KINDS,
+} from '../channels.js';
 import { decide, queriesOf, type Seen } from './gate.js';
 import { KUBERNETES } from './params.js';
 import type { Ctx, measures, Release, State } from './state.js';
@@ -160,25 +167,23 @@ export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
   const { gate, like, slo } = ctx.params;
   const control = ctx.controlPlane();
   const [now, byKind] = [control.now(), control.outcomes()];
-  const [all, before] = [totalOf(byKind), totalOf(release.before)];
-  const after = ({ ended, failed }: Outcomes) => ({ ended: all.ended - ended, failed: all.failed - failed });
-  const since = after(before);
+  const { before } = release;
+  const since = between(before, byKind);
   const time = (key: keyof typeof measures, from: Instant, to: Instant | undefined, isUndecided: boolean) =>
     ctx.measure(key, (to ?? (isUndecided ? now : Infinity)) - from, { isUndecided });
   const isAborted = abortedAt !== undefined;
   const isInProgress = isLast && !isAborted && endedAt === undefined;
-  const afterwards = after(totalOf(release.atEnd ?? byKind));
+  const afterwards = between(release.atEnd ?? byKind, byKind);
   ctx.emit(releaseTotals, { before, since, afterwards, isLast, isInProgress, isAborted });
   const canAbort = gate !== undefined || like !== KUBERNETES;
   ctx.measure('rolled-back', isAborted, { isUndecided: isInProgress && canAbort });
   ctx.measure('stalled', hasStalled, { isUndecided: isInProgress && !hasStalled });
-  if (all.ended > 0) {
-    ctx.measure('failed-requests', since.failed);
+  if (WORK_KINDS.some((kind) => byKind[kind].ended > 0)) {
+    ctx.measure('failed-requests', since.clients.failed + since.unawaited.failed);
     // Each kind of work has its own budget, so that many messages cannot hide the failures of few requests.
-    const spent = (['clients', 'unawaited'] as const).map((kind) => {
-      const { ended, failed } = byKind[kind];
-      return (failed - release.before[kind].failed) / (((1 - slo) * ended * BUDGET_PERIOD) / now) || 0;
-    });
+    const spent = WORK_KINDS.map(
+      (kind) => since[kind].failed / (((1 - slo) * byKind[kind].ended * BUDGET_PERIOD) / now) || 0,
+    );
     ctx.measure('budget-spent', Math.max(...spent));
   }
   if (isAborted || gate !== undefined) time('time-to-detect', beganAt, abortedAt, isInProgress);
@@ -186,7 +191,10 @@ export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
   time('duration', beganAt, isAborted ? undefined : endedAt, isInProgress);
 }
 
-const totalOf = ({ clients, unawaited }: Release['before']): Outcomes => ({
-  ended: clients.ended + unawaited.ended,
-  failed: clients.failed + unawaited.failed,
-});
+function between(from: OutcomesByKind, to: OutcomesByKind): OutcomesByKind {
+  const of = (kind: keyof OutcomesByKind): Outcomes => ({
+    ended: to[kind].ended - from[kind].ended,
+    failed: to[kind].failed - from[kind].failed,
+  });
+  return { clients: of('clients'), unawaited: of('unawaited') };
+}

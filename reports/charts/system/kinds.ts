@@ -4,6 +4,18 @@ import type { DiagramGroup } from '../../../src/analysis/results/diagram.js';
 export type Kind = DiagramGroup['kind'];
 
 const GREY = { ink: '#526077', tint: '#ffffff', line: '#c5ccd8' };
+const SERVICE = {
+  icon: 'M10 2l7 4v8l-7 4l-7 -4v-8zM3 6l7 4l7 -4M10 10v8',
+  ink: '#2f66c8',
+  tint: '#f0f5fe',
+  line: '#b1c7ee',
+};
+const QUEUE = {
+  icon: 'M2 5H18V15H2M14 5V15M10 5V15M6 5V15',
+  ink: '#77701c',
+  tint: '#faf9ec',
+  line: '#d5d09a',
+};
 const GLOBE = 'M2 10a8 8 0 1 0 16 0a8 8 0 1 0 -16 0H18M10 2c-5 4 -5 12 0 16c5 -4 5 -12 0 -16';
 
 /**
@@ -23,12 +35,9 @@ export const KINDS: Readonly<Record<Kind, Readonly<Record<'icon' | 'ink' | 'tint
     tint: '#ecf9fb',
     line: '#9fd3dc',
   },
-  service: {
-    icon: 'M10 2l7 4v8l-7 4l-7 -4v-8zM3 6l7 4l7 -4M10 10v8',
-    ink: '#2f66c8',
-    tint: '#f0f5fe',
-    line: '#b1c7ee',
-  },
+  service: SERVICE,
+  function: { ...SERVICE, icon: 'M4 3h3.5L14 17h3M10 8.5L4.5 17' },
+  consumer: SERVICE,
   cache: {
     icon: 'M11.5 2L4 11.5h5.5L8.5 18L16 8.5h-5.5z',
     ink: '#2c8540',
@@ -41,12 +50,8 @@ export const KINDS: Readonly<Record<Kind, Readonly<Record<'icon' | 'ink' | 'tint
     tint: '#f6f3fd',
     line: '#c8bbeb',
   },
-  queue: {
-    icon: 'M2 5H18V15H2M14 5V15M10 5V15M6 5V15',
-    ink: '#77701c',
-    tint: '#faf9ec',
-    line: '#d5d09a',
-  },
+  queue: QUEUE,
+  log: QUEUE,
   dns: { icon: GLOBE, ...GREY },
   anycast: { icon: GLOBE, ...GREY },
   controller: { icon: 'M2 5H18M2 10H18M2 15H18M13 3V7M6 8V12M11 13V17', ...GREY },

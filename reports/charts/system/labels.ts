@@ -62,20 +62,23 @@ export function barOf({ resources, subject }: ShownGroup, window: Window) {
   return bars.find(({ isSubject }) => isSubject) ?? greatest(bars, ({ utilisation }) => utilisation);
 }
 
-/** The line under a group's name, such as `service × 4` or `× 4 · 120 queued`. */
-export function groupLine(group: ShownGroup, window: Window): string {
-  const queue = sumOf(group.resources, (each) => valueIn(window, each.queue, each.queues));
-  const longest = window === undefined && group.subject?.queueMax;
-  const { count, countMin = count } = group;
+/**
+ * The line under a group's name, such as `service × 4 · 120 queued`. If it does not fit, the icon alone shows the kind.
+ */
+export function groupLine(group: ShownGroup, window: Window, fits: (text: string) => boolean): string {
+  const { kind, count, countMin = count } = group;
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
-  if (group.throttled !== undefined && window === undefined)
-    return `${replicas && `${replicas} · `}${wholePercent(group.throttled.share)} throttled`;
-  if (longest) return `${replicas && `${replicas} · `}up to ${compact(longest)} queued`;
-  if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
-  return group.kind === 'client'
-    ? 'clients'
-    : `${group.kind === 'dns' ? 'DNS' : group.kind} ${replicas}`.trim();
+  const name = kind === 'client' ? 'clients' : `${kind === 'dns' ? 'DNS' : kind} ${replicas}`.trim();
+  const lineOf = (lead: string) => [lead, stateText(group, window)].filter(Boolean).join(' · ');
+  return fits(lineOf(name)) ? lineOf(name) : lineOf(replicas);
+}
+
+function stateText({ resources, subject, throttled }: ShownGroup, window: Window): string {
+  if (window === undefined && throttled !== undefined) return `${wholePercent(throttled.share)} throttled`;
+  if (window === undefined && subject?.queueMax) return `up to ${compact(subject.queueMax)} queued`;
+  const queue = sumOf(resources, (each) => valueIn(window, each.queue, each.queues));
+  return queue >= 1 ? `${compact(Math.round(queue))} queued` : '';
 }
 
 export const wholePercent = (share: number): string =>

@@ -73,6 +73,7 @@ program
   .command('validate')
   .description('check scenario files for errors without running them')
   .argument('<file...>', 'scenario files')
+  .option('--set <path=value>', 'override a value, as foretell run does; repeatable', several('--set'))
   .option('--json', 'print the problems and warnings as one JSON object per file')
   .action(lazily(async () => (await import('./commands/validate.js')).validate));
 program

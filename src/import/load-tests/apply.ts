@@ -60,6 +60,12 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
       ['nodes', name, 'params', 'operations', '0'],
       `The load of ${nameOf(measurement)} was not steady, so this latency mixes all of its loads.`,
     );
+  if (failed > 0)
+    draft.guess(
+      ['nodes', name, 'params', 'operations', '1'],
+      `Requests are assumed to fail by chance, and as often at any load as in the whole of ${nameOf(measurement)}.`,
+    );
+  draft.set(['network', 'latency'], '0s', 'the measured latency includes the network');
   const path = `nodes.${name}.params.threads`;
   if (draft.get(path.split('.')) === undefined)
     draft.unknown.set(path, {

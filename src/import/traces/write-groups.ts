@@ -37,11 +37,13 @@ export function writeGroups(draft: Draft, system: System): void {
     addLink(name, service.name, entry.edge);
     bounds.push(...boundOf(name, entry.latencies, entry.failed));
   }
-  for (const { group, times, failed } of completionsOf(system))
-    if (3 * failed < times.length) bounds.push(...boundOf(`${group}.done`, times, failed, DONE_MIN));
+  const completions = completionsOf(system).filter(({ times, failed }) => 3 * failed < times.length);
+  for (const { group, times, failed } of completions)
+    bounds.push(...boundOf(`${group}.done`, times, failed, DONE_MIN));
   if (bounds.length > 0) {
     draft.set(['expect'], bounds);
-    draft.guess(['expect'], 'Each bound is twice the traced latency, and not your SLO.');
+    const least = completions.length === 0 ? '' : ` (for messages, at least ${timeText(DONE_MIN)})`;
+    draft.guess(['expect'], `Each bound is twice the traced latency${least}, and not your SLO.`);
   }
   draft.set(
     ['network', 'latency'],
@@ -66,7 +68,7 @@ function boundOf(subject: string, times: readonly Duration[], failed: number, le
   const percentile =
     [99, 90, 50].find((each) => failed / (times.length + failed) < (1 - each / 100) / 2) ?? 50;
   const bound = Math.max(least, 2 * quantileOf(times, percentile / 100));
-  return bound >= 1000 ? [`p${percentile}(${subject}) < ${timeText(bound, 1)}`] : [];
+  return bound >= 1000 ? [`p${percentile}(${subject}) < ${timeText(bound, 2)}`] : [];
 }
 
 /** The acceptable fitting error of one step, which is 1 % of a typical request's latency. */
@@ -89,7 +91,7 @@ function writeGroup(draft: Draft, service: Service): void {
   if (hasThreads)
     need(`${name}.params.threads`, `the threads of each node of ${name}`, `--threads ${name}=N`);
   for (const [callee, edge] of edgesOf(service)) {
-    draft.set(['nodes', name, 'calls', callee.name], policyOf(edge, 'unlimited'));
+    draft.set(['nodes', name, 'calls', callee.name], policyOf(edge));
     if (edge.hasPool)
       need(
         `${name}.calls.${callee.name}.limit`,
@@ -118,7 +120,7 @@ export function timeoutOf({
   return count >= 2 && 2 * count > long.length ? { time: Number(typical.toPrecision(2)), count } : undefined;
 }
 
-function policyOf(edge: Edge, assumed: Written): Readonly<Record<string, Written>> {
+function policyOf(edge: Edge): Readonly<Record<string, Written>> {
   const { attempts, isExhausted, pauses } = edge;
   const timeout = timeoutOf(edge);
   const [first, second] = pauses.map((each) => quantileOf(each, 0.5)) as [Duration, Duration];
@@ -130,7 +132,7 @@ function policyOf(edge: Edge, assumed: Written): Readonly<Record<string, Written
   return {
     timeout: timeout
       ? new Commented(timeText(timeout.time), `${formatCount(timeout.count, 'attempt')} ended at this time`)
-      : assumed,
+      : undefined,
     attempts:
       attempts > 1
         ? new Commented(attempts, isExhausted ? retries : `${retries}; more may be allowed`)
@@ -172,8 +174,7 @@ function writeClients(
       remarks?.join(', ') ?? 'assumed; one trace shows no rate',
     ),
     operations: Object.fromEntries(shares.map(([operation, share]) => [operation, `${share / 100}%`])),
-    ...policyOf(edge, new Commented('60s', 'assumed; no timeout was seen')),
-    balance: new Commented('round-robin', 'assumed'),
+    ...policyOf(edge),
     keys: topics.size === 0 ? undefined : new Commented('uniform(1000)', 'assumed; keys select partitions'),
     history: false,
   });

@@ -22,8 +22,10 @@ export function misuseOfBatches(
   const name = groupOf(expectation);
   const target = groups.get(name)?.target;
   const checked = target === undefined ? new Set([name]) : reachedFrom(nodes, target);
-  const mayStore = (group: NodeGroup) =>
-    stepsOf(group).length === 0 && groups.get(group.name)?.model?.kind !== 'balancer';
+  const mayStore = (group: NodeGroup) => {
+    const kind = groups.get(group.name)?.model?.kind;
+    return stepsOf(group).length === 0 && kind !== 'balancer' && kind !== 'function';
+  };
   for (const caller of nodes) {
     const reached = reachedInBulk(caller, nodes);
     const store = nodes.find(

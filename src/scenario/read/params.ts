@@ -125,7 +125,10 @@ function reconciled(
     Object.assign(settings, fitted);
     problems = problemsOf();
   }
-  const pathsOf = (causes: readonly string[]) => [...causes, 'like'].map((name) => join(path, name));
+  const pathsOf = (causes: readonly string[]) =>
+    [...causes, 'like'].map((name) =>
+      join(name === 'count' && !(name in spec) ? join('nodes', own) : path, name),
+    );
   // If a parameter conflicts with another one, reset it to its default in two cases: the user did not set it, or an
   // experiment varies the other parameter.
   const reset = new Set<string>();

@@ -19,8 +19,8 @@ export function unknownNotes(scenario: Scenario, varied: readonly string[] = [])
 function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): readonly string[] {
   const open = guesses.filter(({ setting }) => !varied.includes(setting));
   if (open.length === 0) return [];
-  // The other guesses concern the question, which the reader knows better than the system.
-  const isOfSystem = ({ setting }: { setting: string }) => Number(setting.startsWith('nodes.'));
+  // The other guesses concern the question and the callers' policies, which the reader knows better than the system.
+  const isOfSystem = ({ setting }: { setting: string }) => Number(/^nodes\.[^.]+\.(?!calls\.)/.test(setting));
   const all = [
     ...groupedBy(
       open.toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),

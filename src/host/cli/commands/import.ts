@@ -6,6 +6,7 @@ import { formatCount, formatDuration } from '../../../analysis/format.js';
 import { meanLatencies } from '../../../experiment/search/calibrate/mean-latencies.js';
 import type { Comparison } from '../../../import/found.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
+import { groupedBy } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { formatProblems } from '../../../scenario/format-problems.js';
 import { parseScenario } from '../../builtin.js';
@@ -62,7 +63,14 @@ export async function importFiles(
       ? ''
       : '\nThese values are guesses. Later answers say so until you replace them:\n',
     linesOf(
-      Array.from(draft.guesses, ([setting, { reason }]) => `${setting}: ${reason}`),
+      Array.from(
+        groupedBy([...draft.guesses], ([, { reason }]) => reason),
+        ([reason, same]) =>
+          `${listed(
+            same.map(([setting]) => setting),
+            2,
+          )}: ${reason}`,
+      ),
       '  ',
     ),
     unknown.length === 0

@@ -4,19 +4,22 @@ import { variations } from '../../../experiment/hunt/run.js';
 import { planSweep } from '../../../experiment/search/sweep/plan.js';
 import type { Problem } from '../../../language/problem.js';
 import type { Warning } from '../../../scenario/rename.js';
+import type { Setting } from '../../../scenario/settings.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';
 import { printWarning } from '../../files/warnings.js';
 import { EXIT } from '../exit.js';
+import { settingsOf } from '../settings.js';
 import { mistakeOf } from '../user-errors.js';
 
 /** Returns the exit code. */
 export async function validate(
   files: readonly string[],
-  { json }: { readonly json?: boolean },
+  { json, set }: { readonly json?: boolean; readonly set?: readonly string[] },
 ): Promise<number> {
+  const settings = settingsOf(set);
   let code: number = EXIT.pass;
   for (const file of files) {
-    const { problems, warnings, message } = await inspect(file, json);
+    const { problems, warnings, message } = await inspect(file, settings, json);
     const ok = problems.length === 0;
     if (!ok) code = EXIT.usage;
     const result: ValidationResult = {
@@ -32,14 +35,17 @@ export async function validate(
   return code;
 }
 
-/** Loads the file with its models, and the variants that `sweep` and `hunt` would load before their first run. */
-async function inspect(file: string, json = false) {
+/**
+ * Loads the file with its models, and the variants that `sweep` and `hunt` would load before their first run. With
+ * `stated` settings, it loads only the scenario that `run` would.
+ */
+async function inspect(file: string, stated: readonly Setting[], json = false) {
   const warnings: Problem[] = [];
   const warn = (warning: Warning) => {
     const { from, to, ...position } = warning;
     // Skip duplicates. A warning about a value from `sweep` or `hunt` is also reported with its position in the file.
     const isKnown = warnings.some(({ line, column }) => line === position.line && column === position.column);
-    if (isKnown || position.setting !== undefined) return;
+    if (stated.length === 0 && (isKnown || position.setting !== undefined)) return;
     warnings.push({
       ...position,
       path: '',
@@ -51,7 +57,8 @@ async function inspect(file: string, json = false) {
   };
   try {
     const source = openScenario(file, warn);
-    const loaded = await source.load();
+    const loaded = await source.load(stated);
+    if (stated.length > 0) return { problems: [], warnings, message: '' };
     if (loaded.sweep.length > 0) await planSweep(source, [], {});
     for (const settings of variations(loaded.hunting.vary, [])) await source.load(settings);
     return { problems: [], warnings, message: '' };
