@@ -42,6 +42,14 @@ export interface ScenarioVersion {
 /** Four findings and eight steps of a violation are shown, besides everything more important. */
 const PRIORITY_MAX = priorityOf('findings', 3);
 
+const shownOf = (blocks: readonly Block[]): Block[] =>
+  upTo(
+    blocks.map((block) =>
+      block.kind === 'remark' && block.isExplanation ? { ...block, priority: 0 } : block,
+    ),
+    PRIORITY_MAX,
+  );
+
 const OUTDATED = ' (earlier version of the scenario)';
 
 interface Chapter {
@@ -162,8 +170,8 @@ const summaryOf = (parts: readonly Part[]): Block =>
  * repeated.
  */
 function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]): Block[] {
-  const shown = upTo(blocks, PRIORITY_MAX);
-  const said = earlier.flatMap((each) => blocksOf(upTo(each.blocks, PRIORITY_MAX), 'remark'));
+  const shown = shownOf(blocks);
+  const said = earlier.flatMap((each) => blocksOf(shownOf(each.blocks), 'remark'));
   const isWanted = (block: Block) =>
     block.kind === 'remark'
       ? block.role !== 'finding' || said.every(({ text }) => text !== block.text)

@@ -93,6 +93,8 @@ export interface Remark {
   readonly text: string;
   /** What a design document says in place of `text`, which has advice on the command line. Null if it says nothing. */
   readonly fact?: string | null;
+  /** Set if the text explains the answer, so that a design document keeps it whatever its priority. */
+  readonly isExplanation?: boolean;
   /** Set if the text is a command to copy, which is never wrapped. */
   readonly isCommand?: true;
   /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */

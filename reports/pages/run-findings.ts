@@ -70,16 +70,15 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     ...(result.notes ?? []).map(({ label = '', text }) => [label, label !== '' && isOfLoad && text] as const),
     ['Memory', isOfLoad && !restarts && memoryText(result)],
     ['Busiest', showsUsage && !restarts && saturations.length === 0 && busiestText(result)],
-    [
-      'Slowest',
-      showsUsage &&
-        saturations.length === 0 &&
-        impact?.kind !== 'failed' &&
-        isOfLatency(result) &&
-        ofOneRun(slowestText(result)),
-    ],
   ];
-  const found = [...causes, ...all.flatMap(([label, text]) => (text ? [remark(label, text)] : []))];
+  const showsBreakdown =
+    showsUsage && saturations.length === 0 && impact?.kind !== 'failed' && isOfLatency(result);
+  const slowest = showsBreakdown && ofOneRun(slowestText(result));
+  const found = [
+    ...causes,
+    ...all.flatMap(([label, text]) => (text ? [remark(label, text)] : [])),
+    ...(slowest ? [{ ...remark('Slowest', slowest), isExplanation: true }] : []),
+  ];
   return withInputsAndCost(found, isFailed ? Math.max(1, causes.length) : 0, result);
 }
 

@@ -68,6 +68,16 @@ export class Draft {
     this.guesses.set(path.join('.'), { path, reason: before === undefined ? reason : `${before} ${reason}` });
   }
 
+  /** Records a guess that a measurement contradicts. It comes first, because an answer may have room for only a few. */
+  guessFirst(path: Path, reason: string): void {
+    this.guess(path, reason);
+    for (const [key, other] of [...this.guesses]) {
+      if (key === path.join('.')) continue;
+      this.guesses.delete(key);
+      this.guesses.set(key, other);
+    }
+  }
+
   /** Writes lines of comment above a mapping. */
   comment(path: Path, lines: readonly string[]): void {
     const node = this.document.getIn(path, true);

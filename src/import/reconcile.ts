@@ -76,9 +76,9 @@ export function reconcile(
     const warning = `${difference} ${cause?.text ?? remarkOn(padded.includes(each), hasQueued && simulated! < measured)}`;
     found.warnings.push(warning);
     if (cause !== undefined)
-      for (const group of cause.groups) draft.guess(['nodes', group, 'params'], warning);
+      for (const group of cause.groups) draft.guessFirst(['nodes', group, 'params'], warning);
     else if (operation !== undefined && !operation.service.broker)
-      draft.guess(firstStepOf(operation), warning);
+      draft.guessFirst(firstStepOf(operation), warning);
   }
 }
 

@@ -100,14 +100,14 @@ test('each trace has its own sampling rate', () => {
     arrivals: 'constant(50/s)',
     operations: { a: '10%', b: '90%' },
   });
-  expect(guessed).toEqual(['expect']);
+  expect(guessed).toEqual(['expect', 'clients.users.timeout']);
 });
 
 test('a large difference in a few traces is a warning and a guess, and a small one is not', () => {
   const traces = asOtlp(times(30, () => request(10)));
   const [near, far] = [9e6, 5e6].map((mean) => imported(traces, { simulate: () => () => mean }));
   expect([near!.found.warnings.length, far!.found.warnings.length]).toEqual([0, 1]);
-  expect(far!.guessed).toEqual([...near!.guessed, 'nodes.web.params.operations.0']);
+  expect(far!.guessed).toEqual(['nodes.web.params.operations.0', ...near!.guessed]);
 });
 
 test('spans that are left out are counted by reason', () => {

@@ -130,7 +130,7 @@ test('services that each get every message subscribe, and services that share th
 test('a topic without a traced consumer, and a consumer without traced processing, are guesses', () => {
   const guessedWith = (...below: Sketch[]) =>
     imported(asOtlp(times(30, () => publishing({ tags: on('sqs'), below })))).guessed.filter((each) =>
-      each.startsWith('nodes.'),
+      each.includes('.params.'),
     );
   expect([guessedWith(), guessedWith(consumer(1, { tags: RECEIVE })), guessedWith(consumer(20))]).toEqual([
     ['nodes.orders.params.consumers'],

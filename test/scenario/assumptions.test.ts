@@ -1,6 +1,7 @@
 /** The assumptions that a report lists. */
 import { expect, test } from 'vitest';
 import { assumptionsOf } from '../../src/scenario/assumptions.js';
+import { parsed } from '../support/evaluated.js';
 import { models, type Settings, scenarioOf } from '../support/small-scenario.js';
 
 const assumed = (settings: Settings = {}) =>
@@ -28,4 +29,15 @@ test('a value is listed only if it is not the default', () => {
     'Nodes of orders': '3 × consensus/raft; heartbeat: 17ms',
     Network: 'latency: 1ms; loss: 1%',
   });
+});
+
+test('a group that changes size is listed with its lifecycle, and a pod with its resources and runtime', () => {
+  const read = parsed(`nodes:
+  render: { model: scaling/function, params: { upstream: instances } }
+  instances: { model: service, count: 0, lifecycle: { start: 400ms } }
+  pod: { model: service, resources: { limits: { memory: 1Gi } }, runtime: { memory: { base: 200Mi } } }`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const [, instances, pod] = assumptionsOf({ scenario: read.scenario, models }).map(({ lines }) => lines);
+  expect(instances).toEqual(['service, started on demand', 'lifecycle: start: 400ms']);
+  expect(pod).toEqual(['1 × service', 'resources, limits: memory: 1Gi', 'runtime, memory: base: 200Mi']);
 });

@@ -50,3 +50,18 @@ test.each([
 ])('the defaults of %s fit a group of %i', (model, count, params) => {
   expect(parsed(textOf(model, count, ''))).toMatchObject({ scenario: { nodes: [{ params }, {}] } });
 });
+
+test.each([
+  ['database', 'replication', 'replication: sync', 1, 2],
+  ['messaging/queue', 'confirm', 'confirm: disk', 3, 1],
+  ['messaging/queue', 'deliverEarly', 'deliverEarly: true', 3, 1],
+])('%s refuses %s at a size at which it has no effect', (model, param, params, refused, accepted) => {
+  expect(pathsOf(textOf(model, refused, params))).toEqual([`nodes.it.params.${param}`]);
+  expect(pathsOf(textOf(model, accepted, params))).toEqual([]);
+  // An experiment may still vary the size.
+  expect(parsed(textOf(model, accepted, params), { 'nodes.it.count': String(refused) }).ok).toBe(true);
+});
+
+test('a mirrored queue accepts confirm', () => {
+  expect(pathsOf(textOf('messaging/queue', 3, 'replication: mirrors, confirm: disk'))).toEqual([]);
+});

@@ -70,8 +70,10 @@ export function groupLine(group: ShownGroup, window: Window, fits: (text: string
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
   const name = kind === 'client' ? 'clients' : `${kind === 'dns' ? 'DNS' : kind} ${replicas}`.trim();
-  const lineOf = (lead: string) => [lead, stateText(group, window)].filter(Boolean).join(' · ');
-  return fits(lineOf(name)) ? lineOf(name) : lineOf(replicas);
+  const state = stateText(group, window);
+  if (state === '') return name;
+  const whole = `${name} · ${state}`;
+  return fits(whole) ? whole : `${replicas && `${replicas} · `}${state}`;
 }
 
 function stateText({ resources, subject, throttled }: ShownGroup, window: Window): string {

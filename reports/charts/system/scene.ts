@@ -105,8 +105,7 @@ export interface View {
 const [NAME_SIZE, TEXT_SIZE, LINE] = [12, 11, 14];
 const [PADDING, TEXT_LEFT] = [10, 38];
 const [NODE_WIDTH_MIN, NODE_WIDTH_MAX] = [136, 220];
-const fitsInNode = (text: string): boolean =>
-  TEXT_LEFT + textWidth(text, TEXT_SIZE) + PADDING <= NODE_WIDTH_MAX;
+const fitsIn = (width: number) => (text: string) => TEXT_LEFT + textWidth(text, TEXT_SIZE) + PADDING <= width;
 /** The tags of the zones wrap at this width. */
 const TAGS_WIDTH = 196;
 /** The heights of the parts of a node, and the offset between the boxes of a stack. */
@@ -169,7 +168,8 @@ function graphOf(diagram: Diagram) {
       const cause = causeLine(diagram, group);
       const needed = Math.max(
         TEXT_LEFT + textWidth(group.name, NAME_SIZE, 'bold'),
-        TEXT_LEFT + widest(windows.map((window) => groupLine(group, window, fitsInNode))),
+        // A box does not widen to name its kind beside the queue of a moment.
+        TEXT_LEFT + widest(windows.map((at) => groupLine(group, at, fitsIn(at === undefined ? NODE_WIDTH_MAX : 0)))),
         PADDING + widest([...faults, cause ?? '']),
         PADDING + textWidth(`${busiest?.label ?? ''}  100 %`, TEXT_SIZE) + 6,
         ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
@@ -241,7 +241,7 @@ function nodeOf(diagram: Diagram, group: ShownGroup, box: Box, window: Window, a
     textAt(x + TEXT_LEFT, y + 19, fitted(name, right - x - TEXT_LEFT, NAME_SIZE, 'bold'), 'ink', {
       size: NAME_SIZE,
     }),
-    textAt(x + TEXT_LEFT, y + 34, groupLine(group, window, fitsInNode), 'soft'),
+    textAt(x + TEXT_LEFT, y + 34, groupLine(group, window, fitsIn(width)), 'soft'),
     ...zones.map(({ box: at, isHit }, i) =>
       textAt(at.x + TAG.padding, at.y + 12, tags[i]!.text, isHit ? 'fault' : 'soft', { size: TAG.size }),
     ),

@@ -69,3 +69,8 @@ test('models finds a product, and lists the known products for an unknown one', 
     stderr: expect.stringContaining('rabbitmq'),
   });
 });
+
+test('--set overrides a value before the file is checked', () => {
+  expect(foretell('validate', bad, '--set', 'nodes.db.count=3').status).toBe(0);
+  expect(foretell('validate', good, '--set', 'nodes.db.count=many').status).toBe(64);
+});

@@ -4,6 +4,7 @@ import { warningsIn } from '../../../src/analysis/results/notes.js';
 import { theoryOf } from '../../../src/experiment/predict/theory.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { createPointRuns } from '../../../src/experiment/search/sweep/point.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
 import { parsed } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 
@@ -27,7 +28,10 @@ clients:
 function run(settings: Settings, bounds: readonly string[]) {
   const read = parsed(SOCKETS, { ...settings, expect: JSON.stringify(bounds) });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { scenario } = read;
+  return resultOf(read.scenario);
+}
+
+function resultOf(scenario: Scenario) {
   const theory = theoryOf(scenario, models, []);
   const point = createPointRuns(scenario, { version: 'test', untilCi: undefined, replay: () => '', theory });
   point.add(runOne(scenario, models, '1'));
@@ -67,4 +71,20 @@ test('no bound on such a group passes', () => {
   const { expectations } = run(SPARED, bounds);
   expect(expectations).toHaveLength(bounds.length);
   expect(expectations!.filter(({ verdict }) => verdict === 'pass')).toEqual([]);
+});
+
+test('a release reports the failures of requests and of records apart', () => {
+  const read = parsed(`
+duration: 40s
+nodes:
+  api: { model: service, params: { operations: [ publish log ] } }
+  log: { model: streaming/log }
+  worker: { model: streaming/consumer, params: { log: log, maxDeliveries: 1 }, versions: { v2: { errors: 100% } } }
+  deploy: { model: releases/rollout, params: { group: worker, version: v2, at: 5s } }
+clients:
+  users: { target: api, arrivals: constant(2/s) }`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { notes } = resultOf(read.scenario);
+  expect(warningsIn(notes).join()).toContain(' 0 % of the requests and 100 % of the attempts');
+  expect(notes!.map(({ text }) => text).join(' ')).toMatch(/\b0 requests and [1-9]\d* attempts/);
 });

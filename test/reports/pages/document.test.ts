@@ -8,10 +8,12 @@ import {
 } from '../../../reports/pages/decision-overviews.js';
 import { writeDocument } from '../../../reports/pages/document.js';
 import { type Overview, resultPage, signOf } from '../../../reports/pages/overview.js';
-import { blocksOf } from '../../../reports/pages/page.js';
+import { blocksOf, type ChartBlock } from '../../../reports/pages/page.js';
+import { runOverview } from '../../../reports/pages/run-overview.js';
 import type { ExpectationResult } from '../../../src/analysis/results/result.js';
 import { resourcesOf } from '../../../src/experiment/explain/utilisation.js';
 import { settingText } from '../../../src/experiment/search/sweep.js';
+import { advised } from '../../support/advice.js';
 import { evaluated } from '../../support/evaluated.js';
 import { comparison, sizing } from './fixture-decisions.js';
 
@@ -84,4 +86,56 @@ faults: [ { at: 8s, slow: api, by: 4, for: 3s } ]`);
     resourcesOf(scenario, metrics, [], undefined, isAtPeak)[0]!.utilisation;
   expect(utilisation(true)).toBeCloseTo(0.8, 1);
   expect(utilisation(false)).toBeCloseTo(0.3, 1);
+});
+
+const documentOf = (overview: Overview): string =>
+  writeDocument(
+    'Title',
+    [{ ...pageOf(overview), version: '1', scenarios: [], overrides: [], assumptions: [] }],
+    () => undefined,
+  ).get('report.md')!;
+
+test('a document has the latency breakdown of a latency bound, and no cell that refers to the screen', async () => {
+  const data = await advised(
+    `duration: 10s
+runs: 2
+nodes: { api: { model: service, params: { operations: [ wait 7ms ] } } }
+clients:
+  a: { target: api, arrivals: constant(100/s) }
+  b: { target: api, arrivals: constant(100/s) }
+expect: [ p50(a) < 1s ]`,
+    {},
+    { advice: false },
+  );
+  const chart = (name: string): ChartBlock => ({ kind: 'chart', name, svg: '', finding: name, question: '', howToRead: '', notes: [] });
+  const drawn = {
+    charts: [chart('expectation'), chart('throughput')],
+    system: [chart('critical-path')],
+    missing: [],
+  };
+  const overview = runOverview(data, drawn);
+  const slowest = overview.findings.find(({ isExplanation }) => isExplanation)!;
+  const others = ['A', 'B', 'C', 'D', 'E'].map((label) => ({ label, text: `Finding ${label}.` }));
+  const text = documentOf({ ...overview, findings: [...others, slowest] });
+  expect(text.match(/(?<=charts\/1-)[\w-]+/g)).toEqual(['expectation', 'critical-path']);
+  expect([slowest.label, 'Finding E'].map((each) => text.includes(each))).toEqual([true, false]);
+  expect(overview.numbers!.table.rows[0]![3]!.text).toBe('see above');
+  expect(text).toMatch(/\| a \| [^|]+ \| 100 % \| 9\.00 ms \|/);
+});
+
+test('a document gives the reason of an inconclusive design without options', () => {
+  const base = comparison();
+  const expectation = {
+    text: 'availability > 99.9%',
+    verdict: 'inconclusive',
+    observed: '100 %',
+    metric: { bound: 0.999, unit: 'ratio' },
+    reason: { kind: 'too few', limit: 0.99, needed: 3000, runsNeeded: 30 },
+  } as ExpectationResult;
+  const a = { ...base.a, verdict: 'inconclusive', reasons: [{ kind: 'expectation', expectation }] } as const;
+  const overview = comparisonOverview({ ...base, a });
+  const reason = overview.findings.find(({ text }) => text.includes('--runs 30'))!;
+  const text = documentOf({ ...overview, findings: [reason] });
+  expect(text).toContain('the true share may be');
+  expect(text).not.toContain('--runs 30');
 });
