@@ -114,9 +114,14 @@ function memoryText({ pods = [], seeds, expectations }: Result): string | undefi
   return `a node of ${most.group} uses up to ${formatBytes(most.peak)} of its ${formatBytes(most.limit)}${seed}`;
 }
 
-const isOfLatency = ({ expectations, rows }: Result): boolean =>
-  expectations.length === 0 ||
-  expectations.some(({ metric }) => metric?.unit === 'ms' && clientNames(rows).includes(metric.row.of));
+function isOfLatency({ expectations, rows, system }: Result): boolean {
+  const journeys = (system?.paths ?? []).flatMap(({ isEndToEnd, client }) => (isEndToEnd ? client : []));
+  const subjects = [...clientNames(rows), ...journeys];
+  return (
+    expectations.length === 0 ||
+    expectations.some(({ metric }) => metric?.unit === 'ms' && subjects.includes(metric.row.of))
+  );
+}
 
 const yearlyText = (yearly: NonNullable<Result['yearly']>): string =>
   `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`;

@@ -50,7 +50,7 @@ test('a timeout is a guess unless it is stated, and balancing is one only with s
   expect([TIMEOUT, BALANCE].map((each) => plain.guessed.includes(each))).toEqual([true, false]);
   expect([TIMEOUT, BALANCE].map((each) => stated.guessed.includes(each))).toEqual([false, true]);
   const [note] = unknownNotes(plain.scenario);
-  expect(note!.indexOf(TIMEOUT)).toBeGreaterThan(note!.indexOf('clients.users.arrivals'));
+  expect(['timeout', TIMEOUT].map((each) => note!.includes(each))).toEqual([true, false]);
 });
 
 test.each([

@@ -7,7 +7,7 @@ import type { Setting } from '../../src/scenario/settings.js';
 import { models } from '../support/small-scenario.js';
 import { imported } from './imported.js';
 
-const CORES = 'nodes.api.params.cores';
+const RATE = 'clients.users.arrivals';
 const { text, scenario } = imported(`apiVersion: apps/v1
 kind: Deployment
 metadata: { name: api }
@@ -23,15 +23,15 @@ function guessedIn(changed: string, settings?: Setting[]) {
 }
 
 test('a guess ends when the file or a setting replaces its value', () => {
-  expect(guessedIn(text)).toContain(CORES);
-  expect(guessedIn(text, [{ path: 'nodes.api.count', value: '2' }])).toContain(CORES);
-  expect(guessedIn(text.replace('cores: 1', 'cores: 2'))).not.toContain(CORES);
-  expect(guessedIn(text, [{ path: CORES, value: '1' }])).not.toContain(CORES);
+  expect(guessedIn(text)).toContain(RATE);
+  expect(guessedIn(text, [{ path: 'nodes.api.count', value: '2' }])).toContain(RATE);
+  expect(guessedIn(text.replace('arrivals: poisson(10', 'arrivals: poisson(20'))).not.toContain(RATE);
+  expect(guessedIn(text, [{ path: RATE, value: 'poisson(10/s)' }])).not.toContain(RATE);
 });
 
 test('an answer names a guess, unless its search varies that setting', () => {
-  expect(unknownNotes(scenario).join()).toContain(CORES);
-  expect(unknownNotes(scenario, [CORES]).join()).not.toContain(CORES);
+  expect(unknownNotes(scenario).join()).toContain(RATE);
+  expect(unknownNotes(scenario, [RATE]).join()).not.toContain(RATE);
 });
 
 test('guesses survive printing', () => {

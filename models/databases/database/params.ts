@@ -144,7 +144,7 @@ export const checkParams = (p: Params, nodes: number | undefined) => [
   rule(
     p.replication === 'sync' && nodes === 1,
     'replication',
-    'the value async, because a database of one node has no replica to wait for (raise count to add replicas)',
+    'the default value, because a database of one node has no replica to wait for (raise count to add replicas)',
     'count',
   ),
   ...(['pollEvery', 'checkpointEvery', 'backoff', 'waitTimeout', 'backupEvery'] as const).map((param) =>

@@ -169,7 +169,8 @@ function graphOf(diagram: Diagram) {
       const needed = Math.max(
         TEXT_LEFT + textWidth(group.name, NAME_SIZE, 'bold'),
         // A box does not widen to name its kind beside the queue of a moment.
-        TEXT_LEFT + widest(windows.map((at) => groupLine(group, at, fitsIn(at === undefined ? NODE_WIDTH_MAX : 0)))),
+        TEXT_LEFT +
+          widest(windows.map((at) => groupLine(group, at, fitsIn(at === undefined ? NODE_WIDTH_MAX : 0)))),
         PADDING + widest([...faults, cause ?? '']),
         PADDING + textWidth(`${busiest?.label ?? ''}  100 %`, TEXT_SIZE) + 6,
         ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),

@@ -46,7 +46,14 @@ test('a document has each answer, one diagram, each assumption once, and the com
     '## 3\\. Is the shop fast enough? (with users arrivals = poisson(60/s))',
   ]);
   const charts = Array.from(markdown.matchAll(/\]\((charts\/.*)\)/g), ([, path]) => path!);
-  expect(charts.map((path) => path.includes('system-graph'))).toEqual([true, false, false, false]);
+  expect(charts.map((path) => /system-graph|critical-path/.exec(path)?.[0] ?? 'proof')).toEqual([
+    'system-graph',
+    'proof',
+    'critical-path',
+    'proof',
+    'proof',
+    'critical-path',
+  ]);
   for (const path of charts) expect(read(`out/report/${path}`)).toMatch(/^<svg/);
   expect(markdown.match(/(?<=^\| )(Load|Nodes).*?(?= \|)/gm)).toEqual([
     'Load from users',

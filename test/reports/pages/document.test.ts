@@ -99,7 +99,9 @@ test('a document has the latency breakdown of a latency bound, and no cell that 
   const data = await advised(
     `duration: 10s
 runs: 2
-nodes: { api: { model: service, params: { operations: [ wait 7ms ] } } }
+nodes:
+  api: { model: service, params: { operations: [ call db ] } }
+  db: { model: service, params: { operations: [ wait exponential(7ms) ] } }
 clients:
   a: { target: api, arrivals: constant(100/s) }
   b: { target: api, arrivals: constant(100/s) }
@@ -107,7 +109,15 @@ expect: [ p50(a) < 1s ]`,
     {},
     { advice: false },
   );
-  const chart = (name: string): ChartBlock => ({ kind: 'chart', name, svg: '', finding: name, question: '', howToRead: '', notes: [] });
+  const chart = (name: string): ChartBlock => ({
+    kind: 'chart',
+    name,
+    svg: '',
+    finding: name,
+    question: '',
+    howToRead: '',
+    notes: [],
+  });
   const drawn = {
     charts: [chart('expectation'), chart('throughput')],
     system: [chart('critical-path')],
@@ -120,7 +130,7 @@ expect: [ p50(a) < 1s ]`,
   expect(text.match(/(?<=charts\/1-)[\w-]+/g)).toEqual(['expectation', 'critical-path']);
   expect([slowest.label, 'Finding E'].map((each) => text.includes(each))).toEqual([true, false]);
   expect(overview.numbers!.table.rows[0]![3]!.text).toBe('see above');
-  expect(text).toMatch(/\| a \| [^|]+ \| 100 % \| 9\.00 ms \|/);
+  expect(text).toMatch(/\| a \| [^|]+ \| 100 % \| [\d.]+ ms \|/);
 });
 
 test('a document gives the reason of an inconclusive design without options', () => {

@@ -7,6 +7,10 @@ import { measuredInputs } from './inputs.js';
 /** The number of reasons for guesses that an answer quotes. It only names the settings of the others. */
 const REASONS_MAX = 5;
 
+/** Nearly every caller has these settings, so an answer names only the keys that are guessed. */
+const policyKeyOf = ({ setting }: { readonly setting: string }): string | undefined =>
+  /^(?:clients|nodes\.[^.]+\.calls)\.[^.]+\.(timeout|balance|keys)$/.exec(setting)?.[1];
+
 /** @param varied the paths that the command sets itself */
 export function unknownNotes(scenario: Scenario, varied: readonly string[] = []): readonly string[] {
   const paths = (scenario.unknown ?? []).filter((path) => !varied.includes(path));
@@ -19,11 +23,13 @@ export function unknownNotes(scenario: Scenario, varied: readonly string[] = [])
 function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): readonly string[] {
   const open = guesses.filter(({ setting }) => !varied.includes(setting));
   if (open.length === 0) return [];
-  // The other guesses concern the question and the callers' policies, which the reader knows better than the system.
-  const isOfSystem = ({ setting }: { setting: string }) => Number(/^nodes\.[^.]+\.(?!calls\.)/.test(setting));
+  // The other guesses concern the question, which the reader knows better than the system.
+  const isOfSystem = ({ setting }: { setting: string }) => Number(setting.startsWith('nodes.'));
   const all = [
     ...groupedBy(
-      open.toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),
+      open
+        .filter((each) => policyKeyOf(each) === undefined)
+        .toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),
       ({ reason }) => reason,
     ),
   ];
@@ -32,12 +38,14 @@ function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): read
       some.flatMap(([, own]) => own.map(({ setting }) => setting)),
       3,
     );
+  const unquoted = [
+    ...(all.length > REASONS_MAX ? [settingsOf(all.slice(REASONS_MAX))] : []),
+    ...new Set(open.flatMap((each) => policyKeyOf(each) ?? [])),
+  ];
   const sentences = [
     `This answer depends on ${open.length === 1 ? 'a guess' : `${open.length} guesses`}`,
     ...all.slice(0, REASONS_MAX).map((each) => `${each[0].replace(/\.$/, '')} (${settingsOf([each])})`),
-    ...(all.length > REASONS_MAX
-      ? [`For ${settingsOf(all.slice(REASONS_MAX))}, see unknown in the file`]
-      : []),
+    ...(unquoted.length > 0 ? [`For ${listed(unquoted)}, see unknown in the file`] : []),
   ];
   return [sentences.join('. ')];
 }
