@@ -7,7 +7,7 @@ import type { Setting } from '../../src/scenario/settings.js';
 import { models } from '../support/small-scenario.js';
 import { imported } from './imported.js';
 
-const RATE = 'clients.users.arrivals';
+const WORK = 'nodes.api.params.operations';
 const { text, scenario } = imported(`apiVersion: apps/v1
 kind: Deployment
 metadata: { name: api }
@@ -23,15 +23,15 @@ function guessedIn(changed: string, settings?: Setting[]) {
 }
 
 test('a guess ends when the file or a setting replaces its value', () => {
-  expect(guessedIn(text)).toContain(RATE);
-  expect(guessedIn(text, [{ path: 'nodes.api.count', value: '2' }])).toContain(RATE);
-  expect(guessedIn(text.replace('arrivals: poisson(10', 'arrivals: poisson(20'))).not.toContain(RATE);
-  expect(guessedIn(text, [{ path: RATE, value: 'poisson(10/s)' }])).not.toContain(RATE);
+  expect(guessedIn(text)).toContain(WORK);
+  expect(guessedIn(text, [{ path: 'nodes.api.count', value: '2' }])).toContain(WORK);
+  expect(guessedIn(text.replace('exponential(10ms)', '2ms'))).not.toContain(WORK);
+  expect(guessedIn(text, [{ path: WORK, value: 'compute exponential(10ms)' }])).not.toContain(WORK);
 });
 
 test('an answer names a guess, unless its search varies that setting', () => {
-  expect(unknownNotes(scenario).join()).toContain(RATE);
-  expect(unknownNotes(scenario, [RATE]).join()).not.toContain(RATE);
+  expect(unknownNotes(scenario).join()).toContain(WORK);
+  expect(unknownNotes(scenario, [WORK]).join()).not.toContain(WORK);
 });
 
 test('guesses survive printing', () => {
