@@ -31,9 +31,9 @@ export function reasonText(reason: Reason): string {
         ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
         : `runs are too short; each would have to last ${formatDuration(reason.needs_s * SECOND)}`;
     case 'never due':
-      return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period. To include it, use --set duration=${reason.needs_s}s`;
+      return `${reasonFact(reason)}. To include it, use --set duration=${reason.needs_s}s`;
     case 'slowing':
-      return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before. To see whether the delay grows without bound, use --set duration=${reason.needs_s}s`;
+      return `${reasonFact(reason)}. To see whether the delay grows without bound, use --set duration=${reason.needs_s}s`;
     case 'no success':
       return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
     case 'idle fault':
@@ -57,8 +57,18 @@ export function reasonText(reason: Reason): string {
 
 /** Like {@link reasonText}, without the advice on options. */
 export function reasonFact(reason: Reason): string {
-  if (reason.kind === 'expectation') return `${reason.expectation.text}: ${causeText(reason.expectation)}`;
-  return reason.kind === 'unclear backlog' ? unclearTrendFact(reason) : reasonText(reason);
+  switch (reason.kind) {
+    case 'expectation':
+      return `${reason.expectation.text}: ${causeText(reason.expectation)}`;
+    case 'unclear backlog':
+      return unclearTrendFact(reason);
+    case 'never due':
+      return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period`;
+    case 'slowing':
+      return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before`;
+    default:
+      return reasonText(reason);
+  }
 }
 
 export function huntReasonText(reason: HuntReason): string {

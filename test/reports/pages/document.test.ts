@@ -107,7 +107,7 @@ clients:
   b: { target: api, arrivals: constant(100/s) }
 expect: [ p50(a) < 1s ]`,
     {},
-    { advice: false },
+    { advice: false, follow: 'system' },
   );
   const chart = (name: string): ChartBlock => ({
     kind: 'chart',
