@@ -6,8 +6,13 @@ import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { SECOND } from '../src/kernel/time.js';
-import { dilutionTexts, earlierBacklogTexts, expectationReasonText } from './expectation-reason.js';
-import { exemptText, growingReasonText, unclearTrendText } from './steadiness-text.js';
+import {
+  causeText,
+  dilutionTexts,
+  earlierBacklogTexts,
+  expectationReasonText,
+} from './expectation-reason.js';
+import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
 export function reasonText(reason: Reason): string {
   switch (reason.kind) {
@@ -30,9 +35,9 @@ export function reasonText(reason: Reason): string {
         ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
         : `runs are too short; each would have to last ${formatDuration(reason.needs_s * SECOND)}`;
     case 'never due':
-      return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period. To include it, use --set duration=${reason.needs_s}s`;
+      return `${reasonFact(reason)}. To include it, use --set duration=${reason.needs_s}s`;
     case 'slowing':
-      return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before. To see whether the delay grows without bound, use --set duration=${reason.needs_s}s`;
+      return `${reasonFact(reason)}. To see whether the delay grows without bound, use --set duration=${reason.needs_s}s`;
     case 'no success':
       return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
     case 'idle fault':
@@ -51,6 +56,22 @@ export function reasonText(reason: Reason): string {
       return `interrupted after ${formatCount(reason.done)} of ${formatCount(reason.requested, 'run')}${reason.passed ? ', which passed' : ''}`;
     case 'shortened':
       return `interrupted during the first run; this preliminary result covers the first ${formatCount(reason.covered_s)} of ${formatCount(Math.round(reason.duration_s))} s`;
+  }
+}
+
+/** Like {@link reasonText}, without the advice on options. */
+export function reasonFact(reason: Reason): string {
+  switch (reason.kind) {
+    case 'expectation':
+      return `${reason.expectation.text}: ${causeText(reason.expectation)}`;
+    case 'unclear backlog':
+      return unclearTrendFact(reason);
+    case 'never due':
+      return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period`;
+    case 'slowing':
+      return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before`;
+    default:
+      return reasonText(reason);
   }
 }
 

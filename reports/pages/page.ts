@@ -93,6 +93,8 @@ export interface Remark {
   readonly text: string;
   /** What a design document says in place of `text`, which has advice on the command line. Null if it says nothing. */
   readonly fact?: string | null;
+  /** Set if the text explains the answer, so that a design document keeps it whatever its priority. */
+  readonly isExplanation?: boolean;
   /** Set if the text is a command to copy, which is never wrapped. */
   readonly isCommand?: true;
   /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */
@@ -139,6 +141,8 @@ export interface Cell {
   readonly text: string;
   /** A shorter text for use on a terminal. */
   readonly brief?: string;
+  /** What a design document says in place of `text`, which refers to another line of the screen. */
+  readonly fact?: string;
   /** Colours the cell by its verdict. */
   readonly verdict?: Verdict;
   /** A note in small type after the text. */
@@ -148,6 +152,8 @@ export interface Cell {
 }
 
 export interface ChartBlock {
+  /** Set if the chart explains the answer, so that a design document shows it after the chart that proves the answer. */
+  readonly isExplanation?: boolean;
   readonly kind: 'chart';
   readonly name: string;
   /** The title that is drawn in the chart. */

@@ -14,7 +14,7 @@ import {
 } from 'yaml';
 import type { Json } from '../kernel/json.js';
 
-type Path = readonly string[];
+export type Path = readonly string[];
 
 /** A value with a comment. It may occur anywhere inside a value of the draft. */
 export class Commented {
@@ -68,6 +68,16 @@ export class Draft {
     this.guesses.set(path.join('.'), { path, reason: before === undefined ? reason : `${before} ${reason}` });
   }
 
+  /** Records a guess that a measurement contradicts. It comes first, because an answer may have room for only a few. */
+  guessFirst(path: Path, reason: string): void {
+    this.guess(path, reason);
+    for (const [key, other] of [...this.guesses]) {
+      if (key === path.join('.')) continue;
+      this.guesses.delete(key);
+      this.guesses.set(key, other);
+    }
+  }
+
   /** Writes lines of comment above a mapping. */
   comment(path: Path, lines: readonly string[]): void {
     const node = this.document.getIn(path, true);
@@ -95,8 +105,10 @@ export class Draft {
     return node;
   }
 
-  text(): string {
+  /** @param omitted the paths of values to leave out, for a trial run */
+  text(omitted: readonly Path[] = []): string {
     const document = this.document.clone();
+    for (const path of omitted) document.deleteIn(path);
     const unknown = [
       ...Array.from(this.unknown, ([path, { what }]) => new Commented(path, what)),
       ...Array.from(this.guesses, ([setting, { path, reason }]) => ({
