@@ -243,6 +243,9 @@ export interface ScheduleRecord {
    */
   readonly ended: number;
   readonly failed: number;
+  /** The periods that began in the measured time, and those of them in which no node started a run. */
+  readonly due: number;
+  readonly missed: number;
   /** Whether the later runs at some node outlast the period, and each takes longer than the one before. */
   readonly isSlowing: boolean;
 }

@@ -141,6 +141,8 @@ export const followsSchedule =
 export interface Meta {
   /** The `operationSeed` of the original request, if this request replays one. It is kept under every call policy. */
   readonly operationSeed?: number;
+  /** Set on a delivery if the sender has already forgotten the message. Its stage then ends with the response. */
+  readonly isOnlyAttempt?: true;
   /** The entries that a service copies to the calls that its steps make; see {@link defineInheritedMeta}. */
   readonly inherited?: Readonly<Record<string, unknown>>;
   readonly [slot: string]: unknown;

@@ -255,6 +255,29 @@ test('execution that outlasts the run is billed until its end', () => {
   );
 });
 
+test('an invocation that times out is billed until then', () => {
+  const work = { model: 'service', params: { operations: ['wait 1h'] } };
+  const others = { lambda: { model: 'scaling/function', params: { upstream: 'work', timeout: '500ms' } } };
+  const more = { work: { price: { execution: '$1/h' } }, expect: ['cost < $1/month'] };
+  const { evaluations } = evaluated(textOf({ work, others, target: 'lambda' }, more));
+  expect(evaluations[0]!.value! / 730).toBeCloseTo(10 * 0.5, 0.7);
+});
+
+test.each(['message of a queue', 'record of a consumer'])('a %s that is rejected is an error', (name) => {
+  const kind = KINDS[name]!;
+  const params = { ...kind.work.params, operations: ['respond no'] };
+  expect(evaluated(textOf(kind, { work: { params }, expect: ['errors(work) > 99%'] })).verdicts).toEqual([
+    'pass',
+  ]);
+});
+
+test('periods in which no node starts a job are counted', () => {
+  const missedWith = (faults: object[]) =>
+    evaluated(textOf(KINDS['scheduled job']!, { faults })).record.schedules![0]!;
+  expect(missedWith([{ at: '30050ms', crash: 'work' }])).toMatchObject({ due: 500, missed: 299 });
+  expect(missedWith([]).missed).toBe(0);
+});
+
 test('every model is in the table, or is known to work only for requests', () => {
   const groups = Object.values(KINDS).flatMap(({ work, others = {} }) => [work, ...Object.values(others)]);
   const covered = new Set([...groups.map((group) => (group as Kind['work']).model), ...OF_REQUESTS]);

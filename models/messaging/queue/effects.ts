@@ -67,7 +67,11 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
   const { consumer, message, redelivered, tag } = delivery;
   const { ack, renewEvery } = ctx.params;
   const id = state.epoch + tag;
-  ctx.send(consumer, requestOf(message, id, redelivered, undefined, ctx.self));
+  const request = requestOf(message, id, redelivered, undefined, ctx.self);
+  ctx.send(
+    consumer,
+    ack === 'auto' ? { ...request, meta: { ...request.meta, isOnlyAttempt: true } } : request,
+  );
   ctx.count('delivered');
   ctx.measure('redelivered', redelivered);
   if (redelivered) ctx.sometimes('a message is redelivered');

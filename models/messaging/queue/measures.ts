@@ -68,10 +68,11 @@ export function measureAge(
   now: Instant,
 ): void {
   const { measuredOperations: measured, ack } = queue.setup.params;
-  if (name === 'done' && ack === 'auto') return;
+  // Without acknowledgements there is no `done`, but a message that is never delivered still counts from end to end.
+  const measure = name === 'done' && ack === 'auto' ? 'end-to-end' : name;
   const { id, f, key, publishedAt } = message;
   if (measured.length === 0 || measured.includes(f))
-    to.measure(name, Math.max(0, now - publishedAt), name === 'done' ? { key, message: id } : { key });
+    to.measure(measure, Math.max(0, now - publishedAt), name === 'done' ? { key, message: id } : { key });
 }
 
 /**

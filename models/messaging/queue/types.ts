@@ -163,7 +163,7 @@ export interface Broker {
   state: State;
   messages: QueueMessage;
   sends: Ping;
-  measures: 'done' | 'wait' | 'length' | 'redelivered';
+  measures: 'done' | 'end-to-end' | 'wait' | 'length' | 'redelivered';
   conditions: Condition;
 }
 

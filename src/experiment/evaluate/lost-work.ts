@@ -10,7 +10,7 @@ import { groupsCalledBy } from '../../scenario/called-groups.js';
 import { type Expectation, groupOf, withoutWindow } from '../../scenario/expectations/index.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
-import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
+import { isOfWholeGroup } from '../../sim/world/part-measures.js';
 import type { RunSummary } from '../run/summary.js';
 
 type Runs = readonly Pick<RunSummary, 'measures' | 'schedules'>[];
@@ -35,7 +35,11 @@ export function lostWorkWarnings(scenario: Scenario, runs: Runs): string[] {
 
 /** Lists the losses that no expectation covers, the largest share first. */
 export const lostWorkOf = (scenario: Scenario, runs: Runs): readonly LostWork[] =>
-  [...scenario.nodes.flatMap((group) => lostMessages(group, scenario, runs)), ...failedRuns(scenario, runs)]
+  [
+    ...scenario.nodes.flatMap((group) => lostMessages(group, scenario, runs)),
+    ...failedRuns(scenario, runs),
+    ...missedStarts(scenario, runs),
+  ]
     .filter(({ share }) => share > 0)
     .sort((a, b) => b.share - a.share);
 
@@ -62,12 +66,20 @@ const failedRuns = (scenario: Scenario, runs: Runs): LostWork[] =>
     return { of: `${group}.${operation}`, share, items: 'scheduled runs', fate: 'failed' };
   });
 
+/** A bound on what the runs of a job do says nothing about runs that never start. Only a family's expectation can. */
+const missedStarts = ({ expect, observe }: Scenario, runs: Runs): LostWork[] =>
+  (runs[0]?.schedules ?? []).flatMap(({ group, operation }, i) => {
+    if ([...expect, ...observe].some((each) => each.kind === 'own' && groupOf(each) === group)) return [];
+    const total = (field: 'due' | 'missed') => sumOf(runs, ({ schedules }) => schedules![i]![field]);
+    const share = total('missed') / total('due');
+    return { of: `${group}.${operation}`, share, items: 'periods', fate: 'had no run' };
+  });
+
 /** Whether an expectation is about one of the groups. A cost says nothing about losses, nor do most measures. */
 function isCovered({ expect, observe }: Scenario, groups: readonly string[], measures: readonly string[]) {
-  const { errors, availability } = measuresOfPart(WHOLE_GROUP);
   const seesLosses = (each: Expectation) =>
     each.kind === 'measured'
-      ? [...measures, errors, availability].includes(each.measure)
+      ? measures.includes(each.measure) || isOfWholeGroup(each.measure)
       : each.kind !== 'cost';
   return [...expect, ...observe].some(
     (each) => groups.includes(groupOf(each)) && seesLosses(withoutWindow(each)),

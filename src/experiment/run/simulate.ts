@@ -127,11 +127,8 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const control = deploy(world, scenario, models);
   sliced?.measures(world.measures);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
-  const { clients, live, byClass } = addClientGroups(world, scenario, options, {
-    needs,
-    sliced,
-    faultySince,
-  });
+  const recording = { needs, sliced, faultySince };
+  const { clients, live, byClass } = addClientGroups(world, scenario, options, recording);
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   options.steer?.(world);

@@ -29,6 +29,7 @@ import {
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { END_TO_END } from '../../model/end-to-end.js';
+import { isOfWholeGroup } from '../../sim/world/part-measures.js';
 import { SUCCEEDED_MIN } from './bound.js';
 import { type Compared, holds } from './holds.js';
 import type { MeasureMetric } from './metrics.js';
@@ -128,7 +129,10 @@ function evaluateDecided(
 ): Evaluation {
   const { group, measure, metric, unit, bound } = expectation;
   const count = sizeOf(metrics);
-  if (count === 0) return nothingChecked(`${group}.${measure} was never measured`);
+  if (count === 0)
+    return nothingChecked(
+      isOfWholeGroup(measure) ? `${group} did no work` : `${group}.${measure} was never measured`,
+    );
   const missing = whyMissing(expectation, metrics);
   if (missing !== undefined)
     return holds(expectation, Infinity)

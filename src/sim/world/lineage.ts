@@ -7,6 +7,7 @@
  */
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import { isSuccess } from '../../model/control-plane.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { enqueues } from '../../model/extensions.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
@@ -22,15 +23,17 @@ export interface Stage {
   readonly upstream: ReadonlySet<string> | undefined;
 }
 
+type State = 'finished' | 'pending' | 'lost';
+
 /** The work of one stage, or the actions of one kind. */
 interface Tally {
   /** The group from which this work leads on. */
   readonly group: string;
   finished: number;
-  /** The work that has failed for good, or that remains at the end of the run. `causes` are the attempts at it. */
+  /** The work that has failed, that remains at the end of the run, or that could not publish. `causes` are the attempts at it. */
   readonly unfinished: {
     readonly since: Instant;
-    readonly isLost: boolean;
+    readonly state: State;
     readonly causes: readonly Cause[];
   }[];
   /** How many messages of each later stage descend from this work. */
@@ -47,6 +50,8 @@ export class Lineage implements LineageHooks {
   private readonly open = new Map<number, Cause>();
   /** The stores that these requests have reached, for those that publish a message. */
   private readonly publishing = new Map<number, string>();
+  /** The stage and the message of each delivery that its stage has forgotten, by the id of its request. */
+  private readonly onlyAttempts = new Map<number, readonly [stage: string, message: number]>();
   /** Each message in the last store that it has reached, by id. */
   private readonly messages = new Map<number, Stored>();
   /** The actions in progress, by `operationSeed`. */
@@ -72,7 +77,7 @@ export class Lineage implements LineageHooks {
   actionBegan(seed: number, group: string, operation: string, since: Instant): Cause {
     const source = `${group}.${operation}`;
     this.tallyOf(source, group);
-    return put(this.actions, seed, { since, source, published: [], traced: undefined });
+    return put(this.actions, seed, { since, source, published: [], awaited: [], traced: undefined });
   }
 
   actionEnded(seed: number, isOk: boolean): void {
@@ -80,14 +85,13 @@ export class Lineage implements LineageHooks {
     if (cause === undefined) return;
     this.actions.delete(seed);
     const tally = this.tallies.get(cause.source)!;
-    if (isOk) tally.finished++;
-    else tally.unfinished.push({ since: cause.since, isLost: !this.isOver, causes: [cause] });
+    this.count(tally, cause.since, [cause], isOk ? 'finished' : this.isOver ? 'pending' : 'lost');
   }
 
-  sent(from: NodeId, message: Message): void {
+  sent(from: NodeId, to: NodeId, message: Message): void {
     if (message.kind === 'reply') this.responded(message as Reply);
     if (message.kind !== 'request') return;
-    const { id, parent, operationSeed } = message as Request;
+    const { id, f, parent, operationSeed, meta } = message as Request;
     const { group } = this.world.nodes[from]!;
     const cause =
       group.model === undefined
@@ -95,14 +99,29 @@ export class Lineage implements LineageHooks {
         : parent === undefined
           ? this.handling(group.name, operationSeed)
           : this.open.get(parent);
-    if (cause !== undefined && !this.open.has(id)) this.open.set(id, cause);
+    if (cause === undefined || this.open.has(id)) return;
+    this.open.set(id, cause);
+    if (meta?.isOnlyAttempt && parent === undefined) this.onlyAttempts.set(id, [group.name, operationSeed]);
+    const callee = this.world.nodes[to]!.group;
+    if (this.isPublish(callee, f) && !cause.awaited.includes(callee.name)) cause.awaited.push(callee.name);
   }
 
   private responded({ id, status }: Reply): void {
     const store = this.publishing.get(id);
-    if (store !== undefined && status === 'ok') this.open.get(id)?.published.push(store);
+    const cause = this.open.get(id);
+    if (cause !== undefined && store !== undefined && isSuccess(status)) {
+      cause.awaited = cause.awaited.filter((each) => each !== store);
+      if (status === 'ok') cause.published.push(store);
+    }
     this.publishing.delete(id);
     this.ended(id);
+    const only = this.onlyAttempts.get(id);
+    if (only !== undefined && this.onlyAttempts.delete(id))
+      this.finished(...only, status === 'ok' ? 0 : Infinity);
+  }
+
+  private isPublish({ name, model }: Node['group'], f: string): boolean {
+    return this.stores.has(name) && (enqueues.of(model) === true || !this.world.kinds.isRead(f));
   }
 
   beganOwn({ group }: Node, request: Request): void {
@@ -122,9 +141,9 @@ export class Lineage implements LineageHooks {
   began(node: Node, { id, f, operationSeed }: Request): void {
     const cause = this.open.get(id);
     if (cause === undefined) return;
-    const { spans, kinds } = this.world;
-    const { name: store, model } = node.group;
-    const isStored = this.stores.has(store) && (enqueues.of(model) === true || !kinds.isRead(f));
+    const { spans } = this.world;
+    const store = node.group.name;
+    const isStored = this.isPublish(node.group, f);
     const stored = isStored
       ? (this.find(operationSeed, store) ?? this.add(operationSeed, store, cause))
       : undefined;
@@ -150,6 +169,7 @@ export class Lineage implements LineageHooks {
   end(): void {
     this.isOver = true;
     for (const seed of this.actions.keys()) this.actionEnded(seed, false);
+    for (const only of this.onlyAttempts.values()) this.finished(...only, 0);
   }
 
   /**
@@ -162,13 +182,16 @@ export class Lineage implements LineageHooks {
       for (const [source, { group, finished, unfinished, descendants }] of this.tallies) {
         if (source === name || upstream?.has(group) !== true) continue;
         const hasLedOn = ({ published }: Cause) => published.some((store) => upstream.has(store));
-        const stuck = unfinished.filter(({ causes }) => !causes.some(hasLedOn));
+        const hasTried = ({ awaited }: Cause) => awaited.some((store) => upstream.has(store));
+        const stuck = unfinished.filter(
+          ({ state, causes }) => !causes.some(hasLedOn) && (state !== 'finished' || causes.some(hasTried)),
+        );
         const passed = finished + unfinished.length - stuck.length;
         const share = passed === 0 ? 1 : (descendants.get(name) ?? 0) / passed;
         let due = 0.5;
-        for (const { since, isLost } of stuck)
+        for (const { since, state } of stuck)
           for (due += share; due >= 1; due--)
-            measures.noteSince(name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
+            measures.noteSince(name, END_TO_END, since, state === 'pending' ? kernel.now - since : Infinity);
       }
   }
 
@@ -187,9 +210,8 @@ export class Lineage implements LineageHooks {
     }
     const { since } = message.publishedBy;
     const tally = this.tallyOf(name, name);
-    if (isFinished) tally.finished++;
-    else
-      tally.unfinished.push({ since, isLost, causes: message.handledBy.filter((by) => by.source === name) });
+    const causes = message.handledBy.filter((by) => by.source === name);
+    this.count(tally, since, causes, isFinished ? 'finished' : isLost ? 'lost' : 'pending');
     if (stage.upstream === undefined) return;
     measures.noteSince(name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
     for (let by: Cause | undefined = message.publishedBy; by !== undefined; by = by.message?.publishedBy) {
@@ -197,6 +219,12 @@ export class Lineage implements LineageHooks {
       descendants.set(name, (descendants.get(name) ?? 0) + 1);
     }
     if (isFinished) spans?.journeys.finished(name, message);
+  }
+
+  /** Work that ends well although a store has not confirmed its message may have lost that message. */
+  private count(tally: Tally, since: Instant, causes: readonly Cause[], state: State): void {
+    if (state === 'finished' && !causes.at(-1)?.awaited.length) tally.finished++;
+    else tally.unfinished.push({ since, state, causes });
   }
 
   private tallyOf(source: string, group: string): Tally {
@@ -212,7 +240,14 @@ export class Lineage implements LineageHooks {
     const store = this.stages.get(source)?.store;
     const message = store === undefined ? undefined : this.find(id, store);
     if (message === undefined) return undefined;
-    const cause = { since: message.publishedBy.since, message, source, published: [], traced: undefined };
+    const cause = {
+      since: message.publishedBy.since,
+      message,
+      source,
+      published: [],
+      awaited: [],
+      traced: undefined,
+    };
     message.handledBy.push(cause);
     return cause;
   }

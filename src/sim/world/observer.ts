@@ -74,6 +74,8 @@ export interface Cause {
   readonly source: string;
   /** The stores that have confirmed a message from it. */
   readonly published: string[];
+  /** The stores to which it has sent a message, and which have not answered it. */
+  awaited: string[];
   /** Data that the tracing observer attaches, if there is an observer. */
   traced: unknown;
 }

@@ -14,6 +14,9 @@ export const measuresOfPart = (part: string) => ({
 /** The part that stands for a whole node group, as in `errors(worker)`. No version can have this name. */
 export const WHOLE_GROUP = 'all work';
 
+export const isOfWholeGroup = (measure: string): boolean =>
+  Object.values(measuresOfPart(WHOLE_GROUP)).includes(measure);
+
 /** Declares the shares of all of a group's work that expectations bound. */
 export function wholeMeasures(bounded: readonly string[]): MeasuresSpec {
   const { errors, availability } = measuresOfPart(WHOLE_GROUP);

@@ -27,7 +27,6 @@ export interface Metered {
 interface Arrival {
   readonly at: Instant;
   readonly node: NodeId;
-  readonly incarnation: number;
 }
 
 /** The maximum number of unanswered requests of a group. Beyond it, the older half is forgotten and not billed. */
@@ -35,7 +34,7 @@ const UNANSWERED_MAX = 1_000_000;
 
 /**
  * Returns an observer whose result is the usage of each group until `end`. The execution of a request ends when
- * the node answers or forwards it, or when its sender cancels it. One that a process is still working on when the
+ * the node answers or forwards it, when its sender cancels it, or when the node ends. One that a process is still working on when the
  * run ends counts until then. Any other has no execution time.
  */
 export const usageObserver = (
@@ -63,23 +62,26 @@ export const usageObserver = (
       meter.arrivals.delete(id);
       meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival.at, meter.from));
     };
-    const begin = ({ id: node, incarnation }: ObservedNode, id: number, count: number) => {
+    const begin = ({ id: node }: ObservedNode, id: number, count: number) => {
       const meter = byNode[node];
       if (meter === undefined) return;
       if (isMeasured(meter)) meter.usage.requests += count;
       if (!meter.hasExecution || meter.arrivals.has(id)) return;
       if (meter.arrivals.size === UNANSWERED_MAX)
         meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
-      meter.arrivals.set(id, { at: now(), node, incarnation });
+      meter.arrivals.set(id, { at: now(), node });
     };
     return {
       received: (node, { id }) => begin(node, id, 1),
       beganOwn(node, { id, items = 1 }) {
-        // A crash may have cut off earlier work with this id.
-        byNode[node.id]?.arrivals.delete(id);
         begin(node, id, items);
       },
       endedOwn: (node, { id }) => finish(byNode[node.id], id),
+      changed({ id: node, mode }) {
+        const meter = byNode[node];
+        if (mode !== 'down' || meter === undefined) return;
+        for (const [id, arrival] of meter.arrivals) if (arrival.node === node) finish(meter, id);
+      },
       sent(from, to, message) {
         const { kind } = message;
         if (kind === CANCEL) finish(byNode[to], (message as Reply).id);
@@ -113,6 +115,4 @@ export const usageObserver = (
   });
 
 const inProgress = (arrivals: ReadonlyMap<number, Arrival>, { nodes }: World): number[] =>
-  [...arrivals].flatMap(([id, { node, incarnation }]) =>
-    nodes[node]!.incarnation === incarnation && nodes[node]!.processes?.requests ? id : [],
-  );
+  [...arrivals].flatMap(([id, { node }]) => (nodes[node]!.processes?.requests ? id : []));

@@ -59,7 +59,7 @@ export class Work {
     const error = this.reset.get(request);
     const result: CallResult =
       error === undefined ? given : { ok: false, status: 'unknown', error: unknownOutcome(error) };
-    const status = result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status;
+    const status = outcomeOf(request, result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status);
     node.group.responses?.responded(node.id, request, status, request.items ?? 1);
     if (status !== 'fail') node.gc?.ended(request.items ?? 1);
     this.countUnawaited(status, request.items ?? 1);
@@ -72,7 +72,8 @@ export class Work {
   }
 
   /** The node sends the response to a request, or a fault sends an error in its place. */
-  responded(node: Node, request: Request, status: Reply['status']): void {
+  responded(node: Node, request: Request, response: Reply['status']): void {
+    const status = outcomeOf(request, response);
     const { responses, model } = node.group;
     this.held?.release(request.id);
     if (node.gc !== undefined && status !== 'fail') node.gc.ended(1);
@@ -101,6 +102,10 @@ export class Work {
 
 const isDelivery = ({ parent, meta }: Request): boolean =>
   parent === undefined && meta?.operationSeed !== undefined;
+
+/** A negative response is an answer for a caller, but it rejects a message, which is then not processed. */
+const outcomeOf = (request: Request, status: Reply['status']): Reply['status'] =>
+  status === 'no' && isDelivery(request) ? 'fail' : status;
 
 /** The fault or defect that fails the work that has just arrived, if any. */
 export function failureOf({ failing }: Node, isOwn = false): FailBy | undefined {

@@ -251,7 +251,7 @@ export class World implements WorldCore {
     if (group === this.nodes[from]?.group && from !== to) group.peerMessages++;
     this.spans?.requests.sent(from, to, message);
     this.observers?.sent(from, to, message);
-    this.lineage?.sent(from, message);
+    this.lineage?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
     if (this.connections?.send(from, to, message) === true) return;
     const { kernel } = this;

@@ -151,6 +151,28 @@ test('a message that a full queue refuses never finishes', () => {
   expect(unfinished! / (unfinished! + values.length)).toBeCloseTo(1 - 4 / 10, 1);
 });
 
+test.each([
+  ['fails', '{ at: 20s, for: 20s, fail: resizer }', 'fail'],
+  ['hangs', '{ at: 30s, pause: resizer }', 'fail'],
+  ['works', '', 'pass'],
+])('behind a queue without acknowledgements, a consumer that %s is seen', (_, fault, verdict) => {
+  const run = evaluated(TWO_QUEUES, {
+    'nodes.first.params': '{ consumers: resizer, ack: auto }',
+    faults: `[${fault}]`,
+  });
+  const { values, unfinished = 0 } = measureOf(run, 'second')!;
+  expect(values.length + unfinished).toBeCloseTo(600, -1);
+  expect(run.verdicts).toEqual([verdict, 'pass']);
+});
+
+test('a publish whose failure is ignored never finishes', () => {
+  const run = evaluated(TWO_QUEUES, {
+    'nodes.resizer.params.operations': '[publish second, { if failed: [respond ok] }]',
+    faults: '[{ at: 20s, for: 20s, crash: second }]',
+  });
+  expect(measureOf(run, 'second')!.unfinished).toBeCloseTo(200, -1.3);
+});
+
 test('a batch passes on the action of its oldest member', () => {
   const operations = '[{ "batch(size=5, wait=1s)": [publish second] }]';
   const run = evaluated(TWO_QUEUES, { 'nodes.resizer.params.operations': operations });

@@ -28,6 +28,8 @@ interface Job extends Scheduled {
   /** Set if only some nodes pass a step. It tells for each period whether any node may have done the work. */
   readonly periods: Map<number, boolean> | undefined;
   readonly courses: Map<Node, Course>;
+  /** The periods in which a node has started a run. */
+  readonly started: Set<number>;
   longest: Duration;
   ended: number;
   failed: number;
@@ -37,7 +39,7 @@ interface Job extends Scheduled {
 export function recordScheduledRuns(scenario: Scenario, { work, kernel }: World) {
   const jobs = schedulesOf(scenario).map((each): Job => {
     const periods = isGuarded(each, scenario) ? new Map() : undefined;
-    return { ...each, periods, courses: new Map(), longest: 0, ended: 0, failed: 0 };
+    return { ...each, periods, courses: new Map(), started: new Set(), longest: 0, ended: 0, failed: 0 };
   });
   if (jobs.length === 0) return undefined;
   const running = new Map<number, Run>();
@@ -51,6 +53,7 @@ export function recordScheduledRuns(scenario: Scenario, { work, kernel }: World)
   work.own = {
     began(node, { id, f }) {
       const job = jobs.find(({ group, operation }) => operation === f && group === node.group.name);
+      job?.started.add(Math.round(kernel.now / job.period));
       if (job) running.set(id, { job, node, incarnation: node.incarnation, startedAt: kernel.now });
     },
     ended({ id }, isOk) {
@@ -68,7 +71,7 @@ export function recordScheduledRuns(scenario: Scenario, { work, kernel }: World)
       if (!hasCrashed) job.longest = Math.max(job.longest, kernel.now - startedAt);
       count(run, hasCrashed ? 'failed' : 'open');
     }
-    return jobs.map(recordOf);
+    return jobs.map((job) => recordOf(job, scenario.warmUp, Math.min(kernel.now, scenario.duration)));
   };
 }
 
@@ -92,11 +95,15 @@ function addDuration({ job, node }: Run, duration: Duration): void {
   job.longest = Math.max(job.longest, duration);
 }
 
-function recordOf({ periods, courses, ...job }: Job): ScheduleRecord {
+function recordOf({ periods, courses, started, ...job }: Job, from: Instant, to: Instant): ScheduleRecord {
+  const first = Math.max(1, Math.ceil(from / job.period));
+  // A node whose clock is behind may start the last period after the end.
+  const due = Math.max(0, Math.floor(to / job.period - 0.5) - first + 1);
+  const missed = due - [...started].filter((period) => period >= first && period < first + due).length;
   const isSlowing = [...courses.values()].some(({ runs, rises }) => rises >= Math.max(2, runs / 2));
   const byPeriod = periods && {
     ended: periods.size,
     failed: [...periods.values()].filter((isDone) => !isDone).length,
   };
-  return { ...job, ...byPeriod, isSlowing };
+  return { ...job, ...byPeriod, due, missed, isSlowing };
 }
