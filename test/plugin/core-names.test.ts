@@ -16,6 +16,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/host/renames.ts': 'the table of former names',
   'src/import/manifests.ts': 'the text of the scenario that the import writes',
   'src/import/placeholder.ts': 'the text of the scenario that the import writes',
+  'src/import/policies.ts': 'the text of the scenario that the import writes',
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
   'src/experiment/predict/estimate/spread.ts': 'the balancing algorithm in-order',

@@ -127,7 +127,10 @@ function reconciled(
   }));
   const problemsOf = () => settingProblems(model, settings, own, named, context.duration);
   let problems = problemsOf();
-  const fitted = fittedValues(problems.filter(({ param }) => !isStated(param)));
+  // A hunt draws its values independently, so it cannot avoid more replicas than nodes.
+  const isDrawn = (param: string) =>
+    [join(path, param), `nodes.${own}.count`].every((each) => context.hunted.includes(each));
+  const fitted = fittedValues(problems.filter(({ param }) => !isStated(param) || isDrawn(param)));
   if (Object.keys(fitted).length > 0) {
     Object.assign(settings, fitted);
     problems = problemsOf();
