@@ -104,7 +104,7 @@ function headline({ resources: [first], load, clients }: EstimateResult, reached
   const state = `${utilisation > 1 ? 'overloaded, ' : ''}at ${percent(utilisation)} utilisation${load > 0 ? ` at the peak load of ${rate(load)}` : ''}`;
   const full =
     saturatesAt === 0
-      ? 'Other work saturates it even without that load.'
+      ? `${(first.memory?.base ?? 0) > first.capacity ? 'The process exceeds' : 'Other work saturates'} it even without that load.`
       : `It saturates at ${load > 0 ? rate(load * saturatesAt) : `${plain(saturatesAt)} times the load`}.`;
   return `${subject}: ${state}. ${full}${caveat}`;
 }

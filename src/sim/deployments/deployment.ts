@@ -137,6 +137,10 @@ export class GroupDeployment implements Deployment, GroupChanges {
     return this.sizes.meanUp();
   }
 
+  isFixedPool(): boolean {
+    return this.allocatable !== undefined && this.created === 0 && this.pods.size === this.initial.length;
+  }
+
   machinesNeeded(): number {
     const pods = this.tenants.flatMap((tenant) => tenant.live());
     return machinesNeeded(this.live(), pods, this.allocatable!);

@@ -7,9 +7,11 @@ import type { Allocatable } from '../../model/control-plane.js';
 import type { Amounts } from '../pods/resources.js';
 import { inOrderOfRemoval, type Pod } from './pod.js';
 
+type Guest = Pick<Pod, 'requests'>;
+
 /** A machine, real or planned, with the pods that it has or would have. */
 interface Bin {
-  readonly guests: Iterable<Pod>;
+  readonly guests: Iterable<Guest>;
 }
 
 /** CPU is added in millicores, so that ten requests of 100m are exactly one core. */
@@ -20,7 +22,7 @@ export const podsPerMachine = ({ cpu, memory, pods }: Allocatable, requests: Amo
   Math.floor(Math.min(pods, millicores(cpu) / millicores(requests.cpu), memory / (requests.memory ?? 0)));
 
 /** The shares of a machine that its pods and one more pod request. */
-function sharesWith({ guests }: Bin, pod: Pod, allocatable: Allocatable) {
+function sharesWith({ guests }: Bin, pod: Guest, allocatable: Allocatable) {
   const pods = [...guests, pod];
   const cpu = sumOf(pods, ({ requests }) => millicores(requests.cpu)) / millicores(allocatable.cpu);
   const memory = sumOf(pods, ({ requests }) => requests.memory ?? 0) / allocatable.memory;
@@ -28,7 +30,7 @@ function sharesWith({ guests }: Bin, pod: Pod, allocatable: Allocatable) {
 }
 
 /** Returns the load of a machine with one more pod, or `undefined` if that pod does not fit. */
-function loadWith(machine: Bin, pod: Pod, allocatable: Allocatable) {
+function loadWith(machine: Bin, pod: Guest, allocatable: Allocatable) {
   const { cpu, memory, pods } = sharesWith(machine, pod, allocatable);
   return Math.max(cpu, memory, pods) <= 1 ? { share: cpu + memory, pods } : undefined;
 }
@@ -50,7 +52,7 @@ export function lackOf(machines: readonly Bin[], pod: Pod, allocatable: Allocata
  */
 export function leastAllocated<B extends Bin>(
   machines: readonly B[],
-  pod: Pod,
+  pod: Guest,
   allocatable: Allocatable,
 ): B | undefined {
   let best: { readonly machine: B; readonly share: number; readonly pods: number } | undefined;

@@ -17,7 +17,7 @@ interface MeteredNode {
   readonly group: {
     readonly name: string;
     readonly members: readonly NodeId[];
-    readonly changes?: { meanSize(): number } | undefined;
+    readonly changes?: { meanSize(): number; isFixedPool(): boolean } | undefined;
   };
 }
 
@@ -163,7 +163,7 @@ class Total {
     const mean =
       all.reduce((sum, each) => sum + each, 0) / (size || Math.max(this.group.members.length, nodes.length));
     // In a group that changes size, the node with the largest total is merely the one that has existed longest.
-    const areas = size === undefined ? all : [mean];
+    const areas = size === undefined || this.group.changes!.isFixedPool() ? all : [mean];
     return {
       ...metrics,
       ...(this.batchSize !== undefined && { filling: this.batchSize * nodes.length }),

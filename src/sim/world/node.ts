@@ -77,6 +77,8 @@ export interface GroupChanges {
   restart(node: Node, backOff: Duration): void;
   /** The mean number of nodes that have existed since the warm-up. */
   meanSize(): number;
+  /** Whether the nodes are machines, and none has been added or removed. */
+  isFixedPool(): boolean;
 }
 
 /** Implemented in `sim/pods/restarts.ts`. */

@@ -1,5 +1,5 @@
 /** The groups of a scenario as input to demand functions: their sizes, mean parameter values and steps. */
-import { sumOf } from '../../../kernel/collect.js';
+import { put, sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
 import { type Demand, demand, type Load, type Sized } from '../../../model/demand.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -13,6 +13,7 @@ import { requestsOf } from '../../../sim/pods/resources.js';
 import { type OperationSteps, OTHER } from '../../../sim/steps/compile.js';
 import { insideOf, keywordOf } from '../../../sim/steps/keywords.js';
 import type { Step } from '../../../sim/steps/step.js';
+import { type MachineShares, packingOf } from './machines.js';
 
 /** A group of nodes or of clients. `nodes` is the largest size of a group that an autoscaler resizes. */
 export interface Member extends Sized {
@@ -25,8 +26,16 @@ export interface Member extends Sized {
   readonly nodesMin?: number;
   /** What decides the size, if the model that resizes the group declares it. */
   readonly targets?: NonNullable<ReturnType<typeof resizedBy>>['targets'];
-  /** The group of machines for whose cores the nodes compete, the cores of each, and the nodes of all groups on them. */
-  readonly machines?: { readonly group: string; readonly cores: number; readonly guests: number } | undefined;
+  readonly machines?: SharedMachines | undefined;
+}
+
+/** The group of machines for whose cores the nodes compete, the cores of each, and the nodes of all groups on them. */
+interface SharedMachines {
+  readonly group: string;
+  readonly cores: number;
+  readonly guests: number;
+  /** Known only if all nodes fit, and neither zones nor changes of size decide where they run. */
+  readonly shares: MachineShares | undefined;
 }
 
 /** The number of nodes that always run. Availability is computed from this number. */
@@ -46,11 +55,24 @@ export function membersOf(
       machines && podsPerMachine(machines.allocatable, requestsOf(group)) * largest(machines.group);
     return Math.max(1, Math.min(room ?? Infinity, rangeOf(group.name)?.max ?? group.count));
   };
+  const packings = new Map<NodeGroup, ReturnType<typeof packingOf>>();
   const sharedBy = (tenant: NodeGroup): Member['machines'] => {
     const { group, allocatable } = machinesOf(tenant, nodes, models) ?? {};
     if (group === undefined || allocatable!.cpu === Infinity) return undefined;
     const tenants = nodes.filter(({ lifecycle }) => lifecycle?.machines === group.name);
-    return { group: group.name, cores: allocatable!.cpu, guests: sumOf(tenants, largest) };
+    const isFixed = [group, ...tenants].every(
+      ({ name, count, placement }) => count > 0 && !rangeOf(name) && !placement,
+    );
+    const packing = isFixed
+      ? (packings.get(group) ?? put(packings, group, packingOf(tenants, allocatable!)))
+      : undefined;
+    const shares = packing?.(tenant);
+    return {
+      group: group.name,
+      cores: allocatable!.cpu,
+      guests: sumOf(tenants, largest),
+      shares: shares?.(group.count) && shares,
+    };
   };
   return new Map(
     nodes.map((stated) => {

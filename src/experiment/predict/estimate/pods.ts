@@ -4,10 +4,14 @@ import { put } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { visible } from '../../../scenario/read/params.js';
 import { MIB } from '../../../sim/pods/collectors.js';
-import { gcCostPerRequest, heapLimitOf, heapSpecOf } from '../../../sim/pods/heap.js';
+import { gcCostPerRequest, heapLimitOf, heapSpecOf, isExhausted } from '../../../sim/pods/heap.js';
+import { heapCycleOf, residentIn } from '../../../sim/pods/heap-cycle.js';
 import { CORES, CPU_LIMIT, MACHINE_CPU, MEMORY } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
 import type { Awaited, Usage } from './visit.js';
+
+/** The live data of a process with a garbage collector. Its `memory` is what stays resident. */
+export const HEAP = 'heap';
 
 export type PodUsage = Omit<Usage, 'times' | 'spread'>;
 
@@ -19,7 +23,7 @@ export function quotaUse(group: Member, time: number): readonly PodUsage[] {
     : [{ group, resource: CPU_LIMIT, capacity, unit: 'servers', per: 'node', each: time / SECOND }];
 }
 
-/** The use of the machines' cores by `time` ns on a core. The load is taken to be even among the machines that have a node. */
+/** The use of the machines' cores by `time` ns on a core. Without a known placement, the machines that have a node share it evenly. */
 export function machineUse(
   { machines }: Member,
   time: number,
@@ -37,6 +41,7 @@ export function machineUse(
       per: 'group',
       each: time / SECOND,
       growsWith: { group: group.name, servers },
+      placed: machines.shares && { cores: machines.cores, shares: machines.shares },
     },
   ];
 }
@@ -57,14 +62,25 @@ export function usesOfWork(
   const { resources, runtime } = group.stated ?? {};
   if (runtime?.memory === undefined) return [];
   const { base, perRequest } = runtime.memory;
-  const capacity = Math.min(resources?.limits.memory ?? Infinity, heapLimitOf(group.stated!) ?? Infinity);
+  const limit = resources?.limits.memory ?? Infinity;
   const each = (perRequest * time) / SECOND;
   const held = { unit: 'memory', per: 'node', isHeld: true, waitsFor, memory: { base, perRequest } } as const;
+  if (runtime.gc === undefined) return [{ group, resource: MEMORY, capacity: limit, each, ...held }];
+  const resident = { base: residentOf(group), perRequest: 0 };
   return [
-    ...(runtime.gc === undefined ? [] : usesOfGc(group, rateOf() / group.nodes, each)),
-    { group, resource: MEMORY, capacity, each, ...held },
+    ...usesOfGc(group, rateOf() / group.nodes, each),
+    { group, resource: HEAP, capacity: Math.min(limit, heapLimitOf(group.stated!)!), each, ...held },
+    { group, resource: MEMORY, capacity: limit, each: 0, unit: 'memory', per: 'node', memory: resident },
   ];
 }
+
+/** The bytes that a long-running process with a garbage collector keeps resident, as at the start of a run. */
+const residentOf = cached((group: Member): number => {
+  const spec = heapSpecOf(group.stated!, coresOf(group))!;
+  const { base } = group.stated!.runtime!.memory!;
+  const held = isExhausted(spec, base) ? spec.limit : residentIn(heapCycleOf(spec, base));
+  return spec.collector.outsideHeap + Math.max(base, Math.min(spec.limit, held));
+});
 
 /**
  * A pause takes all cores from the requests. Concurrent marking takes from them only if threads share the cores.

@@ -2,6 +2,7 @@
 import type { EstimatedResource } from '../../../analysis/results/estimate.js';
 import { countHolding, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { MOST_NODES } from '../../../language/selectors/selector.js';
+import { workByMachine } from './machines.js';
 import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } from './spread.js';
 import { type Awaited, resourceKeyOf, type Source, type Usage, type Visit } from './visit.js';
 
@@ -25,74 +26,105 @@ export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNe
 }
 
 export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => boolean): readonly Loaded[] {
-  const loaded = usesByResource(visits, isRoot).map((uses): Loaded => {
-    const { group, resource, capacity, unit, per, growsWith, memory } = uses[0]!;
-    const idle = memory?.base ?? 0;
-    const { nodes } = group;
-    const isShared = per === 'group' || per === 'key';
-    const spreadOf = ({ spread, visit, busiest }: (typeof uses)[number], size = nodes) =>
-      isShared
-        ? { ...NOWHERE, primary: totalOf(spread, visit.group.nodes) }
-        : withUneven(spread, busiest, size);
-    const work = (perSecond: (source: Source) => number, size = nodes) =>
-      uses.reduce(
-        (sum, use) =>
-          added(
-            sum,
-            spreadOf(use, size),
-            perSecond(use.visit.source) * use.visit.ratio * use.times * use.each,
-          ),
-        NOWHERE,
-      );
-    const peak = work((source) => source.peak);
-    const [first, other] = [atPrimary(peak, nodes), atReplica(peak, nodes)];
-    const isEven =
-      per === 'node' && !memory && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
-    const at = first >= other ? atPrimary : atReplica;
-    const rate = rateOf(uses, (use) => at(spreadOf(use), nodes), isRoot);
-    const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
-    const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
-    const hasAffinity =
-      !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
-    return {
-      ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
-      ...(memory && { memory }),
-      group: group.name,
-      resource,
-      unit,
-      nodesOf: growsWith?.group ?? group.name,
-      scope: isEven || per === 'group' ? 'group' : per === 'key at node' ? 'key' : per,
-      rate: rate * scale,
-      each: used / rate || 0,
-      used: used * scale + idle,
-      capacity: capacity * scale,
-      utilisation: (used + idle) / capacity,
-      serversPerQueue: capacity,
-      isHeld: uses.some(({ isHeld }) => isHeld),
-      waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
-      waitsForGroup: (name) => hasVisitTo(awaited, name),
-      causedBy: (isCounted) =>
-        at(
-          work((source) => (isCounted(source) ? source.peak : 0)),
-          nodes,
-        ) / capacity,
-      nodesFor(target, when) {
-        const busiest = (size: number) =>
-          atBusiest(
-            work((source) => source[when], size),
-            size,
-          );
-        const isTooFew = (size: number) =>
-          growsWith === undefined
-            ? idle + busiest(size) > target * capacity * SLACK
-            : busiest(nodes) > target * growsWith.servers(size) * SLACK;
-        const small = numbersFrom(0, SIZES_TRIED).findIndex((i) => !isTooFew(i + 1));
-        const tooFew = small >= 0 ? small : countHolding(MOST_NODES, (i) => isTooFew(i + 1));
-        return tooFew === MOST_NODES ? null : tooFew + 1;
-      },
-    };
-  });
-  return loaded.filter(({ used, capacity }) => used > 0 && capacity > 0);
+  return usesByResource(visits, isRoot)
+    .map((uses) => loadedBy(uses, isRoot))
+    .filter(({ used, capacity }) => used > 0 && capacity > 0);
+}
+
+type Use = Usage & { readonly visit: Visit };
+
+function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loaded {
+  const uses = onBusiestMachine(all);
+  const { group, resource, capacity, unit, per, growsWith, memory, placed } = uses[0]!;
+  const idle = memory?.base ?? 0;
+  const { nodes } = group;
+  const isShared = per === 'group' || per === 'key';
+  const spreadOf = ({ spread, visit, busiest }: Use, size = nodes) =>
+    isShared
+      ? { ...NOWHERE, primary: totalOf(spread, visit.group.nodes) }
+      : withUneven(spread, busiest, size);
+  const work = (perSecond: (source: Source) => number, size = nodes) =>
+    uses.reduce(
+      (sum, use) =>
+        added(sum, spreadOf(use, size), perSecond(use.visit.source) * use.visit.ratio * use.times * use.each),
+      NOWHERE,
+    );
+  const peak = work((source) => source.peak);
+  const [first, other] = [atPrimary(peak, nodes), atReplica(peak, nodes)];
+  const isEven =
+    per === 'node' && !memory && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
+  const at = first >= other ? atPrimary : atReplica;
+  const rate = rateOf(uses, (use) => at(spreadOf(use), nodes), isRoot);
+  const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
+  const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
+  const hasAffinity = !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
+  return {
+    ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
+    ...(memory && { memory }),
+    group: group.name,
+    resource,
+    unit,
+    nodesOf: growsWith?.group ?? group.name,
+    scope: uses !== all ? 'node' : isEven ? 'group' : per === 'key at node' ? 'key' : per,
+    rate: rate * scale,
+    each: used / rate || 0,
+    used: used * scale + idle,
+    capacity: capacity * scale,
+    utilisation: (used + idle) / capacity,
+    serversPerQueue: capacity,
+    isHeld: uses.some(({ isHeld }) => isHeld),
+    waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
+    waitsForGroup: (name) => hasVisitTo(awaited, name),
+    causedBy: (isCounted) =>
+      at(
+        work((source) => (isCounted(source) ? source.peak : 0)),
+        nodes,
+      ) / capacity,
+    nodesFor(target, when) {
+      const busiest = (size: number) =>
+        atBusiest(
+          work((source) => source[when], size),
+          size,
+        );
+      // Memory that does not grow with the load needs no headroom.
+      const allowed = (memory?.perRequest === 0 ? 1 : target) * SLACK;
+      return fewestWithout((size) => {
+        if (placed) return Math.max(...(machineWork(all, size, when) ?? [Infinity])) > allowed * placed.cores;
+        return growsWith === undefined
+          ? idle + busiest(size) > allowed * capacity
+          : busiest(nodes) > allowed * growsWith.servers(size);
+      });
+    },
+  };
+}
+
+/** The smallest size of a group that is not too small, or `null` if there is none. */
+function fewestWithout(isTooFew: (size: number) => boolean): number | null {
+  const small = numbersFrom(0, SIZES_TRIED).findIndex((i) => !isTooFew(i + 1));
+  const tooFew = small >= 0 ? small : countHolding(MOST_NODES, (i) => isTooFew(i + 1));
+  return tooFew === MOST_NODES ? null : tooFew + 1;
+}
+
+const machineWork = (uses: readonly Use[], size: number, when: 'peak' | 'mean') =>
+  workByMachine(
+    uses,
+    size,
+    ({ visit, spread, times, each }) =>
+      visit.source[when] * visit.ratio * times * each * totalOf(spread, visit.group.nodes),
+  );
+
+/** The part of the uses that falls on the busiest machine. Returns `uses` itself unless machines are loaded unevenly. */
+function onBusiestMachine(uses: readonly Use[]): readonly Use[] {
+  const { group, placed } = uses[0]!;
+  if (placed === undefined) return uses;
+  const work = machineWork(uses, group.nodes, 'peak')!;
+  const most = Math.max(...work);
+  if (most <= Math.min(...work) * SLACK) return uses;
+  return uses.map((use) => ({
+    ...use,
+    capacity: placed.cores,
+    spread: added(NOWHERE, use.spread, use.placed!.shares(group.nodes)![work.indexOf(most)]!),
+  }));
 }
 
 /** A request that uses a resource several times counts once, with the sum of its times. */

@@ -1,6 +1,7 @@
 /** The data of an estimate: the kinds of request that arrive at each group, and what one request of each kind uses. */
 import type { DemandNode, Load } from '../../../model/demand.js';
 import type { Member } from './groups.js';
+import type { MachineShares } from './machines.js';
 import type { Skew, Spread } from './spread.js';
 
 /** The origin of requests: the clients of one group in one place, or the work that a node group starts by itself. */
@@ -65,6 +66,8 @@ export interface Usage {
   /** Set if partitions, a hash or affinity divide the work among the nodes. It overrides the spread. */
   readonly busiest?: Skew | undefined;
   readonly growsWith?: Extract<DemandNode, { kind: 'use' }>['growsWith'];
+  /** For the CPU of machines, the cores of one and where the nodes that use them run, if that is known. */
+  readonly placed?: { readonly cores: number; readonly shares: MachineShares } | undefined;
   readonly spread: Spread;
   /** The number of uses per request, and the amount per use in server-seconds or units. */
   readonly times: number;

@@ -5,7 +5,7 @@ import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.j
 import type { Policy } from '../../../model/policy.js';
 import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
-import { machineUse, quotaUse, usesOfWork } from './pods.js';
+import { HEAP, machineUse, quotaUse, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
 import {
   type Awaited,
@@ -147,6 +147,8 @@ function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
   const quota = node.resource === CORES ? quotaUse(owner, time) : [];
   const shared = node.resource === CORES ? machineUse(owner, time, (name) => system.member(name)) : [];
   for (const usage of [...quota, ...shared]) use(at, usage);
+  for (const { group: pool, placed } of shared)
+    if (placed === undefined && pool.nodes > 1) system.ignore('the uneven load of machines', pool.name);
   const waits = [node.resource, ...(quota.length > 0 ? [CPU_LIMIT] : [])];
   return { ...inner, time: time + sumOf(waits, (resource) => system.waitFor({ group: owner, resource })) };
 }
@@ -159,8 +161,10 @@ export function useLimits(at: DemandPosition, time: number): void {
   if (memory === undefined) return;
   for (const usage of usesOfWork(visit.group, time, at.awaited, () => system.load(visit).rate()))
     use({ ...at, awaited: [] }, usage);
-  if (gc !== undefined) system.ignore('garbage in the heap', name, { resources: [MEMORY] });
-  if (memory.leak !== undefined) system.ignore('the leak', name, { resources: [MEMORY] });
+  if (gc !== undefined && memory.perRequest > 0)
+    system.ignore('the growth of the heap under load', name, { resources: [MEMORY] });
+  if (memory.leak !== undefined)
+    system.ignore('the leak', name, { resources: gc ? [MEMORY, HEAP] : [MEMORY] });
 }
 
 function walkOn(node: NodeOf<'on'>, at: DemandPosition): Outcome {
