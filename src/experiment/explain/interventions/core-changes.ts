@@ -51,7 +51,9 @@ export function policyChanges({ callee, policy, isClient, isCache, hasOtherCalle
     ),
     budget: ifRetrying(change.to('share(10%)', 'retries', OFF), change.more('errors')),
     breaker: [
-      change.to('share(50%, last=50, open=5s)', ['retries', 'faults']),
+      change.to('share(50%, last=50, open=5s)', ['retries', 'faults'], {
+        givesUp: 'the calls that the open breaker rejects, which fail without being tried',
+      }),
       change.less('errors', { givesUp: 'some of the time in which an open breaker lets the callee recover' }),
     ],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
