@@ -79,12 +79,15 @@ function tooShortText(found: Extract<SteadinessResult, { slowest: object }>): st
 }
 
 function overloadText(backlog: GrowingBacklog): string {
-  const { from, to, growth_per_s, allBusy } = backlog;
+  const { from, to, growth_per_s, allBusy, shortMachines } = backlog;
+  const state = shortMachines
+    ? `it runs on ${shortMachines}, where threads wait for the CPU of a machine`
+    : allBusy && busy(backlog);
   const seen =
     growth_per_s > 0
       ? `, from ${formatNumber(from)} to ${formatNumber(to)} within ${formatDuration(((to - from) / growth_per_s) * SECOND, 2)}`
       : '';
-  return `The backlog of ${nameOf(backlog)} ${growthText(backlog)}${seen}: ${allBusy ? `${busy(backlog)}, and ` : ''}requests arrive faster than it can serve them.`;
+  return `The backlog of ${nameOf(backlog)} ${growthText(backlog)}${seen}: ${state ? `${state}, and ` : ''}requests arrive faster than it can serve them.`;
 }
 
 /** What a growing backlog means for the metrics, and how to learn more. */
@@ -104,6 +107,7 @@ const changeText = ({ kind, group }: PlannedChange): string =>
   ({
     faults: 'faults are scheduled',
     'group size': `the size of ${group} can change`,
+    'shared machines': `nodes share the machines of ${group}`,
     'own work': 'the nodes start their own work',
     'late start': `the clients ${group} start late`,
     'early stop': `the clients ${group} stop early`,

@@ -154,7 +154,7 @@ function since({ time_s, text }: TimelineEvent, until_s = time_s): string {
 }
 
 function busiestText({ resources = [], traffic }: Result): string | false {
-  const [most] = resources;
+  const most = resources.find(({ isMostlyBase }) => !isMostlyBase);
   const utilisation = most?.utilisation ?? 0;
   const peak = most?.peakUtilisation;
   const atPeak =

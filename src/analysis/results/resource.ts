@@ -1,5 +1,5 @@
 /** The result for one resource of a run. */
-import { flag, number, numberOrNull, record, text } from './definition.js';
+import { flag, mark, number, numberOrNull, record, text } from './definition.js';
 
 export const resource = record(
   'A resource that queues or rejects work. Values are totals for the group, over all runs.',
@@ -17,6 +17,7 @@ export const resource = record(
     peakUtilisation: number(
       'Utilisation at the peak. Present only if daily traffic varies in the run, or if the load is a burst.',
     ).exactOptional(),
+    isMostlyBase: mark('Present for memory whose use hardly depends on the load.'),
     node: text('The busiest node, if the nodes of the group are loaded unevenly.').exactOptional(),
   },
 );

@@ -6,6 +6,7 @@ const change = record('How the scenario changes its load or its system by design
   kind: oneOf('What changes.', [
     'faults',
     'group size',
+    'shared machines',
     'own work',
     'late start',
     'early stop',
@@ -34,6 +35,9 @@ const backlog = record('The work that waits for a resource, on all nodes of a gr
 export const growingBacklog = record('A backlog that grows.', {
   ...backlog.shape,
   allBusy: flag('Whether all servers are busy.'),
+  shortMachines: text(
+    'For cores, the machines on which they run, if threads wait for the CPU of these.',
+  ).exactOptional(),
   isAtPeak: flag('Whether the runs cover only a peak of daily traffic, after which the backlog may drain.'),
   isCertain: flag('Whether the growth follows from the rates in the scenario.'),
   queueLimit: number('The limit of the queue per node, if it has one and is not yet full.').exactOptional(),

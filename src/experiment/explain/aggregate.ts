@@ -62,7 +62,7 @@ import { chartsOf, throughputOverTime } from './charts.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
-import { busiestOf, peakFactor } from './utilisation.js';
+import { busiestOf, isMostlyBase, peakFactor } from './utilisation.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -375,6 +375,7 @@ function resourceResults(scenario: Scenario, metrics: Metrics): readonly Resourc
             peakUtilisation: Math.min(1, utilisation * peakFactor(resource, metrics)),
           }),
         ...(resource.busiestNode && { node: resource.busiestNode }),
+        ...(isMostlyBase(scenario, resource) && { isMostlyBase: true as const }),
       };
     });
 }

@@ -53,7 +53,8 @@ export function resourcesOf(
       return { resource, share: (fill * busy) / capacity, node: `the nodes with ${version}` };
     })
     .filter(({ share }) => share > 0);
-  all.sort((a, b) => b.share - a.share);
+  const isBase = ({ resource }: Used) => Number(isMostlyBase(scenario, resource));
+  all.sort((a, b) => isBase(a) - isBase(b) || b.share - a.share);
   return all.map(({ resource, share, node = resource.busiestNode }) => {
     const { group, name, capacity, isRate, isMemory } = resource;
     const utilisation = share > FULL ? 1 : share;
@@ -80,9 +81,22 @@ export function busiestOf(
 ): ResourceMetrics | undefined {
   const shareOf = (each: ResourceMetrics) => (utilisationOf(each) ?? 0) * fillOf(scenario, each, resources);
   return greatest(
-    resources.filter((each) => !isExempt(scenario, each) && shareOf(each) > 0),
+    resources.filter(
+      (each) => !isExempt(scenario, each) && !isMostlyBase(scenario, each) && shareOf(each) > 0,
+    ),
     shareOf,
   );
+}
+
+/**
+ * Whether the resource is memory whose use says little about the load: the work adds less than the base, and less than
+ * is still free. A garbage collector keeps its heap resident at any load.
+ */
+export function isMostlyBase({ nodes }: Scenario, resource: ResourceMetrics): boolean {
+  if (!resource.isMemory) return false;
+  const { memory, gc } = nodes.find(({ name }) => name === resource.group)!.runtime!;
+  const [used, base] = [utilisationOf(resource) ?? 0, memory!.base / resource.capacity];
+  return gc !== undefined || used - base < Math.min(base, 1 - used);
 }
 
 /**

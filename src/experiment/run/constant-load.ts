@@ -27,8 +27,8 @@ export function changeOf(scenario: Scenario): Change | undefined {
   const changes = [
     ...faults.map((fault): Change => ({ why: { kind: 'faults' }, last: lastOfFault(fault, duration) })),
     ...clients.flatMap((group) => changesOfClients(group, scenario)),
-    ...scenario.nodes.flatMap(({ name, lifecycle }): Change | [] =>
-      lifecycle ? { why: { kind: 'group size', group: name }, last: 0 } : [],
+    ...scenario.nodes.flatMap((group): Change | [] =>
+      group.lifecycle ? { why: changeOfDeployment(group, scenario), last: 0 } : [],
     ),
     // Work that timers start arrives in bursts, so the formulas for random arrivals do not apply.
     ...(clients.length === 0 && scenario.nodes.some(hasSteps)
@@ -37,6 +37,21 @@ export function changeOf(scenario: Scenario): Change | undefined {
   ];
   if (changes.length === 0) return undefined;
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };
+}
+
+/** A pool keeps its size unless a model refers to it. The speed of its nodes still depends on their neighbours. */
+function changeOfDeployment(
+  { name, lifecycle }: Scenario['nodes'][number],
+  { nodes }: Scenario,
+): PlannedChange {
+  const pool = lifecycle?.machines ?? name;
+  const namesPool = ({ params }: Scenario['nodes'][number]) =>
+    Object.values(params).some(
+      (value) => typeof value === 'object' && 'nodes' in value && value.nodes.includes(pool),
+    );
+  return nodes.some((each) => each.lifecycle?.machines === pool) && !nodes.some(namesPool)
+    ? { kind: 'shared machines', group: pool }
+    : { kind: 'group size', group: pool };
 }
 
 const hasSteps = ({ params }: Scenario['nodes'][number]): boolean =>

@@ -12,6 +12,7 @@ import {
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { CORES, MACHINE_CPU } from '../../../sim/pods/resources.js';
 import { isExempt } from '../../run/key-classes.js';
 import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
 import { queuesBefore } from './clients.js';
@@ -148,6 +149,17 @@ const exceedsClosedLoop = ({ scenario }: Observed, { series }: BacklogSums): boo
   series.last >
   series.runs * sumOf(scenario.clients, ({ arrivals, count }) => (arrivals.kind === 'closed' ? count : 0));
 
+/** The mean number of threads without a core from which a pool counts as short of CPU. */
+const WAITING_THREADS_MIN = 0.5;
+
+/** A node's cores count as busy while they wait for a core of its machine, so the pool must be named instead. */
+function shortMachinesOf({ scenario, examined }: Observed, { group, name }: BacklogSums) {
+  const pool = scenario.nodes.find((each) => each.name === group)?.lifecycle?.machines;
+  if (name !== CORES || pool === undefined) return undefined;
+  const series = examined.backlogs.get(stationKey(pool, MACHINE_CPU))?.series;
+  return series && series.last > WAITING_THREADS_MIN * series.runs ? { shortMachines: pool } : undefined;
+}
+
 function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Backlog {
   const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
   if (station === undefined) return backlog;
@@ -159,6 +171,7 @@ function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Bac
     ...backlog,
     servers,
     allBusy: isBusy(station),
+    ...shortMachinesOf(observed, sums),
     ...(isHeld === false && { isAwaited }),
     // Jobs that retry a full queue pile up outside it, so the limit matters only while the queue has room.
     ...(!certain && hasRoom(station, backlog.to) && { queueLimit }),

@@ -49,6 +49,8 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly keyClass?: string | undefined;
   /** Whether all servers of all nodes are busy. */
   readonly allBusy: boolean;
+  /** For cores, the machines on which they run, if threads wait for the CPU of these. */
+  readonly shortMachines?: string;
   /** Set for one of several independent resources of a node: whether any client waits for it. */
   readonly isAwaited?: boolean;
   /** The mean number of waiting jobs over all nodes, after a third of a run (`from`) and at its end (`to`). */
