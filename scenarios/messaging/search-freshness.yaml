@@ -20,4 +20,4 @@ expect:
   - p99(indexer.done) < 2s
   - p99(indexer.end-to-end) < 2s
 sweep:
-  nodes.db.params.pollEvery: [ 100ms, 500ms, 3s ]
+  nodes.db.params.pollEvery: [ 3s, 500ms, 100ms ]

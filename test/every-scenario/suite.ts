@@ -94,6 +94,7 @@ const BEGIN_BADLY = [
   'caching/cold-restart.yaml',
   'capacity/live-heap.yaml',
   'coordination/lease-length.yaml',
+  'messaging/search-freshness.yaml',
   'regions/cells.yaml',
   'regions/dns-resolver.yaml',
   'regions/slow-zone.yaml',
