@@ -1,7 +1,7 @@
 /** Turns the reasons for a verdict into sentences, which have no capital letter or full stop of their own. */
 
 import { formatBytes, formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
-import { leakText } from '../src/analysis/pod-text.js';
+import { leakText, secondsText } from '../src/analysis/pod-text.js';
 import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
@@ -26,6 +26,10 @@ export function reasonText(reason: Reason): string {
       return unclearTrendText(reason);
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. Increase the duration to see the effect`;
+    case 'crash loop':
+      return `${reasonFact(reason)}. To see the longest back-off, use --set duration=${reason.needs_s}s`;
+    case 'resizing':
+      return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or start the group at the size at which it settles`;
     case 'pending':
       return pendingText(reason);
     case 'overcommitted':
@@ -70,6 +74,10 @@ export function reasonFact(reason: Reason): string {
       return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period`;
     case 'slowing':
       return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before`;
+    case 'crash loop':
+      return `a leak kills ${reason.node} after ${secondsText(reason.lifetime_s)}, and the runs end while the back-off of its restarts still grows`;
+    case 'resizing':
+      return `the runs end before the size of ${reason.group} has settled: it has ${formatCount(reason.size, 'node')}, and its autoscaler wants ${formatCount(reason.wanted)}`;
     default:
       return reasonText(reason);
   }

@@ -28,7 +28,7 @@ import { type Counts, largest, type Reading, recommend } from './autoscaler/reco
 import { beginWindow, endWindow, listen, type Sample, type Window } from './autoscaler/sample.js';
 import { isOfEachNode, type OF_EACH_NODE, outlastsNodes, type Signal } from './autoscaler/signal.js';
 import type { Tracked } from './autoscaler/spec.js';
-import { decide, emptyMemory, type Memory } from './autoscaler/stabilise.js';
+import { decide, emptyMemory, type Memory, moveOf } from './autoscaler/stabilise.js';
 
 interface State extends Deciding {
   /** The measurements in progress. Each element holds one window per metric. */
@@ -54,6 +54,8 @@ interface Deciding {
   readonly memory: Memory;
   /** When the last step was taken. */
   steppedAt: Instant;
+  /** When the metrics last gave a recommendation. */
+  recommendedAt: Instant;
 }
 
 function nextSize(
@@ -124,6 +126,11 @@ function nextSize(
     plan.tracked.map((each, i) => recommendedBy(each, samples[i]!)),
     current,
   );
+  if (recommended !== undefined) {
+    const times = { now, previous: state.recommendedAt };
+    deployment.move = moveOf(deployment.move, times, current, recommended, rules);
+    state.recommendedAt = now;
+  }
   return decide(memory, now, current, recommended, rules);
 }
 
@@ -237,6 +244,7 @@ export const autoscaler: Model<Autoscaler> = {
       plan,
       memory: emptyMemory(),
       steppedAt: -Infinity,
+      recommendedAt: control.now(),
       open: new Set(),
       activeAt: control.now(),
     };

@@ -17,14 +17,19 @@ export function killsText({ kills, killCount, memory }: PodUse): string {
   return `${first} In all, ${nodes} restart${kills.every(({ node }) => node === kills[0]!.node) ? 's' : ''} ${formatCount(killCount)} times${backOff}.`;
 }
 
-function causeText({ cause, requests, held_bytes, leaked_bytes }: Kill, limit: number): string {
+function causeText({ cause, requests, held_bytes, leaked_bytes, runtime }: Kill, limit: number): string {
   if (cause === 'defect') return 'crashes because of a defect of its version';
   const held = `holds ${formatCount(requests, 'request')} (${formatBytes(held_bytes)})`;
   const leaked = `has leaked ${formatBytes(leaked_bytes)}`;
   const parts = [...(held_bytes > 0 ? [held] : []), ...(leaked_bytes > 0 ? [leaked] : [])];
   const what =
     cause === 'heap' ? 'crashes with a full heap' : `is killed at its limit of ${formatBytes(limit)}`;
-  return `runs out of memory and ${what}${parts.length === 0 ? '' : `: it ${parts.join(' and ')}`}`;
+  const facts = [
+    runtime &&
+      `its heap takes ${formatBytes(runtime.heap_bytes)} including garbage, and its runtime another ${formatBytes(runtime.overhead_bytes)}`,
+    parts.length > 0 && `it ${parts.join(' and ')}`,
+  ].filter(Boolean);
+  return `runs out of memory and ${what}${facts.length === 0 ? '' : `: ${facts.join('; ')}`}`;
 }
 
 /** For example `api/3 (v2) leaks 10 MiB/min, and will run out of memory by 42 min`. */

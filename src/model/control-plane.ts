@@ -102,6 +102,13 @@ export interface Deployment {
   /** All instances, including terminating ones, oldest first. */
   instances(): readonly Instance[];
   scale(desired: number): void;
+  /**
+   * Set by an autoscaler while it moves the group from `size` to `wanted`, as it has tried to since the time `since`. A
+   * stabilisation window holds the change back until `heldUntil`. A run that ends in a long move cannot pass.
+   */
+  move:
+    | { readonly size: number; readonly wanted: number; readonly since: Instant; readonly heldUntil: Instant }
+    | undefined;
   /** Removes one particular instance, and lowers the desired number by one. With `isAtOnce`, it does not drain. */
   remove(node: NodeId, isAtOnce?: boolean): void;
   /** The version of new instances, unless there are replica sets. */

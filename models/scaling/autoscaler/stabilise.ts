@@ -1,5 +1,5 @@
 /** Stabilisation windows and limits on the rate of change, as in the Kubernetes autoscaler. */
-import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import { type ControlPlane, type Duration, type Instant, SECOND } from '../../../src/model/index.js';
 
 export interface Policy {
   readonly type: 'Pods' | 'Percent';
@@ -62,6 +62,33 @@ export function decide(
   if (behavior !== undefined && next < current)
     remember(memory.removed, { at: now, count: current - next }, behavior.down);
   return next;
+}
+
+type Move = NonNullable<ReturnType<ControlPlane['deployment']>>['move'];
+
+/** A recommendation above this share of the size is too close to it to change what a run shows. */
+const NEAR = 0.75;
+
+/** The change that the metrics call for and that the rules will allow, if any. It continues one in the same direction. */
+export function moveOf(
+  last: Move,
+  { now, previous }: { readonly now: Instant; readonly previous: Instant },
+  size: number,
+  recommended: number,
+  { min, max, behavior }: Rules,
+): Move {
+  const wanted = Math.min(max, Math.max(min, recommended));
+  const isUp = wanted > size;
+  const direction = isUp ? behavior?.up : behavior?.down;
+  if (wanted === size || (!isUp && wanted > NEAR * size) || direction?.select === 'Disabled')
+    return undefined;
+  if (last !== undefined && last.wanted > last.size === isUp) return { ...last, size, wanted };
+  return {
+    size,
+    wanted,
+    since: previous,
+    heldUntil: now + (direction?.window ?? (isUp ? 0 : LEGACY_WINDOW)),
+  };
 }
 
 function stabilised(

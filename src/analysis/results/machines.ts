@@ -1,4 +1,4 @@
-/** The ways in which the nodes of a run do not fit on their machines. */
+/** The ways in which the nodes of a run do not fit on their machines, or do not fit the load as their autoscaler sees it. */
 import { count, number, oneOf, type TypeOf, text, worded } from './definition.js';
 
 export const pending = worded('pending', 'Initial nodes found no machine during the whole run.', {
@@ -20,4 +20,15 @@ export const overcommitted = worded('overcommitted', 'The nodes on a machine use
   allocatable_bytes: number('The allocatable memory of a machine.'),
 });
 
-export type Misfit = TypeOf<typeof pending> | TypeOf<typeof overcommitted>;
+export const resizing = worded(
+  'resizing',
+  'The runs end before an autoscaler has settled under a constant load.',
+  {
+    group: text('The node group.'),
+    size: count('Its size at the last decision.'),
+    wanted: count('The size that the metrics called for.'),
+    needs_s: number('The duration that each run would need.'),
+  },
+);
+
+export type Misfit = TypeOf<typeof pending> | TypeOf<typeof overcommitted> | TypeOf<typeof resizing>;

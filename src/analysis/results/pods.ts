@@ -12,6 +12,10 @@ const kill = record('The end of a process.', {
   requests: count('The requests, records and jobs that it held. They are counted only if they use memory.'),
   held_bytes: number('The memory of these.'),
   leaked_bytes: number('The memory that it had leaked.'),
+  runtime: record('Present if it collects garbage and exceeded its memory limit.', {
+    heap_bytes: number('Its resident heap, including garbage.'),
+    overhead_bytes: number('The memory of its runtime outside the heap.'),
+  }).exactOptional(),
 });
 
 export const leakFields = {
@@ -21,6 +25,13 @@ export const leakFields = {
   exhausted_s: numberOrNull(
     'The time since the start of the run at which the leak alone fills the limit, or null if there is no limit.',
   ),
+};
+
+export const crashLoopFields = {
+  node: text('The node.'),
+  lifetime_s: number('The time for which its last process ran before a leak killed it.'),
+  backOff_s: number('Its last back-off.'),
+  needs_s: number('The duration that each run would need to include the longest back-off.'),
 };
 
 const values = (about: string) =>
@@ -49,6 +60,10 @@ const memory = record('Present if the scenario states how much memory the nodes 
   leak: record(
     'The leak that ends first, among the nodes that are running at the end and have never been killed. If there is none, a leak that a crash has interrupted.',
     leakFields,
+  ).exactOptional(),
+  crashLoop: record(
+    'Present if a leak kills the nodes so often that their back-off grows, and none has reached the longest yet.',
+    crashLoopFields,
   ).exactOptional(),
   heap: heap.exactOptional(),
 });

@@ -14,8 +14,8 @@ import {
   worded,
 } from './definition.js';
 import { expectation } from './expectation.js';
-import { overcommitted, pending } from './machines.js';
-import { leakFields } from './pods.js';
+import { overcommitted, pending, resizing } from './machines.js';
+import { crashLoopFields, leakFields } from './pods.js';
 import { growingBacklog, unclearTrend } from './steadiness.js';
 
 const seeds = texts('Seeds of the runs concerned.');
@@ -50,6 +50,12 @@ export const reason = z
     }),
     worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
+    worded(
+      'crash loop',
+      'The runs end while the back-off after the kills of a leak still grows.',
+      crashLoopFields,
+    ),
+    resizing,
     pending,
     overcommitted,
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {

@@ -39,6 +39,14 @@ export const leakReasons = (runs: Runs): readonly Reason[] =>
     .filter(isNear)
     .map((leak) => ({ kind: 'leak', ...leak }));
 
+/** For each group, the crash loop that needs the longest runs. */
+export const crashLoopReasons = (runs: Runs): readonly Reason[] =>
+  byGroup(runs).flatMap((uses) => {
+    const loops = uses.flatMap(({ memory }) => memory?.crashLoop ?? []);
+    const slowest = greatest(loops, ({ needs_s }) => needs_s);
+    return slowest ? { kind: 'crash loop' as const, ...slowest } : [];
+  });
+
 export function memoryWarnings(scenario: Scenario, runs: Runs): readonly string[] {
   const unchecked = scenario.nodes
     .filter(

@@ -14,8 +14,9 @@ import { greatest, groupedBy } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
+import { hasConstantLoad } from '../run/constant-load.js';
 import type { LostRun } from '../run/job.js';
-import { leakReasons } from './pods.js';
+import { crashLoopReasons, leakReasons } from './pods.js';
 
 /** The facts about one run from which the reasons for the verdict are derived. */
 export interface RunFacts {
@@ -37,12 +38,13 @@ export interface Outcome {
 }
 
 export function outcomeOf(
-  { expect, observe, warmUpBy }: Pick<Scenario, 'expect' | 'observe' | 'warmUpBy'>,
+  scenario: Scenario,
   expectations: readonly ExpectationResult[],
   runs: readonly RunFacts[],
   lost: readonly LostRun[],
   others: readonly Reason[] = [],
 ): Outcome {
+  const { expect, observe, warmUpBy } = scenario;
   const rules = brokenRules([...expect, ...observe], runs);
   const aborted = runs.filter((run) => run.aborted !== undefined);
   const ended = runs.filter((run) => run.aborted === undefined);
@@ -62,7 +64,11 @@ export function outcomeOf(
   ];
   const failing = reasons.filter((reason) => verdictOfReason(reason) === 'fail');
   const unknown = reasons.filter((reason) => verdictOfReason(reason) === 'inconclusive');
-  return { verdict: worst(reasons.map(verdictOfReason)), reasons: [...failing, ...unknown] };
+  // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
+  const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
+  const unsettled = mayPass ? [...crashLoopReasons(ended), ...resizingIn(scenario, ended)] : [];
+  const all = [...failing, ...unknown, ...unsettled];
+  return { verdict: worst(all.map(verdictOfReason)), reasons: all };
 }
 
 /** One reason for each distinct cause, with the seeds of its runs. */
@@ -118,12 +124,21 @@ export const isNamedBy = (expectations: readonly Expectation[], { group, rule }:
 /** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
 function misfitsIn(runs: readonly RunFacts[]): Reason[] {
   const byGroup = groupedBy(
-    runs.flatMap(({ misfits = [] }) => misfits),
+    runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind !== 'resizing'),
     (each) => (each.kind === 'pending' ? each.group : each.machines),
   );
   return [...byGroup.values()].map(
     (all) => greatest(all, (each) => (each.kind === 'pending' ? each.count : each.peak_bytes))!,
   );
+}
+
+/** The groups whose autoscaler is still moving at the end of most runs. Under a changing load, it is meant to. */
+function resizingIn(scenario: Scenario, runs: readonly RunFacts[]): Reason[] {
+  const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'resizing');
+  if (moves.length === 0 || !hasConstantLoad(scenario)) return [];
+  return [...groupedBy(moves, ({ group }) => group).values()]
+    .filter((all) => 2 * all.length >= runs.length)
+    .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
 }
 
 function idleFaults(runs: readonly RunFacts[]): Reason[] {

@@ -108,6 +108,10 @@ function lastOfFault({ at, duration = Infinity }: Fault, end: Instant): Instant 
   return at + duration < end ? at + duration : at;
 }
 
+/** Whether all clients offer the same load throughout the measured time. */
+export const hasConstantLoad = (scenario: Scenario): boolean =>
+  scenario.clients.every((group) => changesOfClients(group, scenario).length === 0);
+
 function changesOfClients(
   { name, from, until, maxOperations, arrivals }: ClientGroup,
   { warmUp, duration }: Scenario,

@@ -89,7 +89,10 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   misfits(): Pick<RunRecord, 'misfits'> {
-    const misfits = [...this.deployments.values()].flatMap((each) => each.misfits());
+    const misfits = [...this.deployments.values()].flatMap((each) => [
+      ...each.misfits(),
+      ...each.unfinishedMove(),
+    ]);
     return misfits.length === 0 ? {} : { misfits };
   }
 

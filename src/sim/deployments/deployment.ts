@@ -48,6 +48,7 @@ const DRAIN_CHECK = 100 * MILLISECOND;
 export class GroupDeployment implements Deployment, GroupChanges {
   desired: number;
   version = FIRST_VERSION;
+  move: Deployment['move'];
   machines: GroupDeployment | undefined;
   readonly allocatable: Allocatable | undefined;
   /** For machines, the deployments that run on them. */
@@ -127,6 +128,17 @@ export class GroupDeployment implements Deployment, GroupChanges {
         lacks: lackOf(machines.live(), pending[0]!, machines.allocatable!) ?? 'placement',
       },
     ];
+  }
+
+  /** A move that has lasted for the second half of the run. Shorter ones are the noise of a settled autoscaler. */
+  unfinishedMove(): readonly Misfit[] {
+    const { duration } = this.world.measures.timing!;
+    if (this.move === undefined || this.move.since > duration / 2) return [];
+    const { size, wanted, heldUntil } = this.move;
+    // Half of a longer run should follow the move. If no window holds it back, its end is a guess.
+    const end = heldUntil > duration ? heldUntil : 2 * duration;
+    const needs_s = 60 * Math.ceil((2 * end) / SECOND / 60);
+    return [{ kind: 'resizing', group: this.group.name, size, wanted, needs_s }];
   }
 
   instances(): readonly Pod[] {

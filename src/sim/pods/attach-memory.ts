@@ -59,10 +59,12 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
       bytes_per_s: first.rate * SECOND,
       exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
     };
+    const crashLoop = restarts.crashLoop();
     const memory = {
       limit_bytes: limit < Infinity ? limit : null,
       ...usage.course(),
       ...(leak && { leak }),
+      ...(crashLoop && { crashLoop }),
       ...(heaps && { heap: heaps.record() }),
     };
     return {

@@ -145,6 +145,13 @@ export class Memory implements NodeMemory {
       requests: held_bytes > 0 ? requests : 0,
       held_bytes,
       leaked_bytes: Math.round(this.leaked),
+      ...(cause === 'limit' &&
+        this.settings.heapLimit < Infinity && {
+          runtime: {
+            heap_bytes: Math.round(this.used() - this.overhead),
+            overhead_bytes: Math.round(this.overhead),
+          },
+        }),
     };
     this.node.group.restarts!.kill(this.node, cause, memory);
   }

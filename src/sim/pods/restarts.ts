@@ -5,7 +5,8 @@
  * 20 s, 40 s and so on, up to 5 minutes. A crash after 10 minutes of running counts as the first again.
  */
 import type { Kill, PodUse } from '../../analysis/results/pods.js';
-import { type Duration, SECOND } from '../../kernel/time.js';
+import { greatest } from '../../kernel/collect.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import { crash, start } from '../world/lifecycle.js';
 import type { GroupRestarts, Node } from '../world/node.js';
@@ -18,11 +19,27 @@ const RESET_AFTER = 600 * SECOND;
 const DISCOVERY = SECOND;
 const KILLS_MAX = 200;
 
-const NO_MEMORY = { requests: 0, held_bytes: 0, leaked_bytes: 0 };
+const NO_MEMORY: NonNullable<Parameters<GroupRestarts['kill']>[2]> = {
+  requests: 0,
+  held_bytes: 0,
+  leaked_bytes: 0,
+};
+
+const nextBackOff = (backOff: Duration): Duration =>
+  Math.min(BACK_OFF_MAX, Math.max(BACK_OFF_MIN, 2 * backOff));
+
+interface LeakKill {
+  readonly at: Instant;
+  readonly lifetime: Duration;
+  readonly backOff: Duration;
+  readonly version: Node['version'];
+}
 
 export class Restarts implements GroupRestarts {
   /** The back-off of each node's next restart. A node is absent until its instance has been killed. */
   private readonly backOffs = new Map<NodeId, Duration>();
+  /** The last kill of each node that a leak has killed. */
+  private readonly leakKills = new Map<Node, LeakKill>();
   private readonly counts = new Map<NodeId, number>();
   private readonly kills: Kill[] = [];
   private killCount = 0;
@@ -37,8 +54,11 @@ export class Restarts implements GroupRestarts {
   kill(node: Node, cause: Kill['cause'], memory = NO_MEMORY): void {
     const { world } = this;
     const { now } = world.kernel;
-    const backOff = now - node.startedAt >= RESET_AFTER ? 0 : (this.backOffs.get(node.id) ?? 0);
-    this.backOffs.set(node.id, Math.min(BACK_OFF_MAX, Math.max(BACK_OFF_MIN, 2 * backOff)));
+    const lifetime = now - node.startedAt;
+    const backOff = lifetime >= RESET_AFTER ? 0 : (this.backOffs.get(node.id) ?? 0);
+    this.backOffs.set(node.id, nextBackOff(backOff));
+    if (memory.leaked_bytes > memory.held_bytes)
+      this.leakKills.set(node, { at: now, lifetime, backOff, version: node.version });
     this.count(node);
     if (now < world.measures.timing!.duration && this.killCount++ < KILLS_MAX)
       this.kills.push({
@@ -73,6 +93,25 @@ export class Restarts implements GroupRestarts {
 
   record(): Pick<PodUse, 'restarts' | 'kills' | 'killCount'> {
     return { restarts: this.measured, kills: [...this.kills], killCount: this.killCount };
+  }
+
+  /** The node that is nearest to the longest back-off, if a leak will take it there and has not done so yet. */
+  crashLoop(): NonNullable<PodUse['memory']>['crashLoop'] {
+    const looping = [...this.leakKills].filter(
+      ([node, { lifetime, version }]) =>
+        lifetime < RESET_AFTER && node.exists && node.version === version && this.wasKilled(node),
+    );
+    const [node, last] = greatest(looping, ([, { backOff }]) => backOff) ?? [];
+    if (node === undefined || last === undefined || last.backOff === BACK_OFF_MAX) return undefined;
+    let end = last.at + BACK_OFF_MAX;
+    for (let backOff = last.backOff; backOff < BACK_OFF_MAX; backOff = nextBackOff(backOff))
+      end += backOff + last.lifetime;
+    return {
+      node: node.name,
+      lifetime_s: last.lifetime / SECOND,
+      backOff_s: last.backOff / SECOND,
+      needs_s: 60 * Math.ceil(end / SECOND / 60),
+    };
   }
 
   private restart(node: Node, backOff: Duration): void {

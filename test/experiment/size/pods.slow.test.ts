@@ -75,3 +75,19 @@ test('memory that leaks keeps its stated amounts', async () => {
   expect(plan.describe(plan.designs[0], undefined).lines.at(-1)).toContain('memory: 1Gi');
   expect(() => planPods(source, [], 'apy')).toThrow(/did you mean/);
 });
+
+test('an autoscaled group starts at its settled size, with memory below its target', async () => {
+  const scaler =
+    'hpa: { model: scaling/autoscaler, params: { group: api, max: 30, metric: [cpu(api), memory(api)], target: [70%, 50%] } }';
+  const text = scenarioOf('count: 9', 'resources: { requests: { memory: 1Gi } }', MEMORY);
+  const source = sourceOfText(text.replace('clients:', `  ${scaler}\nclients:`));
+  await source.load();
+  const plan = planPods(source, [], 'api');
+  const memory = { text: '', peak_bytes: 128 * 2 ** 20, settings: [] };
+  expect(plan.axes.map(({ parameter }) => parameter.label)).toEqual(['CPU']);
+  // At 70 % of one core each, 1.3 cores need two pods.
+  expect(plan.describe(plan.designs.at(-1), memory).lines).toEqual([
+    expect.stringMatching(/^count: 2 /),
+    expect.stringContaining('memory: 256Mi'),
+  ]);
+});

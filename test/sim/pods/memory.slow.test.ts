@@ -170,6 +170,16 @@ describe('the result', () => {
     expect(reason?.kind === 'leak' && reason.exhausted_s! / seconds).toBeCloseTo(1, 2);
   });
 
+  test('is inconclusive until the kills of a leak have reached the longest back-off', () => {
+    const reasonsAt = (duration: string, leak = '10Mi/s') =>
+      resultOf(IDLE, { expect: '[ "restarts(api) < 100" ]', duration, [LEAK]: leak }).reasons;
+    // Seven lives of 10 s, and back-offs of 0, 10, 20, 40, 80, 160 and 300 s, end at 680 s.
+    expect(reasonsAt('15s')).toMatchObject([{ kind: 'crash loop', backOff_s: 0, needs_s: 720 }]);
+    expect(reasonsAt('300s')).toMatchObject([{ kind: 'crash loop', backOff_s: 160, needs_s: 720 }]);
+    expect(reasonsAt('720s')).toEqual([]);
+    expect(reasonsAt('720s', '9Mi/min')).toEqual([]);
+  });
+
   test('warns of a very slow leak and of a limit without a use, and of nothing else', () => {
     const warned = (settings: Settings) => {
       const { verdict, notes = [] } = resultOf(SERVICE, settings);

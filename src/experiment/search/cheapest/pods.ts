@@ -15,13 +15,14 @@ import { scalable } from '../../../model/control-plane.js';
 import { copiesOf } from '../../../scenario/places/stacks.js';
 import { currencyIn } from '../../../scenario/price.js';
 import { visible } from '../../../scenario/read/params.js';
-import { resizerOf } from '../../../scenario/resized.js';
+import { resizedBy, resizerOf } from '../../../scenario/resized.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { amountText, ROUND_AMOUNTS, roundedUp } from '../../../scenario/swept-amount.js';
 import { CORES, CPU_LIMIT, MEMORY_HEADROOM, requestsOf } from '../../../sim/pods/resources.js';
 import { estimate } from '../../predict/estimate/estimate.js';
+import { hasConstantLoad } from '../../run/constant-load.js';
 import { fixedCostsOf, itemsOf } from '../../run/simulate/costs.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import { designsOf, type GridAxis } from './grid.js';
@@ -63,6 +64,8 @@ interface Subject {
   readonly isResized: boolean;
   /** In millicores. More CPU than the process has threads would be of no use. */
   readonly cpuMax: number;
+  /** The share of the memory request above which an autoscaler adds nodes, or 1. */
+  readonly memoryTarget: number;
 }
 
 /** Prices per hour of a core and of a GiB, near the list prices of container services. */
@@ -77,31 +80,42 @@ const COUNTS = { factor: 3, least: 8, tried: 16 };
 /** Throws {@link UsageError} if the group does not exist or uses no CPU. */
 export function planPods(source: ScenarioFile, given: readonly Setting[], name: string): PodPlan {
   const stated = subjectOf(source, given, name);
-  const { group, names } = stated;
+  const { group } = stated;
   const unsized = whyMemoryIsKept(group);
   const prices = assumedPrices(stated, unsized === undefined || requestsOf(group).memory !== undefined);
   const resourcesAt = (cpu: number, memory?: number) =>
-    resourcesText(group, cpu, memory, unsized === undefined);
+    resourcesText(stated, cpu, memory, unsized === undefined);
   const settingAt = (cpu: number) => ({ path: `nodes.${name}.resources`, value: resourcesAt(cpu) });
   const needs = needsOf({ ...stated, fixed: [...given, settingAt(stated.cpuMax)] });
   const cpus = [...ROUND_AMOUNTS.cpu.filter((cpu) => cpu < stated.cpuMax), stated.cpuMax];
   const counts = needs.map(({ count }) => count);
+  const starts = new Map(cpus.map((cpu) => [cpu, settledCount(stated, settingAt(cpu))]));
   const axes = [
-    axisAt(`nodes.${name}.count`, `${name} count`, counts, String, (count) => countSettings(stated, count)),
-    axisAt(`nodes.${name}.resources.limits.cpu`, 'CPU', cpus, cpuText, (cpu) => [settingAt(cpu)]),
+    // The count of a resized group is only its initial size, so it does not name a design.
+    ...(stated.isResized
+      ? []
+      : [
+          axisAt(`nodes.${name}.count`, `${name} count`, counts, String, (count) =>
+            countSettings(stated, count),
+          ),
+        ]),
+    axisAt(`nodes.${name}.resources.limits.cpu`, 'CPU', cpus, cpuText, (cpu) => [
+      settingAt(cpu),
+      ...starts.get(cpu)!,
+    ]),
   ];
-  const costsOf = (scenario: Scenario) => [
-    ...fixedCostsOf(scenario),
-    // A life cycle changes the size of a group only if a model resizes it.
-    ...scenario.nodes.flatMap((each) =>
-      names.includes(each.name) && each.lifecycle && !stated.isResized ? itemsOf(each, each.count) : [],
-    ),
-  ];
-  const admits = ([i, k]: Design['at']) => cpus[k!]! > needs[i!]!.least || k === cpus.length - 1;
+  const partsOf = (at: Design['at']) => ({
+    need: needs[stated.isResized ? 0 : at[0]!]!,
+    cpu: cpus[at.at(-1)!]!,
+  });
+  const costsOf = (scenario: Scenario) => knownCostsOf(stated, scenario);
+  const admits = (at: Design['at']) =>
+    partsOf(at).cpu > partsOf(at).need.least || partsOf(at).cpu === stated.cpuMax;
   const designs = designsOf(source, [...given, ...prices.settings], axes, { admits, costsOf });
-  const roomy = designs.filter(({ at: [i, k] }) => START_UTILISATION * cpus[k!]! >= needs[i!]!.atPeak);
+  const roomy = designs.filter(({ at }) => START_UTILISATION * partsOf(at).cpu >= partsOf(at).need.atPeak);
   const first =
-    greatest(roomy, ({ costMin, at }) => -costMin * (1 + at[0]! / COUNTS.tried)) ?? designs.at(-1)!;
+    greatest(roomy, ({ costMin, at }) => -costMin * (1 + needs.indexOf(partsOf(at).need) / COUNTS.tried)) ??
+    designs.at(-1)!;
   return {
     fixed: prices.onlyRank ? [] : prices.settings,
     surchargeOf: (settings, { billed }) =>
@@ -114,10 +128,14 @@ export function planPods(source: ScenarioFile, given: readonly Setting[], name: 
     prior: { first, trends: axes.map(() => ({ safer: 1, costsMore: !stated.isResized })) },
     ...(unsized === undefined && { memory: memoryOf(stated) }),
     describe(answer, memory) {
-      const [count, cpu] = [counts[answer?.at[0] ?? 0]!, cpus[answer?.at[1] ?? 0]!];
-      const amount = memory && limitFor(memory.peak_bytes);
+      const {
+        need: { count },
+        cpu,
+      } = partsOf((answer ?? first).at);
+      const amount = memory && limitFor(memory.peak_bytes, stated);
       const pasted = [
         ...(stated.hasFixedCount ? [] : [`count: ${count}`]),
+        ...starts.get(cpu)!.map(({ value }) => `count: ${value} # the initial size`),
         `resources: ${resourcesAt(cpu, amount)}`,
       ];
       return {
@@ -125,13 +143,21 @@ export function planPods(source: ScenarioFile, given: readonly Setting[], name: 
         lines: answer === undefined ? [] : pasted,
         count: answer === undefined || stated.hasFixedCount ? null : count,
         peak_bytes: memory?.peak_bytes ?? null,
-        memory: unsized ?? (memory ? headroomText(memory) : null),
+        memory: unsized ?? (memory ? headroomText(memory, stated) : null),
         prices: prices.text,
         range: `${counts.length > 1 ? `${counts[0]} to ${counts.at(-1)} pods` : 'the count is not varied'}, with up to ${cpuText(stated.cpuMax)} CPU each and at least what the estimated load needs`,
       };
     },
   };
 }
+
+const knownCostsOf = ({ names, isResized }: Subject, scenario: Scenario) => [
+  ...fixedCostsOf(scenario),
+  // A life cycle changes the size of a group only if a model resizes it.
+  ...scenario.nodes.flatMap((each) =>
+    names.includes(each.name) && each.lifecycle && !isResized ? itemsOf(each, each.count) : [],
+  ),
+];
 
 function subjectOf(source: ScenarioFile, fixed: readonly Setting[], name: string): Subject {
   const { scenario, models } = source.loadAgain(fixed);
@@ -148,11 +174,37 @@ function subjectOf(source: ScenarioFile, fixed: readonly Setting[], name: string
     throw new UsageError(
       `--pods needs a model whose work uses cores, but the CPU time of ${name} is not modelled; use --vary nodes.${name}.count`,
     );
-  const isResized = resizerOf(group.name, scenario.nodes, models) !== undefined;
+  const resizer = resizerOf(group.name, scenario.nodes, models);
+  const isResized = resizer !== undefined;
+  const targets = (resizer && resizedBy(models.get(resizer.model), resizer.params)?.targets) ?? [];
+  const memoryTarget = Math.min(
+    1,
+    ...targets.flatMap((each) => (each !== 'other' && each.metric === 'memory' ? each.value : [])),
+  );
   // The count of a store is its number of replicas, which is a matter of durability.
   const hasFixedCount = isResized || scalable.of(model) !== true;
   const cpuMax = 1000 * (cores < Infinity ? cores : CORES_MAX);
-  return { source, fixed, name, names, group, hasFixedCount, isResized, cpuMax };
+  return { source, fixed, name, names, group, hasFixedCount, isResized, cpuMax, memoryTarget };
+}
+
+/** Starts an autoscaled group at the size at which a constant load keeps it, so that short runs show that size. */
+function settledCount(
+  { source, fixed, name, group, isResized }: Subject,
+  resources: Setting,
+): readonly Setting[] {
+  if (!isResized) return [];
+  try {
+    const { scenario, models } = source.loadAgain([...fixed, resources]);
+    const { groups } = estimate(scenario, models, { utilisation: 1, nodeAvailability: 1 });
+    const { sizedBy, nodesMean } = groups.find((each) => each.name === group.name) ?? {};
+    if (sizedBy !== 'target' || !hasConstantLoad(scenario)) return [];
+    const count = { path: `nodes.${name}.count`, value: String(nodesMean) };
+    // This throws if, for example, a fault of api/3 needs three nodes.
+    source.loadAgain([...fixed, resources, count]);
+    return [count];
+  } catch (error) {
+    return ifMistake([])(error);
+  }
 }
 
 /** Returns `undefined` if the memory can be sized. */
@@ -200,17 +252,24 @@ function costOfNodes(
 const cpuText = (millicores: number): string => amountText('cpu', millicores);
 
 /** The memory limit in MiB for this peak. */
-const limitFor = (bytes: number): number => roundedUp('memory', (MEMORY_HEADROOM * bytes) / MEBIBYTE);
+const limitFor = (bytes: number, { memoryTarget }: Subject): number =>
+  roundedUp('memory', (Math.max(MEMORY_HEADROOM, 1 / memoryTarget) * bytes) / MEBIBYTE);
 
-const headroomText = ({ text, peak_bytes }: SizedMemory): string =>
-  `${text} is the peak of ${formatMebibytes(peak_bytes)} plus at least ${100 * (MEMORY_HEADROOM - 1)} %. A slowdown that the runs lack can need more`;
+const headroomText = ({ text, peak_bytes }: SizedMemory, { memoryTarget }: Subject): string =>
+  `${text} ${
+    1 / memoryTarget > MEMORY_HEADROOM
+      ? `keeps the peak of ${formatMebibytes(peak_bytes)} below the autoscaler’s target of ${Math.round(100 * memoryTarget)} %`
+      : `is the peak of ${formatMebibytes(peak_bytes)} plus at least ${100 * (MEMORY_HEADROOM - 1)} %`
+  }. A slowdown that the runs lack can need more`;
 
 /** While `memory` is still unknown, a sized group has no limit, and requests what an idle process needs. */
-function resourcesText(group: NodeGroup, cpu: number, memory: number | undefined, isSized: boolean): string {
+function resourcesText(subject: Subject, cpu: number, memory: number | undefined, isSized: boolean): string {
+  const { group } = subject;
   const memoryAt = (key: 'requests' | 'limits') => {
     const kept = group.resources?.[key].memory;
     if (!isSized) return kept && printMemory(kept);
-    const amount = memory ?? (key === 'requests' ? limitFor(group.runtime!.memory!.base) : undefined);
+    const amount =
+      memory ?? (key === 'requests' ? limitFor(group.runtime!.memory!.base, subject) : undefined);
     return amount && amountText('memory', amount);
   };
   const amounts = (key: 'requests' | 'limits') =>
@@ -218,7 +277,8 @@ function resourcesText(group: NodeGroup, cpu: number, memory: number | undefined
   return `{ ${amounts('requests')}, ${amounts('limits')} }`;
 }
 
-function memoryOf({ name, names }: Subject): NonNullable<PodPlan['memory']> {
+function memoryOf(subject: Subject): NonNullable<PodPlan['memory']> {
+  const { name, names } = subject;
   const pathAt = (key: string) => `nodes.${name}.resources.${key}.memory`;
   return {
     parameter: { path: pathAt('limits'), label: 'memory', unit: 'MiB' },
@@ -227,7 +287,7 @@ function memoryOf({ name, names }: Subject): NonNullable<PodPlan['memory']> {
       // The windows include the warm-up, in which a node can be killed too.
       const peaks = uses.flatMap(({ memory }) => memory?.peaks ?? []);
       const peak_bytes = peaks.reduce<number>((most, each) => Math.max(most, each ?? 0), 0);
-      const text = amountText('memory', limitFor(peak_bytes));
+      const text = amountText('memory', limitFor(peak_bytes, subject));
       return {
         text,
         peak_bytes,

@@ -169,7 +169,10 @@ function evaluationOf(
   const reasons = found.filter((each) => concernsValue(each, scenario));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);
   const verdict = isInvalid ? 'inconclusive' : worst(reasons.map(verdictOfReason));
-  const longer = verdict === 'fail' || isInvalid ? undefined : longerRuns(scenario, evaluator);
+  const longer =
+    verdict === 'fail' || isInvalid
+      ? undefined
+      : (longerRuns(scenario, evaluator) ?? durationToSettle(reasons));
   const needsSample =
     verdict === 'inconclusive' && !isInvalid && longer === undefined && isSteady(steadiness);
   return {
@@ -220,6 +223,14 @@ const idleFaultWarnings = (reasons: readonly Reason[], { faults }: Scenario): re
       ? `The fault "${each.fault}" affected nothing in some runs of this design, which foretell run reports as a failure`
       : [],
   );
+
+/** The duration that each run needs if an autoscaler or the back-off of restarts has not settled by its end. */
+function durationToSettle(reasons: readonly Reason[]): Duration | undefined {
+  const needs = reasons.flatMap((each) =>
+    each.kind === 'resizing' || each.kind === 'crash loop' ? each.needs_s : [],
+  );
+  return needs.length === 0 ? undefined : Math.max(...needs) * SECOND;
+}
 
 /** The duration that each run needs if starting with empty queues distorts the metrics, or `undefined` if it does not. */
 function longerRuns(
