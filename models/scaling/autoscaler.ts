@@ -126,7 +126,13 @@ function nextSize(
     plan.tracked.map((each, i) => recommendedBy(each, samples[i]!)),
     current,
   );
-  if (recommended !== undefined) {
+  // New nodes count as idle until they are measured, which interrupts the growth of a group but does not end it.
+  const awaitsNodes =
+    recommended === current &&
+    live.some(
+      ({ phase, startedAt }) => phase !== 'pending' && now - startedAt < params.window + params.delay,
+    );
+  if (recommended !== undefined && !awaitsNodes) {
     const times = { now, previous: state.recommendedAt };
     deployment.move = moveOf(deployment.move, times, current, recommended, rules);
     state.recommendedAt = now;
