@@ -30,6 +30,8 @@ export function reasonText(reason: Reason): string {
       return `${reasonFact(reason)}. To see the longest back-off, use --set duration=${reason.needs_s}s`;
     case 'resizing':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or start the group at the size at which it settles`;
+    case 'dormant defect':
+      return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s`;
     case 'pending':
       return pendingText(reason);
     case 'overcommitted':
@@ -78,6 +80,8 @@ export function reasonFact(reason: Reason): string {
       return `a leak kills ${reason.node} after ${secondsText(reason.lifetime_s)}, and the runs end while the back-off of its restarts still grows`;
     case 'resizing':
       return `the runs end before the size of ${reason.group} has settled: it has ${formatCount(reason.size, 'node')}, and its autoscaler wants ${formatCount(reason.wanted)}`;
+    case 'dormant defect':
+      return `the runs end before the defect of ${reason.version} of ${reason.group} has begun`;
     default:
       return reasonText(reason);
   }

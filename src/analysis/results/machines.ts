@@ -1,4 +1,4 @@
-/** The ways in which the nodes of a run do not fit on their machines, or do not fit the load as their autoscaler sees it. */
+/** The ways in which the nodes of a run do not fit on their machines, or have not reached their lasting state by its end. */
 import { count, number, oneOf, type TypeOf, text, worded } from './definition.js';
 
 export const pending = worded('pending', 'Initial nodes found no machine during the whole run.', {
@@ -31,4 +31,14 @@ export const resizing = worded(
   },
 );
 
-export type Misfit = TypeOf<typeof pending> | TypeOf<typeof overcommitted> | TypeOf<typeof resizing>;
+export const dormant = worded(
+  'dormant defect',
+  'The runs end before the defect of a running version has begun.',
+  {
+    group: text('The node group.'),
+    version: text('The version.'),
+    needs_s: number('The duration that each run would need.'),
+  },
+);
+
+export type Misfit = TypeOf<typeof pending | typeof overcommitted | typeof resizing | typeof dormant>;

@@ -66,7 +66,9 @@ export function outcomeOf(
   const unknown = reasons.filter((reason) => verdictOfReason(reason) === 'inconclusive');
   // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
   const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
-  const unsettled = mayPass ? [...crashLoopReasons(ended), ...resizingIn(scenario, ended)] : [];
+  const unsettled = mayPass
+    ? [...crashLoopReasons(ended), ...resizingIn(scenario, ended), ...dormantIn(ended)]
+    : [];
   const all = [...failing, ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };
 }
@@ -124,7 +126,9 @@ export const isNamedBy = (expectations: readonly Expectation[], { group, rule }:
 /** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
 function misfitsIn(runs: readonly RunFacts[]): Reason[] {
   const byGroup = groupedBy(
-    runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind !== 'resizing'),
+    runs
+      .flatMap(({ misfits = [] }) => misfits)
+      .filter((each) => each.kind === 'pending' || each.kind === 'overcommitted'),
     (each) => (each.kind === 'pending' ? each.group : each.machines),
   );
   return [...byGroup.values()].map(
@@ -138,6 +142,16 @@ function resizingIn(scenario: Scenario, runs: readonly RunFacts[]): Reason[] {
   if (moves.length === 0 || !hasConstantLoad(scenario)) return [];
   return [...groupedBy(moves, ({ group }) => group).values()]
     .filter((all) => 2 * all.length >= runs.length)
+    .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
+}
+
+/** The groups with a defect that no run has reached. */
+function dormantIn(runs: readonly RunFacts[]): Reason[] {
+  const defects = runs
+    .flatMap(({ misfits = [] }) => misfits)
+    .filter((each) => each.kind === 'dormant defect');
+  return [...groupedBy(defects, ({ group }) => group).values()]
+    .filter((all) => all.length === runs.length)
     .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
 }
 

@@ -24,6 +24,7 @@ import { type KeyClass, unknownKeyClass } from '../../language/keys/classes.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { LOST_WRITES } from '../../model/data-loss.js';
+import { END_TO_END } from '../../model/end-to-end.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
@@ -220,6 +221,12 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   const wanted = read.kind === 'measured' ? read.measure : read.operation;
   const measure = wanted !== undefined && known.includes(wanted) ? all[wanted] : undefined;
   if (measure === undefined || wanted === undefined) {
+    if (wanted === END_TO_END)
+      return {
+        keyword: wanted,
+        expected: 'a queue, a consumer of a log or a database with an outbox before this measure',
+        hint: `if a queue delivers to ${group.name}, bound ${END_TO_END} of that queue; it lasts until ${group.name} has finished`,
+      };
     if (read.kind !== 'measured') return undefined;
     const what = known.length === 0 ? `${group.model?.name} has none` : oneOf(known);
     const hint = didYouMean(read.measure, known);

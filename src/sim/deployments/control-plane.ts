@@ -92,6 +92,7 @@ export class Control implements ControlPlane, DeploymentPort {
     const misfits = [...this.deployments.values()].flatMap((each) => [
       ...each.misfits(),
       ...each.unfinishedMove(),
+      ...each.versions.dormant(),
     ]);
     return misfits.length === 0 ? {} : { misfits };
   }

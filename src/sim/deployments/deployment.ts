@@ -60,7 +60,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   private readonly delays: Readonly<Record<'provision' | 'start' | 'ready', () => Duration>>;
   private readonly world: World;
   private readonly lifecycle: Lifecycle;
-  private readonly versions: Versions;
+  readonly versions: Versions;
   private replicaSets: ReadonlyMap<string, number> | undefined;
   private isWatched = false;
   private readonly spread: Spread;

@@ -1,9 +1,10 @@
 /**
  * Applies the versions of a group during a run. A version sets the parameters of a node and the defects of its process.
  */
-import { put } from '../../kernel/collect.js';
+import type { Misfit } from '../../analysis/results/machines.js';
+import { greatest, put } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
-import { type Duration, SECOND } from '../../kernel/time.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { FIRST_VERSION } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
 import { leakPerRequest, leakRate } from '../pods/memory-use.js';
@@ -32,12 +33,16 @@ const ADJUSTMENT = 5 * SECOND;
 interface Symptoms {
   readonly failing: { -readonly [K in keyof FailBy]: FailBy[K] };
   slowBy: SlowBy | undefined;
+  /** When each delayed defect of the process is due, by the key that it has in `Versions.begun`. */
+  readonly due: Map<string, Instant>;
 }
 
 export class Versions {
   private readonly params = new Map<string, unknown>();
   private readonly streams = new Map<string, Stream>();
   private readonly running = new Map<NodeId, Symptoms>();
+  /** The delayed defects that have begun at some node. */
+  private readonly begun = new Set<string>();
 
   constructor(
     private readonly port: VersionsPort,
@@ -79,14 +84,24 @@ export class Versions {
     const symptoms = {
       failing: { error: 'internal error', failure, share: 0, draw, affected: 0 },
       slowBy: undefined,
+      due: new Map(),
     };
     this.running.set(node.id, symptoms);
     const later = (delay: Duration, run: () => void) =>
       this.port.after(delay, () => this.running.get(node.id) === symptoms && run());
+    const delayed = (defect: string, delay: Duration, run: () => void) => {
+      const key = `${node.version} ${defect}`;
+      symptoms.due.set(key, this.port.world.kernel.now + delay);
+      later(delay, () => {
+        this.begun.add(key);
+        run();
+      });
+    };
     const { after, rampUp, above, crashAfter, leak } = defects;
     node.memory?.setLeak(leakRate(leak, 0), leakPerRequest(leak));
     const crash = () => this.group.restarts!.kill(node, 'defect');
-    if (crashAfter !== undefined) later(compileDraw(crashAfter).of(this.stream(node, 'crash')()), crash);
+    if (crashAfter !== undefined)
+      delayed('crash', compileDraw(crashAfter).of(this.stream(node, 'crash')()), crash);
     const received = () => node.requests + symptoms.failing.affected;
     const adjust = (age: Duration, before: number): void => {
       const [now, growth] = [received(), rampUp === 0 ? 1 : Math.min(1, age / rampUp)];
@@ -95,7 +110,25 @@ export class Versions {
       if (growth < 1 || above !== undefined) later(ADJUSTMENT, () => adjust(age + ADJUSTMENT, now));
     };
     if (after === 0) adjust(0, received());
-    else later(after, () => adjust(0, received()));
+    else delayed('symptoms', after, () => adjust(0, received()));
+  }
+
+  /** A defect that running nodes still await, and that has begun nowhere. Half of a longer run should follow its start. */
+  dormant(): readonly Misfit[] {
+    const awaited = [...this.running].flatMap(([node, { due }]) =>
+      [...due].flatMap(([key, at]) => (this.begun.has(key) ? [] : { node, at })),
+    );
+    const first = greatest(awaited, ({ at }) => -at);
+    if (first === undefined) return [];
+    const { version } = this.port.world.nodes[first.node]!;
+    return [
+      {
+        kind: 'dormant defect',
+        group: this.group.name,
+        version,
+        needs_s: 60 * Math.ceil((2 * first.at) / SECOND / 60),
+      },
+    ];
   }
 
   end(node: Node): void {

@@ -65,7 +65,10 @@ export function usesOfWork(
   const limit = resources?.limits.memory ?? Infinity;
   const each = (perRequest * time) / SECOND;
   const held = { unit: 'memory', per: 'node', isHeld: true, waitsFor, memory: { base, perRequest } } as const;
-  if (runtime.gc === undefined) return [{ group, resource: MEMORY, capacity: limit, each, ...held }];
+  // The mean over time would hide that a single request, however rare, does not fit.
+  const alone = base + perRequest > limit && { each: 0, memory: { base: base + perRequest, perRequest: 0 } };
+  if (runtime.gc === undefined)
+    return [{ group, resource: MEMORY, capacity: limit, each, ...held, ...alone }];
   const resident = { base: residentOf(group), perRequest: 0 };
   return [
     ...usesOfGc(group, rateOf() / group.nodes, each),

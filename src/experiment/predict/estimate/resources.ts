@@ -147,7 +147,7 @@ function rateOf<T extends Usage & { readonly visit: Visit }>(
 function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => boolean) {
   const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
   // Background work that takes no time only declares that the resource may be idle.
-  const used = all.filter(({ visit, each }) => each > 0 || !isRoot(visit));
+  const used = all.filter(({ visit, each, memory }) => each > 0 || memory !== undefined || !isRoot(visit));
   return [...groupedBy(used, resourceKeyOf).values()].map(ofBusiestKey);
 }
 

@@ -32,7 +32,7 @@ import { lostWorkWarnings } from '../../evaluate/lost-work.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
-import { fewPeriodsWarnings } from '../../evaluate/schedules.js';
+import { fewPeriodsWarnings, scheduleReasons } from '../../evaluate/schedules.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
@@ -164,7 +164,9 @@ function evaluationOf(
   const evaluated = own.filter((each) => !unevaluated.includes(each));
   // A violated bound or a growing backlog says more about a value than the lack of successes that goes with it.
   const isExplained = isGrowing || own.some(({ verdict }) => verdict === 'fail');
-  const others = isExplained ? growth : neverSucceeded(scenario, all, merged);
+  const others = isExplained
+    ? growth
+    : [...neverSucceeded(scenario, all, merged), ...scheduleReasons(scenario, evaluator)];
   const found = outcomeOf(scenario, evaluated, runs, lost, others).reasons;
   const reasons = found.filter((each) => concernsValue(each, scenario));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);
@@ -224,10 +226,12 @@ const idleFaultWarnings = (reasons: readonly Reason[], { faults }: Scenario): re
       : [],
   );
 
-/** The duration that each run needs if an autoscaler or the back-off of restarts has not settled by its end. */
+/** The duration that each run needs if it ends before an autoscaler or a back-off has settled, or a defect has begun. */
 function durationToSettle(reasons: readonly Reason[]): Duration | undefined {
   const needs = reasons.flatMap((each) =>
-    each.kind === 'resizing' || each.kind === 'crash loop' ? each.needs_s : [],
+    each.kind === 'resizing' || each.kind === 'crash loop' || each.kind === 'dormant defect'
+      ? each.needs_s
+      : [],
   );
   return needs.length === 0 ? undefined : Math.max(...needs) * SECOND;
 }
