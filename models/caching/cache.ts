@@ -1,6 +1,7 @@
 /** A cache server: sharded, replicated, and empty after a restart. See docs/how-to/caches.md. */
 
 import {
+  broadcasts,
   type Context,
   change,
   demand,
@@ -76,6 +77,10 @@ export const cache: Model<Server> = {
     'snapshots on disk; membership changes (the keys of a failed node are served only by their replicas); value sizes ' +
     'that differ by key; bounded loads (the partitioner "bounded" behaves like "ring" in this model)',
   params,
+  traits: [
+    ...commonCacheFields.traits!,
+    broadcasts({ retains: false, perSubscriber: ({ service }) => service() }),
+  ],
   follows: ['upstream'],
   callees: ['named', 'peers'],
   appliesWhen: { ...appliesWhen, warmFor: { hitRatio: 'none' } },
@@ -131,7 +136,8 @@ export const cache: Model<Server> = {
       const holders = state.placement.holders(request.key ?? null);
       if (!holders.includes(ctx.self)) return yield* forwardToHolders(request, holders, ctx);
       yield* ctx.work('threads', ctx.params.service());
-      if (request.f === 'invalidate') yield* serveInvalidate(state, request, ctx);
+      if (request.meta?.push !== undefined) ctx.ok(request, null);
+      else if (request.f === 'invalidate') yield* serveInvalidate(state, request, ctx);
       else if (ctx.params.upstream.length === 0) yield* serveAside(state, request, ctx);
       else ctx.respond(request, yield* requestThrough(state, request, request, ctx));
     },

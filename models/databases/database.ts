@@ -5,6 +5,7 @@
  * defaults follow PostgreSQL, with Patroni for failovers. See docs/how-to/databases.md.
  */
 import {
+  connectionLimit,
   type Demand,
   delivers,
   demand,
@@ -106,8 +107,8 @@ const store: Model<Database> = {
   source:
     'PostgreSQL 17 manual, chapters 13 (concurrency control) and 26 (high availability); Patroni manual; Richardson, Microservices Patterns, 2018, §3.3.6 and §3.3.7',
   leavesOut:
-    'SQL, indexes and vacuum: their cost belongs in `service`. Pools open connections on demand, at no cost, ' +
-    'and never close idle ones. The nodes elect the primary among themselves, so an automatic failover needs a majority. With two nodes ' +
+    'SQL, indexes and vacuum: their cost belongs in `service`. Connections cost nothing and stay open, ' +
+    'unless the caller’s policy has a `connection`. The nodes elect the primary among themselves, so an automatic failover needs a majority. With two nodes ' +
     'or a manual failover, no majority is needed, and a partition can leave two primaries. A partitioned primary serves its clients until it learns ' +
     'of its successor. Replay uses no core and never cancels queries. The outbox relay runs inside the primary and adds no load.',
   operations: OPERATIONS,
@@ -146,6 +147,8 @@ const store: Model<Database> = {
       as: ({ isRead }, { outbox }) => (isRead || outbox === 'none' ? undefined : 'publish'),
     }),
     servesItemsAt('cores'),
+    // A queue for connections stands for a pooler, with which idle callers hold none.
+    connectionLimit(({ queueLimit, maxConnections }) => (queueLimit > 0 ? Infinity : maxConnections)),
     fencedBy('fencing'),
     broker<ParamsOf<typeof params>, State>({
       publishes,

@@ -3,7 +3,9 @@ import {
   choice,
   demand,
   followsSchedule,
+  holdsSessions,
   type Model,
+  type ParamsOf,
   type Request,
   SECOND,
   scalable,
@@ -49,6 +51,7 @@ export const service: Model<Service> = {
   callees: ['named'],
   traits: [
     scalable(true),
+    holdsSessions(({ operations }: ParamsOf<typeof params>) => operations.operations.includes('connect')),
     startsOperations((p) => Object.keys(p.schedule ?? {})),
     followsSchedule((p) => (p.schedule ?? {}) as Schedule),
   ],

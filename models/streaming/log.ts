@@ -4,6 +4,7 @@
  * Followers fetch from leaders over the network. The controller (`log/cluster.ts`) is abstract.
  */
 import {
+  broadcasts,
   count,
   dataLossMeasures,
   enqueues,
@@ -71,7 +72,11 @@ export const log: Model<Log> = {
     flushInterval > 0 ? { downMax: Math.max(1, minInsyncReplicas - 1) } : {},
   isRecovering: ({ replicas, self }) =>
     [...replicas.values()].some(({ partition }) => partition.recovering.includes(self)),
-  traits: [enqueues(true), broker({ commands: COMMANDS, topicOf, subscriptions: () => [], held: () => [] })],
+  traits: [
+    enqueues(true),
+    broadcasts({ retains: true }),
+    broker({ commands: COMMANDS, topicOf, subscriptions: () => [], held: () => [] }),
+  ],
   selectors: {
     leader: (nodes) =>
       nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),

@@ -11,6 +11,7 @@ import {
   type Load,
   type MeansOf,
   type Model,
+  nextHopOf,
   OWN_QUEUE,
   type Process,
   type Request,
@@ -35,6 +36,7 @@ import { endEjection } from './load-balancer/passive.js';
 import { proxy } from './load-balancer/proxy.js';
 import { expire } from './load-balancer/queue.js';
 import { rampUp } from './load-balancer/rotation.js';
+import { countSessions } from './load-balancer/slots.js';
 import { createJob, createState } from './load-balancer/state.js';
 import type { Ctx, LoadBalancer, State } from './load-balancer/types.js';
 
@@ -75,6 +77,8 @@ export const loadBalancer: Model<LoadBalancer> = {
   },
   on: {
     request(state, request, ctx) {
+      const next = nextHopOf(request, ctx.self);
+      if (next !== undefined) return ctx.forward(request, next, TUNNEL);
       if (isCommand(request)) return administer(state, request, ctx);
       if (request.revocable === undefined || ctx.params.abortOnClose) return accept(state, request, ctx);
       return ctx.after(0, { kind: 'irrevocable', request: { ...request, revocable: undefined } });
@@ -90,9 +94,13 @@ export const loadBalancer: Model<LoadBalancer> = {
     'ejection-over': (state, { server }, ctx) => endEjection(state, state.known.get(server)!, ctx),
     'slow-start': (state, { server }, ctx) => rampUp(state, state.known.get(server)!, ctx),
     idle: (state, { client }, ctx) => closeIfIdle(state, client, ctx),
+    sessions: (state, { server, change }) => countSessions(state, state.known.get(server), change),
     endpoints: (state, _message, ctx) => follow(state, ctx),
   },
 };
+
+/** The balancer only copies the frames of an open session. */
+const TUNNEL = { timeout: Infinity };
 
 const accept = (state: State, request: Request, ctx: Ctx): Process =>
   hasLimits(ctx.params) ? admit(state, request, ctx) : proxy(state, createJob(request, undefined), ctx);

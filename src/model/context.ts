@@ -217,12 +217,6 @@ export interface Context<T extends ModelTypes> {
    * sender cancels it. `started` is delivered when the server has been taken. Returns false if the queue is full.
    */
   holdUntilResponse(resource: ResourcesOf<T>, request: Request, started?: MessagesOf<T>): boolean;
-  /**
-   * For a resource that models connections. Returns whether a connection is available for the request, counting the
-   * idle connections of callers' pools towards `limit`. If one is, call {@link holdUntilResponse} next, which checks
-   * the busy connections.
-   */
-  admitsConnection(resource: ResourcesOf<T>, request: Request, limit: number): boolean;
   /** Frees the resources that the request holds at this node. Call it if another node sends the response. */
   endHold(request: Request): void;
   /** Counts a job that left the resource without queueing, with a reason such as `balked`. */

@@ -143,6 +143,12 @@ export interface Meta {
   readonly operationSeed?: number;
   /** Set on a delivery if the sender has already forgotten the message. Its stage then ends with the response. */
   readonly isOnlyAttempt?: true;
+  /** Set on the request with which a session connects: the name of its client group. */
+  readonly opens?: string;
+  /** Set on a request that travels on a session's connection: the nodes from the client to the server. */
+  readonly path?: readonly number[];
+  /** Set on a request that publishes a message for sessions: the id of that message. */
+  readonly push?: number;
   /** The entries that a service copies to the calls that its steps make; see {@link defineInheritedMeta}. */
   readonly inherited?: Readonly<Record<string, unknown>>;
   readonly [slot: string]: unknown;

@@ -15,6 +15,13 @@ export { powerOfChoices } from './balancing/random.js';
 export { NO_SERVER, Ranking } from './balancing/ranking.js';
 export { smoothWeighted } from './balancing/round-robin.js';
 export { change, withChanges } from './change.js';
+export {
+  broadcasts,
+  connectionLimit,
+  holdsSessions,
+  nextHopOf,
+  type SessionsChanged,
+} from './connections.js';
 export type { Context, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
 export type {
   ControlPlane,

@@ -131,7 +131,7 @@ export const unknownOutcome = (why: string): UnknownOutcome => ({ why, toString:
  * A TCP handshake, sent with `ctx.call(node, CONNECT)`. The node's operating system handles it, so a paused or failing
  * node accepts the connection, a crashed node refuses it, and a partitioned node does not respond.
  */
-export const CONNECT: RequestSpec = { f: 'connect' };
+export const CONNECT: RequestSpec = { f: 'handshake' };
 
 /** A heartbeat on a connection. A running node responds with a `pong` of the same `id`, without calling its model. */
 export type Ping = { readonly kind: 'ping'; readonly id: number };
@@ -165,10 +165,10 @@ export type CallResult =
 
 /**
  * The result of `ctx.relay`. If the server did not respond, the field `broken` contains the reason. An error response
- * from the server does not set `broken`.
+ * from the server does not set `broken`. `unreachable` means that the handshake timed out.
  */
 export type Relayed = CallResult & {
-  readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
+  readonly broken?: 'refused' | 'unreachable' | 'reset' | 'timeout' | undefined;
   /** Details of the server's error, which `ctx.respond` passes on. */
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;

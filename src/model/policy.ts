@@ -30,11 +30,12 @@ export interface Policy {
   readonly limit: Limit;
   /** A limit on concurrent calls with the same key. */
   readonly keyLimit: Exclude<Limit, AdaptiveLimit>;
+  readonly connection: Connection;
   readonly balance: Balance;
   readonly prefer: Prefer;
   readonly resolve: Resolve;
   readonly eject: Eject;
-  /** How long a member that refuses connections is skipped. */
+  /** How long a member that refuses connections is skipped. For sessions, the delay before they reconnect. */
   readonly reconnect: Backoff;
   readonly fallback: Fallback;
   /** Whether all attempts carry the id of their operation, so that a store can deduplicate them. */
@@ -81,7 +82,7 @@ export type Backoff =
   | { readonly kind: 'constant' | 'linear'; readonly base: Duration }
   /** `jitter` varies the delay by up to ± this fraction. `extra` adds a random fraction, and `noise` a random duration. */
   | ({
-      readonly kind: 'exponential';
+      readonly kind: 'exponential' | 'capped-exponential';
       readonly jitter?: number;
       readonly extra?: number;
       readonly noise?: Duration;
@@ -205,6 +206,40 @@ export type AdaptiveLimit = { readonly initial: number; readonly min: number; re
       Record<'tolerance' | 'headroom' | 'smoothing' | 'window', number>
     >)
 );
+
+/** What connections cost, and when they close. `src/sim/calls/connection.ts` describes the arguments. */
+export type Connection = { readonly kind: 'none' } | PooledConnection | SessionConnection;
+
+interface AnyConnection {
+  readonly maxAge: Duration;
+  readonly connectTimeout: Duration;
+  readonly heartbeat: Duration;
+  readonly heartbeatTimeout: Duration;
+  readonly roundTrips: number;
+  /** The CPU time of a handshake at the server. */
+  readonly cpu: Duration;
+  /** The bytes that the server holds for the connection. */
+  readonly memory: number;
+}
+
+/** A connection that any call to its node may reuse. */
+export interface PooledConnection extends AnyConnection {
+  readonly kind: 'tcp' | 'tls' | 'postgres';
+  readonly idle: Duration;
+  readonly min: number;
+  readonly streams: number;
+  readonly callerCpu: Duration;
+  readonly hint: boolean;
+  readonly closeOnError: boolean;
+}
+
+/** The connection of one session. */
+export interface SessionConnection extends AnyConnection {
+  readonly kind: 'websocket' | 'websocket-tls';
+  /** The CPU time that the server needs to push one message. */
+  readonly message: Duration;
+  readonly buffer: boolean;
+}
 
 /** Load balancing: which member of the callee is called. */
 export type Balance =

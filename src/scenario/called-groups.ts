@@ -1,6 +1,6 @@
 /** Derives the call graph between node groups from the scenario file. */
 import { cached } from '../kernel/cached.js';
-import { pullsFrom } from '../model/extensions.js';
+import { forwards, pullsFrom } from '../model/extensions.js';
 import type { AnyModel } from '../model/model.js';
 import { groupsCalled } from '../sim/steps/parts.js';
 import { modelOf } from './model-of.js';
@@ -49,6 +49,26 @@ export const reachedFrom = cached((nodes: readonly NodeGroup[], target: string):
   }
   return reached;
 });
+
+/** The node groups that hold the sessions of a client group, behind any balancers. Empty if it has no sessions. */
+export function holdersOf(
+  scenario: Scenario,
+  { sessions, target }: Scenario['clients'][number],
+): readonly string[] {
+  if (sessions === undefined) return [];
+  const reached = new Set([target]);
+  const holders: string[] = [];
+  // The loop also visits the groups that it adds.
+  for (const name of reached) {
+    const group = scenario.nodes.find((each) => each.name === name)!;
+    const next = forwards
+      .of(modelOf(scenario, group))
+      ?.to.flatMap((param) => groupsNamed(group.params[param]!));
+    if (next === undefined) holders.push(name);
+    for (const each of next ?? []) reached.add(each);
+  }
+  return holders;
+}
 
 /** The queues from which a group pulls its work. */
 export function pulledBy({ params }: NodeGroup, model: AnyModel | undefined): readonly string[] {

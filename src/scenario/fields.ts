@@ -18,6 +18,7 @@ import { policyFields } from '../sim/calls/policy.js';
 import type { PlacedContext } from '../sim/declared-groups.js';
 import { versionFields } from '../sim/deployments/defects.js';
 import { lifecycleFields } from '../sim/deployments/lifecycle.js';
+import { SESSIONS_MAX } from '../sim/sessions/spec.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
 import { parseScript } from '../sim/workload/transaction-kinds/script.js';
 import type { Changes, Ignored } from './changes.js';
@@ -139,6 +140,7 @@ const nodeFields = {
   resources: z.unknown().optional(),
   runtime: z.unknown().optional(),
   calls: z.unknown().optional(),
+  connections: z.unknown().optional(),
   lifecycle: z.unknown().optional(),
   versions: z.unknown().optional(),
   price: z.unknown().optional(),
@@ -193,6 +195,21 @@ export const scheduledFields = {
   ).optional(),
 };
 
+const sessionFields = {
+  sessions: field({
+    is: 'count',
+    min: 1,
+    max: SESSIONS_MAX,
+    about:
+      'The number of users who stay connected, as with WebSockets. Each session has one key from `keys`, and receives the messages that the step `push` sends to that key. When it connects, the server runs the steps of the operation `connect`, if it has any. Each operation under `arrivals` is sent by a random session, on its connection and with its key. The defaults are then `connection: websocket`, `reconnect: exponential(1s, 30s, jitter=50%)`, `balance: random` and `timeout: 10s`.',
+  }).optional(),
+  rampUp: field({
+    is: 'duration',
+    about:
+      'The period after `from` over which the sessions first connect. Without it, sessions that begin with the run are already connected, in equal numbers to all servers.',
+  }).optional(),
+};
+
 const clientFields = (outside: Outside) => ({
   count: byDefault(
     field({ is: 'count', min: 1, max: TOTAL_MAX.clients, about: 'The number of client nodes.' }),
@@ -210,6 +227,7 @@ const clientFields = (outside: Outside) => ({
     about:
       'A TypeScript or JavaScript file that exports one function for each operation. The function performs the operation with fetch.',
   }).optional(),
+  ...sessionFields,
   arrivals: field({
     is: (value) => parseArrivals(value, outside),
     expected: 'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',

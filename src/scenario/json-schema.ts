@@ -34,6 +34,7 @@ import { timeFields } from '../sim/faults/read.js';
 import { gcFields } from '../sim/pods/gc-settings.js';
 import { memoryUseFields } from '../sim/pods/memory-use.js';
 import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resources.js';
+import { connectionsFields } from '../sim/world/server-connections.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
@@ -52,7 +53,12 @@ const COMPLETE_GROUPS: Schema = {
   clients: {
     additionalProperties: {
       required: ['target'],
-      anyOf: [{ required: ['arrivals'] }, { required: ['script'] }, { required: ['schedule'] }],
+      anyOf: [
+        { required: ['arrivals'] },
+        { required: ['script'] },
+        { required: ['schedule'] },
+        { required: ['sessions'] },
+      ],
     },
   },
 };
@@ -385,6 +391,10 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
       description: 'The call policy for each node group that these nodes call.',
       propertyNames: { pattern: GROUP_NAME },
       additionalProperties: { $ref: '#/$defs/policy' },
+    },
+    connections: {
+      ...section(connectionsFields),
+      description: 'How the nodes treat the connections and sessions of their callers.',
     },
     resources: {
       ...section(resourcesFields, {

@@ -12,6 +12,9 @@ import type { Placement } from '../sim/places/placement.js';
 import { measuresOfPod, type PodSpec } from '../sim/pods/resources.js';
 import type { OperationSteps } from '../sim/steps/index.js';
 import { measuresOfSteps, rolesOfSteps } from '../sim/steps/measures.js';
+import { allSteps } from '../sim/steps/parts.js';
+import { isPush, type PushStep } from '../sim/steps/push.js';
+import type { ServerConnections } from '../sim/world/server-connections.js';
 import type { Price } from './price.js';
 
 export interface NodeGroup extends PodSpec {
@@ -27,6 +30,8 @@ export interface NodeGroup extends PodSpec {
   readonly params: Readonly<Record<string, ParamSetting>>;
   /** The call policy for each called group. These settings override the model's defaults. */
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
+  /** Absent if all its keys have their defaults. */
+  readonly connections?: ServerConnections;
   /** Only a group that changes size has this field. `count` is then its initial size. */
   readonly lifecycle?: Lifecycle;
   readonly price?: Price;
@@ -95,6 +100,10 @@ export const stepsOf = ({ params, versions = [] }: NodeGroup): readonly Operatio
   [params, ...versions.map((each) => each.params)]
     .flatMap(Object.values<ParamSetting>)
     .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []));
+
+/** The steps with which a group pushes messages to sessions. */
+export const pushesOf = (group: NodeGroup): readonly PushStep[] =>
+  stepsOf(group).flatMap(({ steps }) => [...allSteps(steps)].filter(isPush));
 
 /** The measures that a group has in addition to those of its model. */
 export const ownMeasuresOf = (group: NodeGroup): MeasuresSpec => ({

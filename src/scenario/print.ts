@@ -24,10 +24,12 @@ import { printLifecycle } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
 import { type Fault, printAction } from '../sim/faults/index.js';
 import { printPod } from '../sim/pods/resources.js';
+import { SESSION_DEFAULTS } from '../sim/sessions/spec.js';
 import { OTHER, printSteps } from '../sim/steps/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
+import { printConnections } from '../sim/world/server-connections.js';
 import { unusedParams } from './applies-when.js';
 import { printKeyClasses } from './key-classes.js';
 import type { Version } from './node-group.js';
@@ -38,6 +40,7 @@ import { printPrice } from './price.js';
 import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCHEDULE } from './read/schedule.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
+import { NOT_WHEN_LISTENING } from './read/sessions.js';
 import { usedOperations } from './read/unsent.js';
 import { restartsAsPods, slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
@@ -202,6 +205,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
           ]),
       ),
     ),
+    connections: group.connections && printConnections(group.connections),
     // Shrinking may have removed the model that resized the group.
     lifecycle:
       group.lifecycle && countOf(group.name) !== group.count
@@ -310,6 +314,8 @@ export function clientTree(
     placement: group.placement && printClientPlacement(group.placement, group.count),
     target: group.target,
     driver: group.driver,
+    sessions: group.sessions?.count,
+    rampUp: unless(durationNotation(group.sessions?.rampUp ?? 0), '0s'),
     arrivals: printArrivals(group.arrivals),
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),
@@ -318,13 +324,16 @@ export function clientTree(
     keyClass: group.keys.only?.name,
     object: unless(group.object, inferredObject(group)),
     ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),
-    ...printPolicy(group, defaultsFor(CLIENT_DEFAULTS, target)),
+    ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target)),
     priority: group.priority,
     from: unless(durationNotation(group.from), '0s'),
     until: group.until === duration ? undefined : durationNotation(group.until),
     maxInFlight: unless(group.maxInFlight, 10_000),
     maxOperations: unless(amount(group.maxOperations), 'unlimited'),
     history: unless(group.history, true),
+    ...(group.maxOperations === 0 &&
+      group.sessions &&
+      Object.fromEntries(['arrivals', ...NOT_WHEN_LISTENING].map((key) => [key, undefined]))),
     ...(group.script && {
       ...Object.fromEntries(NOT_WITH_SCRIPT.map((key) => [key, undefined])),
       script: printScript(group.script),

@@ -57,6 +57,8 @@ export interface Group {
   readonly object: string | undefined;
   /** For clients: the classes that their keys belong to. */
   readonly keyClasses?: readonly string[];
+  /** For clients: whether they stay connected. */
+  readonly hasSessions?: boolean;
   /** For clients: whether they have `keys: own`. */
   readonly hasOwnKeys?: boolean;
   /** For clients: whether a history is kept. */

@@ -33,4 +33,4 @@ function lockServicesBefore(store: string, { nodes }: Scenario): readonly NodeGr
   );
 }
 
-const calleeOf = (step: Step) => (step.keyword as StepKeyword<Step> | undefined)?.callee?.(step).group;
+const calleeOf = (step: Step) => (step.keyword as StepKeyword<Step> | undefined)?.callee?.(step)?.group;

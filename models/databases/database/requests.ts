@@ -14,7 +14,6 @@ import {
   type Served,
   serviceTime,
   spendServiceTime,
-  TOO_MANY,
   takeConnection,
 } from '../../kit/capacity.js';
 import { itemsIn, readsFromDisk } from '../../kit/engine/store.js';
@@ -28,21 +27,7 @@ import type { Ctx, State } from './types.js';
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   if (!accepts(state, request, ctx)) redirect(state, request, ctx);
-  else if (!isConnectionLeft(request, ctx)) ctx.fail(request, TOO_MANY);
   else if (takeConnection(request, ctx)) begin(state, request, ctx);
-}
-
-/**
- * Whether a connection is available for the request. A connection queue models a pooler such as PgBouncer, with which
- * idle callers hold no connection.
- */
-function isConnectionLeft(request: Request, ctx: Ctx): boolean {
-  const { maxConnections, queueLimit } = ctx.params;
-  return (
-    maxConnections === Infinity ||
-    queueLimit > 0 ||
-    ctx.admitsConnection('connections', request, maxConnections)
-  );
 }
 
 export function onAdmitted(state: State, { request }: Admitted, ctx: Ctx): void {

@@ -12,6 +12,11 @@ export function addLoad({ levels }: State, server: Server, by: number): void {
   if (server.listed) levels[server.level]!.picker.loadChanged?.(server);
 }
 
+/** A session adds to the load of its server for as long as it is connected. */
+export function countSessions(state: State, server: Server | undefined, change: number): void {
+  if (server !== undefined) addLoad(state, server, change);
+}
+
 /** Adds requests to a server's load. With `balancePer: connection`, it does nothing, because the load counts connections. */
 export function addRequests(state: State, server: Server, by: number, ctx: Ctx): void {
   if (ctx.params.balancePer !== 'connection') addLoad(state, server, by);

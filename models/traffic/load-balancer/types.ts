@@ -10,6 +10,7 @@ import type {
   Policy,
   Relayed,
   Request,
+  SessionsChanged,
   Ticket,
 } from '../../../src/model/index.js';
 import type { params } from './params.js';
@@ -149,6 +150,7 @@ export interface LoadBalancer {
   messages:
     | Request
     | EndpointsChanged
+    | SessionsChanged
     | { readonly kind: 'irrevocable'; readonly request: Request }
     | { readonly kind: 'dequeued'; readonly request: Request; readonly place: number }
     | { readonly kind: 'queue-timeout'; readonly place: number }

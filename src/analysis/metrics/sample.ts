@@ -29,13 +29,13 @@ export interface Sample {
   readonly undecided?: readonly number[];
 }
 
-export function addToBins(bins: Map<number, Bin>, value: number): void {
+export function addToBins(bins: Map<number, Bin>, value: number, count = 1): void {
   const key = highWord(value) >> 13;
   const bin = bins.get(key);
-  if (bin === undefined) bins.set(key, { count: 1, sum: value, max: value });
+  if (bin === undefined) bins.set(key, { count, sum: count * value, max: value });
   else {
-    bin.count++;
-    bin.sum += value;
+    bin.count += count;
+    bin.sum += count * value;
     if (value > bin.max) bin.max = value;
   }
 }

@@ -103,7 +103,7 @@ function calledSingly(group: NodeGroup): readonly string[] {
   const named = Object.values(group.params).flatMap((each) =>
     groupsInSteps(each).length > 0 ? [] : groupsNamed(each),
   );
-  return [...named, ...outsideBatches(group).flatMap((step) => keywordOf(step).callee?.(step).group ?? [])];
+  return [...named, ...outsideBatches(group).flatMap((step) => keywordOf(step).callee?.(step)?.group ?? [])];
 }
 
 function outsideBatches(group: NodeGroup): readonly Step[] {

@@ -6,6 +6,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 /** Returns one warning for all such groups, or none. */
 export function unmeasuredWarnings({ clients }: Pick<Scenario, 'clients'>, metrics: Metrics): string[] {
   const names = clients
+    .filter(({ maxOperations }) => maxOperations > 0)
     .map(({ name }) => name)
     .filter((name) => requestsOf(statsOf(metrics, name, undefined, 'always')) === 0);
   if (names.length === 0) return [];

@@ -53,7 +53,7 @@ function onlyForwards(group: NodeGroup): boolean {
     operations.every(({ operation, steps }) => {
       const [step, ...others] = effectsOf(steps);
       const isOneCall = step?.kind === 'call' && others.length === 0;
-      return isOneCall && (keywordOf(step).callee?.(step).f ?? operation) === operation;
+      return isOneCall && (keywordOf(step).callee?.(step)?.f ?? operation) === operation;
     })
   );
 }

@@ -31,6 +31,8 @@ import { Control } from '../../sim/deployments/control-plane.js';
 import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
 import { recordPods } from '../../sim/pods/attach-memory.js';
+import { sampleConnections } from '../../sim/sessions/sampler.js';
+import { sessionsOf } from '../../sim/sessions/sessions.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { addClients } from '../../sim/workload/clients.js';
 import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
@@ -125,10 +127,10 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
   const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
   const control = deploy(world, scenario, models);
-  sliced?.measures(world.measures);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const recording = { needs, sliced, faultySince };
   const { clients, live, byClass } = addClientGroups(world, scenario, options, recording);
+  sliced?.measures(world.measures);
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   options.steer?.(world);
@@ -144,7 +146,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const counters = countersOf(world);
   const { pods, resources, pauses } = recordPods(world, options.seed);
   world.stations.endMeasuring();
-  awaitResponses(scenario, { driver, clients, stations });
+  awaitResponses(scenario, { driver, clients: [...clients, ...pushesIn(world)], stations });
   const contents = driver.finish();
   endMonitors(world);
   const deployments = control.records();
@@ -185,6 +187,8 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
 }
 
+const pushesIn = (world: World) => (world.work.sessions === undefined ? [] : [sessionsOf(world).pushes]);
+
 function deploy(world: World, scenario: Scenario, models: Models): Control {
   const control = new Control(world);
   world.control = control;
@@ -192,8 +196,9 @@ function deploy(world: World, scenario: Scenario, models: Models): Control {
   return control;
 }
 
-/** Attaches the observers that the expectations and the prices need. Returns the billing, if there are prices. */
+/** Attaches the observers that the expectations, the sessions and the prices need. Returns the billing, if there are prices. */
 function observe(world: World, scenario: Scenario, needs: Needs) {
+  sampleConnections(world);
   const billing = billingOf(scenario, world);
   const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
   world.observers = recordings && observersOf(world, recordings);
@@ -202,7 +207,8 @@ function observe(world: World, scenario: Scenario, needs: Needs) {
 }
 
 /** Lets the monitors report the work that is unfinished at the end of the run. */
-function endMonitors({ groups, kernel, lineage }: World): void {
+function endMonitors({ groups, kernel, lineage, work }: World): void {
+  work.sessions?.finish();
   lineage?.end();
   for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);
   lineage?.countUnfinished();

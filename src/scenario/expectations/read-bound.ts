@@ -27,6 +27,7 @@ import { LOST_WRITES } from '../../model/data-loss.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import { CONNECTION_MEASURES, OPEN_CONNECTIONS, SESSION_MEASURES } from '../../sim/sessions/spec.js';
 import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
 import type { Bound } from './bound.js';
 import type { Misuse, Subject } from './keyword.js';
@@ -111,11 +112,12 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
     return (
       ofWholeGroup(read, group) ??
       ofPart(read, group) ??
+      ofConnections(read, group) ??
       ofKeyClass(read, group, known) ??
       ofModel(read, group) ??
       ofStation(read as Bound, group, known)
     );
-  const ofRegion = ofPart(read, group);
+  const ofRegion = ofPart(read, group) ?? ofSessions(read, group);
   if (ofRegion !== undefined) return ofRegion;
   if (read.kind === 'measured')
     return {
@@ -203,6 +205,18 @@ function ofWholeGroup(read: Bound | Measured, { name, model }: Group): Measured 
     measure,
     unit: 'ratio',
   };
+}
+
+const partOf = (read: Bound | Measured) => (read.kind === 'measured' ? read.measure : read.operation);
+
+/** Resolves a bound on the connections at each node, as in `max(gateways.open-connections) < 50000`. */
+const ofConnections = (read: Bound | Measured, group: Group) =>
+  partOf(read) === OPEN_CONNECTIONS ? ofModel(read, { ...group, measures: CONNECTION_MEASURES }) : undefined;
+
+/** Resolves a bound on the sessions of a client group, as in `mean(users.connected) > 99%`. */
+function ofSessions(read: Bound | Measured, group: Group): Measured | Misuse | undefined {
+  const isMeasure = read.kind === 'measured' || Object.hasOwn(SESSION_MEASURES, partOf(read) ?? '');
+  return group.hasSessions && isMeasure ? ofModel(read, { ...group, measures: SESSION_MEASURES }) : undefined;
 }
 
 /** The measures of a group's model and steps, by name. */

@@ -15,6 +15,7 @@ import { BACKOFFS } from '../../sim/calls/backoff.js';
 import { BALANCES } from '../../sim/calls/balance.js';
 import { BREAKERS } from '../../sim/calls/breaker.js';
 import { BUDGETS } from '../../sim/calls/budget.js';
+import { CONNECTIONS } from '../../sim/calls/connection.js';
 import { EJECTS } from '../../sim/calls/eject.js';
 import { FALLBACKS } from '../../sim/calls/fallback.js';
 import { HEDGES } from '../../sim/calls/hedge.js';
@@ -96,6 +97,7 @@ const policies = {
   },
   breaker: { about: 'When to stop calling a failing callee temporarily.', keywords: withDefaults(BREAKERS) },
   limit: { about: 'How many calls may be in flight concurrently.', keywords: withDefaults(LIMITS) },
+  connection: { about: 'What connections cost, and when they close.', keywords: withDefaults(CONNECTIONS) },
   balance: { about: 'Which member of a group gets the request.', keywords: withDefaults(BALANCES) },
   prefer: { about: 'Whether a caller uses the nearest nodes first.', keywords: withDefaults(PREFERS) },
   resolve: { about: 'When a caller looks a name up again.', keywords: withDefaults(RESOLVES) },

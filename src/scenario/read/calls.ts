@@ -6,6 +6,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { ParamSpec } from '../../model/params.js';
 import { nameService } from '../../model/places.js';
 import type { Policy } from '../../model/policy.js';
+import { isOfSessions } from '../../sim/calls/connection.js';
 import { balanceFor, policyOf } from '../../sim/calls/defaults.js';
 import { type Unused, type Usage, unusedIn } from '../../sim/calls/no-effect.js';
 import { fieldsLike } from '../../sim/calls/policy.js';
@@ -57,6 +58,13 @@ export function readCalls(
       MISPLACED,
     );
     checkPolicy(context, section, at, groups, key);
+    const { connection } = withProgram(policyOf(section.values));
+    if (connection !== undefined && isOfSessions(connection))
+      context.report(section.node('connection') ?? section.node('like')!, at, {
+        expected: 'the connection tcp, tls or postgres',
+        received: connection.kind,
+        hint: 'only a client group can have sessions',
+      });
     const usage = usageByNodes(own, key, (name) => groups.get(name)?.count);
     reportUnused(context, section, at, usage, [`nodes.${key}.count`]);
     calls[key] = withProgram(policyOf(section.values));

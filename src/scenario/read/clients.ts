@@ -7,6 +7,7 @@ import { TXN } from '../../model/transaction.js';
 import { CLIENT_DEFAULTS, defaultsFor, policyOf, withTimeoutOfDeadline } from '../../sim/calls/defaults.js';
 import { withProgram } from '../../sim/calls/programs.js';
 import { declarationHint, namesOf } from '../../sim/declared-groups.js';
+import { SESSION_DEFAULTS } from '../../sim/sessions/spec.js';
 import { refusalOf } from '../../sim/steps/call-graph.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { scheduled } from '../../sim/workload/schedule.js';
@@ -19,6 +20,7 @@ import type { ClientSection, Sketch } from './nodes.js';
 import { readObject } from './operations.js';
 import { readSchedule } from './schedule.js';
 import { checkScript } from './script.js';
+import { checkSessions, onlyListens } from './sessions.js';
 import { sentAs, type Workload } from './transactions.js';
 
 /**
@@ -47,12 +49,14 @@ export function readClients(
     );
     checkPolicy(context, section, path, sketch.groups, values.target);
     const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
-    const defaults = defaultsFor(CLIENT_DEFAULTS, sketch.groups.get(values.target ?? '')?.model);
+    const model = sketch.groups.get(values.target ?? '')?.model;
+    const defaults = values.sessions === undefined ? defaultsFor(CLIENT_DEFAULTS, model) : SESSION_DEFAULTS;
     const causes = [`nodes.${values.target}.count`, join(path, 'target')];
     reportUnused(context, section, path, usage, causes, { balance: defaults.balance });
     const object =
       operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
     checkScript(context, section, path, sketch.groups);
+    checkSessions(context, section, path, sketch.groups, serversOf);
     checkTimes(context, section, path, duration);
     const { placement, count } = sketch.groups.get(entry.key) ?? {};
     if (placement !== undefined && count !== undefined && count < placement.places.length)
@@ -71,6 +75,8 @@ export function readClients(
       transactions,
       object,
       until: values.until ?? duration,
+      sessions: values.sessions && { count: values.sessions, rampUp: values.rampUp ?? 0 },
+      ...(onlyListens(section) && { maxOperations: 0 }),
     };
     const schedule = readSchedule(context, section, path, sketch.groups, duration);
     if (!isComplete(complete)) return [];
@@ -91,7 +97,8 @@ function checkOperations(
   refusalFor: (f: string) => ReturnType<typeof refusalOf>,
 ): void {
   const section = node('operations') ?? node('target');
-  if (section === undefined || (node('script') ?? node('driver')) !== undefined) return;
+  if (section === undefined || (node('script') ?? node('driver')) !== undefined || onlyListens({ node }))
+    return;
   for (const { f } of operations) {
     const refusal = refusalFor(sentAs(f, transactions));
     if (refusal === undefined) continue;
@@ -176,6 +183,7 @@ function asClientGroup(draft: ClientGroup, defaults: Policy): ClientGroup {
     ...(transactions && { transactions, restarts }),
     ...(draft.driver !== undefined && { driver: draft.driver }),
     ...(draft.placement && { placement: draft.placement }),
+    ...(draft.sessions && { sessions: draft.sessions }),
     ...(draft.script && { script: draft.script }),
   };
 }

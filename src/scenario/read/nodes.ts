@@ -28,6 +28,7 @@ import { checkPlacement, readClientPlacement, readPlacement } from '../places/pl
 import { billedAmountsOf } from '../price.js';
 import type { NodeGroup } from '../scenario.js';
 import { fieldsFor, MISPLACED, readCalls } from './calls.js';
+import { readConnections } from './connections.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
@@ -39,6 +40,7 @@ import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
 import { resourceHints } from './resource-hints.js';
 import { withScript } from './script.js';
+import { withSessions } from './sessions.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
 
@@ -111,49 +113,62 @@ export function sketchGroups(
     });
     return { entry, section, path };
   });
-  const sketchedClients = clientEntries.map((entry) => {
-    const path = join('clients', entry.key);
-    const fields = withScript(entry.value, fieldsFor(entry.value, context.fields.client));
-    const section = readFields(context, entry.value, path, fields, entry.keyOffset, {
-      ...FORMER,
-      ...MISPLACED,
-    });
-    const { operations, transactions } = readWorkload(context, section, path, groups);
-    checkDriver(context, section, path, known);
-    const names = operations?.map(({ f }) => f);
-    const keys = readClientKeys(context, section, path);
-    const placement = readClientPlacement(context, {
-      node: section.node('placement'),
-      path,
-      keyOffset: entry.keyOffset,
-    });
-    const regions = placement && regionsOf(placement, context.regions!);
-    addGroup(context, groups, entry, path, {
-      kind: 'clients',
-      count:
-        section.node('count') === undefined && placement ? placement.places.length : section.values.count,
-      placement,
-      regions: regions && regions.length > 1 ? regions : undefined,
-      model: undefined,
-      operations: names,
-      checkedAs: names?.map((f) => kinds.kindOf(f)),
-      target: section.values.target,
-      object: section.values.object,
-      keyClasses: keyClassesOf(
-        { keys, transactions, script: section.node('script'), schedule: section.node('schedule') },
-        context.keyClasses,
-      ),
-      hasOwnKeys: isOwnKeys(section.values.keys),
-      history: section.values.history,
-      script: section.node('script') && (section.values.script ?? []),
-      transactions: summaryOf(transactions),
-    });
-    return { entry, section, path, operations, transactions, keys };
-  });
+  const sketchedClients = clientEntries.map((entry) =>
+    sketchClients(context, entry, groups, { kinds, ...known }),
+  );
   completeGroups(context, sketchedNodes, groups);
   checkTotal(context, 'nodes', sketchedNodes, groups);
   checkTotal(context, 'clients', sketchedClients, groups);
   return { groups, kinds, nodes: sketchedNodes, clients: sketchedClients };
+}
+
+/** Reads the outline of a client group, and adds it to `groups`. */
+function sketchClients(
+  context: ScenarioContext,
+  entry: Entry,
+  groups: Map<string, Group>,
+  { kinds, ...known }: KnownModels & { readonly kinds: OperationKinds },
+): Sketch['clients'][number] {
+  const path = join('clients', entry.key);
+  const fields = withSessions(
+    entry.value,
+    withScript(entry.value, fieldsFor(entry.value, context.fields.client)),
+  );
+  const section = readFields(context, entry.value, path, fields, entry.keyOffset, {
+    ...FORMER,
+    ...MISPLACED,
+  });
+  const { operations, transactions } = readWorkload(context, section, path, groups);
+  checkDriver(context, section, path, known);
+  const names = operations?.map(({ f }) => f);
+  const keys = readClientKeys(context, section, path);
+  const placement = readClientPlacement(context, {
+    node: section.node('placement'),
+    path,
+    keyOffset: entry.keyOffset,
+  });
+  const regions = placement && regionsOf(placement, context.regions!);
+  addGroup(context, groups, entry, path, {
+    kind: 'clients',
+    count: section.node('count') === undefined && placement ? placement.places.length : section.values.count,
+    placement,
+    regions: regions && regions.length > 1 ? regions : undefined,
+    model: undefined,
+    operations: names,
+    checkedAs: names?.map((f) => kinds.kindOf(f)),
+    target: section.values.target,
+    object: section.values.object,
+    keyClasses: keyClassesOf(
+      { keys, transactions, script: section.node('script'), schedule: section.node('schedule') },
+      context.keyClasses,
+    ),
+    hasSessions: section.node('sessions') !== undefined,
+    hasOwnKeys: isOwnKeys(section.values.keys),
+    history: section.values.history,
+    script: section.node('script') && (section.values.script ?? []),
+    transactions: summaryOf(transactions),
+  });
+  return { entry, section, path, operations, transactions, keys };
 }
 
 /** Reports the largest group if the groups together would not fit in memory. */
@@ -261,6 +276,7 @@ export function readNodes(
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,
+      ...readConnections(context, section.node('connections'), join(path, 'connections'), model),
       ...pod,
       ...(placement && { placement }),
       ...(versions.length > 0 && { versions }),

@@ -20,6 +20,7 @@ import { transactionsAt } from '../expectations/client-keywords.js';
 import { type AllFields, transactionField } from '../fields.js';
 import { readOperations } from './operations.js';
 import { scheduledOperations } from './schedule.js';
+import { NO_OPERATIONS, onlyListens } from './sessions.js';
 
 const EXPECTED = 'transactions by name, such as { pay: transfer, total: audit }';
 
@@ -36,6 +37,7 @@ export function readWorkload(
   path: string,
   groups: Groups,
 ): Workload {
+  if (onlyListens({ node })) return { operations: NO_OPERATIONS, transactions: undefined };
   const schedule = node('schedule');
   if (schedule !== undefined) return { operations: scheduledOperations(schedule), transactions: undefined };
   const [shares, named] = [node('operations'), node('transactions')];

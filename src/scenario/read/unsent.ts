@@ -124,4 +124,4 @@ const operationsSentBy = (step: Step): readonly string[] =>
   insideOf(step)
     .ways.flat()
     .flatMap(operationsSentBy)
-    .concat(keywordOf(step).callee?.(step).f ?? []);
+    .concat(keywordOf(step).callee?.(step)?.f ?? []);

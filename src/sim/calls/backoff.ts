@@ -45,6 +45,18 @@ export const BACKOFFS: readonly Variant[] = [
     },
   },
   {
+    name: 'capped-exponential',
+    about:
+      'Like `exponential`, but `cap` applies after the jitter, as in socket.io. Once the pauses have reached it, they are all equal.',
+    example: 'capped-exponential(1s, 5s, jitter=50%)',
+    fit,
+    arguments: {
+      ...growing,
+      jitter: { is: 'ratio', byDefault: '0%' },
+      extra: { is: 'ratio', byDefault: '0%' },
+    },
+  },
+  {
     name: 'full-jitter',
     about:
       'Waits a random time between zero and the exponential backoff, rounded down to a multiple of `step`. After a throttled attempt (HTTP 429), `throttled` replaces `base`.',
@@ -105,12 +117,10 @@ export class Pauses {
         return backoff.base;
       case 'linear':
         return backoff.base * this.count;
-      case 'exponential': {
-        const { jitter = 0, extra = 0, noise = 0 } = backoff;
-        const pause = grown(backoff, before);
-        const range = pause * (2 * jitter + extra) + noise;
-        return Math.round(pause * (1 - jitter) + (range > 0 ? random.uniform() * range : 0));
-      }
+      case 'exponential':
+        return jittered(grown(backoff, before), backoff, random);
+      case 'capped-exponential':
+        return Math.min(backoff.cap, jittered(grown({ ...backoff, cap: Infinity }, before), backoff, random));
       case 'full-jitter': {
         const { throttled = 'same', step = 1 } = backoff;
         const growth = isThrottled && throttled !== 'same' ? { ...backoff, base: throttled } : backoff;
@@ -140,6 +150,19 @@ export function longestPause(backoff: Exclude<Backoff, { kind: 'none' }>, count:
   const { jitter = 0, extra = 0, noise = 0 } = backoff;
   const pause = backoff.cap === Infinity ? Math.max(backoff.base, grown(backoff, count - 1)) : backoff.cap;
   return Math.round(pause * (1 + jitter + extra)) + noise;
+}
+
+function jittered(
+  pause: Duration,
+  {
+    jitter = 0,
+    extra = 0,
+    noise = 0,
+  }: { readonly jitter?: number; readonly extra?: number; readonly noise?: Duration },
+  random: { uniform(): number },
+): Duration {
+  const range = pause * (2 * jitter + extra) + noise;
+  return Math.round(pause * (1 - jitter) + (range > 0 ? random.uniform() * range : 0));
 }
 
 const grown = ({ base: first, cap: most, factor = 2 }: Growth, times: number): number =>

@@ -19,7 +19,7 @@ export const BALANCES: readonly Variant[] = [
   {
     name: 'sticky',
     about:
-      'Keeps sending requests to the node that responded last. Moves to the next node after a failure, and follows redirects.',
+      'Keeps sending requests to the node that responded last. Moves to the next node after a failure, and follows redirects. With a `connection`, it chooses a node at random for each new connection, as a Kubernetes Service does.',
     example: 'sticky',
     arguments: {},
   },

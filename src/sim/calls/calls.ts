@@ -3,14 +3,16 @@
  *
  * Clients, services and models all use it, so a policy means the same everywhere. The features are nested in this
  * order, outermost first: deadline, fallback, retries, pacing, hedging, circuit breaker, limit per key, concurrency limit,
- * timeout, load balancing. Simulated failures are returned as values and never thrown.
+ * timeout, load balancing, connection. Simulated failures are returned as values and never thrown.
  */
+import { isAbort } from '../../kernel/error-code.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
+import type { Failure, Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
+import type { Release } from './connection/transport.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
-import { type Engine, noReply, REFUSED, type Step, TIMEOUT } from './engine.js';
+import { type Engine, noReply, REFUSED, RESET, type Step, TIMEOUT } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
 import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
@@ -28,7 +30,10 @@ const HOPS_MAX = 1000;
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
 
-const RESET = { ...noReply('unknown', 'connection reset'), failure: { kind: 'reset' } };
+const UNREACHABLE = {
+  ...noReply('fail', 'timeout while connecting', 'timeout'),
+  failure: { kind: 'refused' },
+} as const;
 
 export class Calls implements Engine {
   private readonly waiting = new Waiting();
@@ -121,7 +126,10 @@ export class Calls implements Engine {
 
   /** Drops the operations of a caller that has crashed, without notifying the caller. */
   crash(edges: Iterable<Edge>): void {
-    for (const edge of edges) edge.alive = false;
+    for (const edge of edges) {
+      edge.alive = false;
+      edge.transport?.crash();
+    }
     this.ledger.crash();
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
   }
@@ -129,7 +137,9 @@ export class Calls implements Engine {
   /** Records that a request has reached its callee, or that the callee has responded to it. */
   setAtCallee({ from, id }: Request, isAtCallee: boolean): void {
     const attempt = this.attemptOf(from, id);
-    if (attempt !== undefined) attempt.isAtCallee = isAtCallee;
+    if (attempt === undefined || attempt.isAtCallee === isAtCallee) return;
+    attempt.isAtCallee = isAtCallee;
+    if (attempt.connection !== undefined) attempt.operation.edge.transport!.serving?.(attempt, isAtCallee);
   }
 
   /**
@@ -182,7 +192,7 @@ export class Calls implements Engine {
     const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
-    this.transmit(attempt, choose(operation));
+    this.transmit(attempt, edge.transport?.choose(operation) ?? choose(operation));
     const { hedge } = edge;
     const delay = hedge !== undefined && hedges < hedge.most ? hedge.delay() : undefined;
     if (delay !== undefined && delay < policy.timeout && delay < policy.deadline)
@@ -191,7 +201,7 @@ export class Calls implements Engine {
 
   private transmit(attempt: Attempt, to: NodeId): void {
     const { operation } = attempt;
-    const { edge, policy, outgoing, until } = operation;
+    const { edge } = operation;
     attempt.id = this.nextId++;
     attempt.to = to;
     attempt.isAtCallee = false;
@@ -200,9 +210,34 @@ export class Calls implements Engine {
     this.timeouts.add(attempt);
     this.port.spans?.attemptSent(attempt);
     edge.balancer.sent?.(to);
+    attempt.isConnecting = edge.transport !== undefined && !edge.transport.acquire(attempt);
+    if (attempt.isConnecting) this.restartTimeout(attempt, edge.transport!.connectTimeout);
+    else this.sendRequest(attempt);
+  }
+
+  connected(attempt: Attempt): void {
+    attempt.isConnecting = false;
+    this.restartTimeout(attempt, attempt.operation.policy.timeout);
+    this.sendRequest(attempt);
+  }
+
+  broke(attempt: Attempt, response: Response & { readonly failure: Failure }): void {
+    if (!attempt.over) this.failed(attempt, response, response.failure.kind);
+  }
+
+  /** If connecting has its own time limit, the timeout of the request begins afterwards. */
+  private restartTimeout(attempt: Attempt, timeout: Duration): void {
+    const { edge, until } = attempt.operation;
+    if (edge.transport!.connectTimeout === Infinity) return;
+    attempt.endsAt = Math.min(until, this.inTime(edge, timeout));
+    this.timeouts.moved(attempt);
+  }
+
+  private sendRequest({ operation, id, to }: Attempt): void {
+    const { edge, policy, outgoing, until } = operation;
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
-    this.port.send(edge.caller, to, requestOf(edge, outgoing, attempt.id, policy, left));
+    this.port.send(edge.caller, to, requestOf(edge, outgoing, id, policy, left));
   }
 
   private redirected(attempt: Attempt, { to, routing }: Reply): void {
@@ -214,6 +249,7 @@ export class Calls implements Engine {
       return;
     }
     this.waiting.remove(attempt);
+    edge.transport?.release(attempt, 'responded');
     balancer.ended?.(attempt.to, undefined, this.kernel.now);
     if (routing !== undefined) balancer.learned?.(routing);
     this.ledger.paused.add(attempt.operation);
@@ -243,7 +279,11 @@ export class Calls implements Engine {
     // Remember the responding node, unless a redirect led outside the group.
     if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
     this.port.spans?.attemptEnded(attempt, response);
-    this.close(attempt, latency);
+    this.close(
+      attempt,
+      latency,
+      response.code !== undefined && isAbort(response.code) ? 'error' : 'responded',
+    );
     this.finish(operation, response);
   }
 
@@ -252,8 +292,12 @@ export class Calls implements Engine {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
     const other = edge.balancer.failed?.(to, cause, operation.outgoing.request, attempt.sentAt);
+    const how =
+      cause === 'timeout' ? 'cancelled' : cause === 'refused' || cause === 'reset' ? 'broken' : 'error';
     if (other !== undefined && attempt.hops++ < edge.members.length) {
       this.waiting.remove(attempt);
+      edge.transport?.release(attempt, how);
+      if (attempt.isConnecting) this.restartTimeout(attempt, policy.timeout);
       edge.balancer.ended?.(to, undefined, this.kernel.now);
       this.transmit(attempt, other);
       return;
@@ -265,12 +309,19 @@ export class Calls implements Engine {
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
     this.port.spans?.attemptEnded(attempt, response);
-    this.close(attempt, undefined);
+    this.close(attempt, undefined, how);
     this.ended(operation, response, cause);
   }
 
   private timedOut(attempt: Attempt): void {
     if (attempt.over) return;
+    if (attempt.isConnecting) {
+      // An expired `connectTimeout` is a connection error, after which another node may be tried.
+      const { operation } = attempt;
+      const hasTime = operation.edge.transport!.connectTimeout < Infinity && !this.isLate(operation);
+      this.failed(attempt, UNREACHABLE, hasTime ? 'refused' : 'timeout');
+      return;
+    }
     this.sendCancel(attempt);
     this.failed(attempt, noReply('unknown', TIMEOUT, 'timeout'), 'timeout');
   }
@@ -286,9 +337,11 @@ export class Calls implements Engine {
       return;
     }
     // The outcome is unknown, because the cancellation may reach the callee too late.
-    attempt.operation.unknownOutcome ??= { error: 'cancelled' };
-    this.sendCancel(attempt);
-    this.close(attempt, undefined);
+    if (!attempt.isConnecting) {
+      attempt.operation.unknownOutcome ??= { error: 'cancelled' };
+      this.sendCancel(attempt);
+    }
+    this.close(attempt, undefined, 'cancelled');
   }
 
   private sendCancel({ operation, id, to }: Attempt): void {
@@ -298,12 +351,13 @@ export class Calls implements Engine {
   }
 
   /** Stops waiting for the attempt's reply, and passes its slots to queued attempts. */
-  private close(attempt: Attempt, latency: Duration | undefined): void {
+  private close(attempt: Attempt, latency: Duration | undefined, how: Release): void {
     const { operation, to } = attempt;
     const { edge } = operation;
     attempt.over = true;
     if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.kernel.now);
     remove(operation, attempt);
+    edge.transport?.release(attempt, how);
     if (edge.pool !== undefined || edge.keyPools !== undefined) releaseSlots(this, attempt);
   }
 

@@ -21,6 +21,7 @@ export const POLICY_DEFAULTS: Policy = {
   breaker: none,
   limit: none,
   keyLimit: none,
+  connection: none,
   balance: { kind: 'round-robin' },
   prefer: none,
   resolve: { kind: 'ttl' },

@@ -19,6 +19,7 @@ import { Pauses } from './backoff.js';
 import { type BalancePort, type Balancer, createBalancer, memberAfter } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
+import type { Transport } from './connection/transport.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { createEjector } from './eject.js';
 import { createHedge, type Hedge } from './hedge.js';
@@ -72,7 +73,7 @@ export class Edge {
   members: readonly NodeId[];
   balancer: Balancer;
   /** Chooses the edge for each attempt, if the callee is a name service or was found through one. */
-  readonly resolver: Resolver<Edge> | undefined;
+  resolver: Resolver<Edge> | undefined;
   /** Whether the callee is a name service itself, and not a group to which the name resolves. */
   readonly isName: boolean;
   readonly breaker: Breaker | undefined;
@@ -85,14 +86,17 @@ export class Edge {
   readonly keyPools: KeyPools<Attempt> | undefined;
   /** Whether no breaker, budget, hedge, pace or pool applies, so that calls can skip all of them. */
   readonly isPlain: boolean;
+  /** Set if attempts need a connection. */
+  transport: Transport<Attempt, Operation> | undefined = undefined;
   /** False after the caller has crashed. */
   alive = true;
   /** Data that the tracing observer attaches, if there is an observer. */
   traced: unknown = undefined;
+  private isOnSessions = false;
   private stream: Stream | undefined = undefined;
   private readonly base: Policy;
   /** The policy from which the shared state was configured. */
-  private readonly shared: Policy;
+  readonly shared: Policy;
   private given: Partial<Policy> | undefined;
   private merged: Policy;
   /** The last argument and result of {@link stepOf}. */
@@ -152,8 +156,18 @@ export class Edge {
     this.given = given;
   }
 
+  /** Sends all requests on the connections of sessions, which stay open whatever the members or the name become. */
+  useSessions(transport: Transport<Attempt, Operation>): void {
+    this.transport = transport;
+    this.isOnSessions = true;
+    this.balancer = { pick: () => this.members[0]! };
+    this.resolver = undefined;
+    this.hasGates = this.pace !== undefined || this.breaker !== undefined;
+  }
+
   /** Replaces the members. If there are none, calls are refused at once. */
   setMembers(members: readonly NodeId[]): void {
+    if (this.isOnSessions) return;
     const { port, shared, balancer } = this;
     const balancing = { ...port, members, uniform: () => this.uniform() };
     const create = () => this.watched(balancerOf(shared, balancing));
@@ -286,6 +300,10 @@ export class Attempt {
   begun = false;
   /** Whether the callee has received the request and has not responded yet. */
   isAtCallee = false;
+  /** Whether the request has not been sent yet, because its connection is not open. */
+  isConnecting = false;
+  /** The connection that the edge's transport has assigned. */
+  connection: unknown = undefined;
   over = false;
   /** Data that the tracing observer attaches, if there is an observer. */
   traced: unknown = undefined;

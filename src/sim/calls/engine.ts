@@ -1,6 +1,7 @@
 /** The part of the call engine that is visible to the code for retries, hedging and admission checks. */
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { Failure } from '../../model/message.js';
 import type { Cause } from '../../model/policy.js';
 import type { Attempt, Edge, Operation } from './edge.js';
 import type { Ledger } from './ledger.js';
@@ -18,6 +19,10 @@ export interface Engine {
   begin(operation: Operation): string | undefined;
   /** Sends the request of an attempt that has all its slots. */
   send(attempt: Attempt): void;
+  /** Sends the request of an attempt that has waited for its connection. */
+  connected(attempt: Attempt): void;
+  /** The connection of an attempt could not be opened, or has broken. */
+  broke(attempt: Attempt, response: Response & { readonly failure: Failure }): void;
   /** An attempt has failed. */
   ended(operation: Operation, response: Response, cause: Cause): void;
   /** Ends the operation as failed, or runs its fallback if it has one. */
@@ -50,3 +55,5 @@ export const noReply = (status: 'fail' | 'unknown', error: string, code?: ErrorC
   degraded: undefined,
   meta: undefined,
 });
+
+export const RESET = { ...noReply('unknown', 'connection reset'), failure: { kind: 'reset' } } as const;

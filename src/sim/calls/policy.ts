@@ -25,6 +25,7 @@ import { BACKOFFS } from './backoff.js';
 import { BALANCES } from './balance.js';
 import { BREAKERS } from './breaker.js';
 import { BUDGETS } from './budget.js';
+import { CONNECTIONS } from './connection.js';
 import { EJECTS } from './eject.js';
 import { FALLBACKS } from './fallback.js';
 import { HEDGES } from './hedge.js';
@@ -179,6 +180,11 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     'a limit',
     'A limit on concurrent calls with the same key, such as a tenant. Each caller node has a separate pool and queue for each key. A call that waits for its key does not count towards `limit`.',
   ),
+  connection: variantProperty(
+    CONNECTIONS,
+    'a kind of connection',
+    'What it costs to open and to hold a connection, and when the caller closes it. The key `limit` sets the maximum size of the pool.',
+  ),
   balance: variantProperty(
     BALANCES,
     'a balancing algorithm',
@@ -202,7 +208,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   reconnect: variantProperty(
     BACKOFFS,
     'a backoff',
-    'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure.',
+    'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure. For a client group with `sessions`, it is the delay before each attempt to reconnect.',
   ),
   fallback: variantProperty(
     FALLBACKS,

@@ -12,6 +12,7 @@ import { grpcJs } from './programs/grpc-js.js';
 import { opossum } from './programs/opossum.js';
 import { javaHttpClient, nodeFetch } from './programs/platform.js';
 import type { Program } from './programs/program.js';
+import { socketIo } from './programs/socket-io.js';
 import { undici } from './programs/undici.js';
 
 export type { Program };
@@ -27,6 +28,7 @@ export const PROGRAMS: readonly Program[] = [
   grpcJs,
   javaHttpClient,
   opossum,
+  socketIo,
   undici,
 ];
 

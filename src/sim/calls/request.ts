@@ -1,5 +1,6 @@
 /** Creates the request of an attempt, and chooses its receiver. */
 import type { Duration } from '../../kernel/time.js';
+import { nextHopOf } from '../../model/connections.js';
 import { CONNECT, type NodeId, type Request, type RequestSpec } from '../../model/message.js';
 import type { Policy } from '../../model/policy.js';
 import { memberAfter } from './balance.js';
@@ -26,7 +27,8 @@ export function choose(operation: Operation): NodeId {
       ? edge.balancer.pick(outgoing.request)
       : chooseAnother(operation);
   // The balancer chooses even if the receiver is given, so that its later choices stay the same.
-  return outgoing.receivers?.[operation.tries + operation.hedges - 1] ?? chosen;
+  const given = outgoing.receivers?.[operation.tries + operation.hedges - 1];
+  return given ?? nextHopOf(outgoing.request, edge.caller) ?? chosen;
 }
 
 function chooseAnother(operation: Operation): NodeId {

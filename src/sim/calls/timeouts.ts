@@ -24,7 +24,8 @@ export class Timeouts {
     private readonly expired: (attempt: Attempt) => void,
   ) {
     this.event = kernel.handler((_caller, _, attempt) => {
-      if (!(attempt as Attempt).over) expired(attempt as Attempt);
+      const { over, endsAt } = attempt as Attempt;
+      if (!over && endsAt <= kernel.now) expired(attempt as Attempt);
     });
     const sweep = kernel.handler(() => this.sweep());
     this.timer = kernel.timer(sweep, 0, 0);
@@ -35,6 +36,20 @@ export class Timeouts {
   /** Registers an attempt that has just been sent. */
   add(attempt: Attempt): void {
     this.lastId = attempt.id;
+    this.wakeFor(attempt);
+  }
+
+  /** The `endsAt` of a waiting attempt has changed. */
+  moved(attempt: Attempt): void {
+    if (!attempt.armed) {
+      this.wakeFor(attempt);
+      return;
+    }
+    attempt.armed = false;
+    this.arm(attempt);
+  }
+
+  private wakeFor(attempt: Attempt): void {
     if (attempt.endsAt >= this.earliest || attempt.armed) return;
     this.earliest = attempt.endsAt;
     this.kernel.setTimer(this.timer, attempt.endsAt);

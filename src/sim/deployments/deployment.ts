@@ -478,6 +478,8 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.later(pod, node.exists ? preStop : 0, () => {
       pod.refusal = { ...REFUSAL };
       failRequests(node, pod.refusal);
+      if (node.listener !== undefined) this.world.callers.handshakes.drain(node);
+      this.world.work.sessions?.drain(node);
       endIfIdle();
     });
   }
@@ -529,8 +531,9 @@ const REFUSAL: FailBy = {
   affected: 0,
 };
 
-const isIdle = ({ id, stations = [], processes, mode }: Node, { callers }: World): boolean =>
+const isIdle = ({ id, stations = [], processes, mode, listener }: Node, { callers }: World): boolean =>
   mode === 'up' &&
+  (listener?.sessions ?? 0) === 0 &&
   (processes?.requests ?? 0) === 0 &&
   stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0) &&
   !callers.calls.ledger.isProxying(id);

@@ -37,7 +37,9 @@ export class Memory implements NodeMemory {
   private open = 0;
   private buffered = 0;
   private leaked = 0;
+  /** What lies outside the heap: the sum of the runtime's own memory and that of the connections. */
   private overhead = 0;
+  private connections = { count: 0, bytes: 0 };
   private residentHeap = 0;
   private leakPerNs = 0;
   private leakPerRequest = 0;
@@ -82,6 +84,7 @@ export class Memory implements NodeMemory {
     if (forecast !== undefined) this.interrupted = { at: this.at, forecast };
     this.isRunning = false;
     this.open = this.buffered = this.leaked = this.overhead = this.residentHeap = this.received = 0;
+    this.connections = { count: 0, bytes: 0 };
     this.end = undefined;
     this.wakeAt(Infinity);
     this.updateHost();
@@ -113,8 +116,16 @@ export class Memory implements NodeMemory {
   setOverhead(bytes: number, residentHeap: number): void {
     if (!this.isRunning) return;
     this.advance();
-    this.overhead = bytes;
+    this.overhead = bytes + this.connections.bytes;
     this.residentHeap = residentHeap;
+    this.check();
+  }
+
+  setConnections(count: number, bytes: number): void {
+    if (!this.isRunning) return;
+    this.advance();
+    this.overhead += bytes - this.connections.bytes;
+    this.connections = { count, bytes };
     this.check();
   }
 

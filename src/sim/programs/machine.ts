@@ -151,7 +151,7 @@ export class NodeMachine implements Machine, Owner {
 
   imposedFailure({ peer }: Socket): Failure | undefined {
     // A local peer means that a model's request came through a pipe. The world has already applied the fault to it.
-    return peer === this.node.id ? undefined : failureOf(this.node)?.failure;
+    return peer === this.node.id ? undefined : failureOf(this.node, false)?.failure;
   }
 
   log(line: LogLine): void {

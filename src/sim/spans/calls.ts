@@ -1,6 +1,7 @@
 /** Traces calls and their attempts at the caller, including its pools and circuit breakers. */
 
 import { put } from '../../kernel/collect.js';
+import { isOfSessions } from '../calls/connection.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
 import { poolNameOf } from '../calls/limit.js';
 import type { CallObserver } from '../calls/observer.js';
@@ -40,6 +41,8 @@ interface Route {
   /** The statistics of the caller–callee pair. If the callee spans several groups, the group called first is used. */
   readonly record: EdgeRecord;
   readonly guards: Guards | undefined;
+  /** Set for the calls with which sessions connect. They are not operations of their clients. */
+  readonly opensSessions?: boolean;
 }
 
 /** The span of a call or an attempt. The call engine keeps it in the field `traced`. */
@@ -125,7 +128,8 @@ export class CallSpans implements CallObserver {
       return;
     }
     const { name } = this.world.nodes[attempt.to]!.group;
-    const route = name === record.to ? span.place : { record: this.ledger.edge(span.node, name), guards };
+    const route =
+      name === record.to ? span.place : { ...span.place, record: this.ledger.edge(span.node, name) };
     const call = spanOf(attempt.operation);
     if (!call.sent && isOpen(call)) sentOver(route, call, route.record.hops.backoff);
     sentOver(route, span, route.record.hops.network);
@@ -219,7 +223,8 @@ export class CallSpans implements CallObserver {
       if (hasFailed(call) && node.group.model?.queue?.kind === 'front') parent.hop = call.hop;
     }
     if (isMeasured(this.ledger.period, call.from) && !isHandshake(call)) this.countCall(call);
-    if (parent === undefined && node.group.model === undefined) this.operations.add(call);
+    if (parent === undefined && node.group.model === undefined && !call.place.opensSessions)
+      this.operations.add(call);
   }
 
   private countCall(call: CallSpan): void {
@@ -241,7 +246,8 @@ export class CallSpans implements CallObserver {
   private routeOf(edge: Edge, node: Node): Route {
     if (edge.traced === undefined) {
       const record = this.ledger.edge(node, edge.group);
-      edge.traced = { record, guards: this.guardsOf(edge, node, record) } satisfies Route;
+      const opensSessions = edge.transport === undefined && isOfSessions(edge.shared.connection);
+      edge.traced = { record, guards: this.guardsOf(edge, node, record), opensSessions } satisfies Route;
     }
     return edge.traced as Route;
   }

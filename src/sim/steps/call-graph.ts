@@ -127,7 +127,7 @@ function reportMissing(
   f: string,
   { expected, operations }: Refusal,
 ): void {
-  const { group, f: named } = keywordOf(step).callee!(step);
+  const { group, f: named } = keywordOf(step).callee!(step)!;
   const example = `${step.kind} ${group}.${operations.includes('write') ? 'write' : operations.at(-1)}`;
   const declare = declarationHint([f], operations);
   context.reportOn(step, {

@@ -43,12 +43,14 @@ export function checkSteps(
 function checkBulkCalls(context: ParseContext, graph: readonly ServiceOperation[]): void {
   const received = new Map<Step, string[]>();
   for (const { f, steps } of graph)
-    for (const step of f === OTHER ? [] : stepsInBatches(steps))
-      if (keywordOf(step).callee && keywordOf(step).callee!(step).f === undefined) pushTo(received, step, f);
+    for (const step of f === OTHER ? [] : stepsInBatches(steps)) {
+      const callee = keywordOf(step).callee?.(step);
+      if (callee !== undefined && callee.f === undefined) pushTo(received, step, f);
+    }
   for (const [step, operations] of received)
     if (operations.length > 1)
       context.reportOn(step, {
-        expected: `a call that names its operation, as in ${step.kind} ${keywordOf(step).callee!(step).group}.${operations[0]}`,
+        expected: `a call that names its operation, as in ${step.kind} ${keywordOf(step).callee!(step)!.group}.${operations[0]}`,
         received: `one call for a batch of ${operations.join(' and ')} requests`,
         hint: 'or give each operation its own steps, and so its own batches',
       });

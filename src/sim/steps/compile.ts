@@ -10,7 +10,7 @@ import { keywordOf } from './keywords.js';
 import type { OnNode, Step } from './step.js';
 
 /** What steps need from their node. */
-export interface StepsPort extends Pick<OnNode, 'paramsOf' | 'spawn'> {
+export interface StepsPort extends Pick<OnNode, 'paramsOf' | 'spawn' | 'pushTo'> {
   /** `purpose` names the random stream. */
   readonly draw: (distribution: Distribution, purpose: string) => Draw;
   readonly uniform: (purpose: string) => () => number;
@@ -100,6 +100,7 @@ function onNode({ kind }: Step, program: Program, instruction: Instruction | und
     members: port.members,
     paramsOf: port.paramsOf,
     spawn: port.spawn,
+    pushTo: port.pushTo,
     exit: port.exit,
     background(task) {
       program.tasks.push(task);

@@ -11,6 +11,7 @@ import { crash } from './crash.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
 import { ifConcurrency } from './if-concurrency.js';
+import { push } from './push.js';
 import { repeat } from './repeat.js';
 import { respond } from './respond.js';
 import type { NestedSteps, Step, StepKeyword } from './step.js';
@@ -26,6 +27,7 @@ export const STEPS: readonly AnyStep[] = [
   wait,
   call,
   callEvery,
+  push,
   ifFailed,
   ifNo,
   ifMissing,

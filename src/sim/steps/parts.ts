@@ -24,7 +24,7 @@ export const stepsInBatches = (steps: readonly Step[]): readonly Step[] =>
   [...allSteps(steps)].filter(isBatch).flatMap((batch) => [...allSteps(batch.steps)]);
 
 /** The node group that the step itself calls. */
-const groupOf = (step: Step): string | undefined => keywordOf(step).callee?.(step).group;
+const groupOf = (step: Step): string | undefined => keywordOf(step).callee?.(step)?.group;
 
 /** Node groups that the steps call, each once. */
 export const groupsCalled = (steps: readonly Step[]): readonly string[] => [

@@ -12,7 +12,7 @@ import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
 import type { ParseContext } from '../../language/section.js';
 import type { Demand, Load } from '../../model/demand.js';
-import type { NodeId } from '../../model/message.js';
+import type { NodeId, Request } from '../../model/message.js';
 import type { Draw, MeasuresSpec } from '../../model/params.js';
 import type { BackgroundTask, Process } from '../../model/process.js';
 import type { Groups } from '../declared-groups.js';
@@ -46,7 +46,7 @@ export interface StepKeyword<S extends Step> extends Keyword {
   /** Parses the step; `undefined` after an error, which is reported. */
   read(phrase: Phrase): S | undefined;
   /** The callee, if the step itself calls one. */
-  callee?(step: S): Callee;
+  callee?(step: S): Callee | undefined;
   /** The nested steps; none if omitted. */
   contains?(step: S): NestedSteps;
   /** Whether the operation can end at this step. */
@@ -113,6 +113,14 @@ export interface Phrase {
   size(steps: readonly Step[]): number | undefined;
 }
 
+/** Sends messages for a request to the sessions of its key. Implemented in `sim/sessions/pushes.ts`. */
+export interface Pushing {
+  push(request: Request): void;
+  /** Begins a message that goes through a broker. Returns its id, which `ended` needs when the call is over. */
+  publish(request: Request): number;
+  ended(id: number, request: Request): void;
+}
+
 /** The services of a node that compiled steps use. */
 export interface OnNode {
   /** The name of the step and of its random stream. It is unique within the operation and the same on every node. */
@@ -130,6 +138,8 @@ export interface OnNode {
   paramsOf(group: string): unknown;
   /** Starts a process that belongs to no request, so it continues if the request is cancelled. */
   spawn(process: Process): void;
+  /** Gives access to the sessions of a client group. */
+  pushTo(sessions: string): Pushing;
   /** Crashes the node after the current event, and keeps it down for `down` ns. */
   exit(node: NodeId, down: number): void;
   /** Declares a background task. Returns a function that gets the task's state in the node's current incarnation. */

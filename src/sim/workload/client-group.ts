@@ -6,6 +6,7 @@ import type { Arrivals } from '../../language/arrivals/index.js';
 import type { Keys } from '../../language/keys/index.js';
 import type { Policy } from '../../model/policy.js';
 import type { Placement } from '../places/placement.js';
+import type { SessionsSpec } from '../sessions/spec.js';
 import type { TransactionKinds } from './transaction-kinds/index.js';
 import type { Line } from './transaction-kinds/script.js';
 
@@ -17,6 +18,8 @@ export interface ClientGroup extends Policy {
   readonly placement?: Placement | undefined;
   /** The path of the program that performs the operations, if any. */
   readonly driver?: string | undefined;
+  /** Set if the clients stay connected. If they send no operations, `maxOperations` is 0. */
+  readonly sessions?: SessionsSpec | undefined;
   readonly arrivals: Arrivals;
   /** Shares by operation name; their sum is 1. */
   readonly operations: readonly { readonly f: string; readonly weight: number }[];

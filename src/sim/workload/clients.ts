@@ -22,6 +22,9 @@ import type { Edge, Operation } from '../calls/edge.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { type Placement, regionsOf } from '../places/placement.js';
+import type { SessionGroup } from '../sessions/group.js';
+import { sessionsOf } from '../sessions/sessions.js';
+import { ABSENT } from '../sessions/table.js';
 import { compileDraw } from '../world/draw.js';
 import { type Group, nodeName } from '../world/node.js';
 import { measuresOfPart, partMeasures } from '../world/part-measures.js';
@@ -45,6 +48,8 @@ interface PendingOperation extends OutgoingRequest {
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
   readonly intendedAt: Instant;
+  /** In a group with `sessions`, the number of the session on whose connection it travels. */
+  readonly connection: number;
 }
 
 export interface Clients {
@@ -84,7 +89,16 @@ export function addClients(
   };
 }
 
-const callsOf = cached((group: ClientGroup) => ({ [group.target]: policyOf(group) }));
+/** The operations of sessions go wherever their connection leads, so no balancer must choose or refuse. */
+const ON_SESSION = {
+  balance: { kind: 'pinned' },
+  reconnect: { kind: 'none' },
+  prefer: { kind: 'none' },
+} as const;
+
+const callsOf = cached((group: ClientGroup) => ({
+  [group.target]: { ...policyOf(group), ...(group.sessions && ON_SESSION) },
+}));
 
 const nothing = () => undefined;
 
@@ -117,6 +131,9 @@ class Driver {
   private next: (previous: Instant) => Instant | undefined = nothing;
   private readonly pickClient: () => number;
   readonly regions: RegionMetrics | undefined;
+  /** Set if the clients stay connected. An operation then belongs to a session that `pickConnection` draws. */
+  private readonly connected: SessionGroup | undefined;
+  private readonly pickConnection: Stream;
 
   constructor(
     private readonly world: World,
@@ -144,8 +161,8 @@ class Driver {
     this.firstOperationSeed = Math.floor(stream('operationSeed')() * OPERATIONS_MAX) * OPERATIONS_MAX;
     const { kernel } = world;
     this.event = {
-      arrive: kernel.handler((client) => this.arrive(client)),
-      think: kernel.handler((client) => this.startOperation(client, kernel.now)),
+      arrive: kernel.handler((client, connection) => this.arrive(client, connection)),
+      think: kernel.handler((client) => this.startOperation(client, kernel.now, 0)),
     };
     const clientName = (index: number) => nodeName(name, index + 1);
     kernel.describe(this.event.arrive, {
@@ -153,6 +170,10 @@ class Driver {
     });
     kernel.describe(this.event.think, { describe: (index) => `${clientName(index)} starts an operation` });
     this.pickClient = clientPicker(world, members, group.placement, stream('client'));
+    this.connected = group.sessions && sessionsOf(world).add(group, this.nodes, this.pickClient);
+    this.pickConnection = this.connected === undefined ? () => 0 : stream('session');
+    if (this.connected !== undefined)
+      for (const edge of this.edges) edge.useSessions(this.connected.transport);
     const think = group.arrivals.kind === 'closed' ? group.arrivals.think : undefined;
     this.thinkTime = think === undefined ? () => 0 : compileDraw(think).bind(() => stream('think'));
   }
@@ -189,18 +210,30 @@ class Driver {
     const { group, world } = this;
     const at = this.next(previous);
     if (at === undefined || at >= group.until || this.started >= group.maxOperations) return;
+    if (this.connected !== undefined) {
+      const { client, count } = this.connected.table;
+      const connection = Math.floor(this.pickConnection() * count);
+      world.kernel.post(
+        Math.max(at, world.kernel.now),
+        this.event.arrive,
+        client[connection]!,
+        connection,
+        undefined,
+      );
+      return;
+    }
     const drawn = group.count === 1 ? 0 : this.pickClient();
     const client = this.schedule === undefined ? drawn : this.schedule[this.started]!.client - 1;
     world.kernel.post(Math.max(at, world.kernel.now), this.event.arrive, client, 0, undefined);
   }
 
-  private arrive(client: number): void {
+  private arrive(client: number, connection: number): void {
     const now = this.world.kernel.now;
-    this.startOperation(client, now);
+    if (this.connected?.table.route[connection] !== ABSENT) this.startOperation(client, now, connection);
     this.nextArrival(now);
   }
 
-  private startOperation(client: number, intendedAt: Instant): void {
+  private startOperation(client: number, intendedAt: Instant, connection: number): void {
     const { world, group, recorder } = this;
     const { now } = world.kernel;
     if (now >= group.until || this.started >= group.maxOperations) return;
@@ -208,7 +241,7 @@ class Driver {
     const listed = this.schedule?.[ordinal - 1];
     const drawn =
       listed === undefined
-        ? this.mix.next(this.ownKeys?.[client])
+        ? this.mix.next(this.connected?.table.key[connection] ?? this.ownKeys?.[client])
         : { f: listed.f, key: listed.key, value: listed.value };
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
@@ -242,6 +275,7 @@ class Driver {
       ordinal,
       transaction,
       intendedAt,
+      connection,
     };
     const edge = this.edges[client]!;
     const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);

@@ -16,7 +16,6 @@ import type {
   Request,
   RequestSpec,
 } from '../../model/message.js';
-import type { Meter } from '../../model/meter.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call } from '../../model/process.js';
 import { Calls } from '../calls/calls.js';
@@ -28,9 +27,9 @@ import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
-import type { Meters } from './meters.js';
+import { Handshakes } from './handshakes.js';
 import { namePort, rankOf } from './names.js';
-import { type Group, type Node, ownSession, releaseHeld } from './node.js';
+import { type Group, type Node, ownSession, refusesConnections, releaseHeld } from './node.js';
 import type { ProgramHooks } from './program-hooks.js';
 import type { Work } from './work.js';
 
@@ -50,6 +49,8 @@ type CallersPort = Pick<
   | 'callback'
   | 'asNode'
   | 'topology'
+  | 'network'
+  | 'later'
 > & { readonly work: Work };
 
 const NOT_STATED: Partial<Policy> = {};
@@ -67,7 +68,7 @@ export class Callers {
 
   private readonly following = new Map<Group, Set<Edge>>();
 
-  private readonly pooled = new Map<Node, PooledConnections>();
+  readonly handshakes: Handshakes;
 
   constructor(private readonly world: CallersPort) {
     const { kernel, nodes } = world;
@@ -86,6 +87,7 @@ export class Callers {
       keepTokens: (request, tokens) => this.seen.set(request, joinTokens(this.seen.get(request), tokens)!),
       spans: world.spans?.calls,
     });
+    this.handshakes = new Handshakes(world, this.calls, this.refuse.bind(this));
   }
 
   /**
@@ -147,6 +149,7 @@ export class Callers {
       balance === undefined ? stated : { balance, ...stated },
       given,
     );
+    if (!edge.isName) edge.transport = this.handshakes.poolFor(edge, first);
     node.edges.set(to, edge);
     if (typeof to !== 'number') this.follow(edge, to);
     return edge;
@@ -307,8 +310,7 @@ export class Callers {
         this.calls.reply(node.id, message as Reply);
         return true;
       case HANDSHAKE:
-        if (node.mode === 'down' || node.failing.some(({ failure }) => failure.kind === 'refused'))
-          this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
+        if (refusesConnections(node)) this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
         else this.respond(node, message as Request, 'ok', null);
         return true;
       case 'ping':
@@ -321,7 +323,7 @@ export class Callers {
         this.calls.started(node.id, (message as Message & { readonly id: number }).id);
         return true;
       default:
-        return false;
+        return this.handshakes.receive(node, message);
     }
   }
 
@@ -383,95 +385,11 @@ export class Callers {
     return { underWay: this.calls.underWay, revocable: this.undo.size };
   }
 
-  /** Implements `ctx.admitsConnection`. An adaptive limit is not a connection pool. */
-  admitsConnection(server: Node, request: Request, limit: number, busy: number): boolean {
-    const { edge, policy } = this.calls.attemptOf(request.from, request.id)?.operation ?? {};
-    const pool = policy?.limit.kind === 'pool' && edge?.pool !== undefined ? edge : undefined;
-    if (pool !== undefined && !this.pooled.has(server))
-      this.pooled.set(server, new PooledConnections(server, this.world.meters, limit));
-    return this.pooled.get(server)?.admits(request, pool, busy) ?? true;
-  }
-
   crash(node: Node): void {
-    this.pooled.delete(node);
-    for (const server of this.pooled.values()) for (const edge of node.edges.values()) server.close(edge);
+    if (node.listener !== undefined) this.handshakes.crashed(node);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
     node.edges.clear();
     node.lastEdge = undefined;
-  }
-}
-
-/**
- * The connections that callers' pools keep open at a server; see `ctx.admitsConnection`.
- *
- * A pool opens a connection when it has no idle one to the server, and keeps it until either side crashes or ends. A
- * caller without a pool has a connection only while its request is in progress.
- *
- * The connections of all pools to one server.
- */
-class PooledConnections {
-  /** For each connection of a pool, the id of the request that used it last. */
-  private readonly pools = new Map<Edge, number[]>();
-  private open = 0;
-  /** The sum of the pools' sizes. */
-  private possible = 0;
-  /**
-   * The meter of `open connections`. It exists only if connections can run out, because idle ones do not indicate load.
-   */
-  private meter: Meter | undefined;
-
-  constructor(
-    private readonly server: Node,
-    private readonly meters: Meters,
-    private readonly limit: number,
-  ) {}
-
-  /** `busy` is the number of requests that hold a connection. `edge` is `undefined` if the caller has no pool. */
-  admits({ id }: Request, edge: Edge | undefined, busy: number): boolean {
-    // The server itself rejects the request if all connections are busy.
-    if (busy >= this.limit) return true;
-    const own = edge && (this.pools.get(edge) ?? this.add(edge));
-    const idle = own?.findIndex((last) => this.isIdle(last)) ?? -1;
-    this.meter?.offered();
-    if (idle >= 0) own![idle] = id;
-    else if (this.open + busy >= this.limit && this.idleCount() + busy >= this.limit) {
-      this.meter?.rejected();
-      return false;
-    } else if (own !== undefined && own.length < edge!.pool!.size) {
-      // Add a connection only if the pool has room. Otherwise the caller has given up on one of its requests, whose
-      // connection closes when that request ends.
-      own.push(id);
-      this.open++;
-    }
-    this.meter?.completed();
-    this.meter?.inUse(this.open);
-    return true;
-  }
-
-  close(edge: Edge): void {
-    const own = this.pools.get(edge);
-    if (own === undefined) return;
-    this.pools.delete(edge);
-    this.possible -= edge.pool!.size;
-    this.open -= own.length;
-    this.meter?.inUse(this.open);
-  }
-
-  private add(edge: Edge): number[] {
-    this.possible += edge.pool!.size;
-    if (this.possible > this.limit)
-      this.meter ??= this.meters.of(this.server, { name: 'open connections', capacity: this.limit });
-    return put(this.pools, edge, []);
-  }
-
-  private isIdle(last: number): boolean {
-    return this.server.held?.has(last) !== true;
-  }
-
-  private idleCount(): number {
-    let count = 0;
-    for (const own of this.pools.values()) for (const last of own) if (this.isIdle(last)) count++;
-    return count;
   }
 }

@@ -28,11 +28,11 @@ import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
 import type { Callers } from './callers.js';
-import { Connections } from './connections.js';
 import type { WorldCore } from './core.js';
 import type { NodeDisk } from './disk.js';
 import { type ContextWithTimers, deepCopy, deepFreeze, type Node, releaseHeld } from './node.js';
 import { NodeTimers } from './node-timers.js';
+import { Pipes } from './pipes.js';
 import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
 import { track } from './track.js';
@@ -43,7 +43,7 @@ export interface ContextPort extends WorldCore {
   readonly callers: Callers;
   readonly work: Work;
   /** Created by the first `ctx.connect`. */
-  connections: Connections | undefined;
+  pipes: Pipes | undefined;
   readonly control: ControlPlane | undefined;
 }
 
@@ -101,8 +101,8 @@ export class NodeContext implements ContextWithTimers {
   }
 
   connect(peer: NodeId): void {
-    this.world.connections ??= new Connections(this.world);
-    this.world.connections.connect(this.self, this.world.nodes[peer]!);
+    this.world.pipes ??= new Pipes(this.world);
+    this.world.pipes.connect(this.self, this.world.nodes[peer]!);
   }
 
   randomPeer(): NodeId {
@@ -284,10 +284,6 @@ export class NodeContext implements ContextWithTimers {
     if (request.revocable !== undefined)
       this.world.callers.mayStop(node, request, () => releaseHeld(node, id, 'cancelled'));
     return true;
-  }
-
-  admitsConnection(resource: string, request: Request, limit: number): boolean {
-    return this.world.callers.admitsConnection(this.node, request, limit, this.occupancy(resource).inService);
   }
 
   endHold({ id }: Request): void {

@@ -22,6 +22,7 @@ import { compileDraw } from './draw.js';
 import { handlersOf } from './handlers.js';
 import { createInbox } from './inbox.js';
 import { type Group, nodeName, type Receiver } from './node.js';
+import { SERVER_DEFAULTS } from './server-connections.js';
 
 export interface GroupOptions {
   readonly name: string;
@@ -40,6 +41,7 @@ export interface GroupOptions {
   readonly clock?: { readonly offset: Distribution; readonly drift: Distribution };
   readonly disk?: { readonly sync: Distribution; readonly onCrash: 'lose' | 'tear' };
   readonly requested?: Group['requested'];
+  readonly connections?: Group['connections'] | undefined;
   readonly responseSize?: number | undefined;
   /** Call policies of its nodes, by callee. */
   readonly calls?: Readonly<Record<string, Partial<Policy>>>;
@@ -72,6 +74,7 @@ export function createGroup(
     onRead: undefined,
     peerMessages: 0,
     promotions: [],
+    connections: options.connections ?? SERVER_DEFAULTS,
     changes: undefined,
     restarts: undefined,
     responses: undefined,
@@ -117,6 +120,7 @@ export function addNodes(
       cpu: undefined,
       memory: undefined,
       gc: undefined,
+      listener: undefined,
       processes: undefined,
       edges: new Map(),
       lastEdge: undefined,

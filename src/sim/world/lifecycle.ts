@@ -8,9 +8,9 @@
 import { invariant } from '../../kernel/invariant.js';
 import { type BackgroundPort, startTasks } from './background.js';
 import type { Callers } from './callers.js';
-import type { Connections } from './connections.js';
 import type { WorldCore } from './core.js';
 import { type DelayBy, deepCopy, type FailBy, type Mode, type Node, type SlowBy } from './node.js';
+import type { Pipes } from './pipes.js';
 import type { ProgramHooks } from './program-hooks.js';
 import { setSlowness } from './slowness.js';
 import { track } from './track.js';
@@ -37,7 +37,7 @@ interface LifecyclePort
     > {
   readonly callers: Callers;
   readonly work: Work;
-  readonly connections: Connections | undefined;
+  readonly pipes: Pipes | undefined;
   readonly programs: ProgramHooks | undefined;
 }
 
@@ -57,7 +57,7 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
     world.conditions.recordDiskEvent(node.group.name, 'a record is lost from the disk');
   if (node.incarnation > 0) world.trace?.mark(node.id, now, 'restart');
   if (node.incarnation > 0) world.spans?.restarted(node);
-  world.connections?.started(node);
+  world.pipes?.started(node);
   world.step(node, () => {
     if (node.stations === undefined) world.stations.open(node, model.resources?.(node.ctx.params) ?? {});
     node.state = model.init(deepCopy(node.persisted), node.ctx, prepared);
@@ -86,9 +86,10 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.held = undefined;
   node.memory?.stop();
   world.work.held?.crashed(node);
-  world.connections?.crashed(node);
+  world.pipes?.crashed(node);
   world.programs?.crashed(node);
   world.callers.crash(node);
+  world.work.sessions?.crashed(node);
   world.stations.crash(node);
   node.cpu?.restart();
   world.meters.crash(node.id);

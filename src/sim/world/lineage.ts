@@ -3,7 +3,8 @@
  *
  * An action is an operation of a client or a scheduled job. A call has the cause of the request for which it is made. A
  * store keeps that cause under the id of the message, which is the `operationSeed` of the request that published it and
- * of each request that delivers it. Models therefore pass nothing on. Only a run that bounds the measure has a lineage.
+ * of each request that delivers it. Models therefore pass nothing on. Only a run that bounds the measure, or pushes
+ * messages to sessions, has a lineage.
  */
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
@@ -149,6 +150,11 @@ export class Lineage implements LineageHooks {
       : undefined;
     if (isStored) this.publishing.set(id, store);
     spans?.journeys.reached(node, id, cause, stored?.publishedBy.since === cause.since ? stored : undefined);
+  }
+
+  /** When the action began that has caused a request in progress, if that is known. */
+  sinceOf(request: number): Instant | undefined {
+    return this.open.get(request)?.since;
   }
 
   /** A batch stands for the member whose action is oldest. */

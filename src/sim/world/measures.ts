@@ -2,7 +2,7 @@
 import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
 import { windowCount } from '../../analysis/metrics/windows.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
-import { pushTo } from '../../kernel/collect.js';
+import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { compileKeyClasses } from '../../language/keys/classes.js';
 import type { MeasureOptions } from '../../model/context.js';
@@ -56,9 +56,10 @@ export class MeasureRegistry {
           windows: Array.from({ length: windowCount(this.timing) }, () => ({ count: 0, sum: 0 })),
         }),
     });
-    this.groups.set(group, new Map(Object.entries(measures).map(([key, spec]) => [key, measure(key, spec)])));
-    for (const [key, each] of this.groups.get(group)!) {
-      if (measures[key]!.elapsed) this.warmUp.elapsed.add(each);
+    const all = this.groups.get(group) ?? put(this.groups, group, new Map<string, Measure>());
+    for (const [key, spec] of Object.entries(measures)) {
+      const each = put(all, key, measure(key, spec));
+      if (spec.elapsed) this.warmUp.elapsed.add(each);
       if (declared[key]?.byKey) this.byKey.add(each);
     }
   }
@@ -90,6 +91,32 @@ export class MeasureRegistry {
     this.since = since;
     this.record(group, key, value);
     this.since = undefined;
+  }
+
+  /**
+   * Records `count` equal values that belong to the instant `at`, for a measure that is declared `overTime`. With
+   * `isUndecided`, the value is a duration that has not ended.
+   */
+  noteMany(group: string, key: string, at: Instant, value: number, count: number, isUndecided = false): void {
+    const { warmUp, duration, step } = this.timing!;
+    if (count === 0 || at >= duration) return;
+    const measure = this.groups.get(group)!.get(key)!;
+    const metric = isUndecided ? Infinity : value;
+    if (metric !== Infinity) {
+      const window = measure.windows![Math.floor(at / step)]!;
+      window.count += count;
+      window.sum += count * metric;
+    }
+    if (at < warmUp) return;
+    for (const listener of this.listeners?.get(measure) ?? [])
+      for (let i = 0; i < count; i++) listener(at, metric, undefined);
+    if (isUndecided) measure.undecided ??= [];
+    for (let i = 0; isUndecided && i < count; i++) measure.undecided!.push(value);
+    let left = count;
+    for (; left > 0 && metric !== Infinity && measure.values.length < EXACT_MAX; left--)
+      this.add(measure, metric);
+    if (metric === Infinity) measure.unfinished = (measure.unfinished ?? 0) + count;
+    else if (left > 0) addToBins(this.bins.get(measure)!, metric, left);
   }
 
   private record(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {

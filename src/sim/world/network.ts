@@ -78,6 +78,8 @@ export interface NetworkPort {
 const MAX_HELD = 1_000_000;
 /** A pair of nodes is encoded as the map key `from * PAIR + to`. */
 const PAIR = 2 ** 24;
+/** Stands for the frames of a session when a fault selects messages by their kind. */
+const UNSENT: Message = { kind: 'frame' };
 
 export const compileLink = cached(
   (link: Link): CompiledLink => withChanges({ ...link, ...compileLatency(link.latency) }, {}),
@@ -152,6 +154,20 @@ export class Network {
       if (latency === 0) kernel.postNow(deliver, to, from, message);
       else kernel.post(kernel.now + latency, deliver, to, from, message);
     } else this.pass(from, to, message);
+  }
+
+  /** Whether a fault blocks all messages from one node to another. */
+  isBlocked(from: NodeId, to: NodeId): boolean {
+    const { rules } = this;
+    return rules.length > 0 && rules.some((rule) => rule.action !== 'copy' && rule.blocks(from, to));
+  }
+
+  /** Draws the time that a message would take, for one that is not sent. Loss and bandwidth do not apply to it. */
+  latency(from: NodeId, to: NodeId): Duration {
+    if (this.always >= 0 && this.overrides.length === 0) return this.always + this.distance(from, to);
+    const { fixed, latency } = this.linkOf(from, to, UNSENT);
+    const drawn = fixed >= 0 ? fixed : (this.senders[from] ?? this.addSender(from)).latency(latency);
+    return drawn + this.distance(from, to);
   }
 
   /** The time that the distance between two nodes adds to the latency of their link. */

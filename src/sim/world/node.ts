@@ -29,6 +29,7 @@ import type { Rule } from './network.js';
 import type { NodeTimers } from './node-timers.js';
 import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
+import type { ServerConnections } from './server-connections.js';
 
 /** Nodes with the same name and model, numbered from 1: `db/1`, `db/2`, … */
 export interface Group {
@@ -59,6 +60,7 @@ export interface Group {
   readonly promotions: Promotion[];
   /** The cores and the bytes of memory that each node requests. */
   readonly requested: { readonly cpu: number | undefined; readonly memory: number | undefined };
+  readonly connections: ServerConnections;
   /** Set if the group changes size. */
   changes: GroupChanges | undefined;
   /** Set if its processes can run out of memory, or crash because of a defect. */
@@ -152,6 +154,8 @@ export interface Node {
   memory: NodeMemory | undefined;
   /** Set if it collects garbage. */
   gc: NodeGc | undefined;
+  /** Set once a caller has opened a connection to it. */
+  listener: NodeListener | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -188,6 +192,17 @@ export interface Node {
   /** The number of sessions that the node has opened itself. A crash does not reset it. */
   readonly taken: { sessions: number };
 }
+
+/** The connections that a node holds for its callers. Implemented in `listener.ts`. */
+export interface NodeListener {
+  /** The number of all its connections, and of the sessions among them. */
+  readonly count: number;
+  readonly sessions: number;
+}
+
+/** Whether a node is down, or has stopped accepting connections. */
+export const refusesConnections = ({ mode, failing }: Node): boolean =>
+  mode === 'down' || (failing.length > 0 && failing.some(({ failure }) => failure.kind === 'refused'));
 
 /** The CPU of a node, which sets the speed of the jobs at its resource `cores`. Implemented in `sim/pods/cpu.ts`. */
 export interface NodeCpu {
@@ -233,6 +248,8 @@ export interface NodeMemory {
    * live. A new process begins with neither. Above its limit, the process is killed in a later event at the same instant.
    */
   setOverhead(bytes: number, residentHeap: number): void;
+  /** Sets the number of connections that the process holds, and their bytes. These lie outside the heap. */
+  setConnections(count: number, bytes: number): void;
   /** Ends the process in the same way, because its heap is full. */
   exhaust(): void;
   start(): void;

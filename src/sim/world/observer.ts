@@ -99,6 +99,17 @@ export interface LineageHooks {
   ended(request: number): void;
 }
 
+/** What the world reports to the sessions of clients. Implemented in `sim/sessions`. */
+export interface SessionHooks {
+  /** The node has responded with `ok`. */
+  responded(node: Node, request: Request): void;
+  crashed(node: Node): void;
+  /** The node is being removed, and has stopped accepting connections. */
+  drain(node: Node): void;
+  /** Records what is unfinished at the end of the run. */
+  finish(): void;
+}
+
 /** What the world reports about the work that occupies memory. Implemented in `sim/pods/held-work.ts`. */
 export interface HeldWorkHooks {
   /** The node holds `count` items for this request. `received` is the same number, or 0 until its handler gets it. */

@@ -417,7 +417,8 @@ function resultOf({ status, value, error = status, code, degraded }: Response): 
 function relayedOf(response: Response): Relayed {
   const timedOut = response.status === 'unknown' && response.from === undefined;
   const kind = response.failure?.kind;
-  const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
+  const unsent = response.code === 'timeout' ? 'unreachable' : 'refused';
+  const broken = timedOut ? 'timeout' : kind === 'refused' ? unsent : kind === 'reset' ? kind : undefined;
   if (broken !== undefined) return Object.assign(resultOf(response), { broken } as const);
   const { failure, meta } = response;
   return (failure ?? meta) === undefined

@@ -10,7 +10,7 @@ import { enqueues } from '../../model/extensions.js';
 import { type CallResult, type Reply, type Request, unknownOutcome } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { FailBy, Node } from './node.js';
-import type { HeldWorkHooks } from './observer.js';
+import type { HeldWorkHooks, SessionHooks } from './observer.js';
 
 type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
 
@@ -25,6 +25,8 @@ export class Work {
   own: OwnWorkHooks | undefined = undefined;
   /** Set if any group states its memory. */
   held: HeldWorkHooks | undefined = undefined;
+  /** Set if any client group has sessions. */
+  sessions: SessionHooks | undefined = undefined;
   /** If set, counts the outcomes of the work for which no client waits: deliveries, records and scheduled jobs. */
   unawaited: { ended: number; failed: number } | undefined = undefined;
   /** The work whose result a fault replaces by a reset, with that fault's error. */
@@ -76,6 +78,7 @@ export class Work {
     const status = outcomeOf(request, response);
     const { responses, model } = node.group;
     this.held?.release(request.id);
+    if (this.sessions !== undefined && status === 'ok') this.sessions.responded(node, request);
     if (node.gc !== undefined && status !== 'fail') node.gc.ended(1);
     if (this.unawaited !== undefined && isDelivery(request) && enqueues.of(model) !== true)
       this.countUnawaited(status, 1);
@@ -108,9 +111,9 @@ const outcomeOf = (request: Request, status: Reply['status']): Reply['status'] =
   status === 'no' && isDelivery(request) ? 'fail' : status;
 
 /** The fault or defect that fails the work that has just arrived, if any. */
-export function failureOf({ failing }: Node, isOwn = false): FailBy | undefined {
-  // A node that refuses connections, as it does while it drains, still does its own work.
-  const applies = ({ failure }: FailBy) => !isOwn || failure.kind !== 'refused';
+export function failureOf({ failing }: Node, needsNoConnection: boolean): FailBy | undefined {
+  // A node that refuses connections, as it does while it drains, still does its own work and serves its sessions.
+  const applies = ({ failure }: FailBy) => !needsNoConnection || failure.kind !== 'refused';
   const by = failing.find((each) => applies(each) && (each.share === 1 || each.draw() < each.share));
   if (by !== undefined) by.affected++;
   return by;

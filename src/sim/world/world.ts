@@ -26,11 +26,11 @@ import { REFUSED } from '../calls/engine.js';
 import { HANDSHAKE } from '../calls/request.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
-import type { Connections } from './connections.js';
 import type { WorldCore } from './core.js';
 import type { FamilyObservers } from './family-observers.js';
 import { addNodes, createGroup, type GroupOptions } from './groups.js';
 import { handlerOf, operationOf, requestOf } from './handlers.js';
+import { HELLO } from './handshakes.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { start } from './lifecycle.js';
 import type { Lineage } from './lineage.js';
@@ -41,6 +41,7 @@ import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node, type NodeProcesses } from './node.js';
 import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
+import type { Pipes } from './pipes.js';
 import { Processes } from './processes.js';
 import type { ProgramHooks } from './program-hooks.js';
 import type { JobCompletion } from './resource/job.js';
@@ -73,7 +74,7 @@ export class World implements WorldCore {
   readonly callers: Callers;
   readonly work = new Work(this);
   lineage: Lineage | undefined = undefined;
-  connections: Connections | undefined = undefined;
+  pipes: Pipes | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
   control: WorldControl | undefined = undefined;
   /** Each returns what a group has recorded about its memory and restarts in the run with this seed. */
@@ -253,7 +254,7 @@ export class World implements WorldCore {
     this.observers?.sent(from, to, message);
     this.lineage?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
-    if (this.connections?.send(from, to, message) === true) return;
+    if (this.pipes?.send(from, to, message) === true) return;
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
@@ -262,6 +263,8 @@ export class World implements WorldCore {
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
+    const isChecked = node.listener !== undefined && message.kind === 'request';
+    if (isChecked && this.callers.handshakes.rejects(node, message as Request)) return;
     if (node.plain === true) this.handle(node, from, message);
     else this.intercept(node, from, message);
   }
@@ -274,14 +277,17 @@ export class World implements WorldCore {
     if (waits && message.kind === 'request') this.work.held?.hold(node, message as Request, 1, 0);
     // The operating system accepts a request even while the process is paused.
     if (message.kind === 'request') this.callers.calls.setAtCallee(message as Request, true);
-    if (message.kind === HANDSHAKE) this.callers.receive(node, message);
+    if (message.kind === HANDSHAKE || message.kind === HELLO) this.callers.receive(node, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
       if (message.kind === 'request')
         this.callers.refuse(node, message as Request, REFUSED, { kind: 'refused' });
     } else
       this.admit(node, () => {
-        const by = message.kind === 'request' ? failureOf(node) : undefined;
+        const by =
+          message.kind === 'request'
+            ? failureOf(node, (message as Request).meta?.path !== undefined)
+            : undefined;
         if (by !== undefined) this.callers.refuse(node, message as Request, by.error, by.failure);
         if (by === undefined || by.failure.kind === 'reset') this.handle(node, from, message);
       });

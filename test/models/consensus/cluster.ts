@@ -162,7 +162,6 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       serve: absent,
       release: absent,
       holdUntilResponse: absent,
-      admitsConnection: absent,
       endHold: absent,
       recordRejection: absent,
       occupancy: absent,

@@ -8,6 +8,7 @@ import type { EventQueue } from '../../../kernel/queue.js';
 import type { NodeId } from '../../../model/message.js';
 import { conditionsOf } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
+import { holdersOf } from '../../../scenario/called-groups.js';
 import { ownMeasuresOf, versionsOf } from '../../../scenario/node-group.js';
 import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
@@ -16,6 +17,7 @@ import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
 import { attachPods } from '../../../sim/pods/attach.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
+import { CONNECTION_MEASURES, OPEN_CONNECTIONS } from '../../../sim/sessions/spec.js';
 import { compileLink, type LinkRule } from '../../../sim/world/network.js';
 import type { WorldOptions } from '../../../sim/world/options.js';
 import { partMeasures, wholeMeasures } from '../../../sim/world/part-measures.js';
@@ -70,6 +72,7 @@ export function buildWorld(
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
   const numbers = numberNodes(scenario.nodes, slots);
+  const holders = new Set(scenario.clients.flatMap((each) => holdersOf(scenario, each)));
   for (const group of scenario.nodes) {
     const model = models.get(group.model);
     invariant(model !== undefined, `the scenario was validated, but model ${group.model} is unknown`);
@@ -88,9 +91,11 @@ export function buildWorld(
       measures: {
         ...ownMeasuresOf(group),
         ...wholeMeasures(bounded),
+        ...((bounded.includes(OPEN_CONNECTIONS) || holders.has(group.name)) && CONNECTION_MEASURES),
         ...(versions && partMeasures(versions, bounded)),
       },
       calls: group.calls,
+      connections: group.connections,
       clock: group.clock,
       disk: group.disk,
       requested: requestsOf(group),

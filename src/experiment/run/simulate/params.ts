@@ -12,6 +12,7 @@ import { type Distribution, isZero } from '../../../language/distributions/index
 import type { NodeId } from '../../../model/message.js';
 import type { Draw, DrawByOperation, ParamSpec, Route } from '../../../model/params.js';
 import type { NodeGroup, ParamSetting } from '../../../scenario/scenario.js';
+import { pushingTo } from '../../../sim/sessions/sessions.js';
 import { compileSteps } from '../../../sim/steps/index.js';
 import { spawn, stateOfTask } from '../../../sim/world/background.js';
 import { compileDraw, type DrawFactory } from '../../../sim/world/draw.js';
@@ -121,6 +122,7 @@ function bindOperations(
       members: (group) => numbers.get(group)!,
       paramsOf: (group) => world.nodes[numbers.get(group)![0]!]!.ctx.params,
       spawn: (process) => spawn(world, world.nodes[id]!, process),
+      pushTo: (name) => pushingTo(world, id, name),
       exit,
       stateOf: (task) => stateOfTask(world, world.nodes[id]!, task),
     });

@@ -42,7 +42,7 @@ export function awaitResponses(
     stations,
   }: {
     readonly driver: RunDriver;
-    readonly clients: readonly Clients[];
+    readonly clients: readonly Pick<Clients, 'close'>[];
     readonly stations: StationRecorders;
   },
 ): void {

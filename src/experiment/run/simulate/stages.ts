@@ -1,6 +1,7 @@
-/** Sets up the lineage of a run that bounds the measure `end-to-end`. */
+/** Sets up the lineage of a run that bounds the measure `end-to-end`, or pushes messages to sessions. */
 import { END_TO_END } from '../../../model/end-to-end.js';
 import { pulledBy, upstreamOf } from '../../../scenario/called-groups.js';
+import { pushesOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { Lineage, type Stage } from '../../../sim/world/lineage.js';
 import type { World } from '../../../sim/world/world.js';
@@ -10,10 +11,15 @@ export function lineageOf(scenario: Scenario, world: World, { measures }: Needs)
   const bounded = new Map<string, ReadonlySet<string>>();
   for (const [group, own] of measures)
     if (own.includes(END_TO_END)) bounded.set(group, upstreamOf(scenario, group));
-  if (bounded.size === 0) return undefined;
+  // The latency of a pushed message also counts from the action.
+  const beforePushes = scenario.nodes
+    .filter((group) => pushesOf(group).length > 0)
+    .map(({ name }) => upstreamOf(scenario, name));
+  if (bounded.size + beforePushes.length === 0) return undefined;
   const stages = scenario.nodes.flatMap((group): Stage[] => {
     const { name } = group;
-    const isNeeded = bounded.has(name) || [...bounded.values()].some((upstream) => upstream.has(name));
+    const isNeeded =
+      bounded.has(name) || [...bounded.values(), ...beforePushes].some((upstream) => upstream.has(name));
     const { model } = world.groups.get(name)!;
     if (!isNeeded || model!.measures?.[END_TO_END] === undefined) return [];
     return [{ name, store: pulledBy(group, model)[0] ?? name, upstream: bounded.get(name) }];

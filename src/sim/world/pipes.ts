@@ -26,7 +26,7 @@ interface Pipe {
   pause: Duration;
 }
 
-export class Connections {
+export class Pipes {
   /** The directions of all connections, keyed by sender and then by receiver. */
   private readonly pipes = new Map<NodeId, Map<NodeId, Pipe>>();
   private readonly retransmission: number;

@@ -1,0 +1,49 @@
+/** What models declare about the connections and sessions that their nodes hold. */
+import type { Duration } from '../kernel/time.js';
+import { defineTrait } from './extensions.js';
+import type { NodeId, RequestSpec } from './message.js';
+
+/**
+ * Declares the number of connection slots at each node, for a model that holds one server of its resource `connections`
+ * for each request in progress. The idle connections of its callers then count towards the same limit. The function
+ * returns `Infinity` if they do not count.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: each model reads its own parameters
+export const connectionLimit = defineTrait<(params: any) => number>('connection limit');
+
+/**
+ * Declares that clients with `sessions` may connect to the model's nodes. The model needs the resource `cores`, and
+ * receives the operation `connect` if the function returns true for its parameters.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: as above
+export const holdsSessions = defineTrait<(params: any) => boolean>('holds sessions');
+
+/** How a broker passes a pushed message on to the nodes that hold its receivers. */
+export interface Broadcast {
+  /** Whether a node that cannot be reached gets the message later, as from a log. */
+  readonly retains: boolean;
+  /** The processor time for each receiving node, in ns. The default is none. */
+  // biome-ignore lint/suspicious/noExplicitAny: as above
+  readonly perSubscriber?: (params: any) => Duration;
+}
+
+/** Declares that `push … via` may name the model. A message is passed on when the model acknowledges its `publish`. */
+export const broadcasts = defineTrait<Broadcast>('broadcasts');
+
+/** The operation with which a session connects. */
+export const OPEN_SESSION = 'connect';
+
+/**
+ * Tells a proxy that it now carries `change` more sessions to the node `server`, or fewer if it is negative. A model
+ * receives this message if it has a handler for it.
+ */
+export interface SessionsChanged {
+  readonly kind: 'sessions';
+  readonly server: NodeId;
+  readonly change: number;
+}
+
+/** The node to which a proxy must pass a request, because it travels on a session's connection. */
+export function nextHopOf({ meta }: RequestSpec, proxy: NodeId): NodeId | undefined {
+  return meta?.path?.[meta.path.indexOf(proxy) + 1];
+}

@@ -1,0 +1,97 @@
+/**
+ * The policy `connection`: what it costs to open and to hold a connection, and when the caller closes it.
+ *
+ * The default costs were measured with Node.js 20.20.2 and PostgreSQL 18.6 on a virtual AMD EPYC core, in December
+ * 2026. The CPU of a handshake is that of a new connection with one request, less that of the request.
+ */
+import type { Variant } from '../../language/variants.js';
+import type { Connection, PooledConnection, SessionConnection } from '../../model/policy.js';
+
+const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
+const flag = { is: 'flag', byDefault: 'false' } as const;
+
+const common = (roundTrips: number, cpu: string, memory: string) =>
+  ({
+    maxAge: optionalTime,
+    connectTimeout: optionalTime,
+    heartbeat: optionalTime,
+    heartbeatTimeout: { is: 'duration', byDefault: '20s', positive: true },
+    roundTrips: { is: 'count', byDefault: String(roundTrips), max: 20 },
+    cpu: { is: 'duration', byDefault: cpu },
+    memory: { is: 'size', byDefault: memory },
+  }) as const;
+
+const pooled = (costs: ReturnType<typeof common>, callerCpu: string) =>
+  ({
+    arguments: {
+      idle: { is: 'duration', byDefault: 'unlimited', unlimited: true },
+      min: { is: 'count', byDefault: '0', max: 10_000 },
+      streams: { is: 'count', byDefault: '1', positive: true, unlimited: true },
+      ...costs,
+      callerCpu: { is: 'duration', byDefault: callerCpu },
+      hint: flag,
+      closeOnError: flag,
+    },
+    check: ({ min, roundTrips }: PooledConnection) =>
+      min > 0 && roundTrips === 0
+        ? {
+            expected: 'at least one round trip when min is set',
+            hint: 'remove min, because a connection without a handshake opens with its first request',
+          }
+        : undefined,
+  }) satisfies Partial<Variant>;
+
+const ofSessions = (costs: ReturnType<typeof common>, message: string) =>
+  ({
+    ...costs,
+    roundTrips: { ...costs.roundTrips, min: 1 },
+    message: { is: 'duration', byDefault: message },
+    buffer: flag,
+  }) as const;
+
+export const CONNECTIONS: readonly Variant[] = [
+  {
+    name: 'none',
+    about: 'A connection is always ready, and costs nothing.',
+    example: 'none',
+    arguments: {},
+  },
+  {
+    name: 'tcp',
+    about:
+      'A request reuses the connection that was freed last, or opens a new one and waits for it. The handshake takes `roundTrips`, `cpu` at the server and `callerCpu` at the caller. The server holds `memory` and a slot for each connection. A connection carries `streams` requests at a time: 1 for HTTP/1.1, and more for HTTP/2. The caller closes it after the duration `idle` without a request, unless only `min` connections are left, and in the last tenth of `maxAge`. With `idle=0s`, each request has its own connection. With `hint=true`, the caller closes a connection 1 s before the idle timeout that the server announces. With `closeOnError=true`, it also closes one after an error response. If `connectTimeout` is set, it limits the handshake, and the policy’s `timeout` begins afterwards. A ping is sent every `heartbeat`, and the connection breaks if the server stays silent for `heartbeatTimeout`.',
+    example: 'tcp(idle=60s)',
+    ...pooled(common(1, '90us', '8kB'), '0s'),
+  },
+  {
+    name: 'tls',
+    about: 'Like `tcp`, with the costs of TLS 1.3 and an RSA-2048 certificate.',
+    example: 'tls(streams=100, maxAge=5m)',
+    ...pooled(common(2, '1.6ms', '33kB'), '0s'),
+  },
+  {
+    name: 'postgres',
+    about: 'Like `tcp`, with the costs of a PostgreSQL backend and of SCRAM authentication.',
+    example: 'postgres(idle=10m, min=2, maxAge=30m)',
+    ...pooled(common(4, '7.9ms', '1.4MB'), '5.4ms'),
+  },
+  {
+    name: 'websocket',
+    about:
+      'The connection of one session, for a client group with `sessions`. A message that the server pushes costs it the CPU time `message`. With `buffer=true`, an operation of a disconnected session waits for the connection until its timeout; otherwise it fails at once. The other arguments are as for `tcp`, but an attempt to connect ends after the policy’s `timeout` if `connectTimeout` is not set.',
+    example: 'websocket(heartbeat=25s)',
+    arguments: ofSessions(common(2, '220us', '6.4kB'), '14us'),
+  },
+  {
+    name: 'websocket-tls',
+    about: 'Like `websocket`, for a server that also terminates TLS.',
+    example: 'websocket-tls',
+    arguments: ofSessions(common(3, '1.7ms', '33kB'), '30us'),
+  },
+];
+
+export const isOfSessions = (connection: Connection): connection is SessionConnection =>
+  connection.kind === 'websocket' || connection.kind === 'websocket-tls';
+
+export const isPooled = (connection: Connection): connection is PooledConnection =>
+  connection.kind !== 'none' && !isOfSessions(connection);

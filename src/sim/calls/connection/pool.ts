@@ -1,0 +1,262 @@
+/**
+ * The connections that one caller holds to one callee.
+ *
+ * The pool opens a connection when an attempt finds none with a free stream, and closes it when it is idle, old or
+ * broken. It has no maximum of its own: the policy `limit` bounds the attempts, and so the connections.
+ */
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import type { Failure, NodeId } from '../../../model/message.js';
+import type { PooledConnection } from '../../../model/policy.js';
+import { memberAfter } from '../balance.js';
+import type { Attempt, Edge, Operation } from '../edge.js';
+import { type Engine, RESET } from '../engine.js';
+import type { Response } from '../outgoing.js';
+import type { Release, Transport } from './transport.js';
+
+/** Connections end at random within this part of `maxAge`, so that they do not all reopen together. */
+const AGE_SPREAD = 0.1;
+/** A caller that follows the server's announcement closes this much earlier than the server. */
+const HINT_MARGIN = SECOND;
+
+/** The connections that a pool of calls keeps if the policy states none. They hold a slot at the server, and cost nothing. */
+export const FREE: PooledConnection = {
+  kind: 'tcp',
+  idle: Infinity,
+  min: 0,
+  streams: 1,
+  maxAge: Infinity,
+  connectTimeout: Infinity,
+  heartbeat: Infinity,
+  heartbeatTimeout: Infinity,
+  roundTrips: 0,
+  cpu: 0,
+  memory: 0,
+  callerCpu: 0,
+  hint: false,
+  closeOnError: false,
+};
+
+/** The servers, as a pool sees them. Implemented in `sim/world/handshakes.ts`. */
+export interface Servers {
+  /** Numbers a new connection and begins its handshake, which ends with the pool's `opened` or `refused`. */
+  open(connection: Connection): void;
+  close(connection: Connection): void;
+  /** Whether a ping would get no response now. */
+  isSilent(connection: Connection): boolean;
+}
+
+/** The server's end of a connection. */
+export interface ServerEnd {
+  serving(isAtCallee: boolean): void;
+  close(): void;
+}
+
+export class Connection {
+  id = 0;
+  /** As the caller knows it. A `retired` connection takes no new requests, and closes after its last one. */
+  state: 'opening' | 'open' | 'retired' | 'closed' = 'opening';
+  /** The attempts that use it or wait for it. */
+  readonly attempts: Attempt[] = [];
+  idleTimeout: Duration;
+  idleSince: Instant = 0;
+  expiresAt: Instant = Infinity;
+  /** When the pool next checks whether it is idle or old. */
+  checkAt: Instant = Infinity;
+  /** Set while the server holds it. */
+  server: ServerEnd | undefined = undefined;
+
+  constructor(
+    readonly pool: ConnectionPool,
+    readonly to: NodeId,
+  ) {
+    this.idleTimeout = pool.spec.idle;
+  }
+}
+
+export class ConnectionPool implements Transport<Attempt, Operation> {
+  readonly connectTimeout: Duration;
+  private readonly all = new Set<Connection>();
+  /** The connections with a free stream. The last was freed most recently. */
+  private readonly free: Connection[] = [];
+
+  constructor(
+    readonly edge: Edge,
+    readonly spec: PooledConnection,
+    private readonly engine: Engine,
+    private readonly servers: Servers,
+  ) {
+    this.connectTimeout = spec.connectTimeout;
+  }
+
+  /** With `balance: sticky`, a node is chosen for each connection, at random, as by a balancer of TCP connections. */
+  choose({ policy, lastTarget, outgoing }: Operation): NodeId | undefined {
+    if (policy.balance.kind !== 'sticky' || this.spec === FREE || outgoing.receivers) return undefined;
+    if (outgoing.request.meta?.path !== undefined) return undefined;
+    const { members } = this.edge;
+    const reused = this.find(undefined);
+    if (reused !== undefined) return reused.to;
+    const drawn = members[Math.floor(this.edge.uniform() * members.length)]!;
+    return drawn === lastTarget ? memberAfter(members, drawn) : drawn;
+  }
+
+  acquire(attempt: Attempt): boolean {
+    // A proxy passes the request on over the connection of its session.
+    if (attempt.operation.outgoing.request.meta?.path !== undefined) return true;
+    const connection = this.find(attempt.to) ?? this.open(attempt.to);
+    attempt.connection = connection;
+    if (connection.attempts.push(attempt) === this.spec.streams) without(this.free, connection);
+    return connection.state === 'open';
+  }
+
+  serving({ connection }: Attempt, isAtCallee: boolean): void {
+    (connection as Connection | undefined)?.server?.serving(isAtCallee);
+  }
+
+  release(attempt: Attempt, how: Release): void {
+    const connection = attempt.connection as Connection | undefined;
+    if (connection === undefined) return;
+    const { attempts, state } = connection;
+    const { streams, closeOnError } = this.spec;
+    const [wasFull, wasFirst] = [attempts.length === streams, attempts[0] === attempt];
+    attempt.connection = undefined;
+    if (attempt.isAtCallee) connection.server?.serving(false);
+    without(attempts, attempt);
+    if (state === 'closed') return;
+    if (state === 'opening' && wasFirst) {
+      this.abort(connection);
+      return;
+    }
+    // Without streams, closing the connection is the only way to stop waiting for a response.
+    const isSpoilt =
+      how === 'broken' || (how === 'cancelled' ? streams === 1 : how === 'error' && closeOnError);
+    if (state === 'retired' || isSpoilt) {
+      this.retire(connection);
+      return;
+    }
+    if (wasFull) this.free.push(connection);
+    if (attempts.length === 0) this.rest(connection);
+  }
+
+  crash(): void {
+    for (const connection of this.all) this.servers.close(connection);
+  }
+
+  // ---- events from the server
+
+  /** The handshake has succeeded. `announced` is the idle timeout that the server has announced, if any. */
+  opened(connection: Connection, announced: Duration): void {
+    const { maxAge, heartbeat, hint, idle } = this.spec;
+    const { edge, engine } = this;
+    connection.state = 'open';
+    if (hint) connection.idleTimeout = Math.max(0, Math.min(idle, announced - HINT_MARGIN));
+    if (maxAge < Infinity)
+      connection.expiresAt = engine.inTime(edge, Math.round(maxAge * (1 - AGE_SPREAD * edge.uniform())));
+    if (heartbeat < Infinity) engine.later(edge, heartbeat, () => this.ping(connection));
+    if (this.spec.roundTrips === 0) return;
+    for (const attempt of connection.attempts) engine.connected(attempt);
+    if (connection.attempts.length === 0) this.rest(connection);
+    this.fill(connection.to);
+  }
+
+  /** The handshake has failed. */
+  refused(connection: Connection, response: Response & { readonly failure: Failure }): void {
+    this.close(connection);
+    for (const attempt of [...connection.attempts]) this.engine.broke(attempt, response);
+  }
+
+  /** Sends no further request on the connection, and closes it when those in progress have ended. */
+  retire(connection: Connection): void {
+    if (connection.state === 'closed' || connection.state === 'opening') return;
+    connection.state = 'retired';
+    without(this.free, connection);
+    if (connection.attempts.length === 0) this.close(connection);
+  }
+
+  // ---- opening and closing
+
+  /** The most recently freed connection to this node, or to any node. */
+  private find(to: NodeId | undefined): Connection | undefined {
+    const { free } = this;
+    for (let i = free.length - 1; i >= 0; i--) {
+      const connection = free[i]!;
+      if (this.engine.port.kernel.now >= connection.expiresAt) this.retire(connection);
+      else if (connection.to === (to ?? connection.to)) return connection;
+    }
+    return undefined;
+  }
+
+  private open(to: NodeId): Connection {
+    const connection = new Connection(this, to);
+    this.all.add(connection);
+    // A connection that is ready is preferred.
+    this.free.unshift(connection);
+    this.servers.open(connection);
+    return connection;
+  }
+
+  private fill(to: NodeId): void {
+    while (this.all.size < this.spec.min) this.open(to);
+  }
+
+  /** Gives up a handshake, because the attempt that began it has ended. Other attempts begin another. */
+  private abort(connection: Connection): void {
+    this.close(connection);
+    for (const attempt of connection.attempts) if (this.acquire(attempt)) this.engine.connected(attempt);
+  }
+
+  private close(connection: Connection): void {
+    connection.state = 'closed';
+    this.all.delete(connection);
+    without(this.free, connection);
+    this.servers.close(connection);
+  }
+
+  /** The connection has no request left. */
+  private rest(connection: Connection): void {
+    connection.idleSince = this.engine.port.kernel.now;
+    if (connection.idleTimeout < Infinity || connection.expiresAt < Infinity) this.check(connection);
+  }
+
+  /** Closes a connection that is idle or old, or else makes sure that it is checked again when that may have changed. */
+  private check(connection: Connection): void {
+    const { edge, engine } = this;
+    const { state, attempts, idleSince, idleTimeout, expiresAt, to } = connection;
+    const { now } = engine.port.kernel;
+    if (state !== 'open' || attempts.length > 0) return;
+    const isNeeded = this.all.size <= this.spec.min;
+    const idleUntil = idleSince + edge.clock.inVirtualTime(idleTimeout);
+    const due = Math.min(expiresAt, isNeeded && idleUntil <= now ? Infinity : idleUntil);
+    if (due <= now) {
+      this.close(connection);
+      this.fill(to);
+    } else if (due < connection.checkAt) {
+      connection.checkAt = due;
+      engine.laterAt(edge, due, () => {
+        if (connection.checkAt === due) connection.checkAt = Infinity;
+        this.check(connection);
+      });
+    }
+  }
+
+  private ping(connection: Connection): void {
+    const { edge, engine, servers, spec } = this;
+    if (connection.state === 'closed') return;
+    const next = () => engine.later(edge, spec.heartbeat, () => this.ping(connection));
+    if (!servers.isSilent(connection)) {
+      next();
+      return;
+    }
+    engine.later(edge, spec.heartbeatTimeout, () => {
+      if (connection.state === 'closed') return;
+      if (servers.isSilent(connection)) this.refused(connection, RESET);
+      else next();
+    });
+  }
+}
+
+function without<T>(items: T[], item: T): void {
+  const at = items.lastIndexOf(item);
+  if (at < 0) return;
+  if (at === items.length - 1) items.pop();
+  else items.splice(at, 1);
+}

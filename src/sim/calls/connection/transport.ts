@@ -1,0 +1,21 @@
+/** The step between choosing a receiver and sending a request, in which an attempt gets its connection. */
+import type { Duration } from '../../../kernel/time.js';
+import type { NodeId } from '../../../model/message.js';
+
+/** How an attempt left its connection. `cancelled` means that the caller stopped waiting for the response. */
+export type Release = 'responded' | 'error' | 'broken' | 'cancelled';
+
+/** The connections of one edge: a pool, or the sessions of a client. `A` is the type of attempts, and `O` of operations. */
+export interface Transport<A, O> {
+  /** The time for which an attempt may wait for its connection. With `Infinity`, the attempt's timeout covers that wait. */
+  readonly connectTimeout: Duration;
+  /** The receiver that an existing connection dictates, or `undefined` if the balancer chooses. */
+  choose(operation: O): NodeId | undefined;
+  /** Returns true if the request can be sent now. Otherwise the engine's `connected` or `broke` is called later. */
+  acquire(attempt: A): boolean;
+  /** The request has reached the callee, or the callee has responded. */
+  serving?(attempt: A, isAtCallee: boolean): void;
+  release(attempt: A, how: Release): void;
+  /** The caller has crashed. */
+  crash(): void;
+}

@@ -1,0 +1,184 @@
+/**
+ * The messages that open and close the connections of pools.
+ *
+ * The operating system of the server handles the first round trip, so a paused node accepts a TCP connection. The
+ * process handles the others, and spends the CPU time before its last response. A server that closes a connection sends
+ * a message, and resets a request that crosses it. A caller frees the server's slot without a message, unless the
+ * network is blocked.
+ */
+import { connectionLimit } from '../../model/connections.js';
+import type { Failure, Message, NodeId, Request } from '../../model/message.js';
+import type { Calls } from '../calls/calls.js';
+import { type Connection, ConnectionPool, FREE, type Servers } from '../calls/connection/pool.js';
+import { isPooled } from '../calls/connection.js';
+import type { Edge } from '../calls/edge.js';
+import { noReply, REFUSED, RESET } from '../calls/engine.js';
+import type { WorldCore } from './core.js';
+import { type Listener, type ListenerPort, listenerOf, spendCpu, TOO_MANY } from './listener.js';
+import { type Node, refusesConnections } from './node.js';
+
+/** The kinds of message. The caller sends `HELLO` for each round trip, and the server sends the others. */
+export const HELLO = 'handshake';
+const ACCEPT = 'handshake accepted';
+const CLOSE = 'connection closed';
+
+interface Segment extends Message {
+  readonly from: NodeId;
+  readonly connection: number;
+  /** The number of the round trip, from 1. */
+  readonly trip?: number;
+  readonly error?: string;
+  readonly failure?: Failure;
+}
+
+export type HandshakePort = ListenerPort & Pick<WorldCore, 'nodes' | 'network' | 'send' | 'callback'>;
+
+/** Rejects a request without running a handler. */
+type Refuse = (node: Node, request: Request, error: string, failure: Failure) => void;
+
+export class Handshakes implements Servers {
+  /** The connections with a handshake that their callers have not closed. */
+  private readonly known = new Map<number, Connection>();
+  private nextId = 1;
+
+  constructor(
+    private readonly world: HandshakePort,
+    private readonly calls: Calls,
+    private readonly refuse: Refuse,
+  ) {}
+
+  /** The connections of an edge, or `undefined` if they would have no effect. */
+  poolFor(edge: Edge, callee: Node): ConnectionPool | undefined {
+    const { connection, limit } = edge.shared;
+    if (isPooled(connection)) return new ConnectionPool(edge, connection, this.calls, this);
+    const slots = connectionLimit.of(callee.group.model)?.(callee.ctx.params) ?? Infinity;
+    const keepsSlots = connection.kind === 'none' && limit.kind === 'pool' && slots < Infinity;
+    return keepsSlots ? new ConnectionPool(edge, FREE, this.calls, this) : undefined;
+  }
+
+  // ---- at the caller
+
+  open(connection: Connection): void {
+    const { pool, to } = connection;
+    const { world } = this;
+    connection.id = this.nextId++;
+    listenerOf(world, world.nodes[to]!);
+    if (pool.spec !== FREE) world.nodes[pool.edge.caller]!.ctx.count('connections opened');
+    if (pool.spec.roundTrips === 0) {
+      pool.opened(connection, Infinity);
+      return;
+    }
+    this.known.set(connection.id, connection);
+    this.hello(connection, 1);
+  }
+
+  close(connection: Connection): void {
+    this.known.delete(connection.id);
+    if (!this.world.network.isBlocked(connection.pool.edge.caller, connection.to)) connection.server?.close();
+  }
+
+  isSilent({ pool, to }: Connection): boolean {
+    const { network, nodes } = this.world;
+    const from = pool.edge.caller;
+    return nodes[to]!.mode === 'paused' || network.isBlocked(from, to) || network.isBlocked(to, from);
+  }
+
+  private hello({ id, pool, to }: Connection, trip: number): void {
+    const from = pool.edge.caller;
+    this.world.send(from, to, { kind: HELLO, from, connection: id, trip } as Segment);
+  }
+
+  private accepted(node: Node, connection: Connection, { trip, error, failure }: Segment): void {
+    const { pool, to } = connection;
+    if (connection.state !== 'opening') return;
+    if (failure !== undefined) {
+      const code = failure.kind === 'refused' ? 'refused' : undefined;
+      pool.refused(connection, { ...noReply('fail', error!, code), failure, from: to });
+      return;
+    }
+    if (trip! < pool.spec.roundTrips) {
+      this.hello(connection, trip! + 1);
+      return;
+    }
+    const { idle, keepAliveHint } = this.world.nodes[to]!.group.connections;
+    spendCpu(this.world, node, pool.spec.callerCpu, () => {
+      if (connection.state === 'opening') pool.opened(connection, keepAliveHint ? idle : Infinity);
+    });
+  }
+
+  /** Handles a message that opens or closes a connection. Returns false for any other message. */
+  receive(node: Node, message: Message): boolean {
+    const { kind } = message;
+    if (kind !== HELLO && kind !== ACCEPT && kind !== CLOSE) return false;
+    const segment = message as Segment;
+    const connection = this.known.get(segment.connection);
+    if (connection === undefined) return true;
+    if (kind === HELLO) this.greeted(node, connection, segment.trip!);
+    else if (kind === ACCEPT) this.accepted(node, connection, segment);
+    else if (connection.state !== 'opening') connection.pool.retire(connection);
+    else this.accepted(node, connection, { ...segment, error: REFUSED, failure: { kind: 'refused' } });
+    return true;
+  }
+
+  // ---- at the server
+
+  private greeted(node: Node, connection: Connection, trip: number): void {
+    const listener = node.listener as Listener;
+    const { roundTrips, cpu } = connection.pool.spec;
+    const reply = (refusal?: Pick<Segment, 'error' | 'failure'>) =>
+      this.tell(connection, { kind: ACCEPT, trip, ...refusal });
+    const isKnown = connection.server !== undefined;
+    if (!isKnown && (trip > 1 || refusesConnections(node)))
+      reply({ error: REFUSED, failure: { kind: 'refused' } });
+    else if (!isKnown && !listener.accept(connection, this.hangUp))
+      reply({ error: TOO_MANY, failure: listener.failure });
+    else if (trip === 1) {
+      reply();
+      if (roundTrips === 1 && cpu > 0) this.world.callback(node, () => listener.spend(cpu, nothing));
+    } else this.world.callback(node, () => listener.spend(trip === roundTrips ? cpu : 0, () => reply()));
+  }
+
+  /** Rejects a request whose connection is closed or finds no slot. Returns whether it did. */
+  rejects(node: Node, request: Request): boolean {
+    const listener = node.listener as Listener;
+    const connection = this.calls.attemptOf(request.from, request.id)?.connection;
+    const own = typeof connection === 'object' ? (connection as Connection) : undefined;
+    if (own?.server !== undefined) return false;
+    if (own !== undefined && own.pool.spec.roundTrips > 0)
+      this.refuse(node, request, RESET.error!, RESET.failure);
+    else if (refusesConnections(node) || listener.isFull()) return false;
+    else if (own === undefined ? listener.admitsRequest() : this.acceptsFree(listener, own)) return false;
+    else this.refuse(node, request, TOO_MANY, listener.failure);
+    return true;
+  }
+
+  /** A connection without a handshake opens when a request arrives on it. */
+  private acceptsFree(listener: Listener, connection: Connection): boolean {
+    if (!listener.accept(connection, this.hangUp)) return false;
+    const { cpu } = connection.pool.spec;
+    if (cpu > 0) this.world.callback(listener.node, () => listener.spend(cpu, nothing));
+    return true;
+  }
+
+  /** The process has ended, and its operating system closes its connections. */
+  crashed(node: Node): void {
+    for (const connection of (node.listener as Listener).connections()) this.hangUp(connection);
+  }
+
+  /** The process shuts down. It closes its idle connections, and asks its callers to close the others. */
+  drain(node: Node): void {
+    for (const connection of (node.listener as Listener).connections())
+      if (connection.pool.spec.roundTrips > 0) this.tell(connection, { kind: CLOSE });
+  }
+
+  private readonly hangUp = (connection: Connection): void => {
+    connection.server?.close();
+    if (connection.pool.spec.roundTrips > 0) this.tell(connection, { kind: CLOSE });
+  };
+
+  private tell({ id, pool, to }: Connection, fields: Omit<Segment, 'from' | 'connection'>): void {
+    this.world.send(to, pool.edge.caller, { ...fields, from: to, connection: id } as Segment);
+  }
+}
+
+const nothing = () => undefined;
