@@ -81,7 +81,7 @@ export type {
 export { defineModel, OWN_QUEUE } from './model.js';
 export type { Monitor, MonitoredGroup, Violation } from './monitor.js';
 export type { ModelTypes } from './names.js';
-export type { AppliesWhen, Draw, ListProblem, MeasuresSpec, ParamSpec, ParamsSpec } from './params.js';
+export type { AppliesWhen, Draw, ListProblem, MeasuresSpec, ParamsSpec } from './params.js';
 export {
   bandwidth,
   choice,

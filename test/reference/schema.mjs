@@ -33,6 +33,7 @@ export const PARTS = {
   hedge: ['policies.md', 'Hedged requests', 'hedging rule'],
   breaker: ['policies.md', 'Circuit breakers', 'circuit breaker'],
   limit: ['policies.md', 'Concurrency limits', 'concurrency limit'],
+  connection: ['policies.md', 'Connections', 'connection'],
   balance: ['policies.md', 'Load balancing', 'balancing algorithm'],
   prefer: ['policies.md', 'Locality', 'locality'],
   resolve: ['policies.md', 'Name resolution', 'rule for look-ups'],

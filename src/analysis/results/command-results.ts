@@ -142,6 +142,9 @@ const modelDescription = record('A model.', {
         growsWith: z.string().optional(),
         isAmount: z.literal(true).optional(),
         never: z.string().optional(),
+        chart: z.string().optional(),
+        isOfStage: z.literal(true).optional(),
+        whenLost: z.strictObject({ items: z.string(), fate: z.string() }).optional(),
       }),
     )
     .describe('The model’s measures, by the names used in expectations such as max(db.write-outage) < 5s.'),

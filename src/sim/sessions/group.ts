@@ -186,7 +186,7 @@ export class SessionGroup {
       acceptedAt: 0,
     };
     node.ctx.count('attempts to connect');
-    world.callers.calls.call(this.edges[client]!, connecting, this.onResponse);
+    world.callers.calls.call(this.edges[client]!, connecting, this.responseHandler);
   }
 
   /** A node has received a request to connect. Records its path, unless a caller on the way has given up. */
@@ -204,7 +204,9 @@ export class SessionGroup {
     }
   }
 
-  private readonly onResponse = ({ status }: Response, { outgoing }: Operation): void => {
+  private readonly responseHandler = this.onResponse.bind(this);
+
+  private onResponse({ status }: Response, { outgoing }: Operation): void {
     const { number, path, acceptedAt } = outgoing as Connecting;
     if (this.table.route[number] !== DISCONNECTED) return;
     const { world } = this;
@@ -214,7 +216,7 @@ export class SessionGroup {
       (!refusesConnections(node) && node.startedAt <= acceptedAt && listenerOf(world, node).room > 0);
     if (status === 'ok' && path?.every(holds)) this.connected(number, this.routes.of(path));
     else this.retry(number, 0);
-  };
+  }
 
   private connected(session: number, route: Route): void {
     const { table, spec, world } = this;

@@ -130,7 +130,7 @@ export class Handshakes implements Servers {
     const isKnown = connection.server !== undefined;
     if (!isKnown && (trip > 1 || refusesConnections(node)))
       reply({ error: REFUSED, failure: { kind: 'refused' } });
-    else if (!isKnown && !listener.accept(connection, this.hangUp))
+    else if (!isKnown && !listener.accept(connection, this.onIdle))
       reply({ error: TOO_MANY, failure: listener.failure });
     else if (trip === 1) {
       reply();
@@ -154,7 +154,7 @@ export class Handshakes implements Servers {
 
   /** A connection without a handshake opens when a request arrives on it. */
   private acceptsFree(listener: Listener, connection: Connection): boolean {
-    if (!listener.accept(connection, this.hangUp)) return false;
+    if (!listener.accept(connection, this.onIdle)) return false;
     const { cpu } = connection.pool.spec;
     if (cpu > 0) this.world.callback(listener.node, () => listener.spend(cpu, nothing));
     return true;
@@ -171,10 +171,12 @@ export class Handshakes implements Servers {
       if (connection.pool.spec.roundTrips > 0) this.tell(connection, { kind: CLOSE });
   }
 
-  private readonly hangUp = (connection: Connection): void => {
+  private readonly onIdle = this.hangUp.bind(this);
+
+  private hangUp(connection: Connection): void {
     connection.server?.close();
     if (connection.pool.spec.roundTrips > 0) this.tell(connection, { kind: CLOSE });
-  };
+  }
 
   private tell({ id, pool, to }: Connection, fields: Omit<Segment, 'from' | 'connection'>): void {
     this.world.send(to, pool.edge.caller, { ...fields, from: to, connection: id } as Segment);

@@ -2,7 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
-import type { AnyModel, ParamSpec } from '../../../model/index.js';
+import type { AnyModel } from '../../../model/model.js';
+import type { ParamSpec } from '../../../model/params.js';
 import { pasteable } from '../../files/pasteable.js';
 import { writeFile } from '../../files/read-write.js';
 import { UsageError } from '../exit.js';
