@@ -118,7 +118,10 @@ export const cache: Model<Server> = {
       const layout = isSharded
         ? { copies: 1, shards: load.nodes / replicas }
         : { copies: load.nodes, shards: 1 };
-      const served = [demand.use('threads', p.threads, p.service), cached(p, load, layout)];
+      const served = [
+        demand.use('threads', p.threads, p.service),
+        load.operation !== 'publish' && cached(p, load, layout),
+      ];
       return isSharded ? demand.on('key', [demand.needs(1, replicas), served]) : served;
     },
   },

@@ -5,7 +5,7 @@ import { dashboardChart } from './plugin/dashboard-chart.js';
 import { noPages, pages } from './plugin/expectations.js';
 import { pageNotes } from './plugin/page-notes.js';
 import { products } from './plugin/products.js';
-import { gatedCanary, soundVersions } from './plugin/proposals.js';
+import { gatedCanary, oneNodeAtATime, soundVersions } from './plugin/proposals.js';
 import { releaseNotes } from './plugin/release-notes.js';
 import { rolloutChart } from './plugin/rollout-chart.js';
 import { warnings } from './plugin/warnings.js';
@@ -16,7 +16,7 @@ export const releases = defineFamily({
   models: [rollout, monitoring],
   expectations: [pages, noPages],
   notes: [releaseNotes, pageNotes, warnings],
-  proposals: [soundVersions, gatedCanary],
+  proposals: [soundVersions, gatedCanary, oneNodeAtATime],
   charts: [rolloutChart, dashboardChart],
   products,
 });

@@ -62,7 +62,8 @@ export function limitFinding(
   const load = daily
     ? `a daily mean of ${loadText(result, daily.mean)} (${loadText(result, daily.peak)} at the peak)`
     : loadText(result, answer.number);
-  const held = `${!isKnown || interrupted ? 'at least ' : ''}${load}`;
+  const beside = result.sessions === undefined ? '' : ` and ${counted(result.sessions, 'session')}`;
+  const held = `${!isKnown || interrupted ? 'at least ' : ''}${load}${beside}`;
   const claim =
     result.burst_s === undefined
       ? `sustains ${held}`

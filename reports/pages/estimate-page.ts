@@ -102,10 +102,20 @@ function headline({ resources: [first], load, clients }: EstimateResult, reached
   if (Math.abs(utilisation - 1) < 1e-6 && clients.some(({ closed }) => closed?.isSlowed))
     return `${subject}. It is saturated, and limits the closed-loop clients to ${rate(sumOf(clients, ({ closed, peak }) => (closed ? peak : 0)))}.${caveat}`;
   const state = `${utilisation > 1 ? 'overloaded, ' : ''}at ${percent(utilisation)} utilisation${load > 0 ? ` at the peak load of ${rate(load)}` : ''}`;
+  const sessions = sumOf(clients, (each) => each.sessions ?? 0);
+  const others =
+    first.unit === 'connections' || first.memory?.connections
+      ? 'The connections saturate'
+      : 'Other work saturates';
+  const scaled =
+    sessions > 0
+      ? formatCount(Math.floor(sessions * saturatesAt), 'session')
+      : `${plain(saturatesAt)} times the load`;
+  const beside = sessions > 0 ? `, with the same ${formatCount(sessions, 'session')}` : '';
   const full =
     saturatesAt === 0
-      ? `${(first.memory?.base ?? 0) > first.capacity ? 'The process exceeds' : 'Other work saturates'} it even without that load.`
-      : `It saturates at ${load > 0 ? rate(load * saturatesAt) : `${plain(saturatesAt)} times the load`}.`;
+      ? `${(first.memory?.base ?? 0) > first.capacity ? 'The process exceeds' : others} it even without that load.`
+      : `It saturates at ${load > 0 ? rate(load * saturatesAt) + beside : scaled}.`;
   return `${subject}: ${state}. ${full}${caveat}`;
 }
 
@@ -136,7 +146,16 @@ function aligned(lines: readonly Line[], width: number): readonly string[] {
   ];
 }
 
-function loadLine({ name, peak, mean, daily, closed, latency_s }: EstimateResult['clients'][number]): Line {
+function loadLine({
+  name,
+  peak,
+  mean,
+  daily,
+  closed,
+  sessions,
+  latency_s,
+}: EstimateResult['clients'][number]): Line {
+  if (sessions !== undefined && mean === 0) return [name, formatCount(sessions, 'session')];
   if (closed !== undefined) {
     const law = `${formatCount(closed.count, 'client')} ÷ (${time(closed.think_s)} think time + ${time(latency_s)})`;
     return [
@@ -151,7 +170,8 @@ function loadLine({ name, peak, mean, daily, closed, latency_s }: EstimateResult
     `${formatCount(daily.count, 'user')} × ${plain(daily.requests)} requests ÷ ${formatCount(SECONDS_PER_DAY)} s = `;
   const factor =
     mean > 0 && plain(peak / mean) !== '1' ? `${rate(mean)} on average, × ${plain(peak / mean)} = ` : '';
-  return [name, `${day ?? ''}${factor}${rate(peak)}; ${time(latency_s)} without queueing`];
+  const senders = sessions === undefined ? '' : ` from ${formatCount(sessions, 'session')}`;
+  return [name, `${day ?? ''}${factor}${rate(peak)}${senders}; ${time(latency_s)} without queueing`];
 }
 
 function requestLine({ name, operations }: Group): Line {
@@ -170,13 +190,17 @@ function resourceLine({
   capacity,
   ...of
 }: EstimatedResource): Line {
-  const { base = 0, perRequest = 0 } = of.memory ?? {};
-  const held =
-    perRequest === 0
-      ? ''
-      : `${formatBytes(base)} + ${rate(of.rate)} × ${time(each / perRequest)} × ${formatBytes(perRequest)} = `;
+  const { base = 0, perRequest = 0, connections = 0 } = of.memory ?? {};
+  const parts = [
+    ...(connections === 0 ? [] : [`${formatBytes(connections)} of connections`]),
+    ...(perRequest === 0 || of.rate === 0
+      ? []
+      : [`${rate(of.rate)} × ${time(each / perRequest)} × ${formatBytes(perRequest)}`]),
+  ];
+  const held = parts.length === 0 ? '' : `${[formatBytes(base), ...parts].join(' + ')} = `;
   const sums = {
     memory: `${held}${formatBytes(used)} of ${formatBytes(capacity)}`,
+    connections: `${plain(used)} of ${plain(capacity)}`,
     servers: `${rate(of.rate)} × ${time(each)} = ${plain(used)} of ${plain(capacity)}`,
     bytes: `${rate(of.rate)} × ${bytes(each)} = ${bytes(used)}/s of ${bytes(capacity)}/s`,
     requests: `${plain(each) === '1' ? '' : `${rate(of.rate)} × ${plain(each)} = `}${rate(used)} of ${rate(capacity)}`,

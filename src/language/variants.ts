@@ -58,11 +58,15 @@ function readData(call: Call, keyword: Variant): Read<object> {
  * Prints a variant, omitting default arguments. An argument is printed with its name if it follows the second argument
  * or an omitted argument.
  */
-export function printVariant(data: { readonly kind: string }, variants: readonly Variant[]): string {
+export function printVariant(
+  data: { readonly kind: string },
+  variants: readonly Variant[],
+  namesAll = false,
+): string {
   const keyword = variants.find(({ name }) => name === data.kind)!;
   const parts: string[] = [];
   const needed = neededArguments(data, keyword);
-  let inPlace = true;
+  let inPlace = !namesAll;
   for (const [key, spec] of Object.entries(keyword.arguments)) {
     const value = (data as unknown as Readonly<Record<string, Json>>)[key]!;
     if (!needed.has(key)) inPlace = false;

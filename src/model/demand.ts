@@ -20,6 +20,7 @@ export type DemandNode =
   | ({ readonly kind: 'limit'; readonly resource: string; readonly perSecond: number } & Limited)
   | { readonly kind: 'wait'; readonly time: number; readonly perItem: number }
   | ({ readonly kind: 'call'; readonly group: string } & Called)
+  | { readonly kind: 'push'; readonly sessions: string; readonly via: string | undefined }
   | { readonly kind: 'times'; readonly times: number; readonly each: Demand }
   | { readonly kind: 'one of'; readonly ways: readonly Way[] }
   | { readonly kind: 'together'; readonly branches: readonly Demand[]; readonly need: number | undefined }

@@ -1,4 +1,4 @@
-/** Proposes a canary with a gate, and tests whether a released version is the cause of a failure. */
+/** Proposes a canary with a gate or a slower pace, and tests whether a released version is the cause of a failure. */
 import type { Proposer } from '../../../src/plugin.js';
 import { MONITORING } from '../monitoring/params.js';
 import { rolloutsOf } from './groups.js';
@@ -38,3 +38,17 @@ export const gatedCanary: Proposer = (scenario) =>
       },
     };
   });
+
+/** The sessions of all nodes that stop together reconnect together. */
+export const oneNodeAtATime: Proposer = (scenario) =>
+  rolloutsOf(scenario)
+    .filter(({ strategy }) => strategy === 'rolling' && scenario.clients.some(({ sessions }) => sessions))
+    .map(({ controller: { name }, target }) => ({
+      group: name,
+      role: 'setting',
+      against: ['errors', 'latency', 'overload'],
+      givesUp: 'fast releases',
+      subject: `the pace of ${name}`,
+      label: `replace one node of ${target.name} at a time`,
+      set: { [`nodes.${name}.params.maxSurge`]: '1', [`nodes.${name}.params.maxUnavailable`]: '0' },
+    }));

@@ -18,6 +18,7 @@ const clients = record('A client group.', {
   peak: number('Requests per second at the peak of the combined load.'),
   mean: number('Requests per second, averaged over a day for daily arrivals, and otherwise over the run.'),
   latency_s: number('The mean latency without queueing.'),
+  sessions: count('The number of sessions, if the group has any.').exactOptional(),
   daily: record('Present if the arrivals state daily users.', {
     count: number('Users per day.'),
     requests: number('Requests per user and day.'),
@@ -39,16 +40,20 @@ const resource = record('A limited resource. Its utilisation is rate × each ÷ 
     'link',
   ]),
   unit: oneOf(
-    'The unit of used and capacity: servers, requests per second, bytes per second or bytes of memory.',
-    ['servers', 'requests', 'bytes', 'memory'],
+    'The unit of used and capacity: servers, requests per second, bytes per second, bytes of memory or open connections.',
+    ['servers', 'requests', 'bytes', 'memory', 'connections'],
   ),
-  memory: record('Present for memory. Its use is base + rate × each, and each is in byte-seconds.', {
-    base: number('The bytes of an idle node.'),
-    perRequest: number('The bytes that one request holds.'),
-  }).exactOptional(),
+  memory: record(
+    'Present for memory. Its use is base + connections + rate × each, and each is in byte-seconds.',
+    {
+      base: number('The bytes of an idle node.'),
+      perRequest: number('The bytes that one request holds.'),
+      connections: number('The bytes that the open connections of a node hold.').exactOptional(),
+    },
+  ).exactOptional(),
   rate: number('Requests or batches per second that use the resource.'),
   each: number('What one of them takes: seconds of a server, requests or bytes.'),
-  used: number('The product of rate and each.'),
+  used: number('The product of rate and each, or the number of open connections.'),
   capacity: number('The capacity.'),
   utilisation: number('The utilisation at the peak. It exceeds 1 if the resource is overloaded.'),
   saturatesAt: numberOrNull(
@@ -151,7 +156,7 @@ export const estimateResult = record('Output of foretell estimate.', {
   groups: list('The node groups.', group),
   resources: list('The resources in the order in which they saturate.', resource),
   currency: oneOf('The currency of the costs. Null without prices.', CURRENCIES).nullable(),
-  availability: list('One entry for each client group.', availability),
+  availability: list('One entry for each client group that sends operations.', availability),
   ignored: texts('What the estimate leaves out.'),
   omitted: list(
     'The resources and the items of the bill that are missing, or that may be off by more than 10 %.',

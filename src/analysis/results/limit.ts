@@ -83,6 +83,9 @@ export const limitResult = record('Output of foretell limit. All loads are in th
     stated: number('The load that the scenario file specifies.'),
     held: numberOrNull('The highest sustainable load, or null if none was found.'),
   }).nullable(),
+  sessions: number(
+    'The sessions of all client groups, if the load was scaled while their number stayed the same.',
+  ).exactOptional(),
   daily: record('The highest sustainable daily traffic. Present only if the scenario has daily traffic.', {
     mean: number('The mean rate over a day.'),
     peak: number('The rate at the daily peak.'),

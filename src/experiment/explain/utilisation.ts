@@ -12,6 +12,7 @@ import type { Resource } from '../../analysis/results/limit.js';
 import { fallsBehind } from '../../analysis/stats/growth.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { SLOTS } from '../../sim/world/listener.js';
 import { fillOf } from '../evaluate/batch-fed.js';
 import { changeOf } from '../run/constant-load.js';
 import { isExempt, relevantResources } from '../run/key-classes.js';
@@ -53,6 +54,8 @@ export function resourcesOf(
       return { resource, share: (fill * busy) / capacity, node: `the nodes with ${version}` };
     })
     .filter(({ share }) => share > 0);
+  // Sessions hold their slots at any rate of operations.
+  const isOfSessions = (name: string) => name === SLOTS && scenario.clients.some(({ sessions }) => sessions);
   const isBase = ({ resource }: Used) => Number(isMostlyBase(scenario, resource));
   all.sort((a, b) => isBase(a) - isBase(b) || b.share - a.share);
   return all.map(({ resource, share, node = resource.busiestNode }) => {
@@ -69,7 +72,7 @@ export function resourcesOf(
       ...size,
       utilisation,
       ...(node && { node }),
-      fullAt: load === undefined || isMemory ? null : load / utilisation,
+      fullAt: load === undefined || isMemory || isOfSessions(name) ? null : load / utilisation,
     };
   });
 }

@@ -12,7 +12,7 @@ import { stepsOf } from '../../scenario/node-group.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { plainClients } from '../../sim/calls/longest.js';
 import { measuresOfSteps } from '../../sim/steps/measures.js';
-import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
 import type { Models } from '../run/simulate.js';
 import { reparsed } from './candidates/parts.js';
@@ -135,9 +135,12 @@ const calmed = (scenario: Scenario, length: number): Scenario => ({
       count: 1,
       from: 0,
       until: length,
-      maxOperations: Infinity,
+      maxOperations: isListener(group) ? 0 : Infinity,
       schedule: undefined,
-      arrivals: { kind: 'closed', think: { kind: 'constant', value: Math.round(length / OPERATIONS) } },
+      // Sessions have no closed loop.
+      arrivals: group.sessions
+        ? { kind: 'constant', rate: (OPERATIONS * SECOND) / length }
+        : { kind: 'closed', think: { kind: 'constant', value: Math.round(length / OPERATIONS) } },
     }),
   ),
 });

@@ -18,7 +18,7 @@ import { groupOf, union } from '../../sim/faults/generate/nodes.js';
 import { generateDuration, generateInstant, WAIT } from '../../sim/faults/generate/times.js';
 import { type Fault, generateAction, type HuntedCluster } from '../../sim/faults/index.js';
 import { placesOfNodes } from '../../sim/places/placement.js';
-import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { timesWithin } from './generate/cluster.js';
@@ -121,6 +121,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     scheduled?.every(({ action }) => action.kind !== 'interrupt') &&
     chance(schedule, SPARSE);
   const workloadOf = (client: ClientGroup) => {
+    if (isListener(client)) return client;
     const own = choose(`workload/${client.name}`);
     const drawn = generateWorkload(own, runsPrograms ? withMoreLoad(client, cluster) : client, cluster);
     const paced = isSparse ? sparse(own, drawn, observed ?? assumed) : drawn;
@@ -198,7 +199,7 @@ function variedIn<T extends object>(section: T, path: string, { vary }: Hunting)
 function progressExpectations({ clients }: Scenario, { progress }: Hunting): readonly Expectation[] {
   if (progress === undefined) return [];
   return clients
-    .filter(({ history }) => history)
+    .filter((group) => group.history && !isListener(group))
     .map(({ name }) => ({
       kind: 'progress',
       text: `progress(${name}) within ${durationNotation(progress)}`,

@@ -6,7 +6,7 @@ import type { Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { varies } from '../../scenario/time-of-day.js';
 import type { Fault } from '../../sim/faults/index.js';
-import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 
 export interface Change {
   readonly why: PlannedChange;
@@ -127,13 +127,14 @@ function lastOfFault({ at, duration = Infinity }: Fault, end: Instant): Instant 
 export const hasConstantLoad = (scenario: Scenario): boolean =>
   scenario.clients.every((group) => changesOfClients(group, scenario).length === 0);
 
-function changesOfClients(
-  { name, from, until, maxOperations, arrivals }: ClientGroup,
-  { warmUp, duration }: Scenario,
-): readonly Change[] {
+function changesOfClients(group: ClientGroup, { warmUp, duration }: Scenario): readonly Change[] {
+  const { name, from, until, maxOperations, arrivals, sessions } = group;
   const all: Change[] = [];
   if (from > warmUp) all.push({ why: { kind: 'late start', group: name }, last: from });
   if (until < duration) all.push({ why: { kind: 'early stop', group: name }, last: until });
+  if (sessions?.rampUp && from + sessions.rampUp > warmUp)
+    all.push({ why: { kind: 'load', group: name }, last: from + sessions.rampUp });
+  if (isListener(group)) return all;
   if (maxOperations !== Infinity)
     all.push({ why: { kind: 'limited operations', group: name }, last: Number.POSITIVE_INFINITY });
   if (arrivals.kind === 'daily' && varies(arrivals, { warmUp, duration }))

@@ -17,6 +17,7 @@ import { withoutBound } from '../../scenario/expectations/keyword.js';
 import { type DisturbedPeriod, statisticOf, type Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
+import { isListener } from '../../sim/workload/client-group.js';
 import { isActive, rateOf } from './load.js';
 
 /** The load is a burst while it exceeds its median by this factor. */
@@ -132,6 +133,7 @@ function burstsOf({ clients, warmUp, duration }: Scenario): readonly DisturbedPe
   );
   return clients.flatMap((group) => {
     const { arrivals } = group;
+    if (isListener(group)) return [];
     // A trace can have a burst at any time.
     if (arrivals.kind === 'trace') return [{ from: warmUp, to: duration }];
     const rate = rateOf(arrivals, group.from);

@@ -2,6 +2,7 @@
 import { END_OF_TIME, MILLISECOND } from '../../kernel/time.js';
 import type { Policy } from '../../model/policy.js';
 import { longestPause } from './backoff.js';
+import { isOfSessions } from './connection.js';
 import { CLIENT_DEFAULTS, PRIMARY } from './defaults.js';
 import { usesPrimary } from './primary.js';
 
@@ -14,10 +15,15 @@ export function longestOf({ timeout, deadline, attempts, backoff }: Policy): num
 
 /**
  * Returns a client policy with a single attempt, whose timeout is the longest time that `policy` allows an operation.
- * Clients that send their writes to the primary continue to do so.
+ * Clients that send their writes to the primary continue to do so, and sessions keep their connections.
  */
 export const plainClients = (policy: Policy): Policy => ({
   ...CLIENT_DEFAULTS,
   ...(usesPrimary(policy.balance) && { balance: PRIMARY }),
+  ...(isOfSessions(policy.connection) && {
+    connection: policy.connection,
+    reconnect: policy.reconnect,
+    balance: { kind: 'random' },
+  }),
   timeout: longestOf(policy),
 });

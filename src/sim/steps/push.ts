@@ -32,7 +32,10 @@ export const push: StepKeyword<PushStep> = {
   read: ({ text, groups }) => text((args) => readPush(args, groups)),
   callee: ({ via }) => (via === undefined ? undefined : { group: via, f: PUBLISH }),
   print: ({ sessions, via }) => ({ args: via === undefined ? sessions : `${sessions} via ${via}` }),
-  demand: ({ via }) => via !== undefined && demand.call(via, { operation: PUBLISH }),
+  demand: ({ sessions, via }) => [
+    via !== undefined && demand.call(via, { operation: PUBLISH }),
+    { kind: 'push', sessions, via },
+  ],
   withParts: (step, { group }) => ({ ...step, via: step.via && group(step.via) }),
   compile({ sessions, via }, node) {
     const pushing = node.pushTo(sessions);

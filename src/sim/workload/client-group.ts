@@ -47,6 +47,10 @@ export interface ClientGroup extends Policy {
   readonly history: boolean;
 }
 
+/** Whether the group has sessions that send no operations. Its `arrivals` and `operations` are then placeholders. */
+export const isListener = ({ sessions, maxOperations }: ClientGroup): boolean =>
+  sessions !== undefined && maxOperations === 0;
+
 export interface ScheduledOperation {
   readonly at: Instant;
   /** The number of the client in its group, from 1. */

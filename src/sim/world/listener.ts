@@ -15,7 +15,8 @@ import type { Node, NodeListener } from './node.js';
 
 export type ListenerPort = Pick<WorldCore, 'kernel' | 'meters' | 'later' | 'spans'>;
 
-const OPEN_CONNECTIONS = 'open connections';
+/** The name of the resource that connections and sessions hold. */
+export const SLOTS = 'open connections';
 export const TOO_MANY = 'too many connections';
 
 /** Returns the listener of a node, and creates it at the first call. */
@@ -63,7 +64,7 @@ export class Listener implements NodeListener {
     this.possibleSum += most - (this.possible.get(caller) ?? 0);
     this.possible.set(caller, most);
     if (this.possibleSum > this.limit)
-      this.meter = this.world.meters.of(this.node, { name: OPEN_CONNECTIONS, capacity: this.limit });
+      this.meter = this.world.meters.of(this.node, { name: SLOTS, capacity: this.limit });
   }
 
   /** The number of free slots. */

@@ -2,13 +2,14 @@
 
 import type { Factor } from '../../../analysis/results/advice.js';
 import { groupedBy } from '../../../kernel/collect.js';
+import { durationNotation } from '../../../language/quantity-format.js';
 import { type Change, type ChangeRole, change, type Proposal } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
-import { groupsCalledBy, groupsInSteps } from '../../../scenario/called-groups.js';
+import { groupsCalledBy, groupsInSteps, holdersOf } from '../../../scenario/called-groups.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 import { paramTree } from '../../../scenario/print.js';
 import { resizerOf } from '../../../scenario/resized.js';
@@ -18,8 +19,10 @@ import type { Models } from '../../../scenario/source.js';
 import { numbersIn } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { printPolicy } from '../../../sim/calls/policy.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { loadOf } from '../../run/load.js';
-import type { Candidate, Editable } from './candidate.js';
+import type { Candidate, Editable, Intervention } from './candidate.js';
+import { LONGER_DRAIN, SERVER_CHANGES } from './connection-changes.js';
 import { type Changes, changesByKind, LIFECYCLE_CHANGES, MORE_NODES, policyChanges } from './core-changes.js';
 import { ladderOf, type Rung, totalDuration } from './ladder.js';
 import { podCandidates } from './pod-changes.js';
@@ -34,6 +37,7 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
     ...scenario.nodes.flatMap((group) => [
       ...ofParams(group, models.get(group.model)!, stated),
       ...ofGroup(group, scenario, models, stated),
+      ...ofConnections(group, scenario, stated),
       ...podCandidates(group, (key) => stated.pathOf(`nodes.${group.name}.${key}`)),
     ]),
     ...ofPolicies(scenario, models, stated),
@@ -162,6 +166,37 @@ function ofGroup(
   ];
 }
 
+function ofConnections({ name, lifecycle }: NodeGroup, scenario: Scenario, stated: Stated): Candidate[] {
+  const siteOf = (key: string): Site => ({
+    section: `nodes.${name}`,
+    key: `connections.${key}`,
+    group: name,
+    subject: `the connections.${key} of ${name}`,
+    byDefault: undefined,
+  });
+  const drains = lifecycle && scenario.clients.some((each) => holdersOf(scenario, each).includes(name));
+  // The end of the grace period would cut a longer drain short.
+  const withGrace = (step: Intervention): Intervention => {
+    const needed = lifecycle!.preStop + totalDuration(step.settings[0]!.value);
+    if (needed <= lifecycle!.gracePeriod) return step;
+    const grace = {
+      path: stated.pathOf(`nodes.${name}.lifecycle.gracePeriod`),
+      value: durationNotation(needed),
+    };
+    return {
+      ...step,
+      label: `${step.label}, with gracePeriod: ${grace.value}`,
+      settings: [...step.settings, grace],
+    };
+  };
+  return [
+    ...ofSection(SERVER_CHANGES, siteOf, stated),
+    ...(drains ? ofSite(siteOf('drain'), LONGER_DRAIN, stated) : []).map(
+      (each): Candidate => ({ ...each, steps: each.steps.map(withGrace), isStated: true, isOneChange: true }),
+    ),
+  ];
+}
+
 function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated): Candidate[] {
   const modelOf = (name: string) => models.get(nodes.find((group) => group.name === name)?.model ?? '');
   const ofEdge = (group: string, callee: string, policy: Policy, isClient: boolean) => {
@@ -173,13 +208,14 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
       callee,
       subject: `the ${POLICY_NOUNS[key] ?? key} of ${group} → ${callee}`,
       byDefault: printed[key],
-      isDistribution: key === 'backoff' || key === 'breaker',
+      isDistribution: ['backoff', 'breaker', 'reconnect'].includes(key),
     });
     const all = ofSection(
       policyChanges({
         callee: nodes.find(({ name }) => name === callee)!,
         policy,
         isClient,
+        isListener: clients.some((each) => each.name === group && isListener(each)),
         isCache: modelOf(callee)?.kind === 'cache',
         hasOtherCallees: nodes.some((each) => each.name === group && groupsCalledBy(each).length > 1),
       }),
@@ -217,6 +253,7 @@ const POLICY_NOUNS: Readonly<Record<string, string>> = {
   hedge: 'hedging',
   eject: 'outlier ejection',
   resolve: 'name resolution',
+  reconnect: 'reconnect backoff',
 };
 
 function ofProposals(sizes: readonly Proposal[]): Candidate {

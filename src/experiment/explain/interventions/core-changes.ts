@@ -6,6 +6,9 @@ import type { Policy } from '../../../model/policy.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 
+import { isOfSessions } from '../../../sim/calls/connection.js';
+import { connectionChanges, RECONNECT_CHANGES } from './connection-changes.js';
+
 export type Changes = Readonly<Record<string, readonly Change[]>>;
 
 export const MORE_NODES: Change = { role: 'hardware', to: 'more', against: ['overload', 'faults'] };
@@ -20,11 +23,22 @@ interface Edge {
   readonly callee: NodeGroup;
   readonly policy: Policy;
   readonly isClient: boolean;
+  /** Whether the callers are sessions that send no operations. */
+  readonly isListener: boolean;
   readonly isCache: boolean;
   readonly hasOtherCallees: boolean;
 }
 
-export function policyChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edge): Changes {
+export function policyChanges(edge: Edge): Changes {
+  const { callee, policy, isListener } = edge;
+  const connection = connectionChanges(policy, callee);
+  if (!isOfSessions(policy.connection)) return { ...callChanges(edge), connection };
+  // The operations of a session can only go to the node that holds it.
+  const { hedge, eject, ...ofOperations } = callChanges(edge);
+  return { ...(!isListener && ofOperations), connection, reconnect: RECONNECT_CHANGES };
+}
+
+function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edge): Changes {
   const longer = isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
   const retries = policy.attempts > 1;
   const ifRetrying = (...changes: Change[]) => (retries ? changes : []);

@@ -18,10 +18,11 @@ import { type Arrivals, printArrivals } from '../../../language/arrivals/index.j
 import type { Keys } from '../../../language/keys/index.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { isOfSessions } from '../../../sim/calls/connection.js';
 import { policyOf } from '../../../sim/calls/defaults.js';
 import { plainClients } from '../../../sim/calls/longest.js';
 import { shrinkPolicies } from '../../../sim/calls/policy.js';
-import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { emptyKeyClasses, keyClassesOf } from '../../../sim/workload/key-classes.js';
 import { printTransaction, shorterTransactions } from '../../../sim/workload/transaction-kinds/index.js';
 import { keyClassOf } from '../../run/key-classes.js';
@@ -44,6 +45,7 @@ export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> 
     if (rest !== undefined) yield { scenario: rest, what: `without ${name}` };
   }
   for (const group of unscheduled(scenario)) {
+    if (isListener(group)) continue;
     const { name, maxOperations: limit } = group;
     const steady = { ...group, maxOperations: Infinity, from: 0, until: scenario.duration };
     yield { scenario: withClients(scenario, steady), what: `${name} sends for the whole run` };
@@ -106,6 +108,10 @@ function* shrinkClients(group: ClientGroup, named: number): Iterable<readonly [C
   for (const fewer of shrinkKeys(keys)) yield [{ ...group, keys: fewer }, formatCount(fewer.count, 'key')];
   for (const fewer of smallerCounts(count))
     if (fewer >= named) yield [{ ...group, count: fewer }, `${formatCount(fewer, 'client')}, not ${count}`];
+  const { sessions } = group;
+  if (sessions !== undefined)
+    for (const fewer of smallerCounts(sessions.count))
+      yield [{ ...group, sessions: { ...sessions, count: fewer } }, formatCount(fewer, 'session')];
   yield* shrinkPolicy(group);
   for (const arrivals of shrinkArrivals(group.arrivals))
     yield [{ ...group, arrivals }, printArrivals(arrivals)];
@@ -117,7 +123,8 @@ function* shrinkPolicy(group: ClientGroup): Iterable<readonly [ClientGroup, stri
   for (const [key, value] of Object.entries(plain))
     yield [{ ...group, [key]: value }, `${key} reset to its default`];
   for (const { keyword, policy } of shrinkPolicies(policyOf(group)))
-    yield [{ ...group, ...policy }, `a reduced ${keyword}`];
+    if (group.sessions === undefined || isOfSessions(policy.connection!))
+      yield [{ ...group, ...policy }, `a reduced ${keyword}`];
 }
 
 /** Simplifies only the call policies of clients. */

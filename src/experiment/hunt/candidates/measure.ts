@@ -60,7 +60,7 @@ export function* metricsOf(scenario: Scenario, defaults: DefaultsOf): Iterable<n
   yield* operationsOf(scenario);
   yield sumOf(clients, ({ operations }) => operations.length);
   yield sumOf(clients, ({ keys }) => (isAboutLoad(scenario) ? 0 : 2 * keys.count) + weightOfKeys(keys));
-  yield sumOf(clients, ({ count }) => count);
+  yield sumOf(clients, ({ count, sessions }) => count + (sessions?.count ?? 0));
   yield sumOf(clients, weightOfClients);
   yield sumOf(nodes, ({ count }) => count);
   yield sumOf(nodes, (group) => changedParams(group, defaults(group)).length);

@@ -2,6 +2,7 @@
 
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 import type { Policy } from '../../../model/policy.js';
+import { pushesOf } from '../../../scenario/node-group.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../sim/faults/index.js';
 import { faultText, selectorsOf as selectorsOfFault, withSelectors } from '../../../sim/faults/index.js';
@@ -13,10 +14,11 @@ export function numbersNamed({ faults, network }: Scenario, group: string): read
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
-/** Whether a fault, a link, a client, a lifecycle or a structured parameter names this group. */
+/** Whether a fault, a link, a client, a lifecycle, a push or a structured parameter names this group. */
 export const isNamed = (scenario: Scenario, group: string): boolean =>
   selectorsOf(scenario).some((selector) => groupsOf(selector).has(group)) ||
   scenario.clients.some(({ target }) => target === group) ||
+  scenario.nodes.flatMap(pushesOf).some(({ sessions }) => sessions === group) ||
   scenario.nodes.some(
     ({ lifecycle, params }) =>
       lifecycle?.machines === group ||

@@ -9,6 +9,7 @@ import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
 import { shrinkPolicies } from '../../../sim/calls/policy.js';
 import { type OperationSteps, OTHER } from '../../../sim/steps/index.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { isAboutLoad, isSound, reparsed, withClients, withNodes, withoutGroups } from './parts.js';
 import { rerouted, retargetFaults } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
@@ -92,10 +93,16 @@ function retargetClients(
   const [first] = known.includes(OTHER) ? [] : known;
   let retargeted = scenario;
   for (const client of scenario.clients.filter(({ target }) => before.has(target))) {
-    const fits = first === undefined || client.operations.every(({ f }) => known.includes(f));
+    const fits =
+      first === undefined || isListener(client) || client.operations.every(({ f }) => known.includes(f));
     if (!fits && !isAboutLoad(scenario)) return undefined;
     const operations = fits ? client.operations : [{ f: first, weight: 1 }];
-    retargeted = withClients(retargeted, { ...client, ...callPolicy, target: name, operations });
+    retargeted = withClients(retargeted, {
+      ...client,
+      ...(!client.sessions && callPolicy),
+      target: name,
+      operations,
+    });
   }
   return retargeted;
 }

@@ -34,9 +34,10 @@ export function watchAttempts(world: World, routes: Routes): void {
 
 /**
  * Transactions, scripts and private keys cannot be scheduled: a schedule replaces settings that their checkers need.
+ * A schedule also names the receivers, whereas the operations of sessions follow their connections.
  */
-export const canBeScheduled = ({ transactions, script, keys, history }: ClientGroup): boolean =>
-  history && !transactions && !script && !isOwnKeys(keys);
+export const canBeScheduled = ({ transactions, script, keys, history, sessions }: ClientGroup): boolean =>
+  history && !transactions && !script && !sessions && !isOwnKeys(keys);
 
 /** Lists the operations that the group sent, if possible. */
 export function withSchedule(

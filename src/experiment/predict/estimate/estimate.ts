@@ -9,6 +9,7 @@ import type { AnyModel } from '../../../model/model.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Fault } from '../../../sim/faults/index.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { groupOf } from './group-totals.js';
 import { fewestNodes, type Member } from './groups.js';
 import { covers, touches } from './network.js';
@@ -62,8 +63,9 @@ export function estimate(
     load,
     assumed,
     resources,
-    clients: clients.map(({ group: { name, count, arrivals }, parts }) => ({
+    clients: clients.map(({ group: { name, count, arrivals, sessions }, parts }) => ({
       name,
+      ...(sessions && { sessions: sessions.count }),
       peak: sumOf(parts, ({ root }) => root.source.peak),
       mean: sumOf(parts, ({ root }) => root.source.mean),
       latency_s: sumOf(parts, ({ root, share }) => share * root.outcome.time) / SECOND,
@@ -74,10 +76,12 @@ export function estimate(
     })),
     groups,
     currency: currencyIn(scenario.nodes) ?? null,
-    availability: clients.map(({ group, parts }) => ({
-      clients: group.name,
-      ...availabilityOf(parts, system, scenario, assumed),
-    })),
+    availability: clients
+      .filter(({ group }) => !isListener(group))
+      .map(({ group, parts }) => ({
+        clients: group.name,
+        ...availabilityOf(parts, system, scenario, assumed),
+      })),
     ignored: ignoredIn(scenario, system, groups),
     // This evaluates the system again, so a search that reads only the resources does not pay for it.
     get omitted() {
@@ -169,7 +173,9 @@ function ignoredIn(
     if (!isEstimated) system.ignore('the work of groups without an estimate', name);
     if (isResized) system.ignore('the time to scale out', name);
   }
-  for (const { name, keys, arrivals, transactions, script, driver, maxOperations } of clients) {
+  for (const { name, keys, arrivals, transactions, script, driver, maxOperations } of clients.filter(
+    (each) => !isListener(each),
+  )) {
     if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name, 'all');
     else if (maxOperations < Infinity) system.ignore('maxOperations', name);
     if (['shifting', 'scan', 'trace'].includes(keys.kind))

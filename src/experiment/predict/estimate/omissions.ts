@@ -18,6 +18,7 @@ import { isInfrastructure } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { PERIOD } from '../../../sim/pods/cpu.js';
 import { CPU_LIMIT } from '../../../sim/pods/resources.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { groupOf, PRICES } from './group-totals.js';
 import type { Member } from './groups.js';
 import { hasVisitTo, type Loaded, reached, resourcesOf } from './resources.js';
@@ -244,7 +245,7 @@ function delaysOf(
   groups: Estimated['groups'],
 ): Delays {
   const isIrregular =
-    scenario.clients.some(({ arrivals }) => arrivals.kind !== 'constant') ||
+    scenario.clients.some((each) => each.arrivals.kind !== 'constant' && !isListener(each)) ||
     [...system.members.values()].some(hasRandomTimes);
   const bursts = burstsOf(scenario, system);
   const waits = loaded

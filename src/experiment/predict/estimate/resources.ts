@@ -43,8 +43,8 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
     isShared
       ? { ...NOWHERE, primary: totalOf(spread, visit.group.nodes) }
       : withUneven(spread, busiest, size);
-  const work = (perSecond: (source: Source) => number, size = nodes) =>
-    uses.reduce(
+  const work = (perSecond: (source: Source) => number, size = nodes, of = uses) =>
+    of.reduce(
       (sum, use) =>
         added(sum, spreadOf(use, size), perSecond(use.visit.source) * use.visit.ratio * use.times * use.each),
       NOWHERE,
@@ -54,20 +54,27 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
   const isEven =
     per === 'node' && !memory && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
   const at = first >= other ? atPrimary : atReplica;
-  const rate = rateOf(uses, (use) => at(spreadOf(use), nodes), isRoot);
+  const ofRequests = uses.filter(({ held }) => held === undefined);
+  const rate = rateOf(ofRequests, (use) => at(spreadOf(use), nodes), isRoot);
+  const ofConnections = uses.filter(({ held }) => held !== undefined);
+  const connections = at(
+    work((source) => source.peak, nodes, ofConnections),
+    nodes,
+  );
+  const growing = uses.filter(({ held }) => held !== 'at any load');
   const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
   const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
   const hasAffinity = !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
   return {
     ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
-    ...(memory && { memory }),
+    ...(memory && { memory: { ...memory, ...(connections > 0 && { connections }) } }),
     group: group.name,
     resource,
     unit,
     nodesOf: growsWith?.group ?? group.name,
     scope: uses !== all ? 'node' : isEven ? 'group' : per === 'key at node' ? 'key' : per,
     rate: rate * scale,
-    each: used / rate || 0,
+    each: rate > 0 ? (used - connections) / rate : 0,
     used: used * scale + idle,
     capacity: capacity * scale,
     utilisation: (used + idle) / capacity,
@@ -77,7 +84,7 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
     waitsForGroup: (name) => hasVisitTo(awaited, name),
     causedBy: (isCounted) =>
       at(
-        work((source) => (isCounted(source) ? source.peak : 0)),
+        work((source) => (isCounted(source) ? source.peak : 0), nodes, growing),
         nodes,
       ) / capacity,
     nodesFor(target, when) {
@@ -87,7 +94,8 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
           size,
         );
       // Memory that does not grow with the load needs no headroom.
-      const allowed = (memory?.perRequest === 0 ? 1 : target) * SLACK;
+      const fixed = memory?.perRequest !== 0 ? 0 : connections > 0 ? idle / capacity : 1;
+      const allowed = (fixed + (1 - fixed) * target) * SLACK;
       return fewestWithout((size) => {
         if (placed) return Math.max(...(machineWork(all, size, when) ?? [Infinity])) > allowed * placed.cores;
         return growsWith === undefined

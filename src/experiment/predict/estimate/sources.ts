@@ -2,13 +2,16 @@
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
+import { OPEN_SESSION } from '../../../model/connections.js';
 import { demand } from '../../../model/demand.js';
 import { TXN } from '../../../model/transaction.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { policyOf } from '../../../sim/calls/defaults.js';
-import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { isActive, loadOf, rateOf } from '../../run/load.js';
+import { MEAN_AGE } from './connections.js';
 import { hottestOf, popularityOf } from './keys.js';
+import { sessionsOf } from './sessions.js';
 import type { System } from './system.js';
 import type { Visit } from './visit.js';
 
@@ -35,7 +38,7 @@ export function startSources(scenario: Scenario, system: System): readonly Start
     const rates = ratesOf(clients, scenario, load?.peakAt ?? scenario.warmUp);
     const keys = popularityOf(clients.keys, count, scenario.keyClasses);
     const calls = demand.oneOf(
-      operations.map(({ f, weight }) => [
+      (isListener(clients) ? [] : operations).map(({ f, weight }) => [
         weight,
         demand.call(target, { operation: clients.transactions?.[f] ? TXN : f }),
       ]),
@@ -51,7 +54,7 @@ export function startSources(scenario: Scenario, system: System): readonly Start
         nodes: Math.max(1, Math.round(count * share)),
         params: {},
         placement: own,
-        calls: { [target]: policyOf(clients) },
+        calls: { [target]: policyFor(clients) },
       };
       const source = {
         from,
@@ -72,7 +75,46 @@ export function startSources(scenario: Scenario, system: System): readonly Start
   const ofNodes = [...system.members.values()]
     .filter(({ model }) => model?.demand?.perSecond !== undefined)
     .map((from) => system.start({ from, keys, hottest: 1, peak: 1, mean: 1 }));
-  return [...ofClients, ...ofNodes.map((root) => ({ root, share: 1, isScaled: ofClients.length === 0 }))];
+  const hasRate = ofClients.some(({ clients }) => !isListener(clients!));
+  const ofSessions = scenario.clients
+    .filter(({ sessions }) => sessions !== undefined)
+    .map((clients) => startSessions(clients, scenario, system, load?.peakAt));
+  return [
+    ...ofClients,
+    ...ofSessions.map((root) => ({ root, share: 1, isScaled: !hasRate })),
+    ...ofNodes.map((root) => ({ root, share: 1, isScaled: ofClients.length === 0 })),
+  ];
+}
+
+/** Sessions are spread evenly over the nodes, and so are their operations. */
+const policyFor = (clients: ClientGroup) => ({
+  ...policyOf(clients),
+  ...(clients.sessions && ({ balance: { kind: 'random' } } as const)),
+});
+
+/** In a steady state, sessions connect only when they have reached `maxAge`. */
+function startSessions(
+  clients: ClientGroup,
+  { keyClasses }: Scenario,
+  system: System,
+  peakAt?: number,
+): Visit {
+  const { name, count: nodes, target, placement } = clients;
+  const count = peakAt === undefined || peakAt < clients.until ? clients.sessions!.count : 0;
+  const keys = popularityOf(clients.keys, nodes, keyClasses);
+  const sessions = sessionsOf(clients, count, keys, system.member);
+  const from = {
+    name,
+    nodes,
+    params: {},
+    placement,
+    calls: { [target]: { balance: { kind: 'random' } } },
+  } as const;
+  const connects = (count * SECOND) / (MEAN_AGE * sessions.spec.maxAge);
+  return system.start({ from, keys, hottest: hottestOf(keys), peak: 1, mean: 1, sessions }, [
+    demand.times(connects, demand.call(target, { operation: OPEN_SESSION })),
+    clients.keys.only !== undefined && demand.ignores('which keys of a class have sessions', 'all'),
+  ]);
 }
 
 export const isClosed = ({ clients }: Started): boolean => clients?.arrivals.kind === 'closed';
@@ -105,6 +147,7 @@ export function settle(system: System, sources: readonly Started[], slowed: numb
 
 function ratesOf(clients: ClientGroup, { warmUp, duration }: Scenario, peakAt: number) {
   const { arrivals } = clients;
+  if (isListener(clients)) return { peak: 0, mean: 0 };
   if (arrivals.kind === 'trace') {
     const measured = arrivals.at.filter((at) => at >= warmUp && at < duration);
     const rate = (measured.length * SECOND) / (duration - warmUp);

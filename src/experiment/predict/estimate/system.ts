@@ -23,12 +23,15 @@ import type { Policy, Prefer } from '../../../model/policy.js';
 import type { Version } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { hashOfKey } from '../../../sim/calls/balance.js';
+import { isPooled } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
+import { neverReuses, positionAt, walkPool } from './connections.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
 import { type End, endOf, type Path, pathBetween } from './network.js';
 import { propagateRatios } from './ratios.js';
+import { holdSessions, walkPush, withHandshake } from './sessions.js';
 import {
   added,
   affinityOf,
@@ -110,6 +113,13 @@ function needOf(to: Member, nodes: Nodes, { balance }: Policy): Need {
   return { group: to.name, nodes: least, of, share: 1 };
 }
 
+/** A sticky caller chooses a node for each connection, so it stays with none if it reuses no connection. */
+function withoutLostAffinity(policy: Policy): Policy {
+  const { balance, connection } = policy;
+  const isLost = balance.kind === 'sticky' && isPooled(connection) && neverReuses(connection);
+  return isLost ? { ...policy, balance: { kind: 'random' } } : policy;
+}
+
 export class System implements Surroundings {
   readonly members: ReadonlyMap<string, Member>;
   /** For each aspect that the estimate ignores, the groups to which this applies. */
@@ -124,6 +134,8 @@ export class System implements Surroundings {
   private readonly roots = new Map<Visit, () => Demand>();
   private readonly entered = new Set<Visit>();
   private finished: Visit[] = [];
+  /** The calls per second of the last pass, by the names of caller and callee. */
+  private readonly callRates = new Map<string, number>();
 
   constructor(
     private readonly scenario: Scenario,
@@ -144,6 +156,12 @@ export class System implements Surroundings {
 
   /** Evaluates every visit once, and then propagates the rates. Returns false if they grow without limit. */
   pass(): boolean {
+    this.callRates.clear();
+    for (const { group, source, ratio, tally } of this.visits)
+      for (const { to, times } of tally.calls) {
+        const key = `${group.name} ${to.group.name}`;
+        this.callRates.set(key, (this.callRates.get(key) ?? 0) + source.peak * ratio * times);
+      }
     this.entered.clear();
     this.ignored.clear();
     this.gaps = [];
@@ -220,7 +238,7 @@ export class System implements Surroundings {
       if (to.model!.demand === undefined) this.ignore('the requests to the name', to.name, 'all');
       return walk(this.demandOf(asked, 'request', to), { ...at, visit: asked, policy: stated });
     }
-    const policy = { ...defaultsFor(POLICY_DEFAULTS, to.model), ...stated };
+    const policy = withoutLostAffinity({ ...defaultsFor(POLICY_DEFAULTS, to.model), ...stated });
     const nodes = node.to ?? nodesFor(policy.balance, this.kinds.isRead(operation));
     const uneven = node.to === undefined ? skewed(policy.balance, from.nodes, to.nodes) : undefined;
     const spread = uneven ?? spreadOf(nodes, source.hottest);
@@ -263,12 +281,37 @@ export class System implements Surroundings {
     if (times > 0 && inTime < time * (1 - ROUNDING) && (from.model !== undefined || policy.attempts > 1))
       this.gaps.push({ what: 'calls that time out, and their repetition', group: from.name, affects: 'all' });
     const slowest = this.delays?.slowest(to, Math.max(burst, totalOf(spread, to.nodes))) ?? 1;
+    const handshake = this.connect(policy, { ...at, awaited }, callee, times, there + back);
     // A calling node stops waiting at its timeout and frees its resources. For clients, the full latency is reported.
-    const total = there + slowest * (from.model === undefined ? time : inTime) + back;
+    const total = handshake + there + slowest * (from.model === undefined ? time : inTime) + back;
     this.applyPolicy(policy, { ...at, times: at.times * totalOf(spread, to.nodes) }, to, total, awaited);
     const own = needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
     const required = policy.fallback.kind === 'none' ? merged([...own, ...needs], Math.max) : [];
     return { time: total, going: 1, missing, needs: required };
+  }
+
+  push(node: Extract<DemandNode, { kind: 'push' }>, at: DemandPosition): void {
+    const { source } = [...this.roots.keys()].find(
+      ({ source: { sessions, from } }) => sessions && from.name === node.sessions,
+    )!;
+    walkPush(node, source.sessions!, at);
+  }
+
+  /** Tallies the connections of `times` calls, and returns the mean time for which one waits for a handshake. */
+  private connect(
+    { connection: spec, balance }: Policy,
+    at: DemandPosition,
+    { group, spread, busiest, outcome }: Visit,
+    times: number,
+    roundTrip: number,
+  ): number {
+    if (!isPooled(spec)) return 0;
+    const from = at.visit.group;
+    const usesOne = affinityOf(balance, from.nodes) !== undefined || endOf(spread) === 'primary';
+    const pools = from.nodes * (usesOne ? 1 : group.nodes);
+    const rate = this.callRates.get(`${from.name} ${group.name}`) ?? 0;
+    const server = positionAt(at, group, { times, spread, busiest });
+    return walkPool({ spec, pools, rate, roundTrip, outcome }, at, server);
   }
 
   replicate({ bytes, responseBytes }: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void {
@@ -400,7 +443,7 @@ export class System implements Surroundings {
     if (this.entered.has(visit)) return visit.outcome;
     this.entered.add(visit);
     visit.tally = emptyTally();
-    const tree = this.roots.get(visit)?.() ?? this.demandOf(visit, 'request');
+    const tree = this.roots.get(visit)?.() ?? withHandshake(visit, this.demandOf(visit, 'request'));
     const { spread, busiest, items } = visit;
     const at = {
       visit,
@@ -414,6 +457,7 @@ export class System implements Surroundings {
     };
     visit.outcome = walk(tree, at);
     if (!this.isRoot(visit)) useLimits(at, visit.outcome.time);
+    else if (visit.source.sessions) holdSessions(visit.source.sessions, at);
     this.finished.push(visit);
     return visit.outcome;
   }

@@ -1,5 +1,6 @@
 /** The data of an estimate: the kinds of request that arrive at each group, and what one request of each kind uses. */
 import type { DemandNode, Load } from '../../../model/demand.js';
+import type { SessionConnection } from '../../../model/policy.js';
 import type { Member } from './groups.js';
 import type { MachineShares } from './machines.js';
 import type { Skew, Spread } from './spread.js';
@@ -12,6 +13,16 @@ export interface Source {
   /** Requests per second at the peak, and on average. The rates of closed-loop clients follow from the latency. */
   peak: number;
   mean: number;
+  /** Set for the source that stands for the sessions of a client group. Its rate is 1, and its requests connect. */
+  readonly sessions?: Sessions;
+}
+
+export interface Sessions {
+  readonly spec: SessionConnection;
+  readonly count: number;
+  readonly keys: Load['keys'];
+  /** The proxies and the groups that hold the sessions, each with the share of the sessions that reach it. */
+  readonly hops: readonly { readonly group: Member; readonly share: number; readonly isHolder: boolean }[];
 }
 
 /** One kind of request at one group. Amounts in `tally` are for one such request. */
@@ -56,7 +67,9 @@ export interface Usage {
   readonly resource: string;
   /** Servers, or units per second. */
   readonly capacity: number;
-  readonly unit: 'servers' | 'requests' | 'bytes' | 'memory';
+  readonly unit: 'servers' | 'requests' | 'bytes' | 'memory' | 'connections';
+  /** Set for what open connections hold. Some stay open whatever the rate of their source is. */
+  readonly held?: 'by requests' | 'at any load';
   /** For memory, the bytes of an idle node and of one request. `each` is then in byte-seconds. */
   readonly memory?: { readonly base: number; readonly perRequest: number };
   readonly per: 'node' | 'group' | 'key' | 'key at node' | 'link';

@@ -44,6 +44,7 @@ export interface Surroundings {
   member(name: string): Member;
   load(visit: Visit): Load;
   call(node: Extract<DemandNode, { kind: 'call' }>, at: DemandPosition): Outcome;
+  push(node: Extract<DemandNode, { kind: 'push' }>, at: DemandPosition): void;
   replicate(node: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void;
   ignore(what: string, group: string, affects?: Affected): void;
   /** The time for which a request waits for a resource before it uses it. */
@@ -68,6 +69,9 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
       return { ...NOTHING, time: node.time + node.perItem * items };
     case 'call':
       return system.call(node, at);
+    case 'push':
+      system.push(node, at);
+      return NOTHING;
     case 'times': {
       if (node.times <= 1) return oneOf([[node.times, node.each]], at);
       const inner = walk(node.each, { ...at, times: times * node.times });

@@ -5,7 +5,7 @@ import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
-import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { isActive, type Load, rateOf } from '../../run/load.js';
 
 /** Start and end of the peak, and the end of the run, in time windows. */
@@ -55,13 +55,20 @@ export function withPeak(
 ): Scenario {
   const [from, to, duration] = [FROM * step, TO * step, END * step];
   const clients = usual.clients.flatMap((group, i): readonly ClientGroup[] => {
-    if (!isActive(group, peakAt) || group.arrivals.kind === 'trace') return [];
-    const steady = { ...group, from: 0, until: duration, maxOperations: Infinity, history: true };
+    if (!isActive(group, peakAt)) return [];
+    const throughout = {
+      from: 0,
+      until: duration,
+      sessions: group.sessions && { ...group.sessions, rampUp: 0 },
+    };
+    if (isListener(group)) return [{ ...group, ...throughout, history: false }];
+    if (group.arrivals.kind === 'trace') return [];
+    const steady = { ...group, ...throughout, maxOperations: Infinity, history: true };
     if (!groups.some(({ name }) => name === group.name)) return [steady];
     const { arrivals, count } = extra.clients[i]!;
     // Only Poisson arrivals can change their rate. For other arrivals, a second client group of the same kind adds the
-    // peak.
-    if (arrivals.kind !== 'poisson' && arrivals.kind !== 'profile' && arrivals.kind !== 'daily')
+    // peak. That would also add sessions, so their operations arrive at random instead.
+    if (!group.sessions && !['poisson', 'profile', 'daily'].includes(arrivals.kind))
       return [
         steady,
         { ...steady, name: joining(group.name), arrivals, count, from, until: to, history: false },

@@ -16,12 +16,13 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../../scenario/settings.js';
 import { accepts, ifMistake, sweepOf } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
 import { burstOf, type Load, loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
-import { type Axis, axisNear, axisOf, loadAxis } from '../size/axis.js';
+import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
@@ -57,14 +58,14 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const { source } = search;
   const { scenario } = await source.load(search.fixed);
   const load = loadOf(scenario);
-  const ofLoad = search.axis === undefined;
-  const axis = search.axis ?? (load && loadAxis(load));
-  if (axis === undefined)
-    throw new UsageError(
-      `${source.file} has no load to scale, because no clients have a rate, a profile or a closed loop. Use --vary to search over another parameter`,
-    );
+  const axis = search.axis ?? defaultAxis(source.file, scenario, load);
+  const ofLoad = search.axis === undefined && load !== undefined;
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
-  const request = { runs: RUNS_MAX, ...search.request, ...(ofLoad && { goal: 'largest' as const }) };
+  const request = {
+    runs: RUNS_MAX,
+    ...search.request,
+    ...(search.axis === undefined && { goal: 'largest' as const }),
+  };
   const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
   let wasSpent = false;
   const isSpent = (tried: readonly TestedValue[]) => (wasSpent ||= exceedsBudget(tried, request));
@@ -78,6 +79,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const isKnown =
     !ofLoad || chosen === undefined || found.nextCheaper?.verdict === 'fail' || isBracketed(found);
   const hasTimedFaults = ofLoad && scenario.faults.some(({ at }) => at > 0);
+  const sessions = sumOf(scenario.clients, (each) => each.sessions?.count ?? 0);
   let result: LimitResult = {
     ...found,
     ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
@@ -85,9 +87,10 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     notes: [
       ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),
-      ...(ofLoad ? loadNotes(scenario, load!) : []),
+      ...(ofLoad ? loadNotes(scenario, load!) : sessionNotes(scenario, axis.parameter.path)),
     ],
     load: load === undefined ? null : { unit: load.unit, stated: load.stated, held: null },
+    ...(ofLoad && sessions > 0 && { sessions }),
     ...(hasTimedFaults && { hasTimedFaults }),
     resources: [],
     overloads: [],
@@ -130,6 +133,15 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
 }
 
+/** The load or, if the clients only stay connected, the number of their sessions. */
+function defaultAxis(file: string, scenario: Scenario, load: Load | undefined): Axis {
+  const axis = load ? loadAxis(load) : sessionsAxis(scenario);
+  if (axis !== undefined) return axis;
+  throw new UsageError(
+    `${file} has no load to scale, because no clients have a rate, a profile or a closed loop. Use --vary to search over another parameter`,
+  );
+}
+
 /**
  * Returns the settings for running under high load. They switch off client histories that no expectation needs. They
  * also lift the default `maxInFlight`, which would otherwise be mistaken for the limit of the design.
@@ -139,7 +151,9 @@ function underLoad(
   { clients, expect, observe }: Scenario,
 ): readonly Setting[] {
   const stated = new Set(withInherited(source.values(fixed), source.copies(fixed)).map(({ path }) => path));
-  const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
+  const unlimited = clients
+    .filter((each) => !isListener(each))
+    .map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
   const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
   const needsHistory = keywords.some(
     ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),
@@ -169,15 +183,25 @@ function dailyLoadOf({ clients }: Scenario, load: Load | undefined): LimitResult
 
 function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
   const names = (of: Scenario['clients']) => of.map(({ name }) => name).join(', ');
-  const others = scenario.clients.filter((group) => !groups.includes(group));
+  const connected = scenario.clients.find(({ sessions }) => sessions !== undefined);
+  const others = scenario.clients.filter((group) => !groups.includes(group) && !isListener(group));
   return [
     groups.length > 1 && `The load is the sum of ${names(groups)}, in the proportions of the file`,
     others.length > 0 && `These clients are not scaled and do not count towards the load: ${names(others)}`,
     changeOf({ ...scenario, clients: groups, faults: [], nodes: [] }) !== undefined &&
       'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
+    connected !== undefined &&
+      `The number of sessions is not scaled. To find its limit, use --vary clients.${connected.name}.sessions`,
     scenario.nodes.some(({ lifecycle }) => lifecycle) &&
       'Groups that change size begin every run at their initial count. If they must still grow after the warm-up, that period counts towards the SLO',
   ].filter((note) => note !== false);
+}
+
+/** Sessions and operations are separate loads, and a search scales only one of them. */
+function sessionNotes({ clients }: Scenario, path: string): readonly string[] {
+  return clients.some(({ name }) => path === `clients.${name}.sessions`) && !clients.every(isListener)
+    ? ['The rate of operations and the number of keys are not scaled, so more sessions share each key']
+    : [];
 }
 
 const operationsPerRun = ({ metrics }: SizeEvaluation): number =>

@@ -7,6 +7,7 @@ import type { Setting } from '../../../scenario/settings.js';
 import { written } from '../../../scenario/sweep-values.js';
 import { sweptNumbers } from '../../../scenario/swept-number.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
+import { SESSIONS_MAX } from '../../../sim/sessions/spec.js';
 import type { Load } from '../../run/load.js';
 import { labelsOf } from '../sweep.js';
 import type { Describe } from './outcome.js';
@@ -71,6 +72,15 @@ export const axisNear = (axis: Axis, value: number, stride: number): Axis => ({
 const LEAST = 1 / 256;
 
 const MOST = 65_536;
+
+/** Varies the number of sessions, if exactly one client group has any. */
+export function sessionsAxis({ clients }: Scenario): Axis | undefined {
+  const [group, other] = clients.filter(({ sessions }) => sessions !== undefined);
+  if (group === undefined || other !== undefined) return undefined;
+  const range = { from: 1, to: SESSIONS_MAX, whole: true, open: true };
+  const axis = axisOf({ path: `clients.${group.name}.sessions`, ...range, before: '', after: '' });
+  return axisNear(axis, group.sessions!.count, 2);
+}
 
 /** Makes the load the parameter that a search varies. The search starts at the file's load. */
 export function loadAxis({ unit, stated, groups, settingsAt }: Load): Axis {

@@ -10,6 +10,7 @@ import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
 import { log } from '../../../kernel/math/log.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
@@ -98,7 +99,7 @@ export async function estimatedStart(
   // A queue may absorb a burst that exceeds the capacity.
   const isBurst =
     changeOf({ ...scenario, faults: [] }) ||
-    scenario.clients.some(({ maxOperations }) => maxOperations < Infinity);
+    scenario.clients.some((each) => each.maxOperations < Infinity && !isListener(each));
   if (!open || isBurst) return undefined;
   const { estimate } = await import('../../predict/estimate/estimate.js');
   const utilisationAt = (number: number) =>

@@ -28,7 +28,7 @@ export interface Search {
 
 /** Whether the value at this path is the load. */
 export const isLoad = (path: string): boolean =>
-  path === 'load' || /^clients\.[^.]+\.(arrivals|count)/.test(path);
+  path === 'load' || /^clients\.[^.]+\.(arrivals|count|sessions)/.test(path);
 
 export function requiredOf({ expect }: Scenario, search: Search): Required {
   const requested = search.slo?.map((text) => text.trim());

@@ -1,0 +1,78 @@
+/** The changes that connections declare: for pools, for sessions, and for the nodes that hold them. */
+
+import { SECOND } from '../../../kernel/time.js';
+import { printVariant } from '../../../language/variants.js';
+import { type Change, type ChangeOptions, change, type FailureKind } from '../../../model/change.js';
+import type { Policy, PooledConnection, SessionConnection } from '../../../model/policy.js';
+import type { NodeGroup } from '../../../scenario/node-group.js';
+import { CONNECTIONS, isOfSessions, isPooled } from '../../../sim/calls/connection.js';
+import { SLOTS } from '../../../sim/world/listener.js';
+
+type Arguments = Partial<Omit<PooledConnection, 'kind'> & Omit<SessionConnection, 'kind'>>;
+type Setter = (changed: Arguments, against: readonly FailureKind[], options?: ChangeOptions) => Change;
+
+const IDLE = 60 * SECOND;
+/** A caller closes its connections after this share of the server's idle timeout, so that no request meets the close. */
+const BEFORE_SERVER = 0.8;
+const MAX_AGES = [30 * SECOND, 5 * SECOND];
+const HEARTBEAT = 5 * SECOND;
+const CONNECTIONS_KEPT = 10;
+
+/** The changes of the policy's `connection`. Each is the whole value, with one argument changed. */
+export function connectionChanges(policy: Policy, callee: NodeGroup): readonly Change[] {
+  const { connection } = policy;
+  if (connection.kind === 'none') return [];
+  const set: Setter = (changed, against, options) =>
+    change.to(printVariant({ ...connection, ...changed }, CONNECTIONS, true), against, options);
+  const { heartbeat, heartbeatTimeout, maxAge } = connection;
+  const sooner = (time: number) => Math.min(HEARTBEAT, Math.ceil(time / 4));
+  return [
+    ...(isPooled(connection) ? poolChanges(connection, policy, callee, set) : []),
+    ...(isOfSessions(connection) && !connection.buffer ? [set({ buffer: true }, ['errors'])] : []),
+    set({ heartbeat: sooner(heartbeat), heartbeatTimeout: sooner(heartbeatTimeout) }, ['faults'], {
+      givesUp: 'the connections to a server that only pauses for longer than heartbeatTimeout',
+    }),
+    ...(maxAge < Infinity ? [set({ maxAge: 10 * maxAge }, ['overload', 'latency', 'errors'])] : []),
+    // Only new connections reach new nodes.
+    ...MAX_AGES.filter((age) => age < maxAge && (callee.count > 1 || callee.lifecycle)).map((age) =>
+      set({ maxAge: age }, ['imbalance']),
+    ),
+  ];
+}
+
+function poolChanges(
+  { idle, min, roundTrips, closeOnError }: PooledConnection,
+  { limit }: Policy,
+  { connections }: NodeGroup,
+  set: Setter,
+): readonly Change[] {
+  const safe = Math.round(BEFORE_SERVER * (connections?.idle ?? Infinity));
+  const longer = Math.min(safe, Math.max(IDLE, 10 * idle));
+  const kept = limit.kind === 'pool' ? limit.size : CONNECTIONS_KEPT;
+  return [
+    idle < longer && set({ idle: longer }, ['latency', 'overload']),
+    idle > safe && set({ idle: safe }, ['errors']),
+    idle > 0 && idle < Infinity && roundTrips > 0 && min < kept && set({ min: kept }, ['latency']),
+    closeOnError && set({ closeOnError: false }, ['latency', 'overload']),
+  ].filter((each) => each !== false);
+}
+
+export const RECONNECT_CHANGES: readonly Change[] = [
+  change.less(['latency', 'faults', 'errors']),
+  change.more('overload', { givesUp: 'a prompt return of the sessions' }),
+  change.to('full-jitter(5s, 30s)', ['overload', 'faults'], {
+    from: ['none', 'constant', 'linear', 'exponential', 'capped-exponential'],
+    givesUp: 'a prompt return of some sessions',
+  }),
+];
+
+/** The keys of a node group's `connections`, except for `drain`. */
+export const SERVER_CHANGES = {
+  max: [change.limit(SLOTS)],
+  idle: [change.more(['errors', 'latency'])],
+};
+
+export const LONGER_DRAIN = change.more(['errors', 'latency', 'overload'], {
+  start: '10s',
+  givesUp: 'fast releases and scale-downs',
+});

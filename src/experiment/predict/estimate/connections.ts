@@ -1,0 +1,116 @@
+/** What the connections of a pool cost: handshakes, slots and memory. */
+import { exp } from '../../../kernel/math.js';
+import { SECOND } from '../../../kernel/time.js';
+import { connectionLimit } from '../../../model/connections.js';
+import { type Demand, demand } from '../../../model/demand.js';
+import type { PooledConnection } from '../../../model/policy.js';
+import { visible } from '../../../scenario/read/params.js';
+import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
+import { SLOTS } from '../../../sim/world/listener.js';
+import type { Member } from './groups.js';
+import { usesOfWork } from './pods.js';
+import type { Outcome, Usage } from './visit.js';
+import { type DemandPosition, use, walk } from './walk.js';
+
+/** The calls from one group to another. */
+export interface Pooled {
+  readonly spec: PooledConnection;
+  /** The number of pools: one for each pair of a caller and a node that it uses. */
+  readonly pools: number;
+  /** Calls per second, of all operations. It is 0 in the first pass. */
+  readonly rate: number;
+  /** The mean round trip in ns. */
+  readonly roundTrip: number;
+  readonly outcome: Outcome;
+}
+
+/** A connection ends at random within the last tenth of `maxAge`. */
+export const MEAN_AGE = 0.95;
+/** Handshakes whose number is uncertain are listed if they could add this share to the time of a request. */
+const SHARE_MAX = 0.05;
+/** A burst needs up to this many standard deviations more connections than the mean. */
+const BURST = 3;
+
+export const neverReuses = ({ idle, min, streams }: PooledConnection): boolean =>
+  idle === 0 && min === 0 && streams === 1;
+
+/** The position of work that the current request causes at other nodes. */
+export const positionAt = (
+  at: DemandPosition,
+  group: Member,
+  where: Pick<DemandPosition, 'times' | 'spread' | 'busiest'>,
+): DemandPosition => ({ ...at, visit: { ...at.visit, group }, busiest: undefined, ...where });
+
+/** CPU time that belongs to no step. As in a run, a node with neither cores nor threads only waits. */
+export function cpuOf({ model, stated }: Member, time: number): Demand {
+  const resources = model?.resources?.(visible(stated!.params)) ?? {};
+  const name = [CORES, 'threads'].find((each) => each in resources);
+  return time > 0 && name !== undefined
+    ? demand.use(name, resources[name]!.servers, time)
+    : demand.wait(time);
+}
+
+/** Tallies the slots and the memory of `count` connections for each time that the position is reached. */
+export function holdConnections(
+  at: DemandPosition,
+  count: number,
+  bytes: number,
+  held: NonNullable<Usage['held']>,
+): void {
+  const { group } = at.visit;
+  const own = { ...at, awaited: [] };
+  const capacity = slotsOf(group);
+  use(own, { group, resource: SLOTS, capacity, unit: 'connections', per: 'node', each: count, held });
+  const memory = usesOfWork(group, 0, [], () => 0).find(({ resource }) => resource === MEMORY);
+  if (memory !== undefined && bytes > 0) use(own, { ...memory, each: count * bytes, held });
+}
+
+const slotsOf = ({ model, params, stated }: Member): number =>
+  connectionLimit.of(model)?.(params) ?? stated!.connections?.max ?? Infinity;
+
+/** Tallies the connections of one call, and returns the mean time for which the call waits for a handshake. */
+export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandPosition): number {
+  const { spec, pools, rate, roundTrip, outcome } = pooled;
+  const { group } = server.visit;
+  const idle = Math.min(spec.idle, group.stated!.connections?.idle ?? Infinity);
+  const busy = (rate * (outcome.time + roundTrip)) / SECOND / spec.streams / pools;
+  const kept = Math.max(spec.min, 1, Math.ceil(busy));
+  const perCall = (connections: number, lifetime: number) =>
+    rate === 0 ? 0 : (pools * connections * SECOND) / lifetime / rate;
+  // A Poisson stream leaves a gap longer than `idle` with this probability.
+  const expired = spec.min > 0 || idle === Infinity ? 0 : exp((-rate * idle) / SECOND / pools);
+  const failed = spec.closeOnError ? (outcome.fails ?? 0) : 0;
+  const opens = Math.min(1, expired + failed + perCall(kept, MEAN_AGE * spec.maxAge));
+
+  const atServer = walk(cpuOf(group, spec.cpu), { ...server, times: server.times * opens });
+  const atCaller = walk(cpuOf(caller.visit.group, spec.callerCpu), {
+    ...caller,
+    times: caller.times * opens,
+  });
+  // With one round trip, the operating system answers before the process does its part.
+  const handshake = spec.roundTrips * roundTrip + (spec.roundTrips > 1 ? atServer.time : 0) + atCaller.time;
+  const inUse = (opens * handshake + outcome.time + roundTrip / 2) / SECOND / spec.streams;
+  holdConnections(server, inUse, spec.memory, 'by requests');
+  if (neverReuses(spec) || server.times === 0) return opens * handshake;
+
+  const open = Math.max(spec.min, (1 - expired) * kept);
+  holdConnections(server, Math.max(0, perCall(open, SECOND) - inUse), spec.memory, 'at any load');
+  const { system } = server;
+  const limited = [
+    ...(slotsOf(group) < Infinity ? [SLOTS] : []),
+    ...(group.stated!.runtime?.memory ? [MEMORY] : []),
+  ];
+  if (limited.length > 0)
+    system.ignore('the idle connections that pools keep after a burst', group.name, { resources: limited });
+  const lifetime = Math.min(idle, spec.maxAge);
+  const most = Math.min(1, perCall(kept + BURST * Math.sqrt(busy), lifetime));
+  if (lifetime < Infinity) {
+    const what = 'the connections that pools open again for bursts';
+    const resources = [CORES, CPU_LIMIT, 'threads'];
+    const matters = (cpu: number) => most * cpu > SHARE_MAX * outcome.time;
+    system.ignore(what, group.name, matters(spec.cpu) ? { resources } : undefined);
+    if (matters(handshake) && caller.visit.group.model)
+      system.ignore(what, caller.visit.group.name, { resources: 'all', prices: ['execution'] });
+  }
+  return opens * handshake;
+}
