@@ -16,6 +16,7 @@ const NODE = {
   engine: 'node --expose-gc',
   programs: 'node --expose-gc',
   requests: 'node --single-threaded',
+  sessions: 'node --expose-gc',
 };
 
 const commandOf = (name) => `${NODE[name] ?? 'node'} dist/bench/${name}.js`;

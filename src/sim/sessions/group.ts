@@ -18,6 +18,7 @@ import type { Edge, Operation } from '../calls/edge.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import type { ClientGroup } from '../workload/client-group.js';
 import { listenerOf } from '../world/listener.js';
+import type { NoteMany } from '../world/measures.js';
 import { type Group, type Node, ownSession, refusesConnections } from '../world/node.js';
 import type { World } from '../world/world.js';
 import { pathsFrom, type Route, Routes } from './routes.js';
@@ -43,6 +44,7 @@ export class SessionGroup {
   readonly table: SessionTable;
   readonly routes: Routes;
   readonly transport: SessionTransport;
+  readonly measures: Readonly<Record<'connected' | 'reconnected' | 'delivery' | 'missed', NoteMany>>;
   private readonly clients: readonly Node[];
   /** For each client, the edge on which its sessions connect. */
   private readonly edges: readonly Edge[];
@@ -80,6 +82,13 @@ export class SessionGroup {
     const members = [...world.groups.get(target)!.members];
     this.edges = mapped(this.clients, (node) => callers.edge(node, members, connectPolicy(group), true));
     world.measures.declare(name, SESSION_MEASURES);
+    const note = (key: keyof typeof SESSION_MEASURES) => world.measures.inBulk(name, key);
+    this.measures = {
+      connected: note('connected'),
+      reconnected: note('reconnect-time'),
+      delivery: note('delivery'),
+      missed: note('missed'),
+    };
     this.connects = kernel.handler((session) => this.connect(session));
     this.steps = kernel.handler((_, __, step) => (step as () => void)());
     kernel.describe(this.connects, { describe: () => `a session of ${name} connects` });
@@ -222,7 +231,7 @@ export class SessionGroup {
     const { table, spec, world } = this;
     const { now } = world.kernel;
     const lostAt = table.since[session]!;
-    if (!Number.isNaN(lostAt)) world.measures.noteMany(this.name, 'reconnect-time', lostAt, now - lostAt, 1);
+    if (!Number.isNaN(lostAt)) this.measures.reconnected(lostAt, now - lostAt, 1);
     this.backoffs.delete(session);
     table.since[session] = now;
     table.join(session, route);
@@ -363,8 +372,7 @@ export class SessionGroup {
   /** Records the share of the sessions that were connected in the interval that began at `from`. */
   sample(from: Instant): void {
     this.count(0, 0);
-    if (this.presentArea > 0)
-      this.world.measures.noteMany(this.name, 'connected', from, this.workingArea / this.presentArea, 1);
+    if (this.presentArea > 0) this.measures.connected(from, this.workingArea / this.presentArea, 1);
     this.presentArea = this.workingArea = 0;
   }
 
@@ -376,14 +384,7 @@ export class SessionGroup {
       const lostAt = table.route[session] === DISCONNECTED ? table.since[session]! : route?.silentSince;
       if (lostAt === undefined || !Number.isFinite(lostAt)) continue;
       const isOver = this.group.reconnect.kind === 'none' && route === undefined;
-      world.measures.noteMany(
-        this.name,
-        'reconnect-time',
-        lostAt,
-        isOver ? Infinity : world.kernel.now - lostAt,
-        1,
-        !isOver,
-      );
+      this.measures.reconnected(lostAt, isOver ? Infinity : world.kernel.now - lostAt, 1, !isOver);
     }
   }
 }

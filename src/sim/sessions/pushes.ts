@@ -5,7 +5,7 @@
  * receivers are counted by route, so no event or object exists for a single session. Every session of the key that had
  * begun when the message was pushed either receives it or misses it.
  */
-import { put } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Broadcast, broadcasts } from '../../model/connections.js';
 import type { Request } from '../../model/message.js';
@@ -14,7 +14,7 @@ import type { Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { SessionGroup } from './group.js';
 import type { Route } from './routes.js';
-import { ABSENT } from './table.js';
+import { DISCONNECTED } from './table.js';
 
 /** The interval at which a node that is cut off tries to read the log again. */
 const FETCH_RETRY = SECOND;
@@ -31,21 +31,26 @@ interface Push {
   readonly sentAt: Instant;
   /** Whether the sender has stopped waiting for the broker. */
   isGivenUp: boolean;
+  deliveries: readonly Delivery[];
+  /** The number of deliveries in progress, and of sessions that have received the message. */
+  open: number;
+  delivered: number;
 }
 
-/** The receivers of a message on one route. */
+/** The receivers of a message on one route. Those at the same node form a list. */
 interface Receivers {
   readonly route: Route;
   readonly count: number;
   readonly departures: number;
+  readonly next: Receivers | undefined;
 }
 
 /** A message on its way to one node, or waiting for its CPU. */
 interface Delivery {
-  readonly push: Push;
   readonly node: Node;
-  readonly receivers: Receivers[];
+  receivers: Receivers;
   count: number;
+  isOver: boolean;
 }
 
 export class Pushes {
@@ -53,9 +58,9 @@ export class Pushes {
   private readonly published = new Map<number, Push>();
   /** Those that their senders have given up, by operation. A retry of the operation takes their place. */
   private readonly failed = new Map<string, Push>();
-  private readonly deliveries = new Set<Delivery>();
-  /** The deliveries for which the end of the run waits. */
-  private awaited: { readonly all: Set<Delivery>; readonly ended: () => void } | undefined = undefined;
+  private readonly delivering = new Set<Push>();
+  /** The messages for which the end of the run waits. */
+  private awaited: { readonly all: Set<Push>; readonly ended: () => void } | undefined = undefined;
   private nextId = 1;
 
   constructor(private readonly world: World) {}
@@ -100,136 +105,170 @@ export class Pushes {
       sender,
       sentAt: kernel.now,
       isGivenUp: false,
+      deliveries: [],
+      open: 0,
+      delivered: 0,
     };
   }
 
   private fanOut(push: Push, from: Node, broker: Broadcast | undefined): void {
-    const { receivers, audience } = receiversOf(push);
-    const deliveries: Delivery[] = [];
-    let reached = 0;
-    for (const each of receivers) {
-      const node = each.route.holder;
-      if (each.route.isDead) continue;
-      let delivery = deliveries.find((known) => known.node === node);
-      if (delivery === undefined) {
-        delivery = { push, node, receivers: [], count: 0 };
-        deliveries.push(delivery);
-      }
-      delivery.receivers.push(each);
-      delivery.count += each.count;
-      reached += each.count;
-    }
-    this.missed(push, audience - reached);
+    const { deliveries, unreached } = deliveriesOf(push);
+    missed(push, unreached);
     if (deliveries.length === 0) return;
+    push.deliveries = deliveries;
+    push.open = deliveries.length;
+    this.delivering.add(push);
     // The broker writes to its subscribers before it takes its next command, so later work waits for this.
     const cpu = deliveries.length * (broker?.perSubscriber?.(from.ctx.params) ?? 0);
     spendCpu(this.world, from, cpu, nothing);
+    this.send(push, deliveries, from, cpu, broker?.retains === true);
+  }
+
+  /** Deliveries that arrive at the same instant share an event. */
+  private send(
+    push: Push,
+    deliveries: readonly Delivery[],
+    from: Node,
+    delay: Duration,
+    isRetained: boolean,
+  ): void {
+    const { kernel, network } = this.world;
+    let [arriving, arrival]: [Delivery[], Instant] = [[], -1];
     for (const delivery of deliveries) {
-      this.deliveries.add(delivery);
-      this.send(delivery, from, cpu, broker?.retains === true);
+      const { node, isOver } = delivery;
+      if (isOver) continue;
+      if (node !== from && network.isBlocked(from.id, node.id)) {
+        if (!isRetained) this.end(push, delivery, 0);
+        else push.group.at(kernel.now + FETCH_RETRY, () => this.send(push, [delivery], from, 0, true));
+        continue;
+      }
+      const at = kernel.now + delay + (node === from ? 0 : network.latency(from.id, node.id));
+      if (at !== arrival) {
+        arriving = [];
+        arrival = at;
+        push.group.at(at, this.arrive.bind(this, push, arriving));
+      }
+      arriving.push(delivery);
     }
   }
 
-  private send(delivery: Delivery, from: Node, delay: Duration, isRetained: boolean): void {
-    const { kernel, network } = this.world;
-    const { node, push } = delivery;
-    if (!this.deliveries.has(delivery)) return;
-    if (node === from) this.write(delivery);
-    else if (!network.isBlocked(from.id, node.id))
-      push.group.at(kernel.now + delay + network.latency(from.id, node.id), () => {
-        if (this.deliveries.has(delivery)) this.world.callback(node, () => this.write(delivery));
-      });
-    else if (isRetained) push.group.at(kernel.now + FETCH_RETRY, () => this.send(delivery, from, 0, true));
-    else this.end(delivery, 0);
+  /** Reading the message costs a node as much as writing it to one session. */
+  private arrive(push: Push, deliveries: readonly Delivery[]): void {
+    const { world } = this;
+    for (const delivery of deliveries) {
+      const { node, count, isOver } = delivery;
+      if (isOver) continue;
+      const cpu = (count + 1) * push.group.spec.message;
+      const written = () => this.written(push, delivery, cpu);
+      if (node.plain) spendCpu(world, node, cpu, written);
+      else world.callback(node, () => spendCpu(world, node, cpu, written));
+    }
   }
 
-  /** Reading the message costs as much as writing it to one session. */
-  private write(delivery: Delivery): void {
-    const { push, node, count, receivers } = delivery;
+  private written(push: Push, delivery: Delivery, cpu: Duration): void {
     const { group, since } = push;
-    const cpu = (count + 1) * group.spec.message;
-    spendCpu(this.world, node, cpu, () => {
-      const { kernel, measures } = this.world;
-      let delivered = 0;
-      for (const each of receivers) {
-        const { route } = each;
-        if (route.isDead || group.routes.isBlocked(route)) continue;
-        const left =
-          route.departures === each.departures ? each.count : Math.min(each.count, countOn(push, route));
-        const latency = kernel.now + group.routes.latency(route) - since;
-        const instants = Math.min(left, INSTANTS_MAX, Math.max(1, Math.floor(cpu / MILLISECOND)));
-        for (let i = 0; i < instants; i++) {
-          const part = Math.floor(((i + 1) * left) / instants) - Math.floor((i * left) / instants);
-          measures.noteMany(group.name, 'delivery', since, latency - Math.round((i * cpu) / instants), part);
-        }
-        delivered += left;
+    let delivered = 0;
+    for (let each: Receivers | undefined = delivery.receivers; each !== undefined; each = each.next) {
+      const { route, count, departures } = each;
+      if (route.isDead || group.routes.isBlocked(route)) continue;
+      const left = route.departures === departures ? count : Math.min(count, countOn(push, route));
+      const latency = this.world.kernel.now + group.routes.latency(route) - since;
+      const instants = Math.min(left, INSTANTS_MAX, Math.max(1, Math.floor(cpu / MILLISECOND)));
+      for (let i = 0; i < instants; i++) {
+        const part = Math.floor(((i + 1) * left) / instants) - Math.floor((i * left) / instants);
+        group.measures.delivery(since, latency - Math.round((i * cpu) / instants), part);
       }
-      this.end(delivery, delivered);
-    });
+      delivered += left;
+    }
+    this.end(push, delivery, delivered);
   }
 
-  private end(delivery: Delivery, delivered: number): void {
-    const { push, count } = delivery;
-    this.deliveries.delete(delivery);
-    this.world.measures.noteMany(push.group.name, 'missed', push.since, 0, delivered);
-    this.missed(push, count - delivered);
-    if (this.awaited?.all.delete(delivery)) this.awaited.ended();
-  }
-
-  private missed({ group, since }: Push, count: number): void {
-    const { measures } = this.world;
-    if (count === 0) return;
-    measures.noteMany(group.name, 'missed', since, 1, count);
-    measures.noteMany(group.name, 'delivery', since, Infinity, count);
+  private end(push: Push, delivery: Delivery, delivered: number): void {
+    delivery.isOver = true;
+    push.delivered += delivered;
+    missed(push, delivery.count - delivered);
+    if (--push.open > 0) return;
+    this.delivering.delete(push);
+    push.group.measures.missed(push.since, 0, push.delivered);
+    if (this.awaited?.all.delete(push)) this.awaited.ended();
   }
 
   crashed(node: Node): void {
-    for (const delivery of this.deliveries) if (delivery.node === node) this.end(delivery, 0);
+    for (const push of this.delivering)
+      for (const delivery of push.deliveries)
+        if (delivery.node === node && !delivery.isOver) this.end(push, delivery, 0);
   }
 
-  /** Ends the measured period. Returns the number of deliveries in progress, and calls `ended` as each one ends. */
+  /** Ends the measured period. Returns the number of messages that are being delivered, and calls `ended` for each. */
   close(ended: () => void): number {
-    this.awaited = { all: new Set(this.deliveries), ended };
-    return this.deliveries.size;
+    this.awaited = { all: new Set(this.delivering), ended };
+    return this.delivering.size;
   }
 
   /** Records the messages that have not reached their receivers by the end of the run. */
   finish(): void {
-    const { kernel, measures } = this.world;
+    const { now } = this.world.kernel;
     const undecided = ({ group, since }: Push, count: number) =>
-      measures.noteMany(group.name, 'delivery', since, kernel.now - since, count, true);
+      group.measures.delivery(since, now - since, count, true);
     for (const push of this.published.values()) {
-      const { audience } = receiversOf(push);
+      const { deliveries, unreached } = deliveriesOf(push);
+      const audience = unreached + sumOf(deliveries, ({ count }) => count);
       const { sender, sentAt, isGivenUp } = push;
-      if (isGivenUp || sender.mode === 'down' || sender.startedAt > sentAt) this.missed(push, audience);
+      if (isGivenUp || sender.mode === 'down' || sender.startedAt > sentAt) missed(push, audience);
       else undecided(push, audience);
     }
-    for (const { push, count } of this.deliveries) undecided(push, count);
+    for (const push of this.delivering) {
+      push.group.measures.missed(push.since, 0, push.delivered);
+      undecided(
+        push,
+        sumOf(push.deliveries, ({ count, isOver }) => (isOver ? 0 : count)),
+      );
+    }
   }
+}
+
+function missed({ group: { measures }, since }: Push, count: number): void {
+  if (count === 0) return;
+  measures.missed(since, 1, count);
+  measures.delivery(since, Infinity, count);
 }
 
 const operationOf = ({ name }: SessionGroup, { operationSeed }: Request) => `${name} ${operationSeed}`;
 
-/** Counts the sessions of a message's key that have begun, and those of them on each route. */
-function receiversOf({ group: { table, routes }, key }: Push) {
+/** Divides the sessions of a message's key by node. `unreached` counts those that have begun and have no node. */
+function deliveriesOf({ group: { table, routes }, key }: Push) {
   const used: Route[] = [];
-  let audience = 0;
-  for (let session = table.firstOf(key); table.key[session] === key; session++) {
+  let unreached = 0;
+  for (let session = table.firstOf(key); session < table.count && table.key[session] === key; session++) {
     const id = table.route[session]!;
-    if (id !== ABSENT) audience++;
-    if (id >= 0 && routes.all[id]!.receivers++ === 0) used.push(routes.all[id]!);
+    if (id === DISCONNECTED || (id >= 0 && routes.all[id]!.isDead)) unreached++;
+    else if (id >= 0 && routes.all[id]!.receivers++ === 0) used.push(routes.all[id]!);
   }
-  const receivers = used.map((route): Receivers => {
-    const count = route.receivers;
+  const deliveries: Delivery[] = [];
+  for (const route of used) {
+    const { receivers: count, departures, holder: node } = route;
     route.receivers = 0;
-    return { route, count, departures: route.departures };
-  });
-  return { receivers, audience };
+    let at = 0;
+    while (at < deliveries.length && deliveries[at]!.node !== node) at++;
+    if (at === deliveries.length) {
+      deliveries.push({
+        node,
+        receivers: { route, count, departures, next: undefined },
+        count,
+        isOver: false,
+      });
+      continue;
+    }
+    const known = deliveries[at]!;
+    known.receivers = { route, count, departures, next: known.receivers };
+    known.count += count;
+  }
+  return { deliveries, unreached };
 }
 
 function countOn({ group: { table }, key }: Push, { id }: Route): number {
   let count = 0;
-  for (let session = table.firstOf(key); table.key[session] === key; session++)
+  for (let session = table.firstOf(key); session < table.count && table.key[session] === key; session++)
     if (table.route[session] === id) count++;
   return count;
 }

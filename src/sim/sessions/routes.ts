@@ -45,12 +45,18 @@ export class Route {
   }
 }
 
+/** A tree of the routes, by the nodes on their paths. */
+interface Branch {
+  readonly next: Map<Node, Branch>;
+  route?: Route;
+}
+
 export class Routes {
   /** By id. A dead route is replaced, and never used again. */
   readonly all: Route[] = [];
   /** The routes that have sessions or may get some. */
   readonly active = new Set<Route>();
-  private readonly byPath = new Map<string, Route>();
+  private readonly byPath: Branch = { next: new Map() };
 
   constructor(
     private readonly world: World,
@@ -58,10 +64,11 @@ export class Routes {
   ) {}
 
   of(path: readonly Node[]): Route {
-    const key = path.map(({ id }) => id).join();
-    const known = this.byPath.get(key);
-    if (known !== undefined && !known.isDead) return known;
-    const route = put(this.byPath, key, new Route(this.all.length, path));
+    let branch = this.byPath;
+    for (const node of path) branch = branch.next.get(node) ?? put(branch.next, node, { next: new Map() });
+    if (branch.route?.isDead === false) return branch.route;
+    const route = new Route(this.all.length, path);
+    branch.route = route;
     this.all.push(route);
     this.active.add(route);
     return route;

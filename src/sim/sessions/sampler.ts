@@ -14,9 +14,9 @@ const INTERVAL_MAX = SECOND;
 /** Starts sampling, if the run has sessions or a group has the measure `open-connections`. */
 export function sampleConnections(world: World): void {
   const { kernel, measures, nodes } = world;
-  const measured = [...world.groups.values()].filter(
-    ({ name, model }) => model !== undefined && measures.has(name, OPEN_CONNECTIONS),
-  );
+  const measured = [...world.groups.values()]
+    .filter(({ name, model }) => model !== undefined && measures.has(name, OPEN_CONNECTIONS))
+    .map(({ name, members }) => ({ members, note: measures.inBulk(name, OPEN_CONNECTIONS) }));
   const groups = [...((world.work.sessions as Sessions | undefined)?.groups.values() ?? [])];
   if (measured.length + groups.length === 0) return;
   const steps = Math.ceil(measures.timing!.duration / SAMPLES / INTERVAL_MIN);
@@ -27,12 +27,12 @@ export function sampleConnections(world: World): void {
       group.sample(from);
       group.watch();
     }
-    for (const { name, members } of measured)
+    for (const { members, note } of measured)
       for (const id of members) {
         const { listener, mode } = nodes[id]!;
         const peak = (listener as Listener | undefined)?.takePeak() ?? 0;
         if (mode === 'down' && peak === 0) continue;
-        measures.noteMany(name, OPEN_CONNECTIONS, from, peak, 1);
+        note(from, peak, 1);
         if (mode !== 'down') track(world, id, 'connections', listener?.count ?? 0);
       }
     kernel.post(kernel.now + interval, event, 0, 0, undefined);

@@ -150,7 +150,10 @@ export class Listener implements NodeListener {
   }
 }
 
-const stationOf = ({ stations }: Node, resource: string) => stations?.find(({ name }) => name === resource);
+function stationOf({ stations = [] }: Node, resource: string) {
+  for (let i = 0; i < stations.length; i++) if (stations[i]!.name === resource) return stations[i];
+  return undefined;
+}
 
 /** Spends CPU time that belongs to no request. A node with neither cores nor threads only waits. */
 export function spendCpu(world: ListenerPort, node: Node, cpu: Duration, done: () => void): void {

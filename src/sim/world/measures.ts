@@ -21,6 +21,9 @@ interface Measure extends MeasureRecord {
 
 type Listener = (at: Instant, value: number, key: MeasureOptions['key']) => void;
 
+/** Records `count` equal values that belong to the instant `at`. With `isUndecided`, the value is a duration so far. */
+export type NoteMany = (at: Instant, value: number, count: number, isUndecided?: boolean) => void;
+
 export class MeasureRegistry {
   /** Must be set before measures are declared; otherwise they get no time windows. */
   timing: Timing | undefined = undefined;
@@ -93,14 +96,14 @@ export class MeasureRegistry {
     this.since = undefined;
   }
 
-  /**
-   * Records `count` equal values that belong to the instant `at`, for a measure that is declared `overTime`. With
-   * `isUndecided`, the value is a duration that has not ended.
-   */
-  noteMany(group: string, key: string, at: Instant, value: number, count: number, isUndecided = false): void {
+  /** Returns the function that records values of a measure in bulk. The measure must be declared `overTime`. */
+  inBulk(group: string, key: string): NoteMany {
+    return this.noteMany.bind(this, this.groups.get(group)!.get(key)!);
+  }
+
+  private noteMany(measure: Measure, at: Instant, value: number, count: number, isUndecided = false): void {
     const { warmUp, duration, step } = this.timing!;
     if (count === 0 || at >= duration) return;
-    const measure = this.groups.get(group)!.get(key)!;
     const metric = isUndecided ? Infinity : value;
     if (metric !== Infinity) {
       const window = measure.windows![Math.floor(at / step)]!;
@@ -108,15 +111,18 @@ export class MeasureRegistry {
       window.sum += count * metric;
     }
     if (at < warmUp) return;
-    for (const listener of this.listeners?.get(measure) ?? [])
-      for (let i = 0; i < count; i++) listener(at, metric, undefined);
+    if (this.listeners !== undefined)
+      for (const listener of this.listeners.get(measure) ?? [])
+        for (let i = 0; i < count; i++) listener(at, metric, undefined);
     if (isUndecided) measure.undecided ??= [];
     for (let i = 0; isUndecided && i < count; i++) measure.undecided!.push(value);
-    let left = count;
-    for (; left > 0 && metric !== Infinity && measure.values.length < EXACT_MAX; left--)
-      this.add(measure, metric);
-    if (metric === Infinity) measure.unfinished = (measure.unfinished ?? 0) + count;
-    else if (left > 0) addToBins(this.bins.get(measure)!, metric, left);
+    if (metric === Infinity) {
+      measure.unfinished = (measure.unfinished ?? 0) + count;
+      return;
+    }
+    const exact = Math.min(count, EXACT_MAX - measure.values.length);
+    for (let i = 0; i < exact; i++) this.add(measure, metric);
+    if (count > exact) addToBins(this.bins.get(measure)!, metric, count - exact);
   }
 
   private record(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {
