@@ -109,7 +109,7 @@ function headline({ resources: [first], load, clients }: EstimateResult, reached
       : 'Other work saturates';
   const scaled =
     sessions > 0
-      ? formatCount(Math.floor(sessions * saturatesAt), 'session')
+      ? formatCount(Math.round(sessions * saturatesAt), 'session')
       : `${plain(saturatesAt)} times the load`;
   const beside = sessions > 0 ? `, with the same ${formatCount(sessions, 'session')}` : '';
   const full =

@@ -31,6 +31,8 @@ export interface Built {
   readonly resource?: { readonly group: string; readonly resource: string };
   /** Measures of the time until completion, for work that continues after the response. */
   readonly delays?: readonly string[];
+  /** Entries of `clients`, for groups that send no requests. */
+  readonly clients?: Readonly<Record<string, object>>;
   /** Entries of `network.links`. */
   readonly links?: readonly object[];
   /** Whether the latency grows well before the resource saturates, so that the parts in front of it cannot be sized. */

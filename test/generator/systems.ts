@@ -113,6 +113,7 @@ const scenarioOf = (name: string, built: readonly Built[], perSecond: number) =>
       attempts: 1,
       history: false,
     },
+    ...(Object.assign({}, ...built.map(({ clients }) => clients)) as object),
   },
   expect: [
     'availability(users) > 99%',
@@ -134,7 +135,7 @@ const inZones = (plain: ReturnType<typeof scenarioOf>) => ({
   ...plain,
   regions: { us: { zones: 3 } },
   nodes: { ...plain.nodes, name: { model: 'regions/dns', params: { upstream: 'part1' } } },
-  clients: { users: { ...plain.clients.users, target: 'name' } },
+  clients: { ...plain.clients, users: { ...plain.clients.users, target: 'name' } },
   stacks: { spares: { groups: 'spare', in: ['us-a', 'us-b'] } },
   network: { ...plain.network, zoneLatency: plain.network.latency },
 });

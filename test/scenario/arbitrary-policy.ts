@@ -28,6 +28,55 @@ const pool = fc.oneof(
   fc.record({ kind: fc.constant('pool'), size: count, queueLimit: few, queueTimeout: positive }),
 );
 
+const orNever = fc.oneof(positive, fc.constant(Infinity));
+const anyConnection = {
+  maxAge: orNever,
+  connectTimeout: orNever,
+  heartbeat: orNever,
+  heartbeatTimeout: positive,
+  roundTrips: fc.integer({ min: 1, max: 20 }),
+  cpu: ns,
+  memory: count,
+};
+
+const pooledConnection = fc.record({
+  kind: fc.constantFrom('tcp', 'tls', 'postgres'),
+  ...anyConnection,
+  idle: fc.oneof(orNever, fc.constant(0)),
+  min: fc.nat(100),
+  streams: fc.oneof(few, fc.constant(Infinity)),
+  callerCpu: ns,
+  hint: fc.boolean(),
+  closeOnError: fc.boolean(),
+});
+
+const cappedExponential = fc.record({
+  kind: fc.constant('capped-exponential'),
+  ...growth,
+  jitter: part,
+  extra: part,
+});
+
+/** Generates what a client group with sessions adds to its policy. */
+export const ofSessions = fc.record({
+  sessions: fc.record({ count, rampUp: fc.oneof(ns, fc.constant(0)) }),
+  connection: fc.record({
+    kind: fc.constantFrom('websocket', 'websocket-tls'),
+    ...anyConnection,
+    message: ns,
+    buffer: fc.boolean(),
+  }),
+  reconnect: fc.oneof(none, cappedExponential),
+});
+
+/** Generates the key `connections` of a node group. */
+export const serverConnections = fc.record({
+  max: count,
+  idle: positive,
+  keepAliveHint: fc.boolean(),
+  drain: ns,
+});
+
 /** Generates any call policy that a scenario file can express. */
 export const policy: fc.Arbitrary<Policy> = fc.record(
   {
@@ -50,6 +99,7 @@ export const policy: fc.Arbitrary<Policy> = fc.record(
       fc.record({ kind: fc.constant('constant'), base: positive }),
       fc.record({ kind: fc.constant('decorrelated'), base: positive, cap: positive }),
       fc.record({ kind: fc.constant('exponential'), ...growth, jitter: part, extra: part, noise: ns }),
+      cappedExponential,
       fc.record({ kind: fc.constant('full-jitter'), ...growth, throttled: positive, step: positive }),
     ),
     budget: fc.oneof(
@@ -95,6 +145,7 @@ export const policy: fc.Arbitrary<Policy> = fc.record(
     ),
     limit: pool,
     keyLimit: pool,
+    connection: fc.oneof(none, pooledConnection),
     balance: fc.oneof(
       fc.record({
         kind: fc.constantFrom('sticky', 'pinned', 'random', 'round-robin', 'least-connections', 'hash'),

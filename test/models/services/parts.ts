@@ -87,6 +87,65 @@ export const parts: Parts = [
     },
   },
   {
+    name: 'handshakes',
+    place: 'middle',
+    build(site, next) {
+      const { name, roundTrip } = site;
+      const callee = { group: `${name}-api`, latency: 0 };
+      // Each request opens a connection, and the handshake is the only work of the cores.
+      const { each, work } = sized(site);
+      const calls = patient(callee.group, { connection: `tls(idle=0s, cpu=${time(work)})` });
+      return {
+        nodes: {
+          [name]: { ...serviceOf(0.001, callee), calls },
+          [callee.group]: serviceOf(0.001, next, { cores: each }),
+        },
+        latency: 0.002 + 3 * roundTrip + work + next.latency,
+        resource: { group: callee.group, resource: 'cores' },
+      };
+    },
+  },
+  {
+    name: 'open connections',
+    place: 'middle',
+    build(site, next) {
+      const { name, roundTrip } = site;
+      const callee = { group: `${name}-api`, latency: 0 };
+      // A slot is held from the arrival of the handshake until the caller has the response.
+      const { each, work } = sized(site, 1.5 * roundTrip + next.latency);
+      const calls = patient(callee.group, { connection: 'tcp(idle=0s, cpu=0s)' });
+      return {
+        nodes: {
+          [name]: { ...serviceOf(0.001, callee), calls },
+          [callee.group]: { ...serviceOf(work, next), connections: { max: each } },
+        },
+        latency: 0.001 + 2 * roundTrip + work + next.latency,
+        resource: { group: callee.group, resource: 'open connections' },
+      };
+    },
+  },
+  {
+    name: 'pushes',
+    place: 'middle',
+    build(site, next) {
+      const { name } = site;
+      const [listeners, sessions] = [`${name}-listeners`, site.between(10, 50)];
+      // A request computes for half of its CPU time, so it queues behind the pushes of earlier ones.
+      const { each, work } = sized(site);
+      const connection = `websocket(message=${time(work / 2 / (sessions + 1))})`;
+      const operations = [`compute ${time(work / 2)}`, `push ${listeners}`, `call ${next.group}.write`];
+      return {
+        nodes: {
+          [name]: { model: 'service', params: { cores: each, operations }, calls: patient(next.group) },
+        },
+        clients: { [listeners]: { target: name, sessions, keys: 'uniform(1)', connection } },
+        latency: work / 2 + next.latency,
+        resource: { group: name, resource: 'cores' },
+        hasOneKey: true,
+      };
+    },
+  },
+  {
     name: 'limit per key',
     place: 'middle',
     build(site, next) {

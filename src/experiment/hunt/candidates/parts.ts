@@ -5,12 +5,9 @@
  */
 
 import type { Instant } from '../../../kernel/time.js';
-import { broadcasts, holdsSessions } from '../../../model/connections.js';
 import type { AnyModel } from '../../../model/model.js';
-import { holdersOf } from '../../../scenario/called-groups.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
-import { pushesOf } from '../../../scenario/node-group.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import { printScenario } from '../../../scenario/print.js';
 import { resourcesOf, settingProblems } from '../../../scenario/read/params.js';
@@ -52,21 +49,10 @@ export const reparsed = (scenario: Scenario, models: Models) =>
 /** Whether the parameters of all models are valid, after callees or nodes were removed. */
 export const isSound = (scenario: Scenario, models: Models): boolean =>
   hasNamedNodes(scenario, models) &&
-  carriesSessions(scenario, models) &&
   scenario.nodes.every(
     ({ name, model, params }) =>
       !models.has(model) || settingProblems(models.get(model)!, params, name, scenario.nodes).length === 0,
   );
-
-/** Whether sessions still end at groups that can hold them, and pushes still pass through brokers. */
-function carriesSessions(scenario: Scenario, models: Models): boolean {
-  const { nodes, clients } = scenario;
-  const modelOf = (name: string) => models.get(nodes.find((group) => group.name === name)!.model);
-  return (
-    clients.flatMap((group) => holdersOf(scenario, group)).every((name) => holdsSessions.of(modelOf(name))) &&
-    nodes.flatMap(pushesOf).every(({ via }) => via === undefined || broadcasts.of(modelOf(via)))
-  );
-}
 
 /**
  * Whether each resizable group still has at least one node, and every node that a fault or link names. Lowering or

@@ -95,6 +95,9 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
 
   const open = Math.max(spec.min, (1 - expired) * kept);
   holdConnections(server, Math.max(0, perCall(open, SECOND) - inUse), spec.memory, 'at any load');
+  const inBurst = Math.max(1, Math.ceil(busy)) + BURST * Math.sqrt(busy);
+  if (inBurst <= spec.min) return opens * handshake;
+
   const { system } = server;
   const limited = [
     ...(slotsOf(group) < Infinity ? [SLOTS] : []),
@@ -103,7 +106,7 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
   if (limited.length > 0)
     system.ignore('the idle connections that pools keep after a burst', group.name, { resources: limited });
   const lifetime = Math.min(idle, spec.maxAge);
-  const most = Math.min(1, perCall(kept + BURST * Math.sqrt(busy), lifetime));
+  const most = Math.min(1, perCall(inBurst, lifetime));
   if (lifetime < Infinity) {
     const what = 'the connections that pools open again for bursts';
     const resources = [CORES, CPU_LIMIT, 'threads'];

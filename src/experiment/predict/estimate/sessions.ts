@@ -1,59 +1,50 @@
 /** What sessions cost the nodes that hold them: slots, memory, and the CPU time of pushed messages. */
-import { sumOf } from '../../../kernel/collect.js';
+import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { pow } from '../../../kernel/math.js';
 import { broadcasts, OPEN_SESSION } from '../../../model/connections.js';
-import type { Demand, DemandNode, Load } from '../../../model/demand.js';
+import { type Demand, type DemandNode, demand, type Load } from '../../../model/demand.js';
 import { forwards } from '../../../model/extensions.js';
-import { nameService } from '../../../model/places.js';
-import type { SessionConnection } from '../../../model/policy.js';
-import { groupsNamed } from '../../../scenario/called-groups.js';
 import { stepsOf } from '../../../scenario/node-group.js';
-import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { cpuOf, holdConnections, positionAt } from './connections.js';
 import type { Member } from './groups.js';
 import { overlapOf } from './keys.js';
 import { spreadOf, totalOf } from './spread.js';
-import type { Sessions, Visit } from './visit.js';
+import { emptyTally, type Sessions, type Tally, type Visit } from './visit.js';
 import { type DemandPosition, walk } from './walk.js';
 
 const EVENLY = spreadOf('any', 0);
 
-/** `count` is the number of sessions at the peak of the load. */
-export function sessionsOf(
-  { connection, target }: ClientGroup,
-  count: number,
-  keys: Load['keys'],
-  memberOf: (name: string) => Member,
-): Sessions {
-  const hopsFrom = (group: Member, share: number, before: readonly Member[]): Sessions['hops'] => {
-    const [param] = forwards.of(group.model)?.to ?? [];
-    if (param === undefined) return [{ group, share, isHolder: true }];
-    const path = [...before, group];
-    const next = groupsNamed(group.stated!.params[param]!)
-      .map(memberOf)
-      .filter((each) => !path.includes(each));
-    const nodes = sumOf(next, (each) => each.nodes);
-    return [
-      ...(nameService.of(group.model) === undefined ? [{ group, share, isHolder: false }] : []),
-      ...next.flatMap((each) => hopsFrom(each, (share * each.nodes) / nodes, path)),
-    ];
-  };
-  return { spec: connection as SessionConnection, count, keys, hops: hopsFrom(memberOf(target), 1, []) };
-}
-
-/** Tallies the slots on the way of the sessions, and their memory at its end. */
-export function holdSessions({ spec, count, hops }: Sessions, at: DemandPosition): void {
-  for (const { group, share, isHolder } of hops) {
+/** Finds the way of the sessions, and tallies their slots along it and their memory at its end. */
+export function holdSessions(sessions: Sessions, at: DemandPosition): void {
+  const { spec, count, target, holders } = sessions;
+  // Sessions go where a request to connect would go. That request is not counted.
+  const tally = emptyTally();
+  walk(demand.call(target, { operation: OPEN_SESSION }), {
+    ...at,
+    visit: { ...at.visit, tally },
+    awaited: [],
+  });
+  const hopsOf = ({ calls }: Tally, share: number, before: readonly Member[]): Sessions['hops'] =>
+    calls.flatMap(({ to: { group, tally: next }, times }) => {
+      const hop = { group, share: share * times };
+      if (holders.includes(group.name)) return hop;
+      const isProxy = forwards.of(group.model) !== undefined && !before.includes(group);
+      return isProxy ? [hop, ...hopsOf(next, hop.share, [...before, group])] : [];
+    });
+  sessions.hops = [...groupedBy(hopsOf(tally, 1, []), ({ group }) => group)].map(([group, hops]) => ({
+    group,
+    share: sumOf(hops, ({ share }) => share),
+  }));
+  for (const { group, share } of sessions.hops) {
     const there = positionAt(at, group, { times: share, spread: EVENLY });
-    holdConnections(there, count, isHolder ? spec.memory : 0, 'by requests');
-    at.system.ignore('reconnect storms', '');
+    holdConnections(there, count, holders.includes(group.name) ? spec.memory : 0, 'by requests');
   }
+  at.system.ignore('reconnect storms', '');
 }
 
 /** The demand of a visit, with the handshake in front if it opens a session. Without steps for that, none run. */
 export function withHandshake({ source: { sessions }, group, operation }: Visit, steps: Demand): Demand {
-  if (operation !== OPEN_SESSION || !sessions?.hops.some((hop) => hop.isHolder && hop.group === group))
-    return steps;
+  if (operation !== OPEN_SESSION || !sessions?.holders.includes(group.name)) return steps;
   const hasSteps = stepsOf(group.stated!).some((each) => each.operation === OPEN_SESSION);
   return [cpuOf(group, sessions.spec.cpu), hasSteps && steps];
 }
@@ -61,7 +52,7 @@ export function withHandshake({ source: { sessions }, group, operation }: Visit,
 /** A node spends `message` to read a pushed message, and again for each receiver. The broker writes to each such node. */
 export function walkPush(
   { sessions: name, via }: Extract<DemandNode, { kind: 'push' }>,
-  { spec, count, keys, hops }: Sessions,
+  { spec, count, keys, hops, holders }: Sessions,
   at: DemandPosition,
 ): void {
   const { source, group: sender, tally } = at.visit;
@@ -70,7 +61,7 @@ export function walkPush(
   const times = at.times * totalOf(at.spread, sender.nodes);
   const later = { ...at, awaited: [] };
   let subscribers = 0;
-  for (const { group, share } of hops.filter(({ isHolder }) => isHolder)) {
+  for (const { group, share } of hops.filter((hop) => holders.includes(hop.group.name))) {
     const nodes = meanOf((size) => group.nodes * (1 - pow(1 - share / group.nodes, size)));
     const cpu = (share * meanOf((size) => size) + nodes) * spec.message;
     walk(cpuOf(group, cpu), positionAt(later, group, { times, spread: EVENLY }));

@@ -4,14 +4,15 @@ import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
 import { OPEN_SESSION } from '../../../model/connections.js';
 import { demand } from '../../../model/demand.js';
+import type { SessionConnection } from '../../../model/policy.js';
 import { TXN } from '../../../model/transaction.js';
+import { holdersOf } from '../../../scenario/called-groups.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { policyOf } from '../../../sim/calls/defaults.js';
 import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { isActive, loadOf, rateOf } from '../../run/load.js';
 import { MEAN_AGE } from './connections.js';
 import { hottestOf, popularityOf } from './keys.js';
-import { sessionsOf } from './sessions.js';
 import type { System } from './system.js';
 import type { Visit } from './visit.js';
 
@@ -32,6 +33,10 @@ const TOLERANCE = 1e-7;
 
 export function startSources(scenario: Scenario, system: System): readonly Started[] {
   const load = loadOf(scenario);
+  // These come first, so that each pass knows where the sessions are when it meets a push.
+  const ofSessions = scenario.clients
+    .filter(({ sessions }) => sessions !== undefined)
+    .map((clients) => startSessions(clients, scenario, system, load?.peakAt));
   const ofClients = scenario.clients.flatMap((clients) => {
     const { name, count, target, placement, operations } = clients;
     if (clients.script !== undefined) return [];
@@ -76,9 +81,6 @@ export function startSources(scenario: Scenario, system: System): readonly Start
     .filter(({ model }) => model?.demand?.perSecond !== undefined)
     .map((from) => system.start({ from, keys, hottest: 1, peak: 1, mean: 1 }));
   const hasRate = ofClients.some(({ clients }) => !isListener(clients!));
-  const ofSessions = scenario.clients
-    .filter(({ sessions }) => sessions !== undefined)
-    .map((clients) => startSessions(clients, scenario, system, load?.peakAt));
   return [
     ...ofClients,
     ...ofSessions.map((root) => ({ root, share: 1, isScaled: !hasRate })),
@@ -93,16 +95,12 @@ const policyFor = (clients: ClientGroup) => ({
 });
 
 /** In a steady state, sessions connect only when they have reached `maxAge`. */
-function startSessions(
-  clients: ClientGroup,
-  { keyClasses }: Scenario,
-  system: System,
-  peakAt?: number,
-): Visit {
+function startSessions(clients: ClientGroup, scenario: Scenario, system: System, peakAt?: number): Visit {
   const { name, count: nodes, target, placement } = clients;
   const count = peakAt === undefined || peakAt < clients.until ? clients.sessions!.count : 0;
-  const keys = popularityOf(clients.keys, nodes, keyClasses);
-  const sessions = sessionsOf(clients, count, keys, system.member);
+  const keys = popularityOf(clients.keys, nodes, scenario.keyClasses);
+  const spec = clients.connection as SessionConnection;
+  const sessions = { spec, count, keys, target, holders: holdersOf(scenario, clients), hops: [] };
   const from = {
     name,
     nodes,
@@ -110,9 +108,11 @@ function startSessions(
     placement,
     calls: { [target]: { balance: { kind: 'random' } } },
   } as const;
-  const connects = (count * SECOND) / (MEAN_AGE * sessions.spec.maxAge);
+  const isRouted = (placement?.places.length ?? 1) > 1 && sessions.holders.length > 1;
+  const connects = (count * SECOND) / (MEAN_AGE * spec.maxAge);
   return system.start({ from, keys, hottest: hottestOf(keys), peak: 1, mean: 1, sessions }, [
     demand.times(connects, demand.call(target, { operation: OPEN_SESSION })),
+    isRouted && demand.ignores('that sessions in different places reach different groups', 'all'),
     clients.keys.only !== undefined && demand.ignores('which keys of a class have sessions', 'all'),
   ]);
 }

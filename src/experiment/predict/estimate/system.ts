@@ -308,6 +308,8 @@ export class System implements Surroundings {
     if (!isPooled(spec)) return 0;
     const from = at.visit.group;
     const usesOne = affinityOf(balance, from.nodes) !== undefined || endOf(spread) === 'primary';
+    if (balance.kind === 'sticky' && busiest?.affinity && group.nodes > 1 && times > 0)
+      this.ignore('that each connection of a sticky caller chooses a node', group.name, { resources: 'all' });
     const pools = from.nodes * (usesOne ? 1 : group.nodes);
     const rate = this.callRates.get(`${from.name} ${group.name}`) ?? 0;
     const server = positionAt(at, group, { times, spread, busiest });

@@ -21,8 +21,10 @@ export interface Sessions {
   readonly spec: SessionConnection;
   readonly count: number;
   readonly keys: Load['keys'];
-  /** The proxies and the groups that hold the sessions, each with the share of the sessions that reach it. */
-  readonly hops: readonly { readonly group: Member; readonly share: number; readonly isHolder: boolean }[];
+  readonly target: string;
+  readonly holders: readonly string[];
+  /** The proxies and holders, each with the share of the sessions that reach it. Every pass updates them. */
+  hops: readonly { readonly group: Member; readonly share: number }[];
 }
 
 /** One kind of request at one group. Amounts in `tally` are for one such request. */

@@ -61,11 +61,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const axis = search.axis ?? defaultAxis(source.file, scenario, load);
   const ofLoad = search.axis === undefined && load !== undefined;
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
-  const request = {
-    runs: RUNS_MAX,
-    ...search.request,
-    ...(search.axis === undefined && { goal: 'largest' as const }),
-  };
+  const request = { runs: RUNS_MAX, ...search.request, ...(!search.axis && { goal: 'largest' as const }) };
   const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
   let wasSpent = false;
   const isSpent = (tried: readonly TestedValue[]) => (wasSpent ||= exceedsBudget(tried, request));
