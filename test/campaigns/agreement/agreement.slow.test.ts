@@ -12,8 +12,8 @@ import { type Comparison, compare, type Reading, readingsOf } from './compare.js
 
 /** It has a log, consumers, a storage engine and a cost that is listed as ignored. */
 const SAMPLE = 'designs/metrics-pipeline.yaml: through a log';
-/** These systems have an outbox, consensus in three zones, and a schedule. */
-const numbers = effort([9, 13, 14], [...Array(100).keys()]);
+/** These systems have an outbox, consensus in three zones, handshakes with a schedule, slots, and pushes. */
+const numbers = effort([9, 13, 14, 15, 16], [...Array(100).keys()]);
 
 const runs = new Map<string, readonly Reading[]>();
 

@@ -15,7 +15,12 @@ import { CHAT, LISTENERS, POOLS } from '../connections.js';
 
 describe('limit', () => {
   test('without a rate, it searches the number of sessions, and confirms that the slots run out', async () => {
-    const request = { slo: ['mean(users.connected) > 99.9%'], precision: 0.03, confidence: 0.95, advice: true };
+    const request = {
+      slo: ['mean(users.connected) > 99.9%'],
+      precision: 0.03,
+      confidence: 0.95,
+      advice: true,
+    };
     const search = { source: sourceOfText(LISTENERS), fixed: [], axis: undefined, request };
     const { result } = (await runLimit(search, runnerOf()))!;
     expect(result.answer?.number).toBeGreaterThan(0.97 * 300);
@@ -67,15 +72,18 @@ describe('advice', () => {
 
   test('a caller is told to close its connections before the server does', async () => {
     const set = { 'nodes.api.connections.idle': '5s', 'clients.users.connection': 'tcp(idle=60s)' };
-    const settings = (await candidates(POOLS, set)).flatMap(({ steps }) => steps.flatMap((step) => step.settings));
+    const settings = (await candidates(POOLS, set)).flatMap(({ steps }) =>
+      steps.flatMap((step) => step.settings),
+    );
     expect(settings).toContainEqual({ path: 'clients.users.connection', value: 'tcp(idle=4s)' });
   });
 
   test('a drain that outlasts the grace period extends it', async () => {
     const drain = (await candidates(CHAT, ROLLOUT)).find(({ factor }) => factor.subject.includes('drain'))!;
+    // The grace period also covers the 5 s of preStop.
     const valuesFor = (period: string) =>
       drain.steps.find(({ settings }) => settings[0]!.value === period)?.settings.map(({ value }) => value);
-    expect(['20s', '60s'].map(valuesFor)).toEqual([['20s'], ['60s', '60s']]);
+    expect(['20s', '60s'].map(valuesFor)).toEqual([['20s'], ['60s', '65s']]);
   });
 
   test('listeners have only the changes of their connection, and each change of a connection is valid', async () => {

@@ -24,6 +24,12 @@ export interface Pooled {
   readonly outcome: Outcome;
 }
 
+/** The mean time in ns for which a call waits for a handshake, and the round trips that this adds to it. */
+export interface Handshakes {
+  readonly time: number;
+  readonly roundTrips: number;
+}
+
 /** A connection ends at random within the last tenth of `maxAge`. */
 export const MEAN_AGE = 0.95;
 /** Handshakes whose number is uncertain are listed if they could add this share to the time of a request. */
@@ -68,8 +74,8 @@ export function holdConnections(
 const slotsOf = ({ model, params, stated }: Member): number =>
   connectionLimit.of(model)?.(params) ?? stated!.connections?.max ?? Infinity;
 
-/** Tallies the connections of one call, and returns the mean time for which the call waits for a handshake. */
-export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandPosition): number {
+/** Tallies the connections of one call. */
+export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandPosition): Handshakes {
   const { spec, pools, rate, roundTrip, outcome } = pooled;
   const { group } = server.visit;
   const idle = Math.min(spec.idle, group.stated!.connections?.idle ?? Infinity);
@@ -89,14 +95,15 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
   });
   // With one round trip, the operating system answers before the process does its part.
   const handshake = spec.roundTrips * roundTrip + (spec.roundTrips > 1 ? atServer.time : 0) + atCaller.time;
+  const result = { time: opens * handshake, roundTrips: opens * spec.roundTrips };
   const inUse = (opens * handshake + outcome.time + roundTrip / 2) / SECOND / spec.streams;
   holdConnections(server, inUse, spec.memory, 'by requests');
-  if (neverReuses(spec) || server.times === 0) return opens * handshake;
+  if (neverReuses(spec) || server.times === 0) return result;
 
   const open = Math.max(spec.min, (1 - expired) * kept);
   holdConnections(server, Math.max(0, perCall(open, SECOND) - inUse), spec.memory, 'at any load');
   const inBurst = Math.max(1, Math.ceil(busy)) + BURST * Math.sqrt(busy);
-  if (inBurst <= spec.min) return opens * handshake;
+  if (inBurst <= spec.min) return result;
 
   const { system } = server;
   const limited = [
@@ -112,8 +119,10 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
     const resources = [CORES, CPU_LIMIT, 'threads'];
     const matters = (cpu: number) => most * cpu > SHARE_MAX * outcome.time;
     system.ignore(what, group.name, matters(spec.cpu) ? { resources } : undefined);
+    if (most * spec.roundTrips > SHARE_MAX)
+      for (const { name } of [group, caller.visit.group]) system.ignore(what, name, { prices: ['transfer'] });
     if (matters(handshake) && caller.visit.group.model)
       system.ignore(what, caller.visit.group.name, { resources: 'all', prices: ['execution'] });
   }
-  return opens * handshake;
+  return result;
 }

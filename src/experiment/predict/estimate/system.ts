@@ -26,7 +26,7 @@ import { hashOfKey } from '../../../sim/calls/balance.js';
 import { isPooled } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
-import { neverReuses, positionAt, walkPool } from './connections.js';
+import { type Handshakes, neverReuses, positionAt, walkPool } from './connections.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
 import { type End, endOf, type Path, pathBetween } from './network.js';
@@ -282,8 +282,12 @@ export class System implements Surroundings {
       this.gaps.push({ what: 'calls that time out, and their repetition', group: from.name, affects: 'all' });
     const slowest = this.delays?.slowest(to, Math.max(burst, totalOf(spread, to.nodes))) ?? 1;
     const handshake = this.connect(policy, { ...at, awaited }, callee, times, there + back);
+    if (handshake.roundTrips > 0) {
+      this.send(handshake.roundTrips * MESSAGE_BYTES, { ...at, awaited }, from, to, servers, route);
+      this.send(handshake.roundTrips * MESSAGE_BYTES, reply, to, from, at.spread, route);
+    }
     // A calling node stops waiting at its timeout and frees its resources. For clients, the full latency is reported.
-    const total = handshake + there + slowest * (from.model === undefined ? time : inTime) + back;
+    const total = handshake.time + there + slowest * (from.model === undefined ? time : inTime) + back;
     this.applyPolicy(policy, { ...at, times: at.times * totalOf(spread, to.nodes) }, to, total, awaited);
     const own = needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
     const required = policy.fallback.kind === 'none' ? merged([...own, ...needs], Math.max) : [];
@@ -297,15 +301,15 @@ export class System implements Surroundings {
     walkPush(node, source.sessions!, at);
   }
 
-  /** Tallies the connections of `times` calls, and returns the mean time for which one waits for a handshake. */
+  /** Tallies the connections of `times` calls. */
   private connect(
     { connection: spec, balance }: Policy,
     at: DemandPosition,
     { group, spread, busiest, outcome }: Visit,
     times: number,
     roundTrip: number,
-  ): number {
-    if (!isPooled(spec)) return 0;
+  ): Handshakes {
+    if (!isPooled(spec)) return { time: 0, roundTrips: 0 };
     const from = at.visit.group;
     const usesOne = affinityOf(balance, from.nodes) !== undefined || endOf(spread) === 'primary';
     if (balance.kind === 'sticky' && busiest?.affinity && group.nodes > 1 && times > 0)
