@@ -1,10 +1,12 @@
 /** The family `services`: services that are described by their steps. */
 import { defineFamily } from '../../src/plugin.js';
+import { connectionsChart } from './plugin/connections-chart.js';
 import { atLeastOncePerPeriod, atMostOncePerPeriod } from './plugin/per-period.js';
 import { products } from './plugin/products.js';
 import { admissionControl } from './plugin/proposals.js';
 import { scheduledRuns } from './plugin/scheduled-runs.js';
 import { scheduledRunsChart } from './plugin/scheduled-runs-chart.js';
+import { sessionsNote } from './plugin/sessions-note.js';
 import { service } from './service.js';
 
 export const services = defineFamily({
@@ -13,6 +15,7 @@ export const services = defineFamily({
   expectations: [atMostOncePerPeriod, atLeastOncePerPeriod],
   observers: [scheduledRuns],
   proposals: [admissionControl],
-  charts: [scheduledRunsChart],
+  notes: [sessionsNote],
+  charts: [scheduledRunsChart, connectionsChart],
   products,
 });

@@ -23,6 +23,7 @@ export interface Point {
 }
 
 export interface Line {
+  /** Its label, or the empty string for none. */
   readonly name: string;
   readonly color: string;
   /** Length of a window, in seconds. */
@@ -90,7 +91,9 @@ export const atTime = ({ time_s }: Pick<Point, 'time_s'>): string => `at ${secon
 
 /** Stacks the panels from top to bottom. Bounds are labelled on the right. Lines are too, if a panel has several. */
 export function windowPanels(data: Timed, span: Span, panels: readonly Panel[]): Spec {
-  const named = panels.map(({ lines, isNamed }) => (lines.length > 1 || isNamed ? lines : []));
+  const named = panels.map(({ lines, isNamed }) =>
+    lines.length > 1 || isNamed ? lines.filter(({ name }) => name !== '') : [],
+  );
   const labels = panels.flatMap(({ bounds = [] }) => bounds.map(boundLabel));
   const width = widthBefore([...named.flat().map(({ name }) => name), ...labels]);
   const vconcat = panels.map((panel, i) => {

@@ -1,47 +1,54 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Four gateways hold 5,000 connections each, and a frame takes 40 µs to send. A user has 50 online contacts on each gateway, so
-# a change of presence costs every gateway 2 ms. If 5,000 users reconnect within 5 s, each gateway needs 1,000/s × 2 ms = 2
-# cores, but it has only one. Messages then wait up to 5 s behind the backlog.
+# 20,000 users hold a WebSocket each, in rooms of 200. A deploy replaces the gateways one at a time, so every user reconnects. A
+# user who connects costs the database 4 ms, and the messages cost it 100/s × 2 ms = 0.2 of its 2 cores. It therefore has room
+# for 1.8 ÷ 4 ms = 450 connections a second.
 #
-# If updates are coalesced, a connection gets at most one frame every 2 s, however many contacts changed. Sending these frames
-# needs 5,000 × 40 µs ÷ 2 s = 0.1 cores, and collecting the changes needs another 0.05. The drawback is that presence updates
-# are about 2 s late.
+# A gateway that closes its 5,000 connections at once gives the database 5,000 ÷ 450/s = 11 s of work, and the messages of all
+# users wait behind it. Closing them over 20 s makes 250 a second, and the database is 60 % busy. Each user is then away for
+# about 1 s of the 110 s, and misses 1 % of the messages.
+#
+# Kubernetes does not wait for a pod that drains. Without `minReady`, all four gateways would drain together.
 #
 #     foretell sweep scenarios/designs/chat.yaml
-name: Chat with presence
-question: Do presence updates delay chat messages when a quarter of the users reconnect at once?
-duration: 20s
+#     foretell size scenarios/designs/chat.yaml --vary nodes.gateways.connections.drain=1s..20s
+#     foretell size scenarios/designs/chat.yaml --vary nodes.gateways.count=1..8
+name: Chat
+question: How many gateways does a chat need, and how slowly must they be deployed?
+duration: 110s
 nodes:
-  chat:
-    model: service
-    params: { operations: { send: [ call history.write, call gateways.deliver ] } }
-    calls: { gateways: { timeout: 30s } }
-  history: { model: database, params: { cores: 4, service: 2ms } }
-  presence:
-    model: service
-    params: { operations: { change: [ call every gateways ] } }
-    calls: { gateways: { timeout: 30s } }
+  lb: { model: traffic/load-balancer, params: { upstream: gateways, balance: least-connections, timeout: 30s } }
   gateways:
     model: service
     count: 4
+    connections: { max: 8000, drain: 20s }
+    lifecycle: { preStop: 1s }
     params:
       cores: 1 # an event loop
       operations:
-        deliver: [ compute 0.2ms ]
-        change:
-          - batch(size=5000, wait=2s): [ compute 50us per item, repeat 50: [ compute 4ms ] ] # 100 connections at a time
+        connect: [ compute 0.2ms, call history.read ] # checks the token, and loads the recent messages
+        send: [ compute 0.1ms, call history.write, push users via redis ]
+    calls: { history: { limit: pool(10), timeout: 30s } }
+    versions: { v2: {} }
+  history: { model: database, params: { cores: 2, service: { read: 4ms, write: 2ms } } }
+  redis: { model: caching/cache }
+  deploy:
+    model: releases/rollout
+    params: { group: gateways, version: v2, at: 5s, maxSurge: 1, maxUnavailable: 0, minReady: 20s }
 clients:
-  senders: { target: chat, arrivals: poisson(200/s), operations: { send: 100% }, keys: uniform(20k), timeout: 30s }
-  statuses: # changes of presence
-    target: presence
-    arrivals: profile(0s 20/s, 5s 20/s, 5s 1000/s, 10s 1000/s, 10s 20/s)
-    operations: { change: 100% }
-    timeout: 30s
+  users:
+    target: lb
+    sessions: 20k
+    like: socket.io
+    keys: uniform(100) # the room of each user
+    arrivals: poisson(100/s)
+    operations: { send: 100% }
+    timeout: 10s
 expect:
-  - p99(senders) < 250ms
-  - p99(statuses) < 3s
+  - p95(users.delivery) < 250ms
+  - p99(users.reconnect-time) < 3s
+  - mean(users.missed) < 2%
 sweep:
-  updates:
-    coalesced for 2 s: {}
-    sent on every change: { nodes.gateways.params.operations.change: [ compute 2ms ] }
+  connections:
+    closed over 20 s: {}
+    closed at once: { nodes.gateways.connections.drain: 0s }

@@ -17,11 +17,17 @@ export function killsText({ kills, killCount, memory }: PodUse): string {
   return `${first} In all, ${nodes} restart${kills.every(({ node }) => node === kills[0]!.node) ? 's' : ''} ${formatCount(killCount)} times${backOff}.`;
 }
 
-function causeText({ cause, requests, held_bytes, leaked_bytes, runtime }: Kill, limit: number): string {
+function causeText(
+  { cause, requests, held_bytes, leaked_bytes, connections, runtime }: Kill,
+  limit: number,
+): string {
   if (cause === 'defect') return 'crashes because of a defect of its version';
   const held = `holds ${formatCount(requests, 'request')} (${formatBytes(held_bytes)})`;
   const leaked = `has leaked ${formatBytes(leaked_bytes)}`;
-  const parts = [...(held_bytes > 0 ? [held] : []), ...(leaked_bytes > 0 ? [leaked] : [])];
+  const open = connections
+    ? [`has ${formatCount(connections.count, 'connection')} (${formatBytes(connections.bytes)})`]
+    : [];
+  const parts = [...open, ...(held_bytes > 0 ? [held] : []), ...(leaked_bytes > 0 ? [leaked] : [])];
   const what =
     cause === 'heap' ? 'crashes with a full heap' : `is killed at its limit of ${formatBytes(limit)}`;
   const facts = [

@@ -22,8 +22,8 @@ export const scalable = defineTrait<true>('scalable');
  * decides which versions they run. With `min`, which is the minimum when the run begins, the initial size of the group is
  * kept between `min` and `max`. `targets` lists what decides the size, so that an estimate can predict it. The model keeps
  * the mean of each metric over the group's nodes at or below its `value`: a share of the request for `cpu` and `memory`, a
- * share of the capacity of `resource` for `utilisation`, the requests at `resource` for `concurrency`, and requests per
- * second for `rate`. An entry `'other'` stands for any other rule.
+ * share of the capacity of `resource` for `utilisation`, the requests at `resource` for `concurrency`, requests per
+ * second for `rate`, and a number for `connections`. An entry `'other'` stands for any other rule.
  */
 export const resizes =
   defineTrait<
@@ -40,7 +40,7 @@ export const resizes =
           targets?: readonly (
             | 'other'
             | {
-                metric: 'cpu' | 'memory' | 'utilisation' | 'concurrency' | 'rate';
+                metric: 'cpu' | 'memory' | 'connections' | 'utilisation' | 'concurrency' | 'rate';
                 resource?: string | undefined;
                 value: number;
               }
@@ -186,6 +186,8 @@ export interface ControlPlane {
    */
   statusOf(node: NodeId): {
     readonly memory: number | undefined;
+    /** The connections and sessions that the node holds, or `undefined` if it is down. */
+    readonly connections: number | undefined;
     readonly restarts: number;
   };
   /**

@@ -201,7 +201,7 @@ const sessionFields = {
     min: 1,
     max: SESSIONS_MAX,
     about:
-      'The number of users who stay connected, as with WebSockets. Each session has one key from `keys`, and receives the messages that the step `push` sends to that key. When it connects, the server runs the steps of the operation `connect`, if it has any. Each operation under `arrivals` is sent by a random session, on its connection and with its key. The defaults are then `connection: websocket`, `reconnect: exponential(1s, 30s, jitter=50%)`, `balance: random` and `timeout: 10s`.',
+      'The number of users who stay connected, as with WebSockets. Each session has one key from `keys`, and receives the messages that the step `push` sends to that key. When it connects, the server runs the steps of the operation `connect`, if it has any. Each operation under `arrivals` is sent by a random session, on its connection and with its key. The defaults are then one key for each session, `connection: websocket`, `reconnect: exponential(1s, 30s, jitter=50%)`, `balance: random` and `timeout: 10s`.',
   }).optional(),
   rampUp: field({
     is: 'duration',

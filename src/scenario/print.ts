@@ -320,7 +320,7 @@ export function clientTree(
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),
     restarts: unless(amount(group.restarts ?? 0), 0),
-    keys: unless(printKeys(group.keys), 'uniform(10)'),
+    keys: unless(printKeys(group.keys), group.sessions ? '' : 'uniform(10)'),
     keyClass: group.keys.only?.name,
     object: unless(group.object, inferredObject(group)),
     ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),

@@ -1,7 +1,8 @@
 /** The changes that the built-in models declare refer to values and resources that exist. */
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { type AnyModel, change, type ParamSpec, withChanges } from '../../src/model/index.js';
+import { type AnyModel, change, withChanges } from '../../src/model/index.js';
+import type { ParamSpec } from '../../src/model/params.js';
 import { models } from '../support/small-scenario.js';
 
 /** Models create their meters during a run, so they do not list them. */

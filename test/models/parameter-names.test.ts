@@ -1,6 +1,7 @@
 /** A parameter name has one kind and one meaning in all built-in models. */
 import { expect, test } from 'vitest';
-import { count, delay, delays, duration, type ParamSpec } from '../../src/model/index.js';
+import { count, delay, delays, duration } from '../../src/model/index.js';
+import type { ParamSpec } from '../../src/model/params.js';
 import { models } from '../experiment/queues.js';
 
 type Described = { readonly name: string; readonly params: Readonly<Record<string, ParamSpec>> };

@@ -2,11 +2,13 @@
 import { wholeWindows, windowStep } from '../../../src/analysis/toolkit.js';
 import { formatRatio } from '../../../src/model/index.js';
 import {
+  allSteps,
   changeOf,
   durationNotation,
   type NodeGroup,
   type NoteWriter,
   type Scenario,
+  stepsOf,
 } from '../../../src/plugin.js';
 import { hasPlainRatio } from '../plain-ratio.js';
 import { trendOf, type Window } from './trend.js';
@@ -25,7 +27,9 @@ export const cacheNotes: NoteWriter = (scenario, { rows, series, crashed, prepar
   });
   const warnings = caches.flatMap(({ group, windows, start }) => {
     if (windows.every(({ count }) => count === 0))
-      return 'cachedOperations' in group.params && !crashed.has(group.name) ? unusedText(group) : [];
+      return 'cachedOperations' in group.params && !crashed.has(group.name) && !carriesPushes(scenario, group)
+        ? unusedText(group)
+        : [];
     if (isPlain(group)) return crashed.has(group.name) ? crashText(group) : [];
     const flaw = flawText(group, start);
     const trend = trendText(scenario, group, windows, start);
@@ -40,6 +44,11 @@ export const cacheNotes: NoteWriter = (scenario, { rows, series, crashed, prepar
 };
 
 const isPlain = ({ params }: NodeGroup): boolean => 'hitRatio' in params && hasPlainRatio(params);
+
+const carriesPushes = ({ nodes }: Scenario, { name }: NodeGroup): boolean =>
+  nodes
+    .flatMap(stepsOf)
+    .some(({ steps }) => [...allSteps(steps)].some((step) => 'via' in step && step.via === name));
 
 const unusedText = ({ name }: NodeGroup): string =>
   `The cache ${name} received no reads. If your reads have another name, declare it, as in operations: { view: read }`;

@@ -89,12 +89,12 @@ const definitions = {
   ),
   max: count(10, 'The largest size', { min: 1, max: SIZE_MAX }),
   metric: structured(
-    'The metric to scale on, or a list of them: `cpu(G)`, `memory(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `backlog(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. `cpu` is a share of `resources.requests.cpu`, or without a request of all cores of a node, or of one if they are unlimited. Machines are scaled by the requests of the nodes that need them',
+    'The metric to scale on, or a list of them: `cpu(G)`, `memory(G)`, `connections(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `backlog(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. `cpu` is a share of `resources.requests.cpu`, or without a request of all cores of a node, or of one if they are unlimited. Machines are scaled by the requests of the nodes that need them',
     (given) => given.items().map(readSignal),
     'metric, or a list of them',
   ),
   target: structured(
-    'The value at which to keep each metric, such as `60%` or `100/s`. The CPU, memory, utilisation, rate and concurrency of the scaled group are means over its nodes. Memory is a share of the request. For any other metric, `100 per node` divides it by the number of nodes, and `100` does not',
+    'The value at which to keep each metric, such as `60%` or `100/s`. The CPU, memory, connections, utilisation, rate and concurrency of the scaled group are means over its nodes. Memory is a share of the request. For any other metric, `100 per node` divides it by the number of nodes, and `100` does not',
     (given) => given.items().map(readTarget),
     'value of the metric, or a list of them',
   ),

@@ -65,7 +65,8 @@ export const beginWindow = (control: ControlPlane, signal: Signal): Window => ({
 export function endWindow(control: ControlPlane, signal: Signal, { from, totals, values }: Window): Sample {
   if (signal.kind === 'gauge')
     return { from, byNode: new Map(), value: undefined, ...control.gauge(signal.group, signal.part!) };
-  if (signal.kind === 'memory') return sampleMemory(control, signal.group, from);
+  if (signal.kind === 'memory' || signal.kind === 'connections')
+    return sampleStatus(control, signal.group, signal.kind, from);
   const length = control.now() - from;
   const startedLate = new Set(
     control
@@ -79,14 +80,19 @@ export function endWindow(control: ControlPlane, signal: Signal, { from, totals,
   return { from, byNode, value: ofGroup(control, signal, [...byNode.values()], values, length) };
 }
 
-/** Memory is read at the end of the window. A node that is down has no value. */
-function sampleMemory(control: ControlPlane, group: string, from: Instant): Sample {
+/** Memory and connections are read at the end of the window. A node that is down has no value. */
+function sampleStatus(
+  control: ControlPlane,
+  group: string,
+  kind: 'memory' | 'connections',
+  from: Instant,
+): Sample {
   const byNode = new Map<NodeId, number>();
   for (const node of control.nodesOf(group)) {
-    const { memory } = control.statusOf(node);
-    if (memory !== undefined) byNode.set(node, memory);
+    const value = control.statusOf(node)[kind];
+    if (value !== undefined) byNode.set(node, value);
   }
-  return { from, byNode, value: meanOf([...byNode.values()]) };
+  return { from, byNode, value: (kind === 'memory' ? meanOf : sumOf)([...byNode.values()]) };
 }
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);

@@ -11,6 +11,7 @@ export interface Signal {
   readonly kind:
     | 'cpu'
     | 'memory'
+    | 'connections'
     | 'utilisation'
     | 'rate'
     | 'concurrency'
@@ -38,6 +39,7 @@ export interface Target {
 const NAMES = [
   'cpu',
   'memory',
+  'connections',
   'utilisation',
   'rate',
   'concurrency',
@@ -77,10 +79,11 @@ export function readSignal(given: Given): Signal {
     };
   }
   const gauge = group.gauges[name];
-  if (name !== 'rate' && name !== 'availability' && gauge === undefined)
+  if (name !== 'rate' && name !== 'availability' && name !== 'connections' && gauge === undefined)
     return given.failChoice(`a metric of ${of}`, name, [...NAMES, ...Object.keys(group.gauges)]);
   if (part !== undefined) return given.fail(`a whole group, as in ${name}(${of})`);
   if (gauge !== undefined) return { ...base, kind: 'gauge', part: name, unit: gauge.kind };
+  if (name === 'connections') return { ...base, kind: name, unit: 'count' };
   return name === 'rate'
     ? { ...base, kind: name, unit: 'rate' }
     : { ...base, kind: 'availability', unit: 'ratio' };
@@ -154,7 +157,7 @@ export const UNIT_EXAMPLES: Readonly<Record<Unit, string>> = {
 export const outlastsNodes = ({ kind, group }: Signal, scaled: string): boolean =>
   group !== scaled || kind === 'machines' || kind === 'gauge';
 
-export const OF_EACH_NODE = ['cpu', 'memory', 'utilisation', 'rate', 'concurrency'] as const;
+export const OF_EACH_NODE = ['cpu', 'memory', 'connections', 'utilisation', 'rate', 'concurrency'] as const;
 
 /**
  * Whether the metric has a value for each node of the scaled group. The autoscaler then uses the mean of these values.

@@ -15,4 +15,18 @@ export const products: readonly Product[] = [
     cores: 2
     operations: [ compute 4ms, wait 10ms ]`,
   },
+  {
+    names: ['websocket', 'socket.io', 'sse'],
+    model: 'service',
+    about:
+      'Gateways that hold the connections of users. Give the client group `sessions: 20k`, and send messages to them with the step `push users via redis`. See docs/how-to/connections.md and scenarios/designs/chat.yaml.',
+    approximation:
+      'The default costs are those of ws and socket.io on Node.js. For other servers or protocols, set the arguments of the client group’s `connection`.',
+    snippet: `gateways:
+  model: service
+  count: 4
+  params:
+    cores: 1
+    operations: { connect: [ compute 0.2ms ], other: [ compute 0.1ms ] }`,
+  },
 ];

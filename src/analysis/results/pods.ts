@@ -12,6 +12,10 @@ const kill = record('The end of a process.', {
   requests: count('The requests, records and jobs that it held. They are counted only if they use memory.'),
   held_bytes: number('The memory of these.'),
   leaked_bytes: number('The memory that it had leaked.'),
+  connections: record('Present if it held connections.', {
+    count: count('Their number, including sessions.'),
+    bytes: number('Their memory.'),
+  }).exactOptional(),
   runtime: record('Present if it collects garbage and exceeded its memory limit.', {
     heap_bytes: number('Its resident heap, including garbage.'),
     overhead_bytes: number('The memory of its runtime outside the heap.'),

@@ -11,6 +11,7 @@ import type { Chain } from '../../analysis/results/chain.js';
 import type { Failure, OutageRow, Result, RunDetail } from '../../analysis/results/result.js';
 import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { CONNECTIONS_SERIES } from '../../sim/sessions/spec.js';
 import { type Flags, runCommand } from '../run/seeds.js';
 import { evidenceOf } from './detail/failure.js';
 import { leftBy } from './detail/lasting-effects.js';
@@ -51,7 +52,10 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
   const { steps: chain = [], expectation = failure?.expectation } = options.chain ?? {};
   const chained = <F extends Failure>(each: F): F =>
     chain.length > 0 && each.expectation === expectation ? { ...each, chain } : each;
-  const tracked = seriesRows(record);
+  const tracked = seriesRows({
+    ...record,
+    series: record.series.filter(({ series }) => series !== CONNECTIONS_SERIES),
+  });
   return {
     seed: record.seed,
     why: options.why,

@@ -146,7 +146,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const counters = countersOf(world);
   const { pods, resources, pauses } = recordPods(world, options.seed);
   world.stations.endMeasuring();
-  awaitResponses(scenario, { driver, clients: [...clients, ...pushesIn(world)], stations });
+  awaitResponses(scenario, { driver, clients, stations, sessions: world.work.sessions && sessionsOf(world) });
   const contents = driver.finish();
   endMonitors(world);
   const deployments = control.records();
@@ -186,8 +186,6 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   };
   return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
 }
-
-const pushesIn = (world: World) => (world.work.sessions === undefined ? [] : [sessionsOf(world).pushes]);
 
 function deploy(world: World, scenario: Scenario, models: Models): Control {
   const control = new Control(world);

@@ -12,12 +12,21 @@ import { reportNoEffect } from './no-effect.js';
 
 type ClientSection = Section<AllFields['client']>;
 
-const has = (node: Node, name: string): boolean =>
-  node.kind === 'map' && node.entries.some(({ key }) => key === name);
-
-/** Returns the fields of this client group. Sessions need no `arrivals`, because they may only receive messages. */
-export const withSessions = <F extends AllFields['client']>(node: Node, fields: F): F =>
-  has(node, 'sessions') ? { ...fields, arrivals: fields.arrivals.prefault('trace([0s])') } : fields;
+/**
+ * Returns the fields of this client group. Sessions need no `arrivals`, because they may only receive messages. By
+ * default each has a key of its own.
+ */
+export function withSessions<F extends AllFields['client']>(node: Node, fields: F): F {
+  const sessions =
+    node.kind === 'map' ? node.entries.find(({ key }) => key === 'sessions')?.value : undefined;
+  if (sessions === undefined) return fields;
+  const count = sessions.kind === 'scalar' ? fields.sessions.safeParse(sessions.value).data : undefined;
+  return {
+    ...fields,
+    arrivals: fields.arrivals.prefault('trace([0s])'),
+    keys: fields.keys.prefault(`uniform(${count ?? 1})`),
+  };
+}
 
 /** Whether the group has sessions that send no operations. */
 export const onlyListens = ({ node }: Pick<ClientSection, 'node'>): boolean =>
@@ -77,11 +86,7 @@ export function checkSessions(
       'divide their number by the think time, as in poisson(500/s)',
     );
   if (values.keys?.kind === 'own')
-    report(
-      'keys',
-      'keys that pushes can name',
-      `for one key per session, write keys: uniform(${values.sessions})`,
-    );
+    report('keys', 'keys that pushes can name', 'without keys, each session has its own');
   if (onlyListens(section))
     for (const key of NOT_WHEN_LISTENING)
       reportNoEffect(context, node(key), join(path, key), {

@@ -183,9 +183,10 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   statusOf(node: NodeId) {
-    const { memory, mode, group } = this.world.nodes[node]!;
+    const { memory, listener, mode, group } = this.world.nodes[node]!;
     const restarts = group.restarts?.countOf(node) ?? 0;
-    return { memory: mode === 'down' ? undefined : memory?.used(), restarts };
+    if (mode === 'down') return { memory: undefined, connections: undefined, restarts };
+    return { memory: memory?.used(), connections: listener?.count ?? 0, restarts };
   }
 
   outcomes() {

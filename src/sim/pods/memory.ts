@@ -156,11 +156,12 @@ export class Memory implements NodeMemory {
       requests: held_bytes > 0 ? requests : 0,
       held_bytes,
       leaked_bytes: Math.round(this.leaked),
+      ...(this.connections.bytes > 0 && { connections: this.connections }),
       ...(cause === 'limit' &&
         this.settings.heapLimit < Infinity && {
           runtime: {
             heap_bytes: Math.round(this.used() - this.overhead),
-            overhead_bytes: Math.round(this.overhead),
+            overhead_bytes: Math.round(this.overhead - this.connections.bytes),
           },
         }),
     };

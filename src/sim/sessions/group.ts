@@ -48,10 +48,13 @@ export class SessionGroup {
   private readonly clients: readonly Node[];
   /** For each client, the edge on which its sessions connect. */
   private readonly edges: readonly Edge[];
+  private readonly policy: Partial<Policy>;
   private readonly meta: Meta;
   private readonly random: { uniform: Stream };
   /** The backoff of each session whose last attempt to connect has failed. */
   private readonly backoffs = new Map<number, Pauses>();
+  /** The sessions for which the end of the run waits. */
+  private awaited: { readonly sessions: Set<number>; readonly ended: () => void } | undefined = undefined;
   private readonly connects: number;
   private readonly steps: number;
   /** The sessions that have begun and not ended, and those of them whose connection works. */
@@ -80,7 +83,8 @@ export class SessionGroup {
     this.clients = mapped(nodes.members, (id) => world.nodes[id]!);
     // A copy of the members separates these edges from those of the operations.
     const members = [...world.groups.get(target)!.members];
-    this.edges = mapped(this.clients, (node) => callers.edge(node, members, connectPolicy(group), true));
+    this.policy = connectPolicy(group);
+    this.edges = mapped(this.clients, (node) => callers.edge(node, members, this.policy, true));
     world.measures.declare(name, SESSION_MEASURES);
     const note = (key: keyof typeof SESSION_MEASURES) => world.measures.inBulk(name, key);
     this.measures = {
@@ -195,7 +199,7 @@ export class SessionGroup {
       acceptedAt: 0,
     };
     node.ctx.count('attempts to connect');
-    world.callers.calls.call(this.edges[client]!, connecting, this.responseHandler);
+    world.callers.calls.call(this.edges[client]!, connecting, this.responseHandler, this.policy);
   }
 
   /** A node has received a request to connect. Records its path, unless a caller on the way has given up. */
@@ -241,6 +245,7 @@ export class SessionGroup {
     if (spec.maxAge < Infinity)
       this.expireAfter(session, spec.maxAge * (1 - AGE_SPREAD * this.random.uniform()));
     this.transport.connected(session, route);
+    if (this.awaited?.sessions.delete(session)) this.awaited.ended();
   }
 
   /** Schedules the next attempt. The round trips before its request are waited for, and not sent. */
@@ -330,7 +335,7 @@ export class SessionGroup {
   watch(): void {
     const { routes } = this;
     for (const route of routes.active) {
-      if (routes.isSilent(route)) this.silence(route);
+      if (route.members.length > 0 && routes.isSilent(route)) this.silence(route);
       else if (route.isDead) this.dropAll(route, 0);
       else if (!route.isWorking) {
         route.silentSince = Infinity;
@@ -376,14 +381,29 @@ export class SessionGroup {
     this.presentArea = this.workingArea = 0;
   }
 
+  /** Returns the number of sessions that are trying to reconnect, and calls `ended` when each of them has. */
+  close(ended: () => void): number {
+    const { table, world, group } = this;
+    const sessions = new Set<number>();
+    for (let session = 0; session < table.count && group.reconnect.kind !== 'none'; session++)
+      if (this.lostAt(session) < world.measures.timing!.duration) sessions.add(session);
+    this.awaited = { sessions, ended };
+    return sessions.size;
+  }
+
+  /** When the connection of a session stopped working. It is not finite if it works, or if the session never had one. */
+  private lostAt(session: number): Instant {
+    if (this.table.route[session] === DISCONNECTED) return this.table.since[session]!;
+    return this.routeOf(session)?.silentSince ?? Infinity;
+  }
+
   /** Records the sessions that have not reconnected by the end of the run. */
   finish(): void {
     const { table, world } = this;
     for (let session = 0; session < table.count; session++) {
-      const route = this.routeOf(session);
-      const lostAt = table.route[session] === DISCONNECTED ? table.since[session]! : route?.silentSince;
-      if (lostAt === undefined || !Number.isFinite(lostAt)) continue;
-      const isOver = this.group.reconnect.kind === 'none' && route === undefined;
+      const lostAt = this.lostAt(session);
+      if (!Number.isFinite(lostAt)) continue;
+      const isOver = this.group.reconnect.kind === 'none' && table.route[session] === DISCONNECTED;
       this.measures.reconnected(lostAt, isOver ? Infinity : world.kernel.now - lostAt, 1, !isOver);
     }
   }

@@ -201,8 +201,10 @@ export class Pushes {
 
   /** Ends the measured period. Returns the number of messages that are being delivered, and calls `ended` for each. */
   close(ended: () => void): number {
-    this.awaited = { all: new Set(this.delivering), ended };
-    return this.delivering.size;
+    const { duration } = this.world.measures.timing!;
+    const all = new Set([...this.delivering].filter(({ since }) => since < duration));
+    this.awaited = { all, ended };
+    return all.size;
   }
 
   /** Records the messages that have not reached their receivers by the end of the run. */

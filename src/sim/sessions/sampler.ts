@@ -1,15 +1,18 @@
 /** Samples the connections of nodes and the state of sessions. Its events do not depend on how many there are. */
+import { sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Listener } from '../world/listener.js';
 import { track } from '../world/track.js';
 import type { World } from '../world/world.js';
 import type { Sessions } from './sessions.js';
-import { OPEN_CONNECTIONS } from './spec.js';
+import { CONNECTIONS_SERIES, OPEN_CONNECTIONS } from './spec.js';
 
 /** A run has about this many samples. The interval also limits how late a silent connection is seen. */
 const SAMPLES = 3000;
 const INTERVAL_MIN = 100 * MILLISECOND;
 const INTERVAL_MAX = SECOND;
+/** The series of all nodes together have at most this many points. */
+const POINTS_MAX = 100_000;
 
 /** Starts sampling, if the run has sessions or a group has the measure `open-connections`. */
 export function sampleConnections(world: World): void {
@@ -21,6 +24,8 @@ export function sampleConnections(world: World): void {
   if (measured.length + groups.length === 0) return;
   const steps = Math.ceil(measures.timing!.duration / SAMPLES / INTERVAL_MIN);
   const interval = Math.min(INTERVAL_MAX, steps * INTERVAL_MIN);
+  const tracked = sumOf(measured, ({ members }) => members.length) * (measures.timing!.duration / interval);
+  const trackEvery = Math.ceil(tracked / POINTS_MAX) * interval;
   const event = kernel.handler(() => {
     const from = kernel.now - interval;
     for (const group of groups) {
@@ -33,7 +38,8 @@ export function sampleConnections(world: World): void {
         const peak = (listener as Listener | undefined)?.takePeak() ?? 0;
         if (mode === 'down' && peak === 0) continue;
         note(from, peak, 1);
-        if (mode !== 'down') track(world, id, 'connections', listener?.count ?? 0);
+        if (mode !== 'down' && from % trackEvery === 0)
+          track(world, id, CONNECTIONS_SERIES, listener?.count ?? 0);
       }
     kernel.post(kernel.now + interval, event, 0, 0, undefined);
   });

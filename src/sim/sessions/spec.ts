@@ -42,6 +42,9 @@ export const SESSION_MEASURES = {
 /** The measure of a node group that holds connections. Each value is the highest number at one node in a short interval. */
 export const OPEN_CONNECTIONS = 'open-connections';
 
+/** The series in which such a node tracks its connections. It has a chart of its own. */
+export const CONNECTIONS_SERIES = 'connections';
+
 export const CONNECTION_MEASURES: MeasuresSpec = {
   [OPEN_CONNECTIONS]: overTime(count('open connections per node')),
 };

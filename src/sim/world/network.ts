@@ -156,10 +156,13 @@ export class Network {
     } else this.pass(from, to, message);
   }
 
-  /** Whether a fault blocks all messages from one node to another. */
+  /** Whether a fault blocks all messages from one node to another. If so, it has affected a message that is not sent. */
   isBlocked(from: NodeId, to: NodeId): boolean {
     const { rules } = this;
-    return rules.length > 0 && rules.some((rule) => rule.action !== 'copy' && rule.blocks(from, to));
+    if (rules.length === 0) return false;
+    const rule = rules.find((each) => each.action !== 'copy' && each.blocks(from, to));
+    if (rule !== undefined) rule.affected++;
+    return rule !== undefined;
   }
 
   /** Draws the time that a message would take, for one that is not sent. Loss and bandwidth do not apply to it. */

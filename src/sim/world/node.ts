@@ -90,7 +90,7 @@ export interface GroupRestarts {
   kill(
     node: Node,
     cause: Kill['cause'],
-    memory?: Pick<Kill, 'requests' | 'held_bytes' | 'leaked_bytes' | 'runtime'>,
+    memory?: Pick<Kill, 'requests' | 'held_bytes' | 'leaked_bytes' | 'connections' | 'runtime'>,
   ): void;
   /** Counts a process that has ended itself. `kill` includes this. */
   count(node: Node): void;

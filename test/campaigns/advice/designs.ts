@@ -16,9 +16,9 @@ export const FAILURES: Readonly<Record<string, Readonly<Record<string, Overrides
     },
   },
   chat: {
-    'slow history': { 'nodes.history.params.service': '22ms' },
-    'few presence threads': { 'nodes.presence.params.threads': '500' },
-    'timeout within the batch window': { 'nodes.presence.calls.gateways.timeout': '1s' },
+    'no drain': { 'nodes.gateways.connections.drain': '0s' },
+    'slow history': { 'nodes.history.params.service.read': '9ms' },
+    'few slots': { 'nodes.gateways.connections.max': '4500' },
   },
   checkout: {
     'few threads': { 'nodes.shop.params.threads': '4' },

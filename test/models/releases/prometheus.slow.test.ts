@@ -151,7 +151,7 @@ function shareSeen(life: number, age: number, labels: 'same' | 'new'): number | 
     isUp: () => true,
     versionOf: () => 'v1',
     incarnationOf: () => pod,
-    statusOf: () => ({ memory: undefined, restarts: 0 }),
+    statusOf: () => ({ memory: undefined, connections: 0, restarts: 0 }),
     deployment: () => ({ instances: () => [{ node, createdAt: labels === 'new' ? pod : 0 }] }) as never,
     onResponse(_, listener) {
       respond = listener;

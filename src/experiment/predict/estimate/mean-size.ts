@@ -61,6 +61,8 @@ function nodesAt(target: Target, member: Member, { visits, rate }: MeanLoad): nu
       const request = requestsOf(stated).cpu ?? (cores < Infinity ? cores : 1);
       return sizeFor(find(CPU_LIMIT) ?? find(CORES), () => value * request);
     }
+    case 'connections':
+      return undefined;
     case 'memory':
       // A garbage collector keeps more memory resident than is live.
       return stated.runtime?.gc === undefined

@@ -7,6 +7,7 @@ import type { StationRecorders } from '../../../analysis/metrics/station/recorde
 import type { ContentsRecord } from '../../../analysis/run-record.js';
 import { END_OF_TIME, type Instant, SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { Sessions } from '../../../sim/sessions/sessions.js';
 import type { Clients } from '../../../sim/workload/clients.js';
 import { createCheckpoints } from '../../../sim/world/contents.js';
 import type { World } from '../../../sim/world/world.js';
@@ -26,7 +27,7 @@ const STEP_WITH_PROGRAMS = 10 * SECOND;
 
 /** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
 const WAIT_MAX = 10;
-/** After all operations have ended, the run waits for customers at stations until this multiple of the duration. */
+/** After all operations have ended, the run waits for stations and for sessions that reconnect until this multiple of the duration. */
 const WAIT_MAX_WITH_STATIONS = 2;
 
 /**
@@ -39,10 +40,12 @@ export function awaitResponses(
   {
     driver,
     clients,
+    sessions,
     stations,
   }: {
     readonly driver: RunDriver;
-    readonly clients: readonly Pick<Clients, 'close'>[];
+    readonly clients: readonly Clients[];
+    readonly sessions: Sessions | undefined;
     readonly stations: StationRecorders;
   },
 ): void {
@@ -55,6 +58,10 @@ export function awaitResponses(
     if (open > 0) driver.runTo(Math.min(limit * duration, END_OF_TIME));
   };
   wait(WAIT_MAX, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
+  if (sessions !== undefined) wait(WAIT_MAX, (ended) => sessions.pushes.close(ended));
+  for (const [name, group] of sessions?.groups ?? [])
+    if (needsOf(scenario).measures.get(name)?.includes('reconnect-time'))
+      wait(WAIT_MAX_WITH_STATIONS, (ended) => group.close(ended));
   if (groups.length === 0) wait(WAIT_MAX, stations.close);
   else wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
 }
