@@ -250,7 +250,7 @@ export class Control implements ControlPlane, DeploymentPort {
 
 /** Tells listeners about the responses of one group, with their latencies. */
 class ResponseListeners implements Responses {
-  /** Receives each request that a crash has left without a response. */
+  /** Receives each request that a crash or a reset has left without a response. */
   readonly onLost: ((node: NodeId) => void)[] = [];
   private listeners: { readonly listener: ResponseListener; readonly isAlive: () => boolean }[] = [];
   private readonly open = new Arrivals();
@@ -276,8 +276,11 @@ class ResponseListeners implements Responses {
       if (isAlive()) listener(node, operation, status, latency);
   }
 
+  lost(node: NodeId): void {
+    for (const listener of this.onLost) listener(node);
+  }
+
   crashed(node: NodeId): void {
-    for (let lost = this.open.clear(node); lost > 0; lost--)
-      for (const listener of this.onLost) listener(node);
+    for (let left = this.open.clear(node); left > 0; left--) this.lost(node);
   }
 }

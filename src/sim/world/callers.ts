@@ -334,6 +334,7 @@ export class Callers {
     if (failure.kind !== 'refused' && failure.kind !== 'reset')
       this.world.work.responded(node, request, 'fail');
     else this.world.work.held?.release(id);
+    if (failure.kind === 'reset') this.world.work.wasReset(node, request);
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
     const refusal = {

@@ -85,7 +85,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.processes = undefined;
   node.held = undefined;
   node.memory?.stop();
-  world.work.held?.crashed(node);
+  world.work.crashed(node);
   world.pipes?.crashed(node);
   world.programs?.crashed(node);
   world.callers.crash(node);

@@ -105,6 +105,8 @@ export interface Responses {
   responded(node: NodeId, request: Request, status: Reply['status'], count: number): void;
   /** An operation of a client has ended. */
   ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void;
+  /** A request has failed without a response of the node. */
+  lost(node: NodeId): void;
   crashed(node: NodeId): void;
 }
 

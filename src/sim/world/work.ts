@@ -29,6 +29,8 @@ export class Work {
   sessions: SessionHooks | undefined = undefined;
   /** If set, counts the outcomes of the work for which no client waits: deliveries, records and scheduled jobs. */
   unawaited: { ended: number; failed: number } | undefined = undefined;
+  /** Such work that is in progress, by its id. */
+  private readonly open = new Map<number, { readonly node: Node; readonly count: number }>();
   /** The work whose result a fault replaces by a reset, with that fault's error. */
   private readonly reset = new WeakMap<Request, string>();
 
@@ -37,6 +39,7 @@ export class Work {
   /** A request from the network reaches its handler. */
   received(node: Node, request: Request): void {
     this.world.observers?.received(node, request);
+    if (this.isCountedDelivery(node, request)) this.open.set(request.id, { node, count: 1 });
     this.began(node, request, 1);
   }
 
@@ -48,6 +51,7 @@ export class Work {
     this.world.observers?.beganOwn(node, request);
     this.world.lineage?.beganOwn(node, request);
     this.own?.began(node, request);
+    if (this.unawaited !== undefined) this.open.set(request.id, { node, count: request.items ?? 1 });
     this.began(node, request, request.items ?? 1);
     if (by === undefined) return undefined;
     if (by.failure.kind !== 'reset') return { ok: false, status: 'failed', error: by.error };
@@ -64,7 +68,7 @@ export class Work {
     const status = outcomeOf(request, result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status);
     node.group.responses?.responded(node.id, request, status, request.items ?? 1);
     if (status !== 'fail') node.gc?.ended(request.items ?? 1);
-    this.countUnawaited(status, request.items ?? 1);
+    this.countUnawaited(request.id, status, request.items ?? 1);
     this.own?.ended(request, isSuccess(status));
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
@@ -76,18 +80,37 @@ export class Work {
   /** The node sends the response to a request, or a fault sends an error in its place. */
   responded(node: Node, request: Request, response: Reply['status']): void {
     const status = outcomeOf(request, response);
-    const { responses, model } = node.group;
+    const { responses } = node.group;
     this.held?.release(request.id);
     if (this.sessions !== undefined && status === 'ok') this.sessions.responded(node, request);
     if (node.gc !== undefined && status !== 'fail') node.gc.ended(1);
-    if (this.unawaited !== undefined && isDelivery(request) && enqueues.of(model) !== true)
-      this.countUnawaited(status, 1);
+    if (this.isCountedDelivery(node, request)) this.countUnawaited(request.id, status, 1);
     if (responses !== undefined && request.kind === 'request')
       responses.responded(node.id, request, status, 1);
   }
 
-  private countUnawaited(status: Reply['status'], count: number): void {
-    if (this.unawaited === undefined || status === 'redirect') return;
+  /** The node resets the connection of a request that has not reached its handler. */
+  wasReset(node: Node, request: Request): void {
+    if (request.kind !== 'request') return;
+    if (this.isCountedDelivery(node, request)) this.countUnawaited(request.id, 'unknown', 1);
+    node.group.responses?.lost(node.id);
+  }
+
+  /** The process of a node has ended, for whatever reason. All work that it had in progress has failed. */
+  crashed(node: Node): void {
+    this.held?.crashed(node);
+    for (const [id, each] of this.open)
+      if (each.node === node) this.countUnawaited(id, 'unknown', each.count);
+  }
+
+  private isCountedDelivery({ group }: Node, request: Request): boolean {
+    return this.unawaited !== undefined && isDelivery(request) && enqueues.of(group.model) !== true;
+  }
+
+  private countUnawaited(id: number, status: Reply['status'], count: number): void {
+    if (this.unawaited === undefined) return;
+    this.open.delete(id);
+    if (status === 'redirect') return;
     this.unawaited.ended += count;
     if (!isSuccess(status)) this.unawaited.failed += count;
   }
