@@ -111,12 +111,15 @@ export const serve = (request: Request, ctx: Ctx, caller?: Caller): Process =>
 
 const NO_THREAD = { ok: false, status: 'failed', error: 'no thread is free' } as const;
 
-/** Runs the steps for work that the node has begun itself, such as a record or a scheduled job, on a thread. */
-export function* perform(request: Request, ctx: Ctx): Process<CallResult> {
+/**
+ * Runs the steps for work that the node has begun itself, such as a record or a scheduled job, on a thread. The latency
+ * and the throughput of the group are those of its threads, unless the work already holds a resource that `isMeasured`.
+ */
+export function* perform(request: Request, ctx: Ctx, isMeasured = false): Process<CallResult> {
   const { operations, threads }: Params = ctx.params;
   const failure = ctx.begin(request);
   if (failure !== undefined) return ctx.end(request, failure);
-  const thread = threads === Infinity ? 0 : yield* ctx.acquire('threads');
+  const thread = isMeasured && threads === Infinity ? 0 : yield* ctx.acquire('threads');
   const result = thread === undefined ? NO_THREAD : yield* operations(request, ctx);
   if (thread) ctx.release('threads', thread, 'finished');
   return ctx.end(request, result);

@@ -52,7 +52,7 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
   ctx.emit(handled, { broker: log[0]!, request });
   const handler = (yield* ctx.acquire('handlers'))!;
   const since = ctx.controlPlane().now();
-  const result = yield* perform(request, ctx);
+  const result = yield* perform(request, ctx, true);
   ctx.release('handlers', handler, 'finished');
   lane.progress.occupied(ctx.controlPlane().now() - since);
   ctx.emit(handled, { broker: log[0]!, request, result });
