@@ -56,7 +56,7 @@ export function estimateText(
     ['Requests at each group', reached.map(requestLine)],
     [
       'Utilisation (rate × time per request) of a group, or its busiest node or key',
-      resources.filter((each, i) => i < ROWS_MIN || each.utilisation >= NEGLIGIBLE).map(resourceLine),
+      listedResources(resources).map(resourceLine),
     ],
     [
       `Nodes needed for a utilisation of ${percent(assumed.utilisation)}, without spares or replicas`,
@@ -123,6 +123,18 @@ function omittedLines({ omitted }: EstimateResult, width: number): readonly stri
     );
   });
   return ['Not estimated within 10 %:', ...lines];
+}
+
+/**
+ * Keeps the order in which the resources saturate, but lets a truncated list omit the least busy ones. A resource that
+ * only scheduled jobs use never saturates as the load grows, however busy it is.
+ */
+function listedResources(all: readonly EstimatedResource[]): readonly EstimatedResource[] {
+  const listed = all.filter((each, i) => i < ROWS_MIN || each.utilisation >= NEGLIGIBLE);
+  if (listed.length <= ROWS_MAX + 1) return listed;
+  const byUse = listed.slice(1).sort((a, b) => b.utilisation - a.utilisation);
+  const omitted = byUse.slice(ROWS_MAX - 1);
+  return [...listed.filter((each) => !omitted.includes(each)), ...omitted];
 }
 
 function aligned(lines: readonly Line[], width: number): readonly string[] {
