@@ -3,6 +3,7 @@
  *
  * The same code serves single runs and merged metrics, so that their values are comparable.
  */
+import { greatest } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import { formatCount, formatQuantile, formatRatio } from '../format.js';
 import {
@@ -28,6 +29,7 @@ import {
   succeededOf,
   timeOf,
 } from './metrics.js';
+import { utilisationOf } from './resource.js';
 import { ALL_MOMENTS, imbalanceOf, stationKey } from './station.js';
 
 export type Measure =
@@ -87,7 +89,25 @@ export interface MetricSubject {
   /** The operation name, or `undefined` for all operations. For a resource, this is the job class. */
   readonly operation: string | undefined;
   readonly during: Share;
-  readonly station: { readonly resource: string; readonly statistic: 'wait' | 'sojourn' } | undefined;
+  /** With `among`, a utilisation is that of the busiest of these resources. */
+  readonly station:
+    | {
+        readonly resource: string;
+        readonly statistic: 'wait' | 'sojourn';
+        readonly among?: readonly string[];
+      }
+    | undefined;
+}
+
+/** Returns the same subject for the one resource that decides it. */
+export function busiestOf<S extends MetricSubject>(metrics: Metrics, what: S): S {
+  if (what.station?.among === undefined) return what;
+  const { among, statistic } = what.station;
+  const resource = greatest(among, (name) => {
+    const measured = measureStation(metrics, what, { resource: name, statistic });
+    return measured.kind === 'measured' ? measured.value : -1;
+  })!;
+  return { ...what, station: { resource, statistic } };
 }
 
 /** The p99 latency of all operations of a client group. */
@@ -101,7 +121,10 @@ export const p99Of = (of: string): MetricSubject => ({
 
 export function measure(metrics: Metrics, what: MetricSubject): Measure {
   if (what.station !== undefined)
-    return ifItExists(measureStation(metrics, what, what.station), momentsOf(metrics, what));
+    return ifItExists(
+      measureStation(metrics, what, busiestOf(metrics, what).station!),
+      momentsOf(metrics, what),
+    );
   const stats = statsOf(metrics, what.of, what.operation, what.during);
   return measureStats(stats, timeOf(metrics, what.during, what.of), what, momentsOf(metrics, what));
 }
@@ -209,6 +232,9 @@ function measureStation(
   { resource, statistic: metric }: StationOf,
 ): Measure {
   const station = metrics.stations.get(stationKey(what.of, resource));
+  const meter = metrics.meters.get(stationKey(what.of, resource));
+  if (station === undefined && meter?.time && what.metric.kind === 'utilisation')
+    return exact(utilisationOf(meter) ?? 0, meter.offered, undefined);
   const noCustomers = `no request reached ${nameOf(what)}`;
   const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
   if (station === undefined || visits === undefined || station.time === 0)

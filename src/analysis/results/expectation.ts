@@ -27,6 +27,9 @@ export const metric = record('The metric that an expectation bounds, over all ru
   maximum: flag(
     'Whether the metric is the worst case within a run. If so, the value is the mean over the runs. For a safety property such as staleness, it is the worst value of all runs.',
   ),
+  resource: text(
+    'The busiest resource, if a bound on utilisation names none and could mean several.',
+  ).exactOptional(),
   isRough: mark(
     'Present if the runs are too short to reach a steady state. The interval then includes their bias.',
   ),

@@ -12,7 +12,7 @@ import {
   formatQuantile,
   formatRatio,
 } from '../../analysis/format.js';
-import { type Measure, measure, withSuccessRate } from '../../analysis/metrics/measure.js';
+import { busiestOf, type Measure, measure, withSuccessRate } from '../../analysis/metrics/measure.js';
 import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
 import { busiestNodeOf, imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
 import type { Interval } from '../../analysis/stats/interval.js';
@@ -25,6 +25,8 @@ import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 export interface StationPart {
   readonly resource: string;
   readonly statistic: 'wait' | 'sojourn';
+  /** Set if a bound on utilisation applies to the busiest of these resources. `resource` is then the first of them. */
+  readonly among?: readonly string[];
 }
 
 export interface Bound extends Compared {
@@ -85,7 +87,10 @@ export function evaluateBound(
       : evaluation('fail', observed, checked, { value, reason });
   }
   const { value, checked, bucket, succeeded = 1 } = measured;
-  const observed = describe(bound, measured, intervalOf(measured.value)) + unevenText(bound, value, metrics);
+  const busiest = busiestOf(metrics, bound);
+  const which = bound.station?.among ? ` of the ${busiest.station!.resource}` : '';
+  const observed =
+    describe(bound, measured, intervalOf(measured.value)) + which + unevenText(busiest, value, metrics);
   if (succeeded < SUCCEEDED_MIN) {
     const reason = `observed ${observed}; the statistic is representative only if at least ${formatRatio(SUCCEEDED_MIN)} of the operations succeed`;
     return evaluation('fail', observed, checked, { value, reason });

@@ -36,7 +36,7 @@ import { METRICS, metricOf } from './metrics.js';
 import { nodeCount } from './nodes.js';
 import { rpo, rto } from './objectives.js';
 import { peakMemory, restarts } from './pods.js';
-import { type Known, readBound, resolveBound } from './read-bound.js';
+import { type Known, misuseInWindows, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
 import { splitWindow, WINDOW_EXAMPLE } from './windowed.js';
@@ -164,7 +164,7 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
   if (read.kind === 'bound' || read.kind === 'measured') return resolveBound(read, known);
   if (read.kind === 'in every') {
     const inner = resolveBound(read.inner, known);
-    return 'expected' in inner ? inner : { ...read, inner };
+    return 'expected' in inner ? inner : (misuseInWindows(inner) ?? { ...read, inner });
   }
   if (read.kind === 'worst-key') return resolveWorstKey(read, known);
   const [keyword, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);

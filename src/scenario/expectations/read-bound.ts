@@ -25,11 +25,13 @@ import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { LOST_WRITES } from '../../model/data-loss.js';
 import { END_TO_END } from '../../model/end-to-end.js';
+import type { Resource } from '../../model/model.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
 import { CONNECTION_MEASURES, OPEN_CONNECTIONS, SESSION_MEASURES } from '../../sim/sessions/spec.js';
 import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
-import type { Bound } from './bound.js';
+import type { Bound, StationPart } from './bound.js';
 import type { Misuse, Subject } from './keyword.js';
 import type { Measured } from './measured.js';
 import { isOfMeasure, METRICS, type Metric, metricKeyword } from './metrics.js';
@@ -95,8 +97,8 @@ function readDuring(rest: Cursor): Read<Share> {
 export interface Known {
   readonly groups: Groups;
   readonly keyClasses?: readonly KeyClass[] | undefined;
-  /** The resource names of each node group that was parsed without errors. */
-  readonly resources: ReadonlyMap<string, readonly string[]>;
+  /** The measured resources of each node group that was parsed without errors, by name. */
+  readonly resources: ReadonlyMap<string, Readonly<Record<string, Resource>>>;
 }
 
 /** Resolves the names in a bound, or returns what is wrong with them. */
@@ -113,6 +115,7 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
       ofWholeGroup(read, group) ??
       ofPart(read, group) ??
       ofConnections(read, group) ??
+      ofCpuLimit(read, group) ??
       ofKeyClass(read, group, known) ??
       ofModel(read, group) ??
       ofStation(read as Bound, group, known)
@@ -314,8 +317,8 @@ const STATISTICS = ['wait', 'sojourn'] as const;
 /** Resolves the parts of `server.threads.wait.gold`: resource, statistic and job class. */
 function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
   const { of, operation: part, metric, during } = bound;
-  const resources = known.resources.get(of);
-  if (resources === undefined) {
+  const specs = known.resources.get(of);
+  if (specs === undefined) {
     const names = [...known.resources.keys()];
     const [measured] = Object.keys(measuresOf(group));
     return {
@@ -339,6 +342,7 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
       expected: 'the end of the expectation',
       hint: 'resources are measured over the whole run',
     };
+  const resources = Object.keys(specs);
   const words = part === undefined ? [] : part.split('.');
   const resource = resources.find((name) => name === words[0]);
   if (resource !== undefined) words.shift();
@@ -365,8 +369,62 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
       expected: `a measure, a resource or an operation of ${of}`,
       hint: `did you mean ${of}.${meant}?`,
     };
-  const station = { resource: resource ?? resources[0]!, statistic: statistic ?? 'sojourn' } as const;
-  return { ...bound, operation: jobClass, station };
+  const named = resource === undefined ? impliedResource(metric, statistic, specs, group) : { resource };
+  return { ...bound, operation: jobClass, station: { ...named, statistic: statistic ?? 'sojourn' } };
+}
+
+/** Only a group with a CPU limit has this measure. */
+const hasCpuLimit = (group: Group): boolean => THROTTLED in measuresOf(group);
+
+/**
+ * What a bound means if it names no resource. Work is timed and counted at the first resource. An unlimited resource has
+ * no utilisation and no queue, so bounds on these pass over it.
+ */
+function impliedResource(
+  { kind }: Metric,
+  statistic: StationPart['statistic'] | undefined,
+  specs: Readonly<Record<string, Resource>>,
+  group: Group,
+): Pick<StationPart, 'resource' | 'among'> {
+  const names = Object.keys(specs);
+  const limited = names.filter((name) => specs[name]!.servers < Infinity);
+  if (kind === 'utilisation') {
+    const among = hasCpuLimit(group) ? [...limited, CPU_LIMIT] : limited;
+    if (among.some((name) => name !== names[0])) return { resource: among[0]!, among };
+  }
+  const isOfQueue = kind === 'queue' || kind === 'delayed' || statistic === 'wait';
+  return {
+    resource:
+      names.find((name) => isOfQueue && (limited.includes(name) || specs[name]!.isQueue)) ?? names[0]!,
+  };
+}
+
+/** Resolves `utilisation(api.cpu-limit) < 70%`. */
+function ofCpuLimit(read: Bound | Measured, group: Group): Bound | Misuse | undefined {
+  if (read.kind !== 'bound' || read.operation !== 'cpu-limit' || read.during !== 'always') return undefined;
+  if (read.metric.kind === 'utilisation' && hasCpuLimit(group))
+    return { ...read, operation: undefined, station: { resource: CPU_LIMIT, statistic: 'sojourn' } };
+  return {
+    keyword: read.operation,
+    expected: 'the utilisation of a group that has a CPU limit',
+    hint: `such as utilisation(${group.name}.cpu-limit) < 70%, with resources: { limits: { cpu: 500m } }`,
+  };
+}
+
+/** Windows follow the jobs of one resource, so they cannot apply to the busiest of several, or to a CPU limit. */
+export function misuseInWindows(bound: Bound | Measured): Misuse | undefined {
+  if (bound.kind !== 'bound' || bound.station === undefined) return undefined;
+  const { of, station } = bound;
+  const { among = [station.resource] } = station;
+  if (among.length === 1 && among[0] !== CPU_LIMIT) return undefined;
+  const examples = among.map((name) =>
+    name === CPU_LIMIT ? `mean(${of}.${THROTTLED})` : `utilisation(${of}.${name})`,
+  );
+  return {
+    keyword: of,
+    expected: 'one resource with servers in a bound on every window',
+    hint: `bound ${oneOf(examples)}`,
+  };
 }
 
 const isOperation = (name: string, { groups }: Known): boolean =>

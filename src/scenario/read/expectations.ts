@@ -15,7 +15,7 @@ import {
 import { misfitOf } from '../expectations/windowed.js';
 import { ownMeasuresOf } from '../node-group.js';
 import type { NodeGroup } from '../scenario.js';
-import { resourcesOf } from './params.js';
+import { visible } from './params.js';
 
 /** `measured` is the length of the run without its warm-up, or `undefined` if either is invalid. */
 export function readExpectations(
@@ -32,8 +32,9 @@ export function readExpectations(
   const resources = new Map(
     nodes.flatMap(({ name, params }) => {
       const model = groups.get(name)?.model;
-      const names = model === undefined ? [] : resourcesOf(model, params);
-      return names.length === 0 ? [] : [[name, names] as const];
+      const all = Object.entries(model?.resources?.(visible(params)) ?? {});
+      const measured = all.filter(([, { hasMetrics }]) => hasMetrics !== false);
+      return measured.length === 0 ? [] : [[name, Object.fromEntries(measured)] as const];
     }),
   );
   const broken = [...groups.values()].filter(

@@ -41,6 +41,8 @@ export interface Finding {
   readonly test?: Test | undefined;
   /** Why `test` is inconclusive, if the reason is not the width of the interval. */
   readonly doubt?: ExpectationReason;
+  /** The resource that has decided a bound on the busiest of several. */
+  readonly resource?: string;
   /** The counts behind a share. */
   readonly sample?: ShareSample | undefined;
   readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;

@@ -11,7 +11,7 @@ import {
   minOf,
   valuesNeeded,
 } from '../../../analysis/metrics/histogram.js';
-import { type Measure, measure } from '../../../analysis/metrics/measure.js';
+import { busiestOf, type Measure, measure } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type Sample, sizeOf } from '../../../analysis/metrics/sample.js';
 import { isShare } from '../../../analysis/metrics/share-counts.js';
@@ -85,7 +85,14 @@ export function findPooled(
   const interval = intervalAt(CONFIDENCE);
   const isShown = whyUnreliable(bound, all.steadiness) === undefined && !(sample && isUniform(sample));
   const evaluation = evaluateBound(bound, all.merged, () => (isShown ? interval : undefined));
-  const found = { ...findingOf(evaluation), interval, sample, qualifiers: qualifiersOf(measured) };
+  const busiest = bound.station?.among && { resource: busiestOf(all.merged, bound).station!.resource };
+  const found = {
+    ...findingOf(evaluation),
+    ...busiest,
+    interval,
+    sample,
+    qualifiers: qualifiersOf(measured),
+  };
   if (measured.kind === 'too few') return withTooFew(bound, found, perRun.runs);
   if (measured.kind === 'nothing' || measured.kind === 'no mean') return found;
 

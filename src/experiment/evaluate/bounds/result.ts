@@ -144,7 +144,7 @@ function metricResultOf(
   const { name, bound, isMaximum, chart } = metric;
   const { unit, scale } = UNITS[metric.unit];
   const shared =
-    expectation.kind === 'bound' && !isMaximum ? standardKey(expectation, statistics) : undefined;
+    expectation.kind === 'bound' && !isMaximum ? standardKey(expectation, found, statistics) : undefined;
   const window = expectation.kind === 'in every' && commonWindow(metric, bySeed);
   return {
     name,
@@ -152,6 +152,7 @@ function metricResultOf(
     better: isLowerBetter(metric) ? 'lower' : 'higher',
     bound: bound / scale,
     maximum: isMaximum,
+    ...(found.resource && { resource: found.resource }),
     ...(chart && { chart }),
     ...estimateIn(metric, found, finiteValuesOf(bySeed)),
     ...(found.isRough && { isRough: true }),
@@ -195,10 +196,15 @@ function measureOf(expectation: Expectation): Pick<MetricResult, 'measured' | 'p
 }
 
 /** Returns the key of the standard result row for the bound's metric, if there is such a row. */
-function standardKey(bound: Bound, metrics: readonly Metric[]): MetricResult['row'] | undefined {
+function standardKey(
+  bound: Bound,
+  { resource }: Finding,
+  metrics: readonly Metric[],
+): MetricResult['row'] | undefined {
   const idOf = ({ metric, of, operation, during, station }: Metric['what']) =>
     JSON.stringify([metric, of, operation, during, station?.resource, station?.statistic]);
-  const statistic = metrics.find(({ row, what }) => row && idOf(what) === idOf(bound));
+  const id = idOf(resource ? { ...bound, station: { ...bound.station!, resource } } : bound);
+  const statistic = metrics.find(({ row, what }) => row && idOf(what) === id);
   if (statistic === undefined) return undefined;
   const quantile = bound.metric.kind === 'quantile' && { quantile: bound.metric.quantile };
   return { metric: statistic.metric, of: statistic.of, operation: bound.operation ?? 'all', ...quantile };

@@ -5,6 +5,7 @@
  */
 
 import {
+  busiestOf,
   type Measurable,
   type Measure,
   type MetricSubject,
@@ -169,12 +170,13 @@ export interface PerRun {
  * their skewness, provided that every run has one. A single run is split into time windows. Maxima have no interval.
  */
 export function intervalOf(
-  what: MetricSubject,
+  subject: MetricSubject,
   value: number,
   { runs, values }: PerRun,
   { merged, tails, shares, steadiness }: PooledRuns,
   confidence = CONFIDENCE,
 ): Interval | undefined {
+  const what = busiestOf(merged, subject);
   const { metric } = what;
   // If the variance does not exist, the spread of the runs says little about the error of the mean.
   if (metric.kind === 'max' || momentsOf(merged, what) <= 2) return undefined;
