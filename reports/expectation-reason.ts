@@ -39,7 +39,7 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
     case 'too short':
       return `observed ${observed}, but the runs are too short; the steady-state value may be ${rangeText(reason, 2)}`;
     case 'near limit':
-      return `observed ${observed}, but the ${reason.of === 'heap' ? 'live heap' : 'memory'} of ${reason.group} reaches ${formatMebibytes(reason.peak_bytes)} of ${formatMebibytes(reason.limit_bytes)} and varies so much that another run may have a kill`;
+      return `observed ${observed}, but the ${reason.of === 'heap' ? 'live heap' : 'memory'} of ${reason.group} reaches ${formatMebibytes(reason.peak_bytes)} of ${formatMebibytes(reason.limit_bytes)} and ${reason.fits === undefined ? 'varies so much that' : `a node has room for only ${formatCount(reason.fits, 'request')} at a time, so`} another run may have a kill`;
     case 'rare pause':
       return `observed ${observed}, but garbage collection stops each node of ${reason.group} for about ${formatDuration(reason.pause_s * SECOND, 2)} every ${formatDuration(reason.every_s * SECOND, 2)}, which is too rare for these runs`;
     case 'inputs':
@@ -82,7 +82,8 @@ const hasMargin = ({ value, bound, unit }: MetricResult): boolean =>
 function adviceText({ reason, metric }: ExpectationResult): string | undefined {
   if (reason?.kind === 'periods')
     return `Use --set warmUp=${reason.warmUpNeeded_s}s --set duration=${reason.durationNeeded_s}s`;
-  if (reason?.kind === 'near limit') return `Raise the limit, or use --runs ${reason.runsNeeded}`;
+  if (reason?.kind === 'near limit')
+    return `Raise the limit, ${reason.fits === undefined ? '' : 'limit the concurrency, '}or use --runs ${reason.runsNeeded}`;
   if (reason?.kind === 'rare pause') return `Use --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;

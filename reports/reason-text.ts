@@ -77,7 +77,7 @@ export function reasonFact(reason: Reason): string {
     case 'slowing':
       return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before`;
     case 'crash loop':
-      return `a leak kills ${reason.node} after ${secondsText(reason.lifetime_s)}, and the runs end while the back-off of its restarts still grows`;
+      return `${reason.cause === 'load' ? 'a lack of memory' : `a ${reason.cause}`} kills ${reason.node} after ${secondsText(reason.lifetime_s)}, and the runs end while the back-off of its restarts still grows`;
     case 'resizing':
       return `the runs end before the size of ${reason.group} has settled: it has ${formatCount(reason.size, 'node')}, and its autoscaler wants ${formatCount(reason.wanted)}`;
     case 'dormant defect':

@@ -60,6 +60,9 @@ export const expectationReason = z
         of: oneOf('Whether the limit is that of the memory or of the heap.', ['memory', 'heap']),
         peak_bytes: number('The highest peak of any run.'),
         limit_bytes: number('The limit.'),
+        fits: count(
+          'How many requests, records or jobs one node can hold. Present if a few more than the runs had would kill it.',
+        ).exactOptional(),
         runs: count('The number of runs.'),
         runsNeeded: count('The number of runs without a kill that suffices.'),
       },

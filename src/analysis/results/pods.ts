@@ -1,5 +1,5 @@
 /** The parts of a result that describe the memory of nodes, and the processes that ended by themselves. */
-import { count, list, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
+import { count, flag, list, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
 
 const kill = record('The end of a process.', {
   time_s: number('When it ended.'),
@@ -29,7 +29,14 @@ export const leakFields = {
 
 export const crashLoopFields = {
   node: text('The node.'),
-  lifetime_s: number('The time for which its last process ran before a leak killed it.'),
+  cause: oneOf(
+    '"defect" means that its version crashes, "leak" that a leak fills its memory, and "load" that its work or its runtime does.',
+    ['defect', 'leak', 'load'],
+  ),
+  recurs: flag(
+    'Whether the kills continue at the end of the run. If not, only a constant load implies further ones.',
+  ),
+  lifetime_s: number('The time for which its last process ran before it was killed.'),
   backOff_s: number('Its last back-off.'),
   needs_s: number('The duration that each run would need to include the longest back-off.'),
 };
@@ -51,6 +58,18 @@ const heap = record('Present if the nodes collect garbage.', {
   }).exactOptional(),
 });
 
+const room = record('Present if work needs memory under a limit, and some arrived after the warm-up.', {
+  fits: count('The number of requests, records and jobs that one node can hold, at its fullest.'),
+  held: count('The most that one node held.'),
+  arrivals: list(
+    'How often arriving work left room for no further piece of work, for one, for two, and so on.',
+    count('The number of such arrivals.'),
+  ),
+  margin_s: numberOrNull(
+    'The least time by which earlier work would have had to last longer to exceed the limit, or null if that was never near.',
+  ),
+});
+
 const memory = record('Present if the scenario states how much memory the nodes use.', {
   limit_bytes: numberOrNull('The limit of each node, or null if there is none.'),
   peak_bytes: number('The most memory that one node used after the warm-up.'),
@@ -61,10 +80,7 @@ const memory = record('Present if the scenario states how much memory the nodes 
     'The leak that ends first, among the nodes that are running at the end and have never been killed. If there is none, a leak that a crash has interrupted.',
     leakFields,
   ).exactOptional(),
-  crashLoop: record(
-    'Present if a leak kills the nodes so often that their back-off grows, and none has reached the longest yet.',
-    crashLoopFields,
-  ).exactOptional(),
+  room: room.exactOptional(),
   heap: heap.exactOptional(),
 });
 
@@ -74,6 +90,10 @@ const podUse = record('One node group in one run.', {
   restarts: count('The number of processes that ended by themselves after the warm-up.'),
   kills: list('The first processes that were killed or crashed, including those in the warm-up.', kill),
   killCount: count('The number of all such processes.'),
+  crashLoop: record(
+    'Present if the nodes are killed so soon after their start that their back-off grows, and none has reached the longest yet.',
+    crashLoopFields,
+  ).exactOptional(),
   memory: memory.exactOptional(),
 });
 

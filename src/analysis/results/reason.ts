@@ -52,7 +52,7 @@ export const reason = z
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
     worded(
       'crash loop',
-      'The runs end while the back-off after the kills of a leak still grows.',
+      'The runs end while the back-off after recurring kills still grows.',
       crashLoopFields,
     ),
     resizing,

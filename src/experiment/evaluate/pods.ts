@@ -10,6 +10,7 @@ import { listed } from '../../kernel/text.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { changeOf } from '../run/constant-load.js';
 
 export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
 
@@ -39,10 +40,12 @@ export const leakReasons = (runs: Runs): readonly Reason[] =>
     .filter(isNear)
     .map((leak) => ({ kind: 'leak', ...leak }));
 
-/** For each group, the crash loop that needs the longest runs. */
-export const crashLoopReasons = (runs: Runs): readonly Reason[] =>
+/** For each group, the crash loop that needs the longest runs. What a constant load has done once, it will do again. */
+export const crashLoopReasons = (scenario: Scenario, runs: Runs): readonly Reason[] =>
   byGroup(runs).flatMap((uses) => {
-    const loops = uses.flatMap(({ memory }) => memory?.crashLoop ?? []);
+    const loops = uses
+      .flatMap(({ crashLoop }) => crashLoop ?? [])
+      .filter(({ recurs }) => recurs || changeOf(scenario) === undefined);
     const slowest = greatest(loops, ({ needs_s }) => needs_s);
     return slowest ? { kind: 'crash loop' as const, ...slowest } : [];
   });

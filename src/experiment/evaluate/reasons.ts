@@ -67,7 +67,7 @@ export function outcomeOf(
   // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
   const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
   const unsettled = mayPass
-    ? [...crashLoopReasons(ended), ...resizingIn(scenario, ended), ...dormantIn(ended)]
+    ? [...crashLoopReasons(scenario, ended), ...resizingIn(scenario, ended), ...dormantIn(ended)]
     : [];
   const all = [...failing, ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };

@@ -11,7 +11,7 @@ import type { Entry, Node } from '../../language/document.js';
 import { entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { resizes } from '../../model/control-plane.js';
-import { type DeliveryLimit, limitsDeliveries, startsOperations } from '../../model/extensions.js';
+import { type DeliveryLimit, delivers, limitsDeliveries, startsOperations } from '../../model/extensions.js';
 import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { ParamSpec } from '../../model/params.js';
@@ -309,7 +309,8 @@ function checkTraffic(context: ScenarioContext, sketch: Sketch, nodes: readonly 
     deliveriesOf: deliveriesIn(nodes, sketch.groups, sketch.kinds),
   });
   const targets = sketch.clients.flatMap(({ section }) => section.values.target ?? []);
-  const limitOf = (group: NodeGroup) => deliveryLimitOf(group, nodes, sketch.groups, targets);
+  const limitOf = (group: NodeGroup) =>
+    deliveryLimitOf(group, nodes, ({ name }) => sketch.groups.get(name)!.model, targets);
   if (nodes.length === sketch.nodes.length)
     for (const { step, ...problem } of batchProblems(nodes, limitOf)) context.reportOn(step, problem);
 }
@@ -326,17 +327,20 @@ function readPart<F extends AllFields['clock'] | AllFields['disk']>(
   return readFields(context, node, join(path, key), fields, node.offset);
 }
 
-/** @param targets the groups that clients call */
-function deliveryLimitOf(
+/**
+ * The most work that one node of a group is given at a time, if all its senders limit that.
+ * @param targets the groups that clients call
+ */
+export function deliveryLimitOf(
   group: NodeGroup,
   nodes: readonly NodeGroup[],
-  groups: Groups,
+  modelOf: (group: NodeGroup) => AnyModel | undefined,
   targets: readonly string[],
 ): DeliveryLimit | undefined {
   if (targets.includes(group.name)) return undefined;
   const limits: DeliveryLimit[] = [];
   for (const sender of nodes) {
-    const { model } = groups.get(sender.name)!;
+    const model = modelOf(sender);
     const groupsIn = (param: string) =>
       groupsNamed(sender.params[param]!).flatMap((name) =>
         nodes.filter((each) => each.name === name).map((each) => ({ ...each, params: visible(each.params) })),
@@ -344,8 +348,10 @@ function deliveryLimitOf(
     const declared = limitsDeliveries.of(model)?.(visible(sender.params), groupsIn) ?? [];
     const own = declared.filter((each) => (each.group ?? sender.name) === group.name);
     limits.push(...own);
-    // A controller, such as an autoscaler, names the group but sends it no requests.
-    const isController = resizes.of(model) !== undefined && !model?.callees?.includes('named');
+    // A controller, such as an autoscaler or monitoring, names the group but sends it no requests.
+    const onlyWatches = model?.callees?.length === 0 && !model.resources && delivers.of(model) === undefined;
+    const isController =
+      onlyWatches || (resizes.of(model) !== undefined && !model?.callees?.includes('named'));
     if (own.length === 0 && !isController && groupsCalledBy(sender).includes(group.name)) return undefined;
   }
   const [first] = limits;

@@ -9,6 +9,7 @@ import type { Defects } from '../deployments/defects.js';
 import type { Group, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { GroupHeaps } from './group-heaps.js';
+import { Headroom } from './headroom.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
 import { MemoryUsage } from './memory-usage.js';
@@ -30,7 +31,10 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
   // The callers of a store address its nodes by their roles or keys, so they must keep all of them.
   const restarts = new Restarts(world, scalable.of(group.model) === true);
   group.restarts = restarts;
-  const identity = (seed: string) => ({ group: group.name, seed, ...restarts.record() });
+  const identity = (seed: string) => {
+    const crashLoop = restarts.crashLoop();
+    return { group: group.name, seed, ...restarts.record(), ...(crashLoop && { crashLoop }) };
+  };
   if (use === undefined) {
     world.podRecorders.push((seed) => ({ use: identity(seed) }));
     return;
@@ -42,9 +46,10 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
   const heapLimit = heaps?.spec.limit ?? Infinity;
   const isLimited = Math.min(limit, heapLimit) < Infinity;
   const settings = { ...use, limit, heapLimit };
+  const headroom = isLimited && use.perRequest > 0 ? new Headroom(world.measures.timing!) : undefined;
   const all = group.members.map((id) => {
     const node = nodes[id]!;
-    const memory = new Memory({ kernel, timer: kernel.timer(event, id, 0), usage }, node, settings);
+    const memory = new Memory({ kernel, timer: kernel.timer(event, id, 0), usage, headroom }, node, settings);
     node.memory = memory;
     return { node, memory };
   });
@@ -59,12 +64,12 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
       bytes_per_s: first.rate * SECOND,
       exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
     };
-    const crashLoop = restarts.crashLoop();
+    const room = headroom?.record();
     const memory = {
       limit_bytes: limit < Infinity ? limit : null,
       ...usage.course(),
       ...(leak && { leak }),
-      ...(crashLoop && { crashLoop }),
+      ...(room && { room }),
       ...(heaps && { heap: heaps.record() }),
     };
     return {

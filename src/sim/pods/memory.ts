@@ -7,6 +7,7 @@ import type { Kill } from '../../analysis/results/pods.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
 import type { MemoryHost, Node, NodeMemory } from '../world/node.js';
+import { type Headroom, NEAR } from './headroom.js';
 import type { MemoryUsage } from './memory-usage.js';
 import { leakPerRequest, leakRate, type MemoryUse } from './memory-use.js';
 
@@ -15,6 +16,8 @@ export interface MemoryPort {
   /** The timer that calls {@link Memory.onTimer}. */
   readonly timer: number;
   readonly usage: MemoryUsage;
+  /** Set if work needs memory under a limit. */
+  readonly headroom: Headroom | undefined;
 }
 
 export interface MemorySettings extends MemoryUse {
@@ -36,6 +39,9 @@ export class Memory implements NodeMemory {
   /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
   private open = 0;
   private buffered = 0;
+  /** When the last pieces of work left the node, as a ring, and how many have left it. */
+  private readonly departures = Array.from({ length: NEAR }, () => -Infinity);
+  private departed = 0;
   private leaked = 0;
   /** What lies outside the heap: the sum of the runtime's own memory and that of the connections. */
   private overhead = 0;
@@ -136,13 +142,31 @@ export class Memory implements NodeMemory {
   change(open: number, received: number): void {
     const { node } = this;
     this.advance();
+    const before = this.open + this.buffered;
     this.open += open;
     this.received += received;
     this.leaked += received * this.leakPerRequest;
     const { buffered } = node.group.model!;
     if (buffered !== undefined && node.state !== undefined) this.buffered = buffered(node.state);
+    if (this.port.headroom !== undefined) this.noteRoom(this.port.headroom, before);
     if (this.end?.cause === 'limit' && this.used() <= this.settings.limit) this.end = undefined;
     this.check();
+  }
+
+  private noteRoom(headroom: Headroom, before: number): void {
+    const { departures, at } = this;
+    const held = this.open + this.buffered;
+    for (let left = Math.min(NEAR, before - held); left > 0; left--) departures[this.departed++ % NEAR] = at;
+    if (held <= before || !this.isRunning) return;
+    const { limit, heapLimit, perRequest } = this.settings;
+    const spare = Math.floor((Math.min(limit - this.overhead, heapLimit) - this.live()) / perRequest);
+    // One fetch can bring any number of records, however long ago the previous ones were finished.
+    const hasMargin = spare >= 0 && spare < NEAR && this.node.group.model!.buffered === undefined;
+    headroom.arrived(
+      held,
+      spare,
+      hasMargin ? at - departures[(this.departed + NEAR - 1 - spare) % NEAR]! : 0,
+    );
   }
 
   onTimer(): void {
@@ -190,6 +214,7 @@ export class Memory implements NodeMemory {
     const grown = this.leakPerNs * (now - this.at);
     const before = Math.max(this.live() - grown, this.residentHeap) + this.overhead;
     this.port.usage.add(this.at, now, before, grown === 0 ? 0 : (this.used() - before) / (now - this.at));
+    if (now > this.at) this.port.headroom?.holds(this.open + this.buffered);
     this.leaked += grown;
     this.at = now;
     if (grown > 0) this.updateHost();

@@ -28,7 +28,12 @@ const NO_MEMORY: NonNullable<Parameters<GroupRestarts['kill']>[2]> = {
 const nextBackOff = (backOff: Duration): Duration =>
   Math.min(BACK_OFF_MAX, Math.max(BACK_OFF_MIN, 2 * backOff));
 
-interface LeakKill {
+/** The longest time in which a back-off can grow to its maximum: six lives just short of a reset, and seven back-offs. */
+const GROWTH_MAX = 6 * RESET_AFTER + 610 * SECOND;
+
+type CrashLoop = NonNullable<PodUse['crashLoop']>;
+
+interface LastKill extends Pick<CrashLoop, 'cause'> {
   readonly at: Instant;
   readonly lifetime: Duration;
   readonly backOff: Duration;
@@ -38,8 +43,9 @@ interface LeakKill {
 export class Restarts implements GroupRestarts {
   /** The back-off of each node's next restart. A node is absent until its instance has been killed. */
   private readonly backOffs = new Map<NodeId, Duration>();
-  /** The last kill of each node that a leak has killed. */
-  private readonly leakKills = new Map<Node, LeakKill>();
+  private readonly lastKills = new Map<Node, LastKill>();
+  /** When the first process of each version was killed. */
+  private readonly firstKills = new Map<Node['version'], Instant>();
   private readonly counts = new Map<NodeId, number>();
   private readonly kills: Kill[] = [];
   private killCount = 0;
@@ -57,8 +63,10 @@ export class Restarts implements GroupRestarts {
     const lifetime = now - node.startedAt;
     const backOff = lifetime >= RESET_AFTER ? 0 : (this.backOffs.get(node.id) ?? 0);
     this.backOffs.set(node.id, nextBackOff(backOff));
-    if (memory.leaked_bytes > memory.held_bytes)
-      this.leakKills.set(node, { at: now, lifetime, backOff, version: node.version });
+    const { version } = node;
+    const why = cause === 'defect' ? cause : memory.leaked_bytes > memory.held_bytes ? 'leak' : 'load';
+    this.lastKills.set(node, { at: now, lifetime, backOff, version, cause: why });
+    if (!this.firstKills.has(version)) this.firstKills.set(version, now);
     this.count(node);
     if (now < world.measures.timing!.duration && this.killCount++ < KILLS_MAX)
       this.kills.push({
@@ -95,22 +103,32 @@ export class Restarts implements GroupRestarts {
     return { restarts: this.measured, kills: [...this.kills], killCount: this.killCount };
   }
 
-  /** The node that is nearest to the longest back-off, if a leak will take it there and has not done so yet. */
-  crashLoop(): NonNullable<PodUse['memory']>['crashLoop'] {
-    const looping = [...this.leakKills].filter(
-      ([node, { lifetime, version }]) =>
-        lifetime < RESET_AFTER && node.exists && node.version === version && this.wasKilled(node),
-    );
-    const [node, last] = greatest(looping, ([, { backOff }]) => backOff) ?? [];
-    if (node === undefined || last === undefined || last.backOff === BACK_OFF_MAX) return undefined;
-    let end = last.at + BACK_OFF_MAX;
+  /** The node that is nearest to the longest back-off, if further kills would take it there and none has done so yet. */
+  crashLoop(): CrashLoop | undefined {
+    const { now } = this.world.kernel;
+    const ageOf = (node: Node) => (node.mode === 'down' ? 0 : now - node.startedAt);
+    const looping = [...this.lastKills].flatMap(([node, last]) => {
+      const isSameInstance = node.exists && node.version === last.version && this.wasKilled(node);
+      if (!isSameInstance || Math.max(last.lifetime, ageOf(node)) >= RESET_AFTER) return [];
+      // A load that has passed kills no more, which a process shows by outliving the one before it.
+      const recurs = last.cause !== 'load' || (last.backOff > 0 && ageOf(node) <= 2 * last.lifetime);
+      return { ...last, node, recurs };
+    });
+    const last = greatest(looping, ({ backOff, recurs }) => backOff + Number(recurs) * BACK_OFF_MAX);
+    if (last === undefined || last.backOff === BACK_OFF_MAX) return undefined;
+    // Kills that are rare never reach the longest back-off.
+    const settledAt = this.firstKills.get(last.version)! + GROWTH_MAX;
+    if (now >= settledAt) return undefined;
+    let end = Math.max(now, last.at + BACK_OFF_MAX);
     for (let backOff = last.backOff; backOff < BACK_OFF_MAX; backOff = nextBackOff(backOff))
       end += backOff + last.lifetime;
     return {
-      node: node.name,
+      node: last.node.name,
+      cause: last.cause,
+      recurs: last.recurs,
       lifetime_s: last.lifetime / SECOND,
       backOff_s: last.backOff / SECOND,
-      needs_s: 60 * Math.ceil(end / SECOND / 60),
+      needs_s: 60 * Math.ceil(Math.min(end, settledAt) / SECOND / 60),
     };
   }
 

@@ -10,6 +10,7 @@ import { type Expectation, isMetric } from '../../../scenario/expectations/index
 import type { Scenario } from '../../../scenario/scenario.js';
 import { byGroup, type Runs } from '../pods.js';
 import { roundUp } from '../steadiness.js';
+import { isCapped, riskOfKill } from './concurrent-work.js';
 import type { Finding } from './finding.js';
 
 type Uses = readonly PodUse[];
@@ -41,22 +42,40 @@ const RUNS_WITHOUT_KILL = 60;
 const WINDOWS_PER_OBSERVATION = 4;
 
 /** If a run has a kill, the runs sample its effect, and the usual intervals apply. */
-function plausibleKill(uses: Uses, { warmUp }: Scenario): ExpectationReason | undefined {
+function plausibleKill(uses: Uses, scenario: Scenario): ExpectationReason | undefined {
   const { group, memory } = uses[0]!;
   if (memory === undefined || uses.length >= RUNS_WITHOUT_KILL || uses.some(({ restarts }) => restarts > 0))
     return undefined;
-  const first = Math.floor(warmUp / SECOND / memory.step_s);
-  for (const of of ['memory', 'heap'] as const) {
+  const first = Math.floor(scenario.warmUp / SECOND / memory.step_s);
+  const own = scenario.nodes.find(({ name }) => name === group)!;
+  const rooms = uses.flatMap((use) => use.memory!.room ?? []);
+  const hasCap = isCapped(rooms, own, scenario);
+  const limits = (['memory', 'heap'] as const).flatMap((of) => {
     const courses = uses.map((use) => (of === 'heap' ? use.memory!.heap : use.memory));
     const limit_bytes = courses[0]?.limit_bytes ?? null;
-    if (limit_bytes === null) continue;
-    const peaks = courses.map((each) => each!.peaks.slice(first));
-    if (!mayExceed(peaks, limit_bytes)) continue;
-    const peak_bytes = greatest(peaks.flat(), (each) => each ?? 0)!;
-    const runs = uses.length;
-    return { kind: 'near limit', group, of, peak_bytes, limit_bytes, runs, runsNeeded: RUNS_WITHOUT_KILL };
-  }
-  return undefined;
+    return limit_bytes === null
+      ? []
+      : { of, limit_bytes, peaks: courses.map((each) => each!.peaks.slice(first)) };
+  });
+  // A cap on the work bounds neither garbage nor the memory of connections.
+  const hasOtherUse = memory.heap !== undefined || own.connections !== undefined;
+  const bySpread = limits.find(
+    ({ of, peaks, limit_bytes }) =>
+      (!hasCap || (of === 'memory' && hasOtherUse)) && mayExceed(peaks, limit_bytes),
+  );
+  const byWork = !hasCap && riskOfKill(rooms) > KILL_RISK_MAX;
+  const near = bySpread ?? (byWork ? greatest(limits, ({ limit_bytes }) => -limit_bytes) : undefined);
+  if (near === undefined) return undefined;
+  return {
+    kind: 'near limit',
+    group,
+    of: near.of,
+    peak_bytes: greatest(near.peaks.flat(), (each) => each ?? 0)!,
+    limit_bytes: near.limit_bytes,
+    ...(byWork && { fits: Math.min(...rooms.map(({ fits }) => fits)) }),
+    runs: uses.length,
+    runsNeeded: RUNS_WITHOUT_KILL,
+  };
 }
 
 /**
