@@ -23,9 +23,12 @@ const REPETITIONS = 2000;
 const ARRIVALS = 32;
 const BATCH_MAX = 10_000;
 
-/** The client groups that are active when the measurement begins. */
+/** The client groups that send operations when the measurement begins. */
 export const activeClients = ({ clients, warmUp }: Scenario): readonly ClientGroup[] =>
-  clients.filter(({ from, until, script }) => from <= warmUp && until > warmUp && script === undefined);
+  clients.filter(
+    ({ from, until, script, maxOperations }) =>
+      from <= warmUp && until > warmUp && script === undefined && maxOperations > 0,
+  );
 
 export function flowsOf(scenario: Scenario): readonly Flow[] {
   return activeClients(scenario).flatMap((clients) => {

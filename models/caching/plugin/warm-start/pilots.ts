@@ -83,7 +83,13 @@ export const plainVariant = (
   expect: [],
   observe: [],
   report: [],
-  clients: clients.map((group) => ({ ...group, history: true })),
+  clients: [
+    ...clients.map((group) => ({ ...group, history: true })),
+    // Steps may push to any group with sessions, so such a group must exist. Its sessions never begin.
+    ...scenario.clients
+      .filter(({ name, sessions }) => sessions && !clients.some((each) => each.name === name))
+      .map((group) => ({ ...group, sessions: { count: 1, rampUp: 0 }, from: duration, maxOperations: 0 })),
+  ],
 });
 
 /** Sends `counts[i]` operations of flow i. If `hits` is given, every lookup in that group hits and returns its sample. */
@@ -111,6 +117,12 @@ export function probe(
       ...group,
       name: `${group.name} ${f}`,
       operations: [{ f, weight: 1 }],
+      // A session would give all its operations the same key.
+      ...(group.sessions && {
+        sessions: undefined,
+        connection: { kind: 'none' },
+        reconnect: { kind: 'none' },
+      }),
       arrivals: { kind: 'poisson', rate: (counts[i]! * SECOND) / span },
       keys: {
         kind: 'own',

@@ -48,7 +48,7 @@ export const steady = (group: ClientGroup, { duration }: Scenario): boolean =>
   group.script === undefined &&
   callsOnce(group);
 
-/** Whether the call policy sends exactly one request per call, without retries, hedging, limits or fallbacks. */
+/** Whether the call policy sends exactly one request per call, without retries, hedging, limits, fallbacks or handshakes. */
 export const callsOnce = ({
   attempts,
   deadline,
@@ -59,11 +59,12 @@ export const callsOnce = ({
   fallback,
   pace,
   eject,
+  connection,
 }: Policy): boolean =>
   attempts === 1 &&
   deadline === Infinity &&
   cancel === 'never' &&
-  [hedge, breaker, limit, fallback, pace, eject].every(({ kind }) => kind === 'none');
+  [hedge, breaker, limit, fallback, pace, eject, connection].every(({ kind }) => kind === 'none');
 
 /** The process of a whole client group, before it is divided among nodes. */
 export function processOfClients({ arrivals }: ClientGroup): ArrivalProcess | undefined {
