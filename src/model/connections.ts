@@ -34,7 +34,7 @@ export const broadcasts = defineTrait<Broadcast>('broadcasts');
 export const OPEN_SESSION = 'connect';
 
 /**
- * Tells a proxy that it now carries `change` more sessions to the node `server`, or fewer if it is negative. A model
+ * Informs a proxy that it now carries `change` more sessions to the node `server`, or fewer if it is negative. A model
  * receives this message if it has a handler for it.
  */
 export interface SessionsChanged {
