@@ -147,7 +147,7 @@ const store: Model<Database> = {
       as: ({ isRead }, { outbox }) => (isRead || outbox === 'none' ? undefined : 'publish'),
     }),
     servesItemsAt('cores'),
-    // A queue for connections stands for a pooler, with which idle callers hold none.
+    // A queue for connections stands for an ideal pooler, with which idle callers hold none.
     connectionLimit(({ queueLimit, maxConnections }) => (queueLimit > 0 ? Infinity : maxConnections)),
     fencedBy('fencing'),
     broker<ParamsOf<typeof params>, State>({

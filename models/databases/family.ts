@@ -1,14 +1,15 @@
-/** The family `databases`: a primary with replicas, as applications use it. */
+/** The family `databases`: a primary with replicas, as applications use it, and a connection pooler. */
 import { defineFamily } from '../../src/plugin.js';
 import { database } from './database.js';
 import { burstCredits } from './plugin/credits-chart.js';
 import { amplificationNotes, creditNotes, spentCreditNotes } from './plugin/engine-notes.js';
 import { products } from './plugin/products.js';
 import { localPrimary } from './plugin/proposals.js';
+import { pooler } from './pooler.js';
 
 export const databases = defineFamily({
   name: 'databases',
-  models: [database],
+  models: [database, pooler],
   products,
   charts: [burstCredits],
   proposals: [localPrimary],

@@ -1,7 +1,8 @@
 /** What models declare about the connections and sessions that their nodes hold. */
-import type { Duration } from '../kernel/time.js';
+import { type Duration, MICROSECOND, SECOND } from '../kernel/time.js';
 import { defineTrait } from './extensions.js';
 import type { NodeId, RequestSpec } from './message.js';
+import type { PooledConnection } from './policy.js';
 
 /**
  * Declares the number of connection slots at each node, for a model that holds one server of its resource `connections`
@@ -10,6 +11,40 @@ import type { NodeId, RequestSpec } from './message.js';
  */
 // biome-ignore lint/suspicious/noExplicitAny: each model reads its own parameters
 export const connectionLimit = defineTrait<(params: any) => number>('connection limit');
+
+/** The value of `connection: postgres`, without arguments. */
+export const POSTGRES_CONNECTION: PooledConnection = {
+  kind: 'postgres',
+  idle: Infinity,
+  min: 0,
+  streams: 1,
+  maxAge: Infinity,
+  connectTimeout: Infinity,
+  heartbeat: Infinity,
+  heartbeatTimeout: 20 * SECOND,
+  roundTrips: 4,
+  cpu: 7900 * MICROSECOND,
+  memory: 1_400_000,
+  callerCpu: 5400 * MICROSECOND,
+  hint: false,
+  closeOnError: false,
+};
+
+/**
+ * Declares what a connection costs at the model's nodes, if it is not what the protocol's usual server pays. The costs
+ * replace those of `usual` in a caller's connection of that kind. Any other value that the caller states is kept.
+ */
+export const connectionCosts = defineTrait<
+  { readonly usual: PooledConnection } & Pick<PooledConnection, 'cpu' | 'memory'>
+>('connection costs');
+
+/** A node's connections to the current primary of a group, for a model that decides itself when to open one. */
+export interface OwnPool {
+  /** The number of connections that are open, and of those among them that carry no request. */
+  count(): { readonly open: number; readonly idle: number };
+  /** Opens a connection. `done` is called later, with `false` if it was refused or its `connectTimeout` expired. */
+  add(done: (isOpen: boolean) => void): void;
+}
 
 /**
  * Declares that clients with `sessions` may connect to the model's nodes. The model needs the resource `cores`, and

@@ -7,6 +7,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { OwnPool } from './connections.js';
 import type { ControlPlane } from './control-plane.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
@@ -189,6 +190,16 @@ export interface Context<T extends ModelTypes> {
   fault<Value>(effect: FaultEffect<Value>): Value | undefined;
   /** Sends a request and ignores the response. */
   notify(to: Callee, request: RequestSpec): void;
+  /**
+   * The connections that this node's calls to `to` use. `policy` must be that of the calls, and needs a `connection` and
+   * `balance: primary`. `max` is the largest number of connections that the model will open.
+   */
+  pool(to: Callee, policy: Partial<Policy>, max: number): OwnPool;
+  /**
+   * Whether the sender still waits for the response, as far as this node can tell. A sender that gives up or crashes
+   * closes its connection, which the node notices unless the network is blocked.
+   */
+  isAwaited(request: Request): boolean;
 
   /** Sets a timer that delivers `message`, replacing any timer of the same kind. Uses the monotonic clock. */
   setTimer(message: MessagesOf<T>, after: Duration): void;

@@ -36,7 +36,7 @@ const definitions = {
   ...connectionParams(
     100,
     0,
-    '. If `queueLimit` is 0, idle connections also count towards this limit. A caller keeps idle connections if it has `limit: pool(…)`',
+    '. If `queueLimit` is 0, idle connections also count towards this limit. A caller keeps idle connections if it has `limit: pool(…)` or a `connection`. For a pooler such as PgBouncer, use the model `databases/pooler`',
   ),
 
   replication: shared.replication(

@@ -8,14 +8,56 @@ const snippet = `db:
     cores: 8
     service: { read: 2ms, write: 5ms }`;
 
+const pooled = (params: string) => `pooler:
+  model: databases/pooler
+  params: { ${params} }
+${snippet}`;
+
+const calling = (library: string) => `api:
+  model: service
+  params: { operations: [ call db ] }
+  calls:
+    db: { like: ${library} }
+${snippet}`;
+
 export const products: readonly Product[] = [
   {
     names: ['postgres', 'postgresql', 'rds'],
     model: 'database',
-    about: 'A primary with two asynchronous replicas. Callers use the replicas with balance: read-replicas.',
+    about:
+      'A primary with two asynchronous replicas. Callers use the replicas with balance: read-replicas. For a connection pooler, run "foretell models pgbouncer".',
     approximation:
       'The model stores keys and values. Measure the query times, because it has no SQL, indexes or vacuum.',
     snippet,
+  },
+  {
+    names: ['pgbouncer'],
+    model: 'databases/pooler',
+    about: 'PgBouncer in transaction mode. Callers send their queries to the pooler instead of the database.',
+    snippet: pooled('like: pgbouncer@1.18, upstream: db, poolSize: 20, maxConnections: 1000'),
+  },
+  {
+    names: ['rds-proxy'],
+    model: 'databases/pooler',
+    about: 'A pooler that follows the primary. Callers send their queries to it instead of the database.',
+    approximation:
+      'RDS Proxy was not measured. The model never pins a session to a connection, and has no reader endpoint.',
+    snippet: pooled('upstream: db, poolSize: 90'),
+  },
+  {
+    names: ['node-postgres'],
+    model: 'service',
+    about:
+      'A service that queries a database through the pool of node-postgres. "foretell models pg" describes that preset.',
+    snippet: calling('pg@8'),
+  },
+  {
+    names: ['hikaricp'],
+    model: 'service',
+    about:
+      'A service that queries a database through HikariCP. "foretell models hikari" describes that preset.',
+    approximation: 'The preset follows the documentation of HikariCP, and was not measured.',
+    snippet: calling('hikari@4'),
   },
   {
     names: ['mongodb'],

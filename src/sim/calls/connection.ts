@@ -5,6 +5,8 @@
  * 2026. The CPU of a handshake is that of a new connection with one request, less that of the request.
  */
 import type { Variant } from '../../language/variants.js';
+import { connectionCosts } from '../../model/connections.js';
+import type { AnyModel } from '../../model/model.js';
 import type { Connection, PooledConnection, SessionConnection } from '../../model/policy.js';
 
 const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
@@ -71,7 +73,8 @@ export const CONNECTIONS: readonly Variant[] = [
   },
   {
     name: 'postgres',
-    about: 'Like `tcp`, with the costs of a PostgreSQL backend and of SCRAM authentication.',
+    about:
+      'Like `tcp`, with the costs of a PostgreSQL backend and of SCRAM authentication. At a pooler, the defaults of `cpu` and `memory` are the lower costs of that model.',
     example: 'postgres(idle=10m, min=2, maxAge=30m)',
     ...pooled(common(4, '7.9ms', '1.4MB'), '5.4ms'),
   },
@@ -95,3 +98,11 @@ export const isOfSessions = (connection: Connection): connection is SessionConne
 
 export const isPooled = (connection: Connection): connection is PooledConnection =>
   connection.kind !== 'none' && !isOfSessions(connection);
+
+/** The connection with the costs that it has at a node of this model. */
+export function withCostsAt(model: AnyModel | undefined, connection: PooledConnection): PooledConnection {
+  const own = connectionCosts.of(model);
+  if (own?.usual.kind !== connection.kind) return connection;
+  const costOf = (cost: 'cpu' | 'memory') => (connection[cost] === own.usual[cost] ? own : connection)[cost];
+  return { ...connection, cpu: costOf('cpu'), memory: costOf('memory') };
+}

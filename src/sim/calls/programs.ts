@@ -7,6 +7,7 @@ import type { Policy } from '../../model/policy.js';
 import { awsSdkJs, awsSdkJsBefore } from './programs/aws-sdk-js.js';
 import { axiosRetry } from './programs/axios-retry.js';
 import { cockatiel } from './programs/cockatiel.js';
+import { hikari, nodePostgres } from './programs/database-pools.js';
 import { got } from './programs/got.js';
 import { grpcJs } from './programs/grpc-js.js';
 import { opossum } from './programs/opossum.js';
@@ -26,8 +27,10 @@ export const PROGRAMS: readonly Program[] = [
   nodeFetch,
   got,
   grpcJs,
+  hikari,
   javaHttpClient,
   opossum,
+  nodePostgres,
   socketIo,
   undici,
 ];

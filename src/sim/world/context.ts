@@ -3,11 +3,13 @@
  *
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
+
 import { reportVersion } from '../../analysis/history/version-order.js';
 import { drawFrom, hashOf } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { OwnPool } from '../../model/connections.js';
 import type { Disk, MeasureOptions } from '../../model/context.js';
 import type { ControlPlane } from '../../model/control-plane.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
@@ -27,6 +29,7 @@ import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
+import { ConnectionPool } from '../calls/connection/pool.js';
 import type { Callers } from './callers.js';
 import type { WorldCore } from './core.js';
 import type { NodeDisk } from './disk.js';
@@ -217,6 +220,17 @@ export class NodeContext implements ContextWithTimers {
 
   notify(to: Callee, request: RequestSpec): void {
     this.world.callers.notify(this.node, to, request);
+  }
+
+  pool(to: Callee, policy: Partial<Policy>, max: number): OwnPool {
+    const { transport } = this.world.callers.edge(this.node, to, policy);
+    if (!(transport instanceof ConnectionPool)) throw new Error('ctx.pool needs a policy with a connection');
+    return transport.own(max);
+  }
+
+  isAwaited({ from, id }: Request): boolean {
+    const { callers, network } = this.world;
+    return callers.calls.attemptOf(from, id) !== undefined || network.isBlocked(from, this.self);
   }
 
   setTimer(message: Message, after: Duration): void {

@@ -10,7 +10,7 @@ import { connectionLimit } from '../../model/connections.js';
 import type { Failure, Message, NodeId, Request } from '../../model/message.js';
 import type { Calls } from '../calls/calls.js';
 import { type Connection, ConnectionPool, FREE, type Servers } from '../calls/connection/pool.js';
-import { isPooled } from '../calls/connection.js';
+import { isPooled, withCostsAt } from '../calls/connection.js';
 import type { Edge } from '../calls/edge.js';
 import { noReply, REFUSED, RESET } from '../calls/engine.js';
 import type { WorldCore } from './core.js';
@@ -50,7 +50,8 @@ export class Handshakes implements Servers {
   /** The connections of an edge, or `undefined` if they would have no effect. */
   poolFor(edge: Edge, callee: Node): ConnectionPool | undefined {
     const { connection, limit } = edge.shared;
-    if (isPooled(connection)) return new ConnectionPool(edge, connection, this.calls, this);
+    if (isPooled(connection))
+      return new ConnectionPool(edge, withCostsAt(callee.group.model, connection), this.calls, this);
     const slots = connectionLimit.of(callee.group.model)?.(callee.ctx.params) ?? Infinity;
     const keepsSlots = connection.kind === 'none' && limit.kind === 'pool' && slots < Infinity;
     return keepsSlots ? new ConnectionPool(edge, FREE, this.calls, this) : undefined;

@@ -91,4 +91,22 @@ export const parts: Parts = [
       };
     },
   },
+  {
+    name: 'server connections of a pooler',
+    place: 'end',
+    build(site) {
+      const { name, roundTrip } = site;
+      const { each, work } = sized(site, roundTrip);
+      const params = { upstream: `${name}-db`, poolSize: each, service: '0ms' };
+      return {
+        nodes: {
+          [name]: { model: 'databases/pooler', params },
+          [`${name}-db`]: databaseOf(1, { service: time(work) }),
+        },
+        latency: work + roundTrip,
+        resource: { group: name, resource: 'server connections' },
+        needsManyKeys: true,
+      };
+    },
+  },
 ];

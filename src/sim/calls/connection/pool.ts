@@ -5,7 +5,8 @@
  * broken. It has no maximum of its own: the policy `limit` bounds the attempts, and so the connections.
  */
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
-import type { Failure, NodeId } from '../../../model/message.js';
+import type { OwnPool } from '../../../model/connections.js';
+import { CONNECT, type Failure, type NodeId } from '../../../model/message.js';
 import type { PooledConnection } from '../../../model/policy.js';
 import { memberAfter } from '../balance.js';
 import type { Attempt, Edge, Operation } from '../edge.js';
@@ -64,6 +65,8 @@ export class Connection {
   checkAt: Instant = Infinity;
   /** Set while the server holds it. */
   server: ServerEnd | undefined = undefined;
+  /** Learns how the handshake ends, if a model has begun it. */
+  settled: ((isOpen: boolean) => void) | undefined = undefined;
 
   constructor(
     readonly pool: ConnectionPool,
@@ -78,6 +81,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   private readonly all = new Set<Connection>();
   /** The connections with a free stream. The last was freed most recently. */
   private readonly free: Connection[] = [];
+  private ownMax: number | undefined = undefined;
 
   constructor(
     readonly edge: Edge,
@@ -86,6 +90,36 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     private readonly servers: Servers,
   ) {
     this.connectTimeout = spec.connectTimeout;
+  }
+
+  /** The largest number of attempts that can need a connection at the same time. */
+  get attemptsMax(): number {
+    return this.ownMax ?? this.edge.pool?.size ?? Infinity;
+  }
+
+  /** Implements `ctx.pool`. */
+  own(max: number): OwnPool {
+    const { all, edge, engine, connectTimeout } = this;
+    this.ownMax = max;
+    return {
+      count() {
+        const to = edge.balancer.pick(CONNECT);
+        const count = { open: 0, idle: 0 };
+        for (const connection of all) {
+          if (connection.to !== to || connection.state === 'opening') continue;
+          count.open++;
+          if (connection.attempts.length === 0) count.idle++;
+        }
+        return count;
+      },
+      add: (done) => {
+        const connection = this.open(edge.balancer.pick(CONNECT));
+        connection.settled = done;
+        engine.later(edge, connectTimeout, () => {
+          if (connection.state === 'opening') this.abort(connection);
+        });
+      },
+    };
   }
 
   /** With `balance: sticky`, a node is chosen for each connection, at random, as by a balancer of TCP connections. */
@@ -148,6 +182,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     const { maxAge, heartbeat, hint, idle } = this.spec;
     const { edge, engine } = this;
     connection.state = 'open';
+    connection.settled?.(true);
     if (hint) connection.idleTimeout = Math.max(0, Math.min(idle, announced - HINT_MARGIN));
     if (maxAge < Infinity)
       connection.expiresAt = engine.inTime(edge, Math.round(maxAge * (1 - AGE_SPREAD * edge.uniform())));
@@ -195,7 +230,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   }
 
   private fill(to: NodeId): void {
-    while (this.all.size < this.spec.min) this.open(to);
+    while (this.all.size < Math.min(this.spec.min, this.attemptsMax)) this.open(to);
   }
 
   /** Gives up a handshake, because the attempt that began it has ended. Other attempts begin another. */
@@ -205,6 +240,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   }
 
   private close(connection: Connection): void {
+    if (connection.state === 'opening') connection.settled?.(false);
     connection.state = 'closed';
     this.all.delete(connection);
     without(this.free, connection);

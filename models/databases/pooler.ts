@@ -1,0 +1,220 @@
+/**
+ * A connection pooler in transaction mode, such as PgBouncer. Many client connections share a few server connections.
+ *
+ * The server connections are those of the policy `connection: postgres`, which also closes them. The model decides when
+ * to open one, and passes a request on only when one is idle. See docs/how-to/databases.md.
+ */
+import {
+  type Context,
+  connectionCosts,
+  connectionLimit,
+  type Duration,
+  demand,
+  Fifo,
+  forwards,
+  type Meter,
+  MILLISECOND,
+  type Model,
+  POSTGRES_CONNECTION,
+  type Policy,
+  type Process,
+  type Request,
+  SECOND,
+  scalable,
+} from '../../src/model/index.js';
+import { takeConnection } from '../kit/capacity.js';
+import { checkParams, DEFAULTS_LIKE, params } from './pooler/params.js';
+
+const SERVER_CONNECTIONS = 'server connections';
+/** PgBouncer checks its timeouts at this interval, so they expire late. */
+const CHECK_EVERY = Math.ceil(SECOND / 3);
+/** The default of server_connect_timeout. */
+const LOGIN_TIMEOUT = 15 * SECOND;
+
+interface Waiter {
+  readonly request: Request;
+  readonly since: Duration;
+  /** False for a request that expects no response. */
+  readonly wasAwaited: boolean;
+}
+
+interface State {
+  readonly policy: Partial<Policy>;
+  readonly pool: ReturnType<Ctx['pool']>;
+  readonly meter: Meter;
+  readonly waiting: Fifo<Waiter>;
+  /** The requests that have been given an idle connection, and are about to be sent. */
+  assigned: number;
+  /** The requests that have a server connection, including those that are `assigned`. */
+  active: number;
+  isLoggingIn: boolean;
+  /** If the last login failed, the earliest time of the next. */
+  retryAt: Duration | undefined;
+  isCheckDue: boolean;
+}
+
+interface Pooler {
+  params: typeof params;
+  state: State;
+  messages:
+    | Request
+    | { readonly kind: 'served'; readonly request: Request }
+    | { readonly kind: 'assigned'; readonly request: Request }
+    | { readonly kind: 'login'; readonly isOpen: boolean }
+    | { readonly kind: 'check' };
+  resources: 'cores' | 'connections';
+}
+type Ctx = Context<Pooler>;
+
+export const pooler: Model<Pooler> = {
+  name: 'databases/pooler',
+  kind: 'balancer',
+  about:
+    'A connection pooler such as PgBouncer in transaction mode, with which many clients share a few connections to a database.',
+  source:
+    'the manual of PgBouncer, "Configuration"; measurements of PgBouncer 1.18.0 and PostgreSQL 18.6 in December 2026',
+  leavesOut:
+    'session mode, pools for several users or databases, min_pool_size, TLS, PAUSE, and reads from replicas. A client’s login costs 1 ms and 2 kB, which was not measured. ' +
+    'A query that has been sent keeps its server connection even if its client leaves, whereas PgBouncer opens another. If the network loses a query, only `timeout` frees its connection',
+  params,
+  like: DEFAULTS_LIKE,
+  checkParams,
+  appliesWhen: { reserveAfter: { reserveSize: { above: 0 } } },
+  // The parameters define the policy towards the database, so a scenario cannot state another.
+  callees: [],
+  traits: [
+    forwards({ to: ['upstream'] }),
+    scalable(true),
+    connectionLimit(({ maxConnections }) => maxConnections),
+    // A login starts no process. SCRAM takes PostgreSQL about 1 ms, and PgBouncer's manual gives the memory.
+    connectionCosts({ usual: POSTGRES_CONNECTION, cpu: MILLISECOND, memory: 2000 }),
+  ],
+  assumes: ({ loginRetry, promotionDelay }) => ({ recovery: promotionDelay + LOGIN_TIMEOUT + loginRetry }),
+  resources: ({ maxConnections }) => ({
+    cores: { servers: 1, queueLimit: Infinity },
+    connections: {
+      servers: maxConnections,
+      queueLimit: 0,
+      hasMetrics: maxConnections < Infinity,
+      isHeld: true,
+    },
+  }),
+  demand: {
+    request: (p, load) => [
+      load.pooledConnections() > p.maxConnections &&
+        demand.ignores('idle pool connections that count towards maxConnections'),
+      demand.use('connections', p.maxConnections, 0, {
+        during: [
+          demand.use('cores', 1, p.service),
+          demand.use(SERVER_CONNECTIONS, p.poolSize + p.reserveSize, 0, {
+            during: demand.call(p.upstream[0]!, { to: 'primary', policy: { timeout: p.timeout } }),
+          }),
+        ],
+      }),
+    ],
+  },
+  init(_durable, ctx) {
+    const { upstream, poolSize, reserveSize, timeout, serverIdleTimeout, serverLifetime, promotionDelay } =
+      ctx.params;
+    const capacity = poolSize + reserveSize;
+    const policy = {
+      timeout,
+      balance: { kind: 'primary', failoverDelay: promotionDelay },
+      connection: {
+        ...POSTGRES_CONNECTION,
+        idle: serverIdleTimeout,
+        maxAge: serverLifetime,
+        connectTimeout: LOGIN_TIMEOUT,
+      },
+    } as const;
+    return {
+      policy,
+      pool: ctx.pool(upstream, policy, capacity),
+      meter: ctx.meter({ name: SERVER_CONNECTIONS, capacity }),
+      waiting: new Fifo(),
+      assigned: 0,
+      active: 0,
+      isLoggingIn: false,
+      retryAt: undefined,
+      isCheckDue: false,
+    };
+  },
+  on: {
+    request(_state, received, ctx) {
+      // A cancellation must not stop the process that gives the server connection to the next request.
+      const request = received.revocable === undefined ? received : { ...received, revocable: undefined };
+      if (takeConnection(request, ctx)) ctx.serve('cores', ctx.params.service(), { kind: 'served', request });
+    },
+    served: (state, { request }, ctx) => enqueue(state, request, ctx),
+    assigned: (state, { request }, ctx) => relay(state, request, ctx),
+    login(state, { isOpen }, ctx) {
+      state.isLoggingIn = false;
+      state.retryAt = isOpen ? undefined : ctx.monotonicClock() + ctx.params.loginRetry;
+      dispatch(state, ctx);
+    },
+    check(state, _timer, ctx) {
+      const { waiting } = state;
+      state.isCheckDue = false;
+      while (waiting.length > 0 && longestWait(state, ctx) >= ctx.params.queryWaitTimeout)
+        reject(state, waiting.shift()!.request, 'no server connection became free', ctx);
+      dispatch(state, ctx);
+    },
+  },
+};
+
+function enqueue(state: State, request: Request, ctx: Ctx): void {
+  state.meter.offered();
+  if (state.retryAt !== undefined && !mayLogIn(state, ctx) && state.pool.count().open === 0) {
+    reject(state, request, 'the pooler cannot connect to the database', ctx);
+    return;
+  }
+  ctx.waiting(request.id, 'a server connection');
+  state.waiting.push({ request, since: ctx.monotonicClock(), wasAwaited: ctx.isAwaited(request) });
+  dispatch(state, ctx);
+}
+
+/** Gives idle connections to the oldest requests. If requests are left, opens one more connection. */
+function dispatch(state: State, ctx: Ctx): void {
+  const { waiting, meter, pool } = state;
+  const { poolSize, reserveSize, reserveAfter } = ctx.params;
+  const { open, idle } = pool.count();
+  while (waiting.length > 0 && state.assigned < idle) {
+    const { request, wasAwaited } = waiting.shift()!;
+    if (wasAwaited && !ctx.isAwaited(request)) reject(state, request, 'the client has left', ctx);
+    else {
+      state.assigned++;
+      state.active++;
+      ctx.after(0, { kind: 'assigned', request });
+    }
+  }
+  meter.queued(waiting.length);
+  meter.inUse(Math.min(state.active, poolSize + reserveSize));
+  if (waiting.length === 0) return;
+  const limit = poolSize + (longestWait(state, ctx) >= reserveAfter ? reserveSize : 0);
+  if (open < limit && mayLogIn(state, ctx)) {
+    state.isLoggingIn = true;
+    pool.add((isOpen) => ctx.after(0, { kind: 'login', isOpen }));
+  }
+  if (!state.isCheckDue) ctx.after(CHECK_EVERY - (ctx.monotonicClock() % CHECK_EVERY), { kind: 'check' });
+  state.isCheckDue = true;
+}
+
+function* relay(state: State, request: Request, ctx: Ctx): Process {
+  ctx.waiting(request.id);
+  state.assigned--;
+  ctx.respond(request, yield* ctx.relay(request, ctx.params.upstream, state.policy));
+  state.active--;
+  state.meter.completed();
+  dispatch(state, ctx);
+}
+
+function reject({ meter }: State, request: Request, error: string, ctx: Ctx): void {
+  meter.rejected();
+  ctx.waiting(request.id);
+  ctx.fail(request, error);
+}
+
+const longestWait = ({ waiting }: State, ctx: Ctx): Duration => ctx.monotonicClock() - waiting.first!.since;
+
+const mayLogIn = ({ isLoggingIn, retryAt = 0 }: State, ctx: Ctx): boolean =>
+  !isLoggingIn && ctx.monotonicClock() >= retryAt;
