@@ -164,7 +164,9 @@ export const pooler: Model<Pooler> = {
 
 function enqueue(state: State, request: Request, ctx: Ctx): void {
   state.meter.offered();
-  if (state.retryAt !== undefined && !mayLogIn(state, ctx) && state.pool.count().open === 0) {
+  // After a failed login, a request waits only if it is needed to cause the next one.
+  const causesLogin = state.waiting.length === 0 && mayLogIn(state, ctx);
+  if (state.retryAt !== undefined && !causesLogin && state.pool.count().open === 0) {
     reject(state, request, 'the pooler cannot connect to the database', ctx);
     return;
   }

@@ -2,8 +2,8 @@
 #
 # Each pod has a pool of ten connections, and keeps those that it has opened. The database accepts 100. As the load
 # rises, the autoscaler adds pods, and the idle connections of the old pods leave none for the new ones. The database
-# is mostly idle, so more cores change nothing. Pools of four fit into the limit even at 25 pods. A pooler such as
-# PgBouncer, for which `queueLimit` stands, works with any number of pods.
+# is mostly idle, so more cores change nothing. Pools of four fit into the limit even at 25 pods. An ideal pooler, for
+# which `queueLimit` stands, works with any number of pods. The model `databases/pooler` has the limits of a real one.
 #
 #     foretell run scenarios/scaling/connections-run-out.yaml
 #     foretell sweep scenarios/scaling/connections-run-out.yaml

@@ -15,6 +15,7 @@ const METERS = [
   'prefetch slots',
   'rate limit',
   'replication',
+  'server connections',
 ];
 
 const specsOf = (model: AnyModel) => Object.entries<ParamSpec>(model.params);

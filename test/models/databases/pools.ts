@@ -68,7 +68,7 @@ export function observed(system: System) {
       })).sort((a, b) => a.end - b.end),
     /** The number of connections at the database, which is sampled every 0.1 s. */
     backendsAt: (time: number) =>
-      record.series.findLast(({ name, at }) => name === 'connections' && at <= time * 1e9)?.value,
+      record.series.findLast(({ series, at }) => series === 'connections' && at <= time * 1e9)?.value,
     openedBy: (node: string) =>
       record.counters.find((each) => each.node === node && each.name === 'connections opened')?.value ?? 0,
   };
