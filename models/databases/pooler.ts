@@ -6,7 +6,6 @@
  */
 import {
   type Context,
-  connectionCosts,
   connectionLimit,
   type Duration,
   demand,
@@ -15,7 +14,6 @@ import {
   type Meter,
   MILLISECOND,
   type Model,
-  POSTGRES_CONNECTION,
   type Policy,
   type Process,
   type Request,
@@ -86,9 +84,9 @@ export const pooler: Model<Pooler> = {
     forwards({ to: ['upstream'] }),
     scalable(true),
     connectionLimit(({ maxConnections }) => maxConnections),
-    // A login starts no process. SCRAM takes PostgreSQL about 1 ms, and PgBouncer's manual gives the memory.
-    connectionCosts({ usual: POSTGRES_CONNECTION, cpu: MILLISECOND, memory: 2000 }),
   ],
+  // A login starts no process. SCRAM takes PostgreSQL about 1 ms, and PgBouncer's documentation gives the memory.
+  connectionCosts: { postgres: { cpu: MILLISECOND, memory: 2000 } },
   assumes: ({ loginRetry, promotionDelay }) => ({ recovery: promotionDelay + LOGIN_TIMEOUT + loginRetry }),
   resources: ({ maxConnections }) => ({
     cores: { servers: 1, queueLimit: Infinity },
@@ -117,19 +115,16 @@ export const pooler: Model<Pooler> = {
     const { upstream, poolSize, reserveSize, timeout, serverIdleTimeout, serverLifetime, promotionDelay } =
       ctx.params;
     const capacity = poolSize + reserveSize;
-    const policy = {
-      timeout,
-      balance: { kind: 'primary', failoverDelay: promotionDelay },
-      connection: {
-        ...POSTGRES_CONNECTION,
-        idle: serverIdleTimeout,
-        maxAge: serverLifetime,
-        connectTimeout: LOGIN_TIMEOUT,
-      },
-    } as const;
+    const policy = { timeout, balance: { kind: 'primary', failoverDelay: promotionDelay } } as const;
+    const limits = {
+      max: capacity,
+      idle: serverIdleTimeout,
+      maxAge: serverLifetime,
+      connectTimeout: LOGIN_TIMEOUT,
+    };
     return {
       policy,
-      pool: ctx.pool(upstream, policy, capacity),
+      pool: ctx.pool(upstream, policy, limits),
       meter: ctx.meter({ name: SERVER_CONNECTIONS, capacity }),
       waiting: new Fifo(),
       assigned: 0,

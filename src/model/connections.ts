@@ -1,5 +1,5 @@
 /** What models declare about the connections and sessions that their nodes hold. */
-import { type Duration, MICROSECOND, SECOND } from '../kernel/time.js';
+import type { Duration } from '../kernel/time.js';
 import { defineTrait } from './extensions.js';
 import type { NodeId, RequestSpec } from './message.js';
 import type { PooledConnection } from './policy.js';
@@ -12,31 +12,10 @@ import type { PooledConnection } from './policy.js';
 // biome-ignore lint/suspicious/noExplicitAny: each model reads its own parameters
 export const connectionLimit = defineTrait<(params: any) => number>('connection limit');
 
-/** The value of `connection: postgres`, without arguments. */
-export const POSTGRES_CONNECTION: PooledConnection = {
-  kind: 'postgres',
-  idle: Infinity,
-  min: 0,
-  streams: 1,
-  maxAge: Infinity,
-  connectTimeout: Infinity,
-  heartbeat: Infinity,
-  heartbeatTimeout: 20 * SECOND,
-  roundTrips: 4,
-  cpu: 7900 * MICROSECOND,
-  memory: 1_400_000,
-  callerCpu: 5400 * MICROSECOND,
-  hint: false,
-  closeOnError: false,
-};
-
-/**
- * Declares what a connection costs at the model's nodes, if it is not what the protocol's usual server pays. The costs
- * replace those of `usual` in a caller's connection of that kind. Any other value that the caller states is kept.
- */
-export const connectionCosts = defineTrait<
-  { readonly usual: PooledConnection } & Pick<PooledConnection, 'cpu' | 'memory'>
->('connection costs');
+/** The limits of an {@link OwnPool}. `max` is the largest number of connections that the model will open. */
+export interface PoolLimits extends Pick<PooledConnection, 'idle' | 'maxAge' | 'connectTimeout'> {
+  readonly max: number;
+}
 
 /** A node's connections to the current primary of a group, for a model that decides itself when to open one. */
 export interface OwnPool {

@@ -7,7 +7,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { OwnPool } from './connections.js';
+import type { OwnPool, PoolLimits } from './connections.js';
 import type { ControlPlane } from './control-plane.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
@@ -191,10 +191,10 @@ export interface Context<T extends ModelTypes> {
   /** Sends a request and ignores the response. */
   notify(to: Callee, request: RequestSpec): void;
   /**
-   * The connections that this node's calls to `to` use. `policy` must be that of the calls, and needs a `connection` and
-   * `balance: primary`. `max` is the largest number of connections that the model will open.
+   * Makes this node's calls to `to` use connections with the costs of `connection: postgres`, and returns their pool.
+   * Call it before the first call. `policy` must be that of the calls, with `balance: primary`.
    */
-  pool(to: Callee, policy: Partial<Policy>, max: number): OwnPool;
+  pool(to: Callee, policy: Partial<Policy>, limits: PoolLimits): OwnPool;
   /**
    * Whether the sender still waits for the response, as far as this node can tell. A sender that gives up or crashes
    * closes its connection, which the node notices unless the network is blocked.

@@ -17,11 +17,9 @@ export { smoothWeighted } from './balancing/round-robin.js';
 export { change, withChanges } from './change.js';
 export {
   broadcasts,
-  connectionCosts,
   connectionLimit,
   holdsSessions,
   nextHopOf,
-  POSTGRES_CONNECTION,
   type SessionsChanged,
 } from './connections.js';
 export type { Context, ParamsOf, SettingsOf, StepsByOperation } from './context.js';

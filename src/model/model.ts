@@ -320,6 +320,11 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly bytes?: (message: MessagesOf<T>, params: ParamsOf<T['params']>) => number;
   /** The bytes of data in a request to this model, or in its response. They are added to the size of the message. */
   readonly payloadBytes?: (message: Request | Reply, params: ParamsOf<T['params']>) => number;
+  /**
+   * The CPU time in ns and the bytes that a caller's `connection: postgres` costs here, if the node starts no backend
+   * process for it. They replace the defaults of that policy. A caller's own `cpu` and `memory` still apply.
+   */
+  readonly connectionCosts?: { readonly postgres: { readonly cpu: number; readonly memory: number } };
   /** Node selectors that faults can use, such as `leader` in `leader(db)`. */
   readonly selectors?: Readonly<
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>

@@ -4,8 +4,8 @@
  * The default costs were measured with Node.js 20.20.2 and PostgreSQL 18.6 on a virtual AMD EPYC core, in December
  * 2026. The CPU of a handshake is that of a new connection with one request, less that of the request.
  */
+import { MICROSECOND, SECOND } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
-import { connectionCosts } from '../../model/connections.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Connection, PooledConnection, SessionConnection } from '../../model/policy.js';
 
@@ -93,6 +93,24 @@ export const CONNECTIONS: readonly Variant[] = [
   },
 ];
 
+/** The value of `connection: postgres`, without arguments. */
+export const POSTGRES_CONNECTION: PooledConnection = {
+  kind: 'postgres',
+  idle: Infinity,
+  min: 0,
+  streams: 1,
+  maxAge: Infinity,
+  connectTimeout: Infinity,
+  heartbeat: Infinity,
+  heartbeatTimeout: 20 * SECOND,
+  roundTrips: 4,
+  cpu: 7900 * MICROSECOND,
+  memory: 1_400_000,
+  callerCpu: 5400 * MICROSECOND,
+  hint: false,
+  closeOnError: false,
+};
+
 export const isOfSessions = (connection: Connection): connection is SessionConnection =>
   connection.kind === 'websocket' || connection.kind === 'websocket-tls';
 
@@ -101,8 +119,9 @@ export const isPooled = (connection: Connection): connection is PooledConnection
 
 /** The connection with the costs that it has at a node of this model. */
 export function withCostsAt(model: AnyModel | undefined, connection: PooledConnection): PooledConnection {
-  const own = connectionCosts.of(model);
-  if (own?.usual.kind !== connection.kind) return connection;
-  const costOf = (cost: 'cpu' | 'memory') => (connection[cost] === own.usual[cost] ? own : connection)[cost];
+  const own = model?.connectionCosts?.postgres;
+  if (own === undefined || connection.kind !== 'postgres') return connection;
+  const costOf = (cost: 'cpu' | 'memory') =>
+    (connection[cost] === POSTGRES_CONNECTION[cost] ? own : connection)[cost];
   return { ...connection, cpu: costOf('cpu'), memory: costOf('memory') };
 }

@@ -9,7 +9,7 @@ import { drawFrom, hashOf } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { OwnPool } from '../../model/connections.js';
+import type { OwnPool, PoolLimits } from '../../model/connections.js';
 import type { Disk, MeasureOptions } from '../../model/context.js';
 import type { ControlPlane } from '../../model/control-plane.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
@@ -30,6 +30,7 @@ import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
 import { ConnectionPool } from '../calls/connection/pool.js';
+import { POSTGRES_CONNECTION } from '../calls/connection.js';
 import type { Callers } from './callers.js';
 import type { WorldCore } from './core.js';
 import type { NodeDisk } from './disk.js';
@@ -222,9 +223,11 @@ export class NodeContext implements ContextWithTimers {
     this.world.callers.notify(this.node, to, request);
   }
 
-  pool(to: Callee, policy: Partial<Policy>, max: number): OwnPool {
-    const { transport } = this.world.callers.edge(this.node, to, policy);
-    if (!(transport instanceof ConnectionPool)) throw new Error('ctx.pool needs a policy with a connection');
+  pool(to: Callee, policy: Partial<Policy>, { max, ...limits }: PoolLimits): OwnPool {
+    const connection = { ...POSTGRES_CONNECTION, ...limits };
+    const { transport } = this.world.callers.edge(this.node, to, { ...policy, connection });
+    if (!(transport instanceof ConnectionPool))
+      throw new Error('ctx.pool must precede the first call to its callee');
     return transport.own(max);
   }
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { resourcesIn, utilisationOf } from '../../../src/analysis/metrics/resource.js';
-import { POSTGRES_CONNECTION } from '../../../src/model/index.js';
+import { POSTGRES_CONNECTION } from '../../../src/sim/calls/connection.js';
 import { burst, isNearCount, isNearTime, observed, restarted, steady } from './pools.js';
 
 const pg = (more: object = {}) => ({ like: 'pg@8', ...more });

@@ -1,6 +1,6 @@
 /** The connection pools of database clients: node-postgres and HikariCP. */
 import { SECOND } from '../../../kernel/time.js';
-import { POSTGRES_CONNECTION } from '../../../model/connections.js';
+import { POSTGRES_CONNECTION } from '../connection.js';
 import { COMMON_DEFAULTS, type Program } from './program.js';
 
 export const nodePostgres: Program = {
