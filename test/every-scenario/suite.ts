@@ -91,6 +91,8 @@ const FEWER: Readonly<Record<string, Settings>> = {
 const OVERLOADED = ['queueing/priority.yaml'];
 /** The first points of these sweeps are the designs that the scenarios warn against, so they must fail. */
 const BEGIN_BADLY = [
+  'databases/functions-and-pooler.yaml',
+  'databases/pooler-restart.yaml',
   'caching/cold-restart.yaml',
   'capacity/live-heap.yaml',
   'coordination/lease-length.yaml',

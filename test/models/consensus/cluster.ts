@@ -150,6 +150,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       draw: absent,
       timeLeft: absent,
       notify: absent,
+      pool: absent,
+      isAwaited: absent,
       randomPeer: absent,
       ok: respondWith('ok'),
       no: respondWith('no'),

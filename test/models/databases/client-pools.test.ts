@@ -32,7 +32,7 @@ describe('pg', () => {
       const all = operations('app');
       const cpu = (group: string) => {
         const cores = resourcesIn(metrics).find((each) => each.group === group && each.name === 'cores')!;
-        return (10_000 * utilisationOf(cores)) / all.length;
+        return (10_000 * utilisationOf(cores)!) / all.length;
       };
       return [(1000 * (all[50]!.end - all[50]!.start)) / 9.6, cpu('db') / 7.9, cpu('api') / 5.4];
     };
