@@ -22,7 +22,7 @@ nodes:
   pooler: { model: databases/pooler, params: { like: pgbouncer@1.18, upstream: db } }
   db: { model: database, params: { service: 2ms } }
 clients:
-  users: { target: api, arrivals: constant(20/s), operations: { read: 100% }, timeout: 20s }
+  users: { target: api, arrivals: constant(20/s), operations: { read: 100% }, timeout: 2s }
 faults:
   - { at: 20s, crash: db, for: 2s }
 expect:
