@@ -2,6 +2,7 @@
 import type { Duration } from '../kernel/time.js';
 import { defineTrait } from './extensions.js';
 import type { NodeId, RequestSpec } from './message.js';
+import type { PooledConnection } from './policy.js';
 
 /**
  * Declares the number of connection slots at each node, for a model that holds one server of its resource `connections`
@@ -10,6 +11,19 @@ import type { NodeId, RequestSpec } from './message.js';
  */
 // biome-ignore lint/suspicious/noExplicitAny: each model reads its own parameters
 export const connectionLimit = defineTrait<(params: any) => number>('connection limit');
+
+/** The limits of an {@link OwnPool}. `max` is the largest number of connections that the model will open. */
+export interface PoolLimits extends Pick<PooledConnection, 'idle' | 'maxAge' | 'connectTimeout'> {
+  readonly max: number;
+}
+
+/** A node's connections to the current primary of a group, for a model that decides itself when to open one. */
+export interface OwnPool {
+  /** The number of connections that are open, and of those among them that carry no request. */
+  count(): { readonly open: number; readonly idle: number };
+  /** Opens a connection. `done` is called later, with `false` if it was refused or its `connectTimeout` expired. */
+  add(done: (isOpen: boolean) => void): void;
+}
 
 /**
  * Declares that clients with `sessions` may connect to the model's nodes. The model needs the resource `cores`, and

@@ -4,7 +4,9 @@
  * The default costs were measured with Node.js 20.20.2 and PostgreSQL 18.6 on a virtual AMD EPYC core, in December
  * 2026. The CPU of a handshake is that of a new connection with one request, less that of the request.
  */
+import { MICROSECOND, SECOND } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
+import type { AnyModel } from '../../model/model.js';
 import type { Connection, PooledConnection, SessionConnection } from '../../model/policy.js';
 
 const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
@@ -71,7 +73,8 @@ export const CONNECTIONS: readonly Variant[] = [
   },
   {
     name: 'postgres',
-    about: 'Like `tcp`, with the costs of a PostgreSQL backend and of SCRAM authentication.',
+    about:
+      'Like `tcp`, with the costs of a PostgreSQL backend and of SCRAM authentication. At a pooler, the defaults of `cpu` and `memory` are the lower costs of that model.',
     example: 'postgres(idle=10m, min=2, maxAge=30m)',
     ...pooled(common(4, '7.9ms', '1.4MB'), '5.4ms'),
   },
@@ -90,8 +93,35 @@ export const CONNECTIONS: readonly Variant[] = [
   },
 ];
 
+/** The value of `connection: postgres`, without arguments. */
+export const POSTGRES_CONNECTION: PooledConnection = {
+  kind: 'postgres',
+  idle: Infinity,
+  min: 0,
+  streams: 1,
+  maxAge: Infinity,
+  connectTimeout: Infinity,
+  heartbeat: Infinity,
+  heartbeatTimeout: 20 * SECOND,
+  roundTrips: 4,
+  cpu: 7900 * MICROSECOND,
+  memory: 1_400_000,
+  callerCpu: 5400 * MICROSECOND,
+  hint: false,
+  closeOnError: false,
+};
+
 export const isOfSessions = (connection: Connection): connection is SessionConnection =>
   connection.kind === 'websocket' || connection.kind === 'websocket-tls';
 
 export const isPooled = (connection: Connection): connection is PooledConnection =>
   connection.kind !== 'none' && !isOfSessions(connection);
+
+/** The connection with the costs that it has at a node of this model. */
+export function withCostsAt(model: AnyModel | undefined, connection: PooledConnection): PooledConnection {
+  const own = model?.connectionCosts?.postgres;
+  if (own === undefined || connection.kind !== 'postgres') return connection;
+  const costOf = (cost: 'cpu' | 'memory') =>
+    (connection[cost] === POSTGRES_CONNECTION[cost] ? own : connection)[cost];
+  return { ...connection, cpu: costOf('cpu'), memory: costOf('memory') };
+}
