@@ -19,7 +19,7 @@ import {
 } from '../../src/model/index.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { administer, COMMANDS, isCommand } from './load-balancer/admin.js';
-import { closeIfIdle } from './load-balancer/affinity.js';
+import { clientOf, closeIfIdle, connectionEnded } from './load-balancer/affinity.js';
 import { checkWhileListed, startChecks } from './load-balancer/checks.js';
 import { follow } from './load-balancer/endpoints.js';
 import { measures } from './load-balancer/imbalance.js';
@@ -36,9 +36,9 @@ import { endEjection } from './load-balancer/passive.js';
 import { proxy } from './load-balancer/proxy.js';
 import { expire } from './load-balancer/queue.js';
 import { rampUp } from './load-balancer/rotation.js';
-import { countSessions } from './load-balancer/slots.js';
+import { countSessions, releaseIfUnreported } from './load-balancer/sessions.js';
 import { createJob, createState } from './load-balancer/state.js';
-import type { Ctx, LoadBalancer, State } from './load-balancer/types.js';
+import type { Client, Ctx, LoadBalancer, State } from './load-balancer/types.js';
 
 export const loadBalancer: Model<LoadBalancer> = {
   name: 'traffic/load-balancer',
@@ -50,12 +50,22 @@ export const loadBalancer: Model<LoadBalancer> = {
     'threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +
     '12(10), 2001; Mirrokni et al., Consistent Hashing with Bounded Loads, SODA 2018; peak EWMA as in Finagle',
   leavesOut:
-    'rate limits (see traffic/gateway), TLS, the CPU time of the balancer, reloads, ejection by success rate, agent checks; the hash functions of ' +
+    'rate limits (see traffic/gateway), the CPU time that the balancer spends on a request, reloads, ejection by success rate, agent checks; the hash functions of ' +
     'nginx and HAProxy (keys spread and move in the same way, but a given key may map to a different server); cookies that survive ' +
-    'a restart of the balancer or are shared between its nodes; servers that close idle connections',
+    'a restart of the balancer or are shared between its nodes; a limit on idle connections to a server. Sessions do not count towards `maxRequests`, and those that are connected at the start of the run are spread evenly, regardless of `weights` and `maxConnections`',
   params,
   follows: ['upstream', 'local', 'backup'],
-  traits: [forwards({ to: ['upstream', 'local', 'backup'], except: COMMANDS }), scalable(true)],
+  traits: [
+    forwards({
+      to: ['upstream', 'local', 'backup'],
+      except: COMMANDS,
+      connections: ({ connections, balancePer }) => ({
+        opens: connections !== 'open',
+        idleParam: balancePer === 'connection' ? 'keepAliveTimeout' : undefined,
+      }),
+    }),
+    scalable(true),
+  ],
   callees: ['named'],
   like: DEFAULTS_LIKE,
   appliesWhen,
@@ -78,7 +88,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   on: {
     request(state, request, ctx) {
       const next = nextHopOf(request, ctx.self);
-      if (next !== undefined) return ctx.forward(request, next, TUNNEL);
+      if (next !== undefined) return ctx.forward(request, next, state.policies.tunnel);
       if (isCommand(request)) return administer(state, request, ctx);
       if (request.revocable === undefined || ctx.params.abortOnClose) return accept(state, request, ctx);
       return ctx.after(0, { kind: 'irrevocable', request: { ...request, revocable: undefined } });
@@ -94,21 +104,25 @@ export const loadBalancer: Model<LoadBalancer> = {
     'ejection-over': (state, { server }, ctx) => endEjection(state, state.known.get(server)!, ctx),
     'slow-start': (state, { server }, ctx) => rampUp(state, state.known.get(server)!, ctx),
     idle: (state, { client }, ctx) => closeIfIdle(state, client, ctx),
-    sessions: (state, { server, change }) => countSessions(state, state.known.get(server), change),
+    sessions: (state, { server, change }, ctx) => countSessions(state, state.known.get(server), change, ctx),
+    'session-due': (state, { server, number }, ctx) =>
+      releaseIfUnreported(state, state.known.get(server)!, number, ctx),
+    'connection-ended': (state, { id }, ctx) => connectionEnded(state, id, ctx),
     endpoints: (state, _message, ctx) => follow(state, ctx),
   },
 };
 
-/** The balancer only copies the frames of an open session. */
-const TUNNEL = { timeout: Infinity };
+function accept(state: State, request: Request, ctx: Ctx): Process {
+  const client = clientOf(request, ctx);
+  return hasLimits(ctx.params)
+    ? admit(state, request, client, ctx)
+    : proxy(state, createJob(request, client, undefined), ctx);
+}
 
-const accept = (state: State, request: Request, ctx: Ctx): Process =>
-  hasLimits(ctx.params) ? admit(state, request, ctx) : proxy(state, createJob(request, undefined), ctx);
-
-function* admit(state: State, request: Request, ctx: Ctx): Process {
+function* admit(state: State, request: Request, client: Client | undefined, ctx: Ctx): Process {
   const ticket = yield* ctx.acquire('requests');
   state.slots?.meter.offered();
-  yield* proxy(state, createJob(request, ticket), ctx);
+  yield* proxy(state, createJob(request, client, ticket), ctx);
 }
 
 /** The demand of a request to a load balancer while all its servers are healthy. */

@@ -27,4 +27,4 @@ sweep:
     fetch: { clients.users.like: fetch@20 }
     Java: { clients.users.like: java-http-client@17 }
     grpc-js: {}
-    grpc-js with keepalive: { clients.users.resolve: 'on-connect(keepalive=10s, keepaliveTimeout=5s)' }
+    grpc-js with keepalive: { clients.users.connection: 'tcp(heartbeat=10s, heartbeatTimeout=5s)' }

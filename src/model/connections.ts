@@ -43,6 +43,21 @@ export interface SessionsChanged {
   readonly change: number;
 }
 
+/** The server's end of the connection on which a request has arrived. */
+export interface CallerConnection {
+  /** A positive number that is unique in the run. */
+  readonly id: number;
+  readonly isOpen: boolean;
+  /** Asks the caller to close the connection when its requests in progress have ended, as HTTP/2 does with GOAWAY. */
+  goAway(): void;
+}
+
+/** Tells a node that a connection has closed, if `ctx.connectionOf` has returned that connection. */
+export interface ConnectionEnded {
+  readonly kind: 'connection-ended';
+  readonly id: number;
+}
+
 /** The node to which a proxy must pass a request, because it travels on a session's connection. */
 export function nextHopOf({ meta }: RequestSpec, proxy: NodeId): NodeId | undefined {
   return meta?.path?.[meta.path.indexOf(proxy) + 1];

@@ -7,6 +7,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { CallerConnection } from './connections.js';
 import type { ControlPlane } from './control-plane.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
@@ -181,6 +182,11 @@ export interface Context<T extends ModelTypes> {
   draw(request: Request, purpose: string): number;
   /** Time until the caller's deadline; `Infinity` if it has none. */
   timeLeft(request: Request): Duration;
+  /**
+   * The connection on which a request has just arrived, or `undefined` if its caller has no policy `connection`. When the
+   * connection closes, this node receives the message `{ kind: 'connection-ended', id }`.
+   */
+  connectionOf(request: Request): CallerConnection | undefined;
   /**
    * Returns the current effect on this node of a fault that the model's family defines, or `undefined`. If several such
    * faults are active, the most recent applies. Call this once per request, because each call that returns an effect

@@ -70,9 +70,17 @@ export const pullsFrom = defineTrait<string>('pulls from');
  * that name the receiving groups, and `except` the operations that the model does serve. The parser uses this to find
  * forwarding loops, and operations that no server accepts.
  */
-export const forwards = defineTrait<{ readonly to: readonly string[]; readonly except?: readonly string[] }>(
-  'forwards',
-);
+export const forwards = defineTrait<{
+  readonly to: readonly string[];
+  readonly except?: readonly string[];
+  /** How the model treats connections with these parameters. The parser uses this to find settings without effect. */
+  readonly connections?: (params: Readonly<Record<string, unknown>>) => {
+    /** Whether it keeps connections to the receiving groups without a policy under `calls`. */
+    readonly opens: boolean;
+    /** The parameter that takes the place of `connections.idle` for callers without connections, if any. */
+    readonly idleParam: string | undefined;
+  };
+}>('forwards');
 
 /**
  * Declares that a request makes the model send a message later, as a queue does. `to` lists the parameters that name the

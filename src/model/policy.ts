@@ -288,9 +288,7 @@ export type Resolve =
   | ({ readonly kind: 'every'; readonly cached: boolean } & Readonly<
       Record<'interval' | 'negative' | 'hold', Duration>
     >)
-  | ({ readonly kind: 'on-connect'; readonly timeouts: boolean } & Readonly<
-      Record<'min' | 'idle' | 'keepalive' | 'keepaliveTimeout', Duration>
-    >);
+  | { readonly kind: 'on-connect'; readonly min: Duration };
 
 interface Ejection {
   /** The interval between checks for outliers. */

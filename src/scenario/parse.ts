@@ -31,6 +31,7 @@ import { withRoles } from './node-group.js';
 import { readRegions } from './places/regions.js';
 import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
 import { readClients } from './read/clients.js';
+import { reportUnconnected } from './read/connections.js';
 import { checkDeclaredOperations, readDeclaredOperations } from './read/declared-operations.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
@@ -258,6 +259,7 @@ function readScenario(outer: ScenarioContext, written: Node, options: ParseOptio
   if (nodes.length + clients.length === sketch.groups.size) {
     const parts = { nodes, clients, faults, operations };
     reportUnsent(context, root, parts, options.models);
+    reportUnconnected(context, root, parts, options.models, sketch.groups);
     checkEmptyKeyClasses(context, node('keyClasses'), clients);
     const used = usedOperations(parts, options.models);
     checkDeclaredOperations(context, node('operations'), operations, sketch.groups, used);

@@ -17,7 +17,7 @@ import type { AnyModel } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
 import { CLIENT_DEFAULTS, defaultsFor } from '../sim/calls/defaults.js';
-import { type Usage, unusedIn } from '../sim/calls/no-effect.js';
+import { connectionInEffect, type Usage, unusedIn } from '../sim/calls/no-effect.js';
 import { printPolicy } from '../sim/calls/policy.js';
 import { printDefects } from '../sim/deployments/defects.js';
 import { printLifecycle } from '../sim/deployments/lifecycle.js';
@@ -31,6 +31,7 @@ import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { printConnections } from '../sim/world/server-connections.js';
 import { unusedParams } from './applies-when.js';
+import { withConnectionsInEffect } from './connection-usage.js';
 import { printKeyClasses } from './key-classes.js';
 import type { Version } from './node-group.js';
 import { printClientPlacement, printPlacement } from './places/placement.js';
@@ -60,6 +61,9 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
   // Shrinking may have removed the only use of a declared operation, and the parser rejects unused declarations.
   const used = usedOperations(scenario, models);
   const declared = Object.entries(scenario.operations).filter(([f]) => used?.has(f) ?? true);
+  const nodes = scenario.nodes.map((group) =>
+    withConnectionsInEffect(group, scenario, models, slots.has(group.name)),
+  );
   const tree: Tree = {
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
@@ -73,7 +77,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     operations: unlessEmpty(Object.fromEntries(declared)),
     keyClasses: scenario.keyClasses && printKeyClasses(scenario.keyClasses),
     regions: scenario.regions && printRegions(scenario.regions),
-    nodes: Object.fromEntries(scenario.nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
+    nodes: Object.fromEntries(nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
     network: unlessEmpty({
       ...withoutDefaults(network),
       zoneLatency: network.zoneLatency === undefined ? undefined : durationNotation(network.zoneLatency),
@@ -169,7 +173,11 @@ const amount = (value: number): string | number => (value === Infinity ? 'unlimi
 
 /** Removes the policy properties that have no effect, because the parser would reject them. */
 function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
-  return { ...policy, ...Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined])) };
+  const unused = unusedIn(policy, usage).map(({ key }) => [
+    key,
+    key === 'connection' ? connectionInEffect(policy) : undefined,
+  ]);
+  return { ...policy, ...Object.fromEntries(unused) };
 }
 
 /** Drops the parameters that have no effect. It repeats, because dropping one may leave another without effect. */
@@ -205,7 +213,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
           ]),
       ),
     ),
-    connections: group.connections && printConnections(group.connections),
+    connections: group.connections && unlessEmpty(printConnections(group.connections)),
     // Shrinking may have removed the model that resized the group.
     lifecycle:
       group.lifecycle && countOf(group.name) !== group.count

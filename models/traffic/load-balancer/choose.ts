@@ -12,7 +12,7 @@ import type { Ctx, Job, Level, Server, State } from './types.js';
 type Choice = Server | 'any' | undefined;
 
 export function choose(state: State, job: Job, ctx: Ctx): Choice {
-  const bound = job.tried.length === 0 ? boundServer(state, job.request, ctx) : undefined;
+  const bound = job.tried.length === 0 ? boundServer(state, job, ctx) : undefined;
   if (bound !== undefined) return bound;
   const { levels } = state;
   const first = levels.length === 1 ? 0 : drawLevel(levels, ctx);

@@ -5,6 +5,7 @@
  * remain keep their load, health and slow start. A server that is removed finishes its requests.
  */
 import { changesSize } from '../../kit/changing.js';
+import { disconnectUnlisted } from './affinity.js';
 import { presumeHealthy, startChecking } from './checks.js';
 import { createPicker } from './pick.js';
 import { redistribute } from './queue.js';
@@ -36,6 +37,7 @@ export function follow(state: State, ctx: Ctx): void {
   state.attempts = 0;
   for (const server of known) server.attempts = 0;
   resizeSlots(state, ctx);
+  disconnectUnlisted(state, ctx);
   rebalance(state, changed, ctx);
   for (const server of changed) if (!server.listed) redistribute(state, server.queue, ctx);
 }
@@ -44,7 +46,6 @@ export function follow(state: State, ctx: Ctx): void {
 const FRESH: Partial<Server> = {
   weight: 0,
   penalty: 0,
-  idleConnections: 0,
   fails: 0,
   ejected: false,
   ejections: 0,

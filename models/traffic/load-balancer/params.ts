@@ -99,14 +99,14 @@ const definitions = {
   ),
   keepAliveTimeout: duration(
     '60s',
-    'Idle time after which the connection or cookie of a client expires',
+    'Idle time after which the balancer forgets the server of a client that has no policy `connection`. The idle timeout of other connections is the key `connections.idle` of the group',
     unlimited,
   ),
 
   connections: choice(
     ['open', 'keep-alive', 'close'],
     'open',
-    'How connections to servers are managed. With `open`, connections are always established and need no handshake. With `keep-alive`, a request reuses an idle connection or opens a new one. With `close`, every request opens a new connection',
+    'How connections to servers are managed. With `open`, connections are always established and need no handshake. With `keep-alive`, a request reuses an idle connection or opens a new one. With `close`, every request opens a new connection. A handshake takes one round trip. The policy `connection` under `calls` replaces this parameter and `connectTimeout`',
   ),
   resolve: choice(
     ['ttl', 'once', 'poll'],
@@ -121,7 +121,11 @@ const definitions = {
     'Maximum number of concurrent requests in the balancer. Further requests wait to be accepted',
     fromOne,
   ),
-  maxConnections: count('unlimited', 'Maximum number of concurrent requests to each server', fromOne),
+  maxConnections: count(
+    'unlimited',
+    'Maximum number of concurrent requests and sessions at each server',
+    fromOne,
+  ),
   queueScope: choice(
     ['none', 'common', 'per-server'],
     'common',
@@ -396,7 +400,7 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   decay: { balance: ['peak-ewma'] },
   hashBy: { balance: ['hash', 'consistent-hash'] },
   keepAliveRequests: { balancePer: ['connection'] },
-  keepAliveTimeout: { balancePer: ['connection', 'cookie'] },
+  keepAliveTimeout: { balancePer: ['connection'] },
   backups: { backup: 'named' },
   queueLimit: { maxConnections: 'limited', queueScope: ['common', 'per-server'] },
   priorityOffset: { maxConnections: 'limited' },

@@ -1,11 +1,12 @@
-/** Proxies a request: obtains a slot at a server, connects, waits for the response, and retries. */
-import { CONNECT, type Duration, type Process, type Relayed, SECOND } from '../../../src/model/index.js';
-import { bind, disconnect } from './affinity.js';
+/** Proxies a request: obtains a slot at a server, waits for the response, and retries. */
+import { type Duration, type Process, type Relayed, SECOND } from '../../../src/model/index.js';
+import { bind, bindingOf, disconnect } from './affinity.js';
 import { choose } from './choose.js';
 import { noteAttempt } from './imbalance.js';
 import { HAPROXY, isHash, NGINX, type Params } from './params.js';
 import { observe } from './passive.js';
 import { enqueue, freeSlot } from './queue.js';
+import { awaitSession, opensSession } from './sessions.js';
 import { isFull, leave, reject, takeSlot } from './slots.js';
 import type { Ctx, Failure, Job, Server, State } from './types.js';
 
@@ -26,7 +27,8 @@ export function* proxy(state: State, job: Job, ctx: Ctx): Process {
       if (ctx.timeLeft(request) === 0) break;
       if (failure !== undefined) job.tried.push(server);
       const retry = failure && retryOf(state, job, server, failure, ctx);
-      observe(state, server, failure, retry !== undefined, ctx);
+      if (job.result!.ok && opensSession(request)) awaitSession(state, server, ctx);
+      else observe(state, server, failure, retry !== undefined, ctx);
       if (retry === undefined) break;
       ctx.count('retries');
       if (retry.moves) freeSlot(state, job, ctx);
@@ -56,42 +58,19 @@ function dispatch(state: State, job: Job, ctx: Ctx): boolean {
 
 /** Sends the request to the server once, and updates `job.result`. */
 function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Failure | undefined> {
-  const { balancePer: per, connections } = ctx.params;
-  const { request } = job;
+  const { balancePer: per } = ctx.params;
   const began = ctx.monotonicClock();
   noteAttempt(state, server, ctx);
-  if (per === 'connection') bind(state, request.from, server, ctx);
-  const unsent = connections === 'open' ? undefined : yield* connect(state, server, ctx);
-  const result =
-    unsent === undefined ? yield* ctx.relay(request, server.id, state.policies.request) : UNSENT[unsent];
-  const failure = unsent ?? failureOf(result);
+  if (per === 'connection') bind(state, job, server, ctx);
+  const result = yield* ctx.relay(job.request, server.id, state.policies.request);
+  const failure = failureOf(result);
   const mayHaveHappened = job.result?.ok === false && job.result.status === 'unknown';
   if (result.ok || result.status === 'no' || !mayHaveHappened) job.result = result;
   if (server.listed) state.levels[server.level]!.picker.attemptEnded?.(server, ctx.monotonicClock() - began);
   if (failure === undefined || failure === 'error') {
-    if (connections === 'keep-alive') server.idleConnections++;
-    if (per === 'cookie') bind(state, request.from, server, ctx);
-  } else {
-    if (failure === 'refused' || failure === 'reset') server.idleConnections = 0;
-    if (per === 'connection') disconnect(state, request.from, server, ctx);
-  }
+    if (per === 'cookie') bind(state, job, server, ctx);
+  } else if (per === 'connection') disconnect(state, job, server, ctx);
   return failure;
-}
-
-const UNSENT = {
-  refused: { ok: false, status: 'failed', error: 'the server refused the connection' },
-  unreachable: { ok: false, status: 'failed', error: 'the connection to the server timed out' },
-} as const;
-
-/** Takes an idle connection or opens one; returns the reason if that fails. */
-function* connect(state: State, server: Server, ctx: Ctx): Process<keyof typeof UNSENT | undefined> {
-  if (server.idleConnections > 0) {
-    server.idleConnections--;
-    return undefined;
-  }
-  const result = yield* ctx.call(server.id, CONNECT, state.policies.connect);
-  if (result.ok) return undefined;
-  return result.status === 'unknown' ? 'unreachable' : 'refused';
 }
 
 function failureOf(result: Relayed): Failure | undefined {
@@ -114,7 +93,7 @@ const IDEMPOTENT_IN_HTTP = ['head', 'put', 'delete'];
 /** Decides whether a failed attempt is retried, on which server, and after what delay. */
 function retryOf(
   state: State,
-  { request, tried }: Job,
+  { request, tried, client }: Job,
   server: Server,
   failure: Failure,
   { params, kinds }: Ctx,
@@ -123,11 +102,14 @@ function retryOf(
   const pause = failure === 'refused' ? Math.min(SECOND, params.connectTimeout) : 0;
   if (!server.listed) return { moves: true, pause: 0 };
   if (!params.redispatch) return { moves: false, pause };
+  // nginx repeats a request that a reused connection has lost, even if it has no other server.
+  const mayBeStale = params.like === NGINX && params.connections === 'keep-alive' && failure === 'reset';
+  if (mayBeStale && tried.length === 1 && state.servers.size === 1) return { moves: false, pause: 0 };
   if (params.like !== HAPROXY)
     return tried.length < state.servers.size ? { moves: true, pause: 0 } : undefined;
   // HAProxy moves a request away from the server chosen by a hash or cookie only for the last attempt, or when health
   // checks have marked that server down.
-  const isBound = isHash(params) || state.bindings.get(request.from)?.server === server;
+  const isBound = isHash(params) || bindingOf(state, client)?.server === server;
   const hasOthers = state.levels[server.level]!.usable > 1;
   const moves = (hasOthers && !isBound) || tried.length === params.attempts - 1 || !server.up;
   return { moves, pause: moves && hasOthers ? 0 : pause };

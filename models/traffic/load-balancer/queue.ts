@@ -35,7 +35,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   queue.length++;
   addWaiting(state, 1);
   state.places.set(number, place);
-  if (server !== undefined) addRequests(state, server, 1, ctx);
+  if (server !== undefined) addRequests(state, job, server, 1, ctx);
   const limit = queueTimeout();
   const timeout = like === HAPROXY && limit === Infinity ? connectTimeout : limit;
   const maxWait = Math.min(timeout, ctx.timeLeft(request));
@@ -50,7 +50,7 @@ export function freeSlot(state: State, job: Job, ctx: Ctx): void {
   job.server = undefined;
   server.active--;
   reportFreed(state, job, server, ctx);
-  addRequests(state, server, -1, ctx);
+  addRequests(state, job, server, -1, ctx);
   if (state.places.size > 0) fillSlots(state, server, ctx);
 }
 
@@ -89,7 +89,7 @@ function vacate(state: State, place: Place, how: 'finished' | 'cancelled', ctx: 
   place.waiting = false;
   (server ?? state).queue.length--;
   addWaiting(state, -1);
-  if (server !== undefined) addRequests(state, server, -1, ctx);
+  if (server !== undefined) addRequests(state, place.job, server, -1, ctx);
   return ctx.release('queue', ticket, how);
 }
 

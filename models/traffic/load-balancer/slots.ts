@@ -12,20 +12,15 @@ export function addLoad({ levels }: State, server: Server, by: number): void {
   if (server.listed) levels[server.level]!.picker.loadChanged?.(server);
 }
 
-/** A session adds to the load of its server for as long as it is connected. */
-export function countSessions(state: State, server: Server | undefined, change: number): void {
-  if (server !== undefined) addLoad(state, server, change);
-}
-
-/** Adds requests to a server's load. With `balancePer: connection`, it does nothing, because the load counts connections. */
-export function addRequests(state: State, server: Server, by: number, ctx: Ctx): void {
-  if (ctx.params.balancePer !== 'connection') addLoad(state, server, by);
+/** Adds a job to a server's load, or removes it. With `balancePer: connection`, the load counts connections instead. */
+export function addRequests(state: State, { client }: Job, server: Server, by: number, ctx: Ctx): void {
+  if (client === undefined || ctx.params.balancePer !== 'connection') addLoad(state, server, by);
 }
 
 export function takeSlot(state: State, job: Job, server: Server, ctx: Ctx): void {
   job.server = server;
   server.active++;
-  addRequests(state, server, 1, ctx);
+  addRequests(state, job, server, 1, ctx);
   const { slots } = state;
   if (slots?.isByServer) job.since = ctx.monotonicClock();
   else if (slots !== undefined) addTaken(slots, 1);

@@ -18,7 +18,7 @@ import { shareOut } from './rotation.js';
 import type { Ctx, Job, Level, Server, Slots, State } from './types.js';
 
 export function createState(ctx: Ctx): State {
-  const { connectTimeout, timeout, checkTimeout, checkInterval } = ctx.params;
+  const { timeout, checkTimeout, checkInterval } = ctx.params;
   const weights = weightsOf(ctx);
   const byLevel = levelsOf(ctx).map((ids, level) =>
     ids.map((id) => createServer(id, level, weights.get(id) ?? 1, ctx)),
@@ -37,8 +37,9 @@ export function createState(ctx: Ctx): State {
     panic: false,
     checkError: undefined,
     policies: {
-      connect: policyOf(connectTimeout, ctx),
-      request: policyOf(timeout, ctx),
+      request: { ...policyOf(timeout, ctx), connection: connectionOf(ctx) },
+      // The balancer only copies the frames of an open session.
+      tunnel: policyOf(Infinity, ctx),
       check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout, ctx),
     },
   };
@@ -60,8 +61,9 @@ function openSlots(ids: readonly NodeId[], ctx: Ctx): Slots | undefined {
   return { meter, isByServer, divisor: 1, taken: 0, waiting: 0 };
 }
 
-export const createJob = (request: Request, ticket: Ticket | undefined): Job => ({
+export const createJob = (request: Request, client: Job['client'], ticket: Ticket | undefined): Job => ({
   request,
+  client,
   ticket,
   server: undefined,
   since: 0,
@@ -80,6 +82,27 @@ const policyOf = (timeout: Duration, { params: { resolve } }: Ctx): Partial<Poli
         : { kind: 'every', interval: SECOND, negative: SECOND, hold: 30 * SECOND, cached: false },
   }),
 });
+
+/** A handshake with a server takes a round trip. A policy under `calls` can give it further costs. */
+function connectionOf({ params: { connections, connectTimeout } }: Ctx): Policy['connection'] {
+  if (connections === 'open') return { kind: 'none' };
+  return {
+    kind: 'tcp',
+    idle: connections === 'close' ? 0 : Infinity,
+    min: 0,
+    streams: 1,
+    maxAge: Infinity,
+    connectTimeout,
+    heartbeat: Infinity,
+    heartbeatTimeout: Infinity,
+    roundTrips: 1,
+    cpu: 0,
+    memory: 0,
+    callerCpu: 0,
+    hint: false,
+    closeOnError: false,
+  };
+}
 
 /** Groups the servers into priority levels: first the local servers, then the other upstream servers, then the backups. */
 function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
@@ -136,7 +159,8 @@ const createServer = (id: NodeId, level: number, weight: number, ctx: Ctx): Serv
   attempts: 0,
   fails: 0,
   queue: createQueue(),
-  idleConnections: 0,
+  accepted: 0,
+  reported: 0,
   name: ctx.name(id),
   configured: weight,
   nominal: weight,

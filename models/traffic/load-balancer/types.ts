@@ -29,11 +29,13 @@ export interface Server extends NamedCandidate {
   readonly configured: number;
   /** The weight after an administrator's changes, before health and slow start apply. */
   nominal: number;
-  /** The number of requests in progress at this server. */
+  /** The number of requests in progress and sessions at this server. */
   active: number;
   /** The maximum number of concurrent requests at this server. */
   limit: number;
-  idleConnections: number;
+  /** The sessions that the server has accepted, and how many of them have been reported or given up. */
+  accepted: number;
+  reported: number;
   /** Attempts since `imbalance` was last measured. */
   attempts: number;
   readonly queue: Queue;
@@ -73,6 +75,7 @@ export interface Level {
 /** A request in the balancer. */
 export interface Job {
   readonly request: Request;
+  readonly client: Client | undefined;
   /** The request's ticket for the concurrency limit `maxRequests`. */
   readonly ticket: Ticket | undefined;
   /** The server at which the request holds a slot. */
@@ -86,7 +89,7 @@ export interface Job {
 }
 
 /** The reason why an attempt failed. `refused` and `unreachable` mean that the server never received the request. */
-export type Failure = NonNullable<Relayed['broken']> | 'unreachable' | 'error';
+export type Failure = NonNullable<Relayed['broken']> | 'error';
 
 export interface Queue {
   length: number;
@@ -105,8 +108,15 @@ export interface Place {
   waiting: boolean;
 }
 
-/** A client's connection or cookie. */
+/** A connection or a cookie. */
+export interface Client {
+  readonly key: number;
+  /** Missing for a cookie and for an implied connection. */
+  readonly connection: ReturnType<Context<never>['connectionOf']>;
+}
+
 export interface Binding {
+  readonly connection: Client['connection'];
   server: Server | undefined;
   requests: number;
   usedAt: Duration;
@@ -135,13 +145,13 @@ export interface State {
   readonly queue: Queue;
   readonly places: Map<number, Place>;
   nextPlace: number;
-  readonly bindings: Map<NodeId, Binding>;
+  readonly bindings: Map<Client['key'], Binding>;
   /** The sum of the servers' `attempts`. */
   attempts: number;
   panic: boolean;
   /** The error from the last health check that took a server out of rotation. */
   checkError: string | undefined;
-  readonly policies: Readonly<Record<'connect' | 'request' | 'check', Partial<Policy>>>;
+  readonly policies: Readonly<Record<'request' | 'tunnel' | 'check', Partial<Policy>>>;
 }
 
 export interface LoadBalancer {
@@ -157,7 +167,9 @@ export interface LoadBalancer {
     | { readonly kind: 'check'; readonly server: NodeId }
     | { readonly kind: 'ejection-over'; readonly server: NodeId }
     | { readonly kind: 'slow-start'; readonly server: NodeId }
-    | { readonly kind: 'idle'; readonly client: NodeId };
+    | { readonly kind: 'idle'; readonly client: number }
+    | { readonly kind: 'connection-ended'; readonly id: number }
+    | { readonly kind: 'session-due'; readonly server: NodeId; readonly number: number };
   measures: 'imbalance';
   /** The resources are `queue` and `requests`. Each exists only if the parameters need it. */
   resources: string;

@@ -208,6 +208,7 @@ export function reportUnused(
   const causes: Partial<Record<Unused['key'], readonly string[]>> = {
     eject: [...others, join(path, 'balance')],
     hedge: pathsOf('timeout', 'deadline'),
+    connection: [join(path, 'limit')],
   };
   for (const { key, ...why } of unusedIn({ ...defaults, ...withProgram(policyOf(values)) }, usage))
     reportNoEffect(context, node(key), join(path, key), {

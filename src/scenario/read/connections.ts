@@ -3,9 +3,11 @@ import type { Node } from '../../language/document.js';
 import { join, readFields } from '../../language/section.js';
 import { connectionLimit } from '../../model/connections.js';
 import type { AnyModel } from '../../model/model.js';
+import type { Groups } from '../../sim/declared-groups.js';
 import { connectionsFields, printConnections, SERVER_DEFAULTS } from '../../sim/world/server-connections.js';
+import { unusedConnections, unusedIdleParam } from '../connection-usage.js';
 import type { ScenarioContext } from '../fields.js';
-import type { NodeGroup } from '../scenario.js';
+import type { NodeGroup, Scenario } from '../scenario.js';
 import { reportNoEffect } from './no-effect.js';
 
 export function readConnections(
@@ -33,3 +35,36 @@ export function readConnections(
     ? { connections }
     : {};
 }
+
+/** Reports the settings about connections that no caller gives an effect. */
+export function reportUnconnected(
+  context: ScenarioContext,
+  root: Node,
+  parts: Pick<Scenario, 'nodes' | 'clients'>,
+  models: ReadonlyMap<string, AnyModel>,
+  groups: Groups,
+): void {
+  const causes = [
+    ...parts.clients.flatMap(({ name }) =>
+      ['connection', 'like', 'limit', 'sessions', 'target'].map((key) => `clients.${name}.${key}`),
+    ),
+    ...parts.nodes.flatMap(({ name }) => ['calls', 'model', 'params'].map((key) => `nodes.${name}.${key}`)),
+  ];
+  const report = (path: readonly string[], needs: string, hint: string) =>
+    reportNoEffect(context, path.reduce(childOf, root), path.join('.'), { needs, hint, causes });
+  for (const group of parts.nodes) {
+    const changesSize = groups.get(group.name)!.changesSize === true;
+    for (const { key, needs, hint } of unusedConnections(group, parts, models, changesSize))
+      report(['nodes', group.name, 'connections', key], needs, hint);
+    const param = unusedIdleParam(group, parts, models);
+    if (param !== undefined)
+      report(
+        ['nodes', group.name, 'params', param],
+        'a caller without the policy connection',
+        'to close idle connections, write connections: { idle: 60s } next to params',
+      );
+  }
+}
+
+const childOf = (node: Node | undefined, name: string): Node | undefined =>
+  node?.kind === 'map' ? node.entries.find(({ key }) => key === name)?.value : undefined;

@@ -211,12 +211,15 @@ export class Calls implements Engine {
     this.port.spans?.attemptSent(attempt);
     edge.balancer.sent?.(to);
     attempt.isConnecting = edge.transport !== undefined && !edge.transport.acquire(attempt);
-    if (attempt.isConnecting) this.restartTimeout(attempt, edge.transport!.connectTimeout);
-    else this.sendRequest(attempt);
+    if (attempt.isConnecting) {
+      this.port.spans?.attemptConnects(attempt);
+      this.restartTimeout(attempt, edge.transport!.connectTimeout);
+    } else this.sendRequest(attempt);
   }
 
   connected(attempt: Attempt): void {
     attempt.isConnecting = false;
+    this.port.spans?.attemptConnects(attempt);
     this.restartTimeout(attempt, attempt.operation.policy.timeout);
     this.sendRequest(attempt);
   }

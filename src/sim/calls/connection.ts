@@ -4,8 +4,29 @@
  * The default costs were measured with Node.js 20.20.2 and PostgreSQL 18.6 on a virtual AMD EPYC core, in December
  * 2026. The CPU of a handshake is that of a new connection with one request, less that of the request.
  */
+import { SECOND } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Connection, PooledConnection, SessionConnection } from '../../model/policy.js';
+
+const HEARTBEAT_TIMEOUT = 20 * SECOND;
+
+/** A TCP connection that takes a round trip to open, and costs nothing else. */
+export const FREE_CONNECTION: PooledConnection = {
+  kind: 'tcp',
+  idle: Infinity,
+  min: 0,
+  streams: 1,
+  maxAge: Infinity,
+  connectTimeout: Infinity,
+  heartbeat: Infinity,
+  heartbeatTimeout: HEARTBEAT_TIMEOUT,
+  roundTrips: 1,
+  cpu: 0,
+  memory: 0,
+  callerCpu: 0,
+  hint: false,
+  closeOnError: false,
+};
 
 const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
 const flag = { is: 'flag', byDefault: 'false' } as const;
@@ -89,6 +110,12 @@ export const CONNECTIONS: readonly Variant[] = [
     arguments: ofSessions(common(3, '1.7ms', '33kB'), '30us'),
   },
 ];
+
+/** Whether `heartbeatTimeout` differs from its default, although no pings are sent. */
+export const lacksHeartbeat = (connection: Connection): boolean =>
+  connection.kind !== 'none' &&
+  connection.heartbeat === Infinity &&
+  ![HEARTBEAT_TIMEOUT, Infinity].includes(connection.heartbeatTimeout);
 
 export const isOfSessions = (connection: Connection): connection is SessionConnection =>
   connection.kind === 'websocket' || connection.kind === 'websocket-tls';

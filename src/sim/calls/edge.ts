@@ -20,6 +20,7 @@ import { type BalancePort, type Balancer, createBalancer, memberAfter } from './
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
 import type { Transport } from './connection/transport.js';
+import { isPooled } from './connection.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { createEjector } from './eject.js';
 import { createHedge, type Hedge } from './hedge.js';
@@ -62,6 +63,9 @@ export interface EdgePort {
   readonly name?: NamePort<Edge> | undefined;
   /** If the callee was found by resolving a name, the edge to that name. */
   readonly via?: Edge | undefined;
+  /** When the caller's process started. */
+  readonly startedAt: Instant;
+  readonly poolFor: (policy: Policy) => Edge['transport'];
 }
 
 export class Edge {
@@ -72,7 +76,7 @@ export class Edge {
   /** The nodes that the caller knows. They change if the callee's group changes size. */
   members: readonly NodeId[];
   balancer: Balancer;
-  /** Chooses the edge for each attempt, if the callee is a name service or was found through one. */
+  /** Chooses the edge for each attempt, if the callee is a name service or was found through one. See also `resolveMembers`. */
   resolver: Resolver<Edge> | undefined;
   /** Whether the callee is a name service itself, and not a group to which the name resolves. */
   readonly isName: boolean;
@@ -93,6 +97,10 @@ export class Edge {
   /** Data that the tracing observer attaches, if there is an observer. */
   traced: unknown = undefined;
   private isOnSessions = false;
+  /** Whether the caller learns of a change of the members only from a look-up. */
+  private isHeadless = false;
+  /** The members that the next look-up will return, if they have changed. */
+  private listed: readonly NodeId[] | undefined = undefined;
   private stream: Stream | undefined = undefined;
   private readonly base: Policy;
   /** The policy from which the shared state was configured. */
@@ -130,16 +138,11 @@ export class Edge {
       uniform: () => this.uniform(),
     };
     this.isName = port.name !== undefined;
-    this.resolver = port.name
-      ? new Resolver(policy.resolve, port.name, port.now, balancing.uniform)
-      : port.via?.resolver;
+    this.resolver = port.name ? this.resolverOf(policy, port.name) : port.via?.resolver;
     // A request uses the edge to a name service only if the name does not resolve, so this edge refuses all requests.
     if (port.name !== undefined) this.balancer = refusing(members[0]!);
-    else if (!usesPrimary(policy.balance)) this.balancer = this.watched(balancerOf(policy, balancing));
-    else
-      this.balancer = this.watched(
-        primaryBalancer(policy.balance, policy, { ...balancing, promotions, kinds }),
-      );
+    else if (!usesPrimary(policy.balance)) this.balancer = balancerOf(policy, balancing);
+    else this.balancer = primaryBalancer(policy.balance, policy, { ...balancing, promotions, kinds });
     const { pace } = policy;
     if (pace.kind === 'throttle') this.pace = new Throttle(pace, port.now, balancing.uniform);
     else this.pace = pace.kind === 'none' ? undefined : new Pace(pace, port.now);
@@ -165,23 +168,49 @@ export class Edge {
     this.hasGates = this.pace !== undefined || this.breaker !== undefined;
   }
 
-  /** Replaces the members. If there are none, calls are refused at once. */
+  /**
+   * Reports that the members may change. A caller that keeps connections and has `resolve: on-connect` then treats the
+   * group as a name with one address for each member, like a headless service of Kubernetes.
+   */
+  resolveMembers(): void {
+    const { shared, group } = this;
+    this.isHeadless = shared.resolve.kind === 'on-connect' && isPooled(shared.connection) && !this.isName;
+    if (this.isHeadless)
+      this.resolver ??= this.resolverOf(shared, {
+        kind: 'cache',
+        lookUp: () => ({ group, ttl: 0 }),
+        edgeTo: () => this,
+      });
+  }
+
+  private resolverOf({ resolve }: Policy, name: NamePort<Edge>): Resolver<Edge> {
+    const { now, startedAt } = this.port;
+    return new Resolver(resolve, name, { now, startedAt, uniform: () => this.uniform() });
+  }
+
+  /** A look-up has returned this callee. */
+  resolved(): void {
+    if (this.listed !== undefined) this.replaceMembers(this.listed);
+    this.listed = undefined;
+  }
+
   setMembers(members: readonly NodeId[]): void {
     if (this.isOnSessions) return;
+    if (this.isHeadless) this.listed = members;
+    else this.replaceMembers(members);
+  }
+
+  /** If there are no members, calls are refused at once. */
+  private replaceMembers(members: readonly NodeId[]): void {
     const { port, shared, balancer } = this;
     const balancing = { ...port, members, uniform: () => this.uniform() };
-    const create = () => this.watched(balancerOf(shared, balancing));
     this.members = members.length === 0 ? port.members.slice(0, 1) : members;
     this.balancer = succeedBalancer(
       balancer,
-      members.length === 0 ? refusing(this.members[0]!) : create(),
+      members.length === 0 ? refusing(this.members[0]!) : balancerOf(shared, balancing),
       members,
     );
     this.hasGates ||= members.length === 0;
-  }
-
-  private watched(balancer: Balancer): Balancer {
-    return this.resolver?.watching(this, balancer) ?? balancer;
   }
 
   /** The edge on which a request travels. It differs from this edge only if the callee is a name. */
@@ -220,6 +249,8 @@ export class Edge {
     if (given === undefined) return this.base;
     if (given !== this.given) {
       if (!hasSameFields(given, this.given)) this.merged = complete(given, this.stated);
+      // The first call may have been one without a connection, such as a health check.
+      if (isPooled(this.merged.connection) && !this.isName) this.transport ??= this.port.poolFor(this.merged);
       this.given = given;
     }
     return this.merged;

@@ -1,7 +1,8 @@
 /** Finds the properties of a call policy that cannot take effect. */
 import type { Duration } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
-import type { Balance, Eject, Policy } from '../../model/policy.js';
+import type { Balance, Connection, Eject, Policy } from '../../model/policy.js';
+import { FREE_CONNECTION, isPooled, lacksHeartbeat } from './connection.js';
 import { withTimeoutOfDeadline } from './defaults.js';
 
 /** What is known about the calls besides their policy. */
@@ -15,7 +16,7 @@ export interface Usage {
 }
 
 export interface Unused {
-  readonly key: 'retry' | 'backoff' | 'budget' | 'pushback' | 'eject' | 'hedge';
+  readonly key: 'retry' | 'backoff' | 'budget' | 'pushback' | 'eject' | 'hedge' | 'connection';
   readonly needs: string;
   readonly hint: string;
 }
@@ -42,7 +43,34 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }:
   if (ejection !== undefined) unused.push({ key: 'eject', ...ejection });
   const hedging = whyNeverHedges(policy, timeout);
   if (hedging !== undefined) unused.push({ key: 'hedge', ...hedging });
+  const connecting = whyArgumentIsUnused(policy);
+  if (connecting !== undefined) unused.push({ key: 'connection', ...connecting });
   return unused;
+}
+
+function whyArgumentIsUnused({ connection, limit }: Partial<Policy>): Omit<Unused, 'key'> | undefined {
+  if (connection === undefined) return undefined;
+  if (lacksHeartbeat(connection))
+    return {
+      needs: 'the argument heartbeat next to heartbeatTimeout',
+      hint: 'add heartbeat=10s to send pings, or remove heartbeatTimeout',
+    };
+  return isPooled(connection) && limit?.kind === 'pool' && connection.min > limit.size
+    ? {
+        needs: `a min of at most ${limit.size}, which is the size of the pool`,
+        hint: 'lower min, or raise the size under limit',
+      }
+    : undefined;
+}
+
+/** The connection of a policy, without the arguments that have no effect. */
+export function connectionInEffect({ connection, limit }: Partial<Policy>): Connection | undefined {
+  if (connection === undefined) return undefined;
+  return {
+    ...connection,
+    ...(lacksHeartbeat(connection) && { heartbeatTimeout: FREE_CONNECTION.heartbeatTimeout }),
+    ...(isPooled(connection) && limit?.kind === 'pool' && { min: Math.min(connection.min, limit.size) }),
+  };
 }
 
 function whyNeverHedges(policy: Partial<Policy>, byDefault: Duration): Omit<Unused, 'key'> | undefined {

@@ -13,6 +13,8 @@ export interface CallObserver {
   attemptBegan(attempt: Attempt): void;
   /** Reports that the attempt's request is about to be sent, for the first time or after a redirect. */
   attemptSent(attempt: Attempt): void;
+  /** Reports that the attempt begins or ends a wait for its connection to open; see `isConnecting`. */
+  attemptConnects(attempt: Attempt): void;
   /** Called after the breaker has counted the attempt. `response` is missing if it was withdrawn. */
   attemptEnded(attempt: Attempt, response?: Response): void;
 }

@@ -2,14 +2,15 @@
  * The policy `resolve`: when a caller looks a name up again.
  *
  * A call to a name service goes to the group that the name stands for. The caller has a separate edge for each such group,
- * as it has separate connections to each address. It is assumed to have one connection to an address.
+ * as it has separate connections to each address.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { RequestSpec } from '../../model/message.js';
 import type { Address, NameService } from '../../model/places.js';
-import type { Cause, Resolve } from '../../model/policy.js';
+import type { Resolve } from '../../model/policy.js';
 import type { Balancer } from './balance.js';
+import type { Transport } from './connection/transport.js';
 
 export const RESOLVES: readonly Variant[] = [
   {
@@ -34,15 +35,9 @@ export const RESOLVES: readonly Variant[] = [
   {
     name: 'on-connect',
     about:
-      'Looks the name up only for a new connection, and at most once in the interval `min`. An error response does not close the connection. A refusal or a reset does, and so does a pause of the duration `idle`, and a timeout unless `timeouts=false`. With `keepalive`, a silent connection is closed `keepaliveTimeout` after the next ping.',
-    example: 'on-connect(min=30s, timeouts=false)',
-    arguments: {
-      min: { is: 'duration', byDefault: '0s' },
-      timeouts: { is: 'flag', byDefault: 'true' },
-      idle: { is: 'duration', byDefault: 'unlimited', unlimited: true },
-      keepalive: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
-      keepaliveTimeout: { is: 'duration', byDefault: '20s' },
-    },
+      'Looks the name up only when a request needs a new connection, or after a connection has closed or failed, and at most once in the interval `min`. The policy `connection` determines when connections close. Without it, they cost nothing, and close after a refusal, a reset or a timeout. With it, the caller also learns only from such a look-up that a group has changed size, as with a headless service.',
+    example: 'on-connect(min=30s)',
+    arguments: { min: { is: 'duration', byDefault: '0s' } },
   },
 ];
 
@@ -53,8 +48,21 @@ export interface NamePort<Edge> {
   edgeTo(group: string): Edge;
 }
 
+interface Caller {
+  readonly startedAt: Instant;
+  now(): Instant;
+  uniform(): number;
+}
+
+/** The part of an edge that look-ups concern. */
+interface Resolved {
+  readonly balancer: Balancer;
+  readonly transport: Pick<Transport<never, never>, 'closed' | 'isSerial' | 'hasFree'> | undefined;
+  resolved(): void;
+}
+
 /** One caller's knowledge of a name. */
-export class Resolver<Edge extends { readonly balancer: Balancer }> {
+export class Resolver<Edge extends Resolved> {
   private current: Edge | undefined = undefined;
   /** The entry in the caller's own cache. */
   private cached: { readonly group: string | undefined; readonly until: Instant } | undefined = undefined;
@@ -63,26 +71,30 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
   /** When the name last had an address. */
   private resolvedAt: Instant = -Infinity;
   private isPerKey = false;
-  private usedAt: Instant = 0;
-  /** When the connection was closed, or will be closed by an unanswered ping. */
-  private closedAt: Instant = -Infinity;
+  /** The number of closed connections to the current address at the last look-up. */
+  private closed: number | undefined = undefined;
+  /** Former addresses, to which the caller may still have connections. */
+  private readonly former = new Set<Edge>();
 
   constructor(
     private readonly policy: Resolve,
     private readonly port: NamePort<Edge>,
-    private readonly now: () => Instant,
-    private readonly uniform: () => number,
+    private readonly caller: Caller,
   ) {}
+
+  get followsConnections(): boolean {
+    return this.policy.kind === 'on-connect';
+  }
 
   /** The edge for the next request, or `undefined` if the name has no address. */
   edgeFor(request: RequestSpec): Edge | undefined {
     const { policy } = this;
-    const now = this.now();
+    const now = this.caller.now();
     if (this.port.kind === 'anycast' || this.isPerKey || policy.kind === 'ttl')
       this.current = this.ask(request, true);
     else if (policy.kind === 'once') this.current ??= this.ask(request, true);
     else if (policy.kind === 'every') this.poll(policy, request, now);
-    else this.connect(policy, request, now);
+    else return this.connect(policy.min, request, now);
     return this.current;
   }
 
@@ -99,21 +111,29 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
     if (found !== undefined || now - this.resolvedAt > hold) this.current = found;
   }
 
-  private connect({ min, idle }: Resolve & { kind: 'on-connect' }, request: RequestSpec, now: Instant): void {
-    if (now - this.usedAt > idle || this.current?.balancer.isDown?.()) this.closedAt = -Infinity;
-    this.usedAt = now;
-    if (now < this.closedAt || now < this.notBefore) return;
-    const isFirst = this.resolvedAt === -Infinity;
-    this.current = this.ask(request, true);
-    if (this.current !== undefined) this.resolvedAt = now;
-    // The first connection is assumed to predate the run, so the minimum interval between look-ups does not apply.
-    if (!isFirst) this.notBefore = now + min;
-    if (this.current !== undefined) this.closedAt = Infinity;
+  private connect(min: Duration, request: RequestSpec, now: Instant): Edge | undefined {
+    // A pool of HTTP/1.1 reuses a connection whatever the name has become.
+    for (const edge of this.former) if (edge.transport!.hasFree!()) return edge;
+    const { current } = this;
+    const pool = current?.transport;
+    const isConnected = pool?.hasFree?.() && pool.closed === this.closed && !current!.balancer.isDown?.();
+    if (isConnected || now < this.notBefore) return current;
+    // A caller that runs from the start is assumed to have connected long before, so `min` has already passed.
+    if (this.resolvedAt > -Infinity || this.caller.startedAt > 0) this.notBefore = now + min;
+    const found = this.ask(request, true);
+    if (pool?.isSerial) this.former.add(current!);
+    if (found !== undefined) {
+      this.resolvedAt = now;
+      this.former.delete(found);
+    }
+    this.current = found;
+    this.closed = found?.transport?.closed;
+    return found !== current && pool?.isSerial && pool.hasFree!() ? current : found;
   }
 
   private ask(request: RequestSpec, mayUseCache: boolean): Edge | undefined {
     const { port } = this;
-    const now = this.now();
+    const now = this.caller.now();
     const hasCache = mayUseCache && port.kind === 'authority';
     if (!hasCache || this.cached === undefined || now >= this.cached.until) {
       const { group, ttl = 0, isPerKey = false } = port.lookUp(request) ?? {};
@@ -121,7 +141,9 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
       this.cached = { group, until: now + this.rest(ttl, hasCache && this.cached === undefined) };
     }
     const { group } = this.cached;
-    return group === undefined ? undefined : port.edgeTo(group);
+    const edge = group === undefined ? undefined : port.edgeTo(group);
+    edge?.resolved();
+    return edge;
   }
 
   /**
@@ -129,33 +151,6 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
    * start at the same time.
    */
   private rest(lifetime: Duration, isFirst: boolean): Duration {
-    return isFirst ? Math.ceil(lifetime * this.uniform()) : lifetime;
-  }
-
-  /** Wraps the balancer of an edge to a resolved address, so that it reports the state of the connection. */
-  watching(edge: Edge, inner: Balancer): Balancer {
-    if (this.policy.kind !== 'on-connect') return inner;
-    return {
-      ...inner,
-      prefer: (member) => {
-        this.ended(edge, undefined, 0);
-        inner.prefer?.(member);
-      },
-      failed: (member, cause, request, sentAt) => {
-        this.ended(edge, cause, sentAt);
-        return inner.failed?.(member, cause, request, sentAt);
-      },
-    };
-  }
-
-  private ended(edge: Edge, cause: Cause | undefined, sentAt: Instant): void {
-    const { policy } = this;
-    if (edge !== this.current || policy.kind !== 'on-connect') return;
-    if (cause === 'refused' || cause === 'reset' || (cause === 'timeout' && policy.timeouts))
-      this.closedAt = -Infinity;
-    else if (cause !== 'timeout') {
-      if (this.closedAt > this.now()) this.closedAt = Infinity;
-    } else if (this.closedAt === Infinity && policy.keepalive < Infinity)
-      this.closedAt = sentAt + policy.keepalive * this.uniform() + policy.keepaliveTimeout;
+    return isFirst ? Math.ceil(lifetime * this.caller.uniform()) : lifetime;
   }
 }

@@ -1,6 +1,7 @@
 /** Traces calls and their attempts at the caller, including its pools and circuit breakers. */
 
 import { put } from '../../kernel/collect.js';
+import { CONNECT } from '../../model/message.js';
 import { isOfSessions } from '../calls/connection.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
 import { poolNameOf } from '../calls/limit.js';
@@ -16,14 +17,12 @@ import type { Operations } from './operations.js';
 import { addValue, isMeasured } from './series.js';
 import {
   childrenOf,
-  connects,
   type Hop,
   hasFailed,
-  isHandshake,
   isOpen,
   type Outcome,
   outcomeOf,
-  repeatedBy,
+  repeatsEarlier,
   Span,
   stepOf,
 } from './span.js';
@@ -124,6 +123,7 @@ export class CallSpans implements CallObserver {
     const { guards, record } = span.place;
     this.visits.expect(attempt.id, span);
     if (span.sent) {
+      this.endHandshake(span);
       span.hop = record.hops.redirects;
       return;
     }
@@ -135,6 +135,16 @@ export class CallSpans implements CallObserver {
     sentOver(route, span, route.record.hops.network);
     guards?.pool?.shift(this.now, -1, 1);
     span.first?.end(this.now);
+  }
+
+  attemptConnects(attempt: Attempt): void {
+    const span = spanOf(attempt);
+    if (attempt.isConnecting) stepOf(span, span.place.record.hops.handshake, this.now);
+    else this.endHandshake(span);
+  }
+
+  private endHandshake({ last, place }: CallSpan): void {
+    if (last?.hop === place.record.hops.handshake && isOpen(last)) last.end(this.now);
   }
 
   attemptEnded(attempt: Attempt, response?: Response): void {
@@ -171,12 +181,12 @@ export class CallSpans implements CallObserver {
   private beginAttempt(operation: Operation): CallSpan {
     const call = spanOf(operation);
     const { record } = call.place;
-    const repeated = call.last === undefined && repeatedBy(call) !== undefined;
+    const repeated = call.last === undefined && repeatsEarlier(call);
     const name =
       operation.last !== undefined ? 'hedge' : operation.tries > 1 || repeated ? 'retry' : 'attempt';
     const span = new Span('attempt', name, call.node, record.hops.network, this.now, call, call.place);
-    // A handshake counts as an attempt only once it has failed.
-    if (!connects(call)) this.countStart(span, record);
+    // A probe counts as an attempt only once it has failed.
+    if (!isProbe(call)) this.countStart(span, record);
     return span;
   }
 
@@ -193,17 +203,18 @@ export class CallSpans implements CallObserver {
     const { sent, first: waitForPool } = span;
     const { guards, record } = span.place;
     const { now } = this;
+    this.endHandshake(span);
     span.end(now, outcome, error);
     if (outcome === 'timeout' || outcome === 'unfinished') span.silence = record.hops.silence;
     guards?.pool?.shift(now, sent ? 0 : -1, sent ? -1 : 0);
     if (!sent) waitForPool?.end(now);
-    if (!isHandshake(span)) this.countAttempt(span);
+    if (!isPassedProbe(span.parent!, outcome)) this.countAttempt(span);
   }
 
   private countAttempt(span: CallSpan): void {
     const { record } = span.place;
     const { failing, counts } = record;
-    if (connects(span.parent!)) this.countStart(span, record);
+    if (isProbe(span.parent!)) this.countStart(span, record);
     const failed = Number(hasFailed(span));
     if (span.outcome !== 'unfinished') addValue(failing, span.to, failed, span.error);
     if (!isMeasured(this.ledger.period, span.from)) return;
@@ -222,7 +233,7 @@ export class CallSpans implements CallObserver {
       // At a load balancer, count the time after a failed call as backoff, because a balancer does no work itself.
       if (hasFailed(call) && node.group.model?.queue?.kind === 'front') parent.hop = call.hop;
     }
-    if (isMeasured(this.ledger.period, call.from) && !isHandshake(call)) this.countCall(call);
+    if (isMeasured(this.ledger.period, call.from) && !isPassedProbe(call, outcome)) this.countCall(call);
     if (parent === undefined && node.group.model === undefined && !call.place.opensSessions)
       this.operations.add(call);
   }
@@ -280,6 +291,11 @@ export class CallSpans implements CallObserver {
 }
 
 const spanOf = ({ traced }: Operation | Attempt) => traced as CallSpan;
+
+/** Whether a call only tests whether a connection opens, as a health check does. */
+const isProbe = ({ name }: Span): boolean => name === CONNECT.f;
+
+const isPassedProbe = (call: Span, outcome: Outcome): boolean => outcome === 'ok' && isProbe(call);
 
 function sentOver(route: Route, span: CallSpan, hop: Hop): void {
   span.sent = true;

@@ -92,6 +92,7 @@ function edgeRecord(from: string, to: string, period: Period) {
       network: hop('network', 'network'),
       redirects: hop('redirects', 'network'),
       pool: hop('wait for a connection', 'pool'),
+      handshake: hop('handshake', 'pool'),
       backoff: hop('backoff', 'backoff'),
       silence: hop('no response', 'silence'),
     },

@@ -8,7 +8,7 @@
 
 import type { Part, SpanRow } from '../../analysis/results/system.js';
 import type { Instant } from '../../kernel/time.js';
-import { CONNECT, type Reply } from '../../model/message.js';
+import type { Reply } from '../../model/message.js';
 import type { Node } from '../world/node.js';
 
 export type Outcome = SpanRow['outcome'];
@@ -90,25 +90,12 @@ export const hasFailed = ({ outcome }: Span): boolean =>
 export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded'>): Outcome =>
   status === 'fail' || status === 'unknown' ? 'failed' : degraded ? 'degraded' : 'ok';
 
-/** Whether a call or an attempt succeeded without reaching a handler: it only opened a connection. */
-export function isHandshake({ kind, outcome, last }: Span): boolean {
-  if (outcome !== 'ok') return false;
-  if (kind !== 'call') return last === undefined;
-  for (let child = last; child !== undefined; child = child.before) if (!isHandshake(child)) return false;
-  return true;
-}
-
-/** Whether a call only opens a connection. */
-export const connects = ({ name }: Span): boolean => name === CONNECT.f;
-
-/** Returns the earlier failed call or handshake if `call` is the model's own retry of it, as in a load balancer. */
-export function repeatedBy(call: Span): Span | undefined {
-  if (call.parent?.kind !== 'visit') return undefined;
+/** Whether `call` is the model's own retry of a failed call, as in a load balancer. */
+export function repeatsEarlier(call: Span): boolean {
+  if (call.parent?.kind !== 'visit') return false;
   let before = call.parent.last;
-  while (before !== undefined && (before === call || before.kind !== 'call' || isHandshake(before)))
-    before = before.before;
-  if (before?.hop !== call.hop || isOpen(before) || !hasFailed(before)) return undefined;
-  return before.name === call.name || connects(before) || connects(call) ? before : undefined;
+  while (before !== undefined && (before === call || before.kind !== 'call')) before = before.before;
+  return before?.hop === call.hop && before.name === call.name && !isOpen(before) && hasFailed(before);
 }
 
 /** Whether any upstream caller has stopped waiting for this span. */

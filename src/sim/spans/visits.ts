@@ -110,8 +110,7 @@ export class Visits implements RequestObserver {
   takeReply(id: number, attempt: Span): void {
     const since = this.heldReplies.get(id);
     this.heldReplies.delete(id);
-    // A handshake has no child spans, and is recognised by that.
-    if (since === undefined || attempt.last === undefined) return;
+    if (since === undefined) return;
     stepOf(attempt, this.ledger.group(attempt.node).collection, since).end(this.world.kernel.now);
   }
 

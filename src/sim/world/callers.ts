@@ -46,6 +46,7 @@ type CallersPort = Pick<
   | 'meters'
   | 'stream'
   | 'send'
+  | 'sendToSelfLater'
   | 'callback'
   | 'asNode'
   | 'topology'
@@ -142,6 +143,8 @@ export class Callers {
           this.addEdge(node, address, given, isPlain, edge),
         ),
         via,
+        startedAt: node.startedAt,
+        poolFor: (policy) => this.handshakes.poolFor(edge, policy, first),
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>
           world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),
@@ -149,7 +152,7 @@ export class Callers {
       balance === undefined ? stated : { balance, ...stated },
       given,
     );
-    if (!edge.isName) edge.transport = this.handshakes.poolFor(edge, first);
+    if (!edge.isName) edge.transport = this.handshakes.poolFor(edge, edge.shared, first);
     node.edges.set(to, edge);
     if (typeof to !== 'number') this.follow(edge, to);
     return edge;
@@ -162,6 +165,7 @@ export class Callers {
     for (const group of groups)
       (this.following.get(group) ?? put(this.following, group, new Set<Edge>())).add(edge);
     const isComplete = () => callee.every((id) => nodes[id]!.isListed && !nodes[id]!.group.changes);
+    if (groups.size > 0) edge.resolveMembers();
     if (groups.size > 0 && !isComplete()) this.relist(edge);
   }
 

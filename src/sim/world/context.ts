@@ -8,6 +8,7 @@ import { drawFrom, hashOf } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { CallerConnection } from '../../model/connections.js';
 import type { Disk, MeasureOptions } from '../../model/context.js';
 import type { ControlPlane } from '../../model/control-plane.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
@@ -202,6 +203,10 @@ export class NodeContext implements ContextWithTimers {
 
   draw({ operationSeed }: Request, purpose: string): number {
     return drawFrom(operationSeed, hashOf(purpose));
+  }
+
+  connectionOf(request: Request): CallerConnection | undefined {
+    return this.node.listener && this.world.callers.handshakes.watch(request);
   }
 
   timeLeft({ until }: Request): Duration {

@@ -6,13 +6,15 @@
  * a message, and resets a request that crosses it. A caller frees the server's slot without a message, unless the
  * network is blocked.
  */
-import { connectionLimit } from '../../model/connections.js';
+import { type CallerConnection, type ConnectionEnded, connectionLimit } from '../../model/connections.js';
 import type { Failure, Message, NodeId, Request } from '../../model/message.js';
+import type { Policy } from '../../model/policy.js';
 import type { Calls } from '../calls/calls.js';
-import { type Connection, ConnectionPool, FREE, type Servers } from '../calls/connection/pool.js';
+import { Connection, ConnectionPool, FREE, type Servers } from '../calls/connection/pool.js';
 import { isPooled } from '../calls/connection.js';
 import type { Edge } from '../calls/edge.js';
 import { noReply, REFUSED, RESET } from '../calls/engine.js';
+import { argumentsOf, programOf } from '../calls/programs.js';
 import type { WorldCore } from './core.js';
 import { type Listener, type ListenerPort, listenerOf, spendCpu, TOO_MANY } from './listener.js';
 import { type Node, refusesConnections } from './node.js';
@@ -31,13 +33,14 @@ interface Segment extends Message {
   readonly failure?: Failure;
 }
 
-export type HandshakePort = ListenerPort & Pick<WorldCore, 'nodes' | 'network' | 'send' | 'callback'>;
+export type HandshakePort = ListenerPort &
+  Pick<WorldCore, 'nodes' | 'network' | 'send' | 'sendToSelfLater' | 'callback'>;
 
 /** Rejects a request without running a handler. */
 type Refuse = (node: Node, request: Request, error: string, failure: Failure) => void;
 
 export class Handshakes implements Servers {
-  /** The connections with a handshake that their callers have not closed. */
+  /** The connections that their callers have not closed, except those that only hold a slot. */
   private readonly known = new Map<number, Connection>();
   private nextId = 1;
 
@@ -48,9 +51,14 @@ export class Handshakes implements Servers {
   ) {}
 
   /** The connections of an edge, or `undefined` if they would have no effect. */
-  poolFor(edge: Edge, callee: Node): ConnectionPool | undefined {
-    const { connection, limit } = edge.shared;
+  poolFor(edge: Edge, { connection, limit, like }: Policy, callee: Node): ConnectionPool | undefined {
     if (isPooled(connection)) return new ConnectionPool(edge, connection, this.calls, this);
+    if (connection.kind === 'none' && edge.resolver?.followsConnections) {
+      // Look-ups depend on when connections close. These close as the library's do, and cost nothing.
+      const program = programOf(like);
+      const spec = { ...FREE, ...(program && argumentsOf(program, 'connection', 'tcp')) };
+      return new ConnectionPool(edge, spec, this.calls, this);
+    }
     const slots = connectionLimit.of(callee.group.model)?.(callee.ctx.params) ?? Infinity;
     const keepsSlots = connection.kind === 'none' && limit.kind === 'pool' && slots < Infinity;
     return keepsSlots ? new ConnectionPool(edge, FREE, this.calls, this) : undefined;
@@ -63,13 +71,12 @@ export class Handshakes implements Servers {
     const { world } = this;
     connection.id = this.nextId++;
     listenerOf(world, world.nodes[to]!);
-    if (pool.spec !== FREE) world.nodes[pool.edge.caller]!.ctx.count('connections opened');
-    if (pool.spec.roundTrips === 0) {
-      pool.opened(connection, Infinity);
-      return;
+    if (pool.spec !== FREE) {
+      world.nodes[pool.edge.caller]!.ctx.count('connections opened');
+      this.known.set(connection.id, connection);
     }
-    this.known.set(connection.id, connection);
-    this.hello(connection, 1);
+    if (pool.spec.roundTrips === 0) pool.opened(connection, Infinity);
+    else this.hello(connection, 1);
   }
 
   close(connection: Connection): void {
@@ -152,6 +159,19 @@ export class Handshakes implements Servers {
     return true;
   }
 
+  /** Implements `ctx.connectionOf`. */
+  watch({ from, id }: Request): CallerConnection | undefined {
+    const connection = this.calls.attemptOf(from, id)?.connection;
+    const server = connection instanceof Connection && this.known.has(connection.id) && connection.server;
+    if (!server) return undefined;
+    const ended: ConnectionEnded = { kind: 'connection-ended', id: connection.id };
+    server.onClose ??= () => {
+      if (this.world.nodes[connection.to]!.mode !== 'down')
+        this.world.sendToSelfLater(connection.to, 0, ended);
+    };
+    return new Watched(connection, this.goAway);
+  }
+
   /** A connection without a handshake opens when a request arrives on it. */
   private acceptsFree(listener: Listener, connection: Connection): boolean {
     if (!listener.accept(connection, this.onIdle)) return false;
@@ -167,19 +187,41 @@ export class Handshakes implements Servers {
 
   /** The process shuts down. It closes its idle connections, and asks its callers to close the others. */
   drain(node: Node): void {
-    for (const connection of (node.listener as Listener).connections())
-      if (connection.pool.spec.roundTrips > 0) this.tell(connection, { kind: CLOSE });
+    for (const connection of (node.listener as Listener).connections()) this.goAway(connection);
   }
+
+  private readonly goAway = (connection: Connection): void => {
+    if (connection.pool.spec !== FREE) this.tell(connection, { kind: CLOSE });
+  };
 
   private readonly onIdle = this.hangUp.bind(this);
 
   private hangUp(connection: Connection): void {
     connection.server?.close();
-    if (connection.pool.spec.roundTrips > 0) this.tell(connection, { kind: CLOSE });
+    this.goAway(connection);
   }
 
   private tell({ id, pool, to }: Connection, fields: Omit<Segment, 'from' | 'connection'>): void {
     this.world.send(to, pool.edge.caller, { ...fields, from: to, connection: id } as Segment);
+  }
+}
+
+class Watched implements CallerConnection {
+  readonly id: number;
+
+  constructor(
+    private readonly connection: Connection,
+    private readonly send: (connection: Connection) => void,
+  ) {
+    this.id = connection.id;
+  }
+
+  get isOpen(): boolean {
+    return this.connection.server !== undefined;
+  }
+
+  goAway(): void {
+    this.send(this.connection);
   }
 }
 

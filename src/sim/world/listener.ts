@@ -168,6 +168,7 @@ export function spendCpu(world: ListenerPort, node: Node, cpu: Duration, done: (
 
 class Accepted implements ServerEnd {
   requests = 0;
+  onClose: ServerEnd['onClose'] = undefined;
   private idleSince: Instant;
   private isWatched = false;
 
@@ -191,6 +192,7 @@ class Accepted implements ServerEnd {
 
   close(): void {
     this.listener.remove(this);
+    this.onClose?.();
   }
 
   /** Applies the server's idle timeout. One timer serves any number of requests. */

@@ -148,6 +148,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       forward: absent,
       token: absent,
       draw: absent,
+      connectionOf: absent,
       timeLeft: absent,
       notify: absent,
       randomPeer: absent,

@@ -71,10 +71,10 @@ clients:
 `;
 
 /** The seconds from the change of the record until the first response of the new address, in several runs. */
-const delays = (resolve: string, fault?: string) =>
+const delays = (set: Settings, fault?: string) =>
   ['1', '2', '3', '4'].map((seed) => {
     const faults = fault === undefined ? '[]' : `[{ at: 10s, ${fault}: old }]`;
-    const { operations } = run(NAMES, { 'clients.users.resolve': resolve, faults }, models, seed);
+    const { operations } = run(NAMES, { ...set, faults }, models, seed);
     return (operations.find(({ node }) => node === 'new/1')?.at ?? Infinity) / 1000 - 10;
   });
 
@@ -85,14 +85,39 @@ test.each([
   ['every(30s)', 'crash', 0, 30.25],
   ['on-connect', 'fail', Infinity, Infinity],
   ['on-connect', 'crash', 0, 0.5],
-  ['on-connect', 'outage', 1, 1.5],
-  ['on-connect(idle=0.1s)', undefined, 0, 4.25],
-  ['on-connect(timeouts=false)', 'outage', Infinity, Infinity],
-  ['on-connect(timeouts=false, keepalive=10s, keepaliveTimeout=5s)', 'outage', 5, 15.5],
+  // The request that follows the first unanswered one needs a new connection.
+  ['on-connect', 'outage', 0.25, 0.5],
 ])('with resolve: %s and the fault %s, traffic moves after %d to %d s', (resolve, fault, min, max) => {
-  const found = delays(resolve, fault);
+  const found = delays({ 'clients.users.resolve': resolve }, fault);
   expect(Math.min(...found)).toBeGreaterThanOrEqual(min);
   expect(Math.max(...found)).toBeLessThanOrEqual(max);
+});
+
+test.each([
+  ['tcp(idle=0.1s)', undefined, 0, 4.25],
+  ['tcp(maxAge=20s)', undefined, 8, 10.5],
+  ['tcp(streams=unlimited)', 'outage', Infinity, Infinity],
+  ['tcp(streams=unlimited, heartbeat=10s, heartbeatTimeout=5s)', 'outage', 5, 15.5],
+])('with on-connect, %s and the fault %s, traffic moves after %d to %d s', (connection, fault, min, max) => {
+  const found = delays(
+    { 'clients.users.resolve': 'on-connect', 'clients.users.connection': connection },
+    fault,
+  );
+  expect(Math.min(...found)).toBeGreaterThanOrEqual(min);
+  expect(Math.max(...found)).toBeLessThanOrEqual(max);
+});
+
+test('a connection to the former address is reused, although new connections go to the new one', () => {
+  const set = {
+    'clients.users.resolve': 'on-connect',
+    'clients.users.arrivals': 'trace([1s, 20s, 20.001s, 30s, 40s])',
+    'nodes.old.params.operations': '[wait 100ms]',
+  };
+  expect(
+    run(NAMES, set, models)
+      .operations.map(({ node }) => node![0])
+      .join(''),
+  ).toBe('oonoo');
 });
 
 test('a retry looks the name up again', () => {

@@ -10,7 +10,12 @@ const LONG_TIMEOUT = { timeout: '10s' };
 
 test('a handshake takes a round trip and is not counted as a call', () => {
   const seen = followed(balanced({ like: 'nginx' }));
-  expect(hopsOf(seen)).toEqual({ 'work at b': 200, 'network a → b': 4, 'network users → a': 2 });
+  expect(hopsOf(seen)).toEqual({
+    'work at b': 200,
+    'handshake a → b': 2,
+    'network a → b': 2,
+    'network users → a': 2,
+  });
   expect(edgeTo(seen, 'b').rate_per_s).toBe(edgeTo(seen, 'a').rate_per_s);
 });
 

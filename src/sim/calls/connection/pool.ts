@@ -5,9 +5,10 @@
  * broken. It has no maximum of its own: the policy `limit` bounds the attempts, and so the connections.
  */
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
-import type { Failure, NodeId } from '../../../model/message.js';
+import { CONNECT, type Failure, type NodeId } from '../../../model/message.js';
 import type { PooledConnection } from '../../../model/policy.js';
 import { memberAfter } from '../balance.js';
+import { FREE_CONNECTION } from '../connection.js';
 import type { Attempt, Edge, Operation } from '../edge.js';
 import { type Engine, RESET } from '../engine.js';
 import type { Response } from '../outgoing.js';
@@ -19,22 +20,7 @@ const AGE_SPREAD = 0.1;
 const HINT_MARGIN = SECOND;
 
 /** The connections that a pool of calls keeps if the policy states none. They hold a slot at the server, and cost nothing. */
-export const FREE: PooledConnection = {
-  kind: 'tcp',
-  idle: Infinity,
-  min: 0,
-  streams: 1,
-  maxAge: Infinity,
-  connectTimeout: Infinity,
-  heartbeat: Infinity,
-  heartbeatTimeout: Infinity,
-  roundTrips: 0,
-  cpu: 0,
-  memory: 0,
-  callerCpu: 0,
-  hint: false,
-  closeOnError: false,
-};
+export const FREE: PooledConnection = { ...FREE_CONNECTION, roundTrips: 0 };
 
 /** The servers, as a pool sees them. Implemented in `sim/world/handshakes.ts`. */
 export interface Servers {
@@ -49,6 +35,7 @@ export interface Servers {
 export interface ServerEnd {
   serving(isAtCallee: boolean): void;
   close(): void;
+  onClose: (() => void) | undefined;
 }
 
 export class Connection {
@@ -75,6 +62,8 @@ export class Connection {
 
 export class ConnectionPool implements Transport<Attempt, Operation> {
   readonly connectTimeout: Duration;
+  readonly isSerial: boolean;
+  closed = 0;
   private readonly all = new Set<Connection>();
   /** The connections with a free stream. The last was freed most recently. */
   private readonly free: Connection[] = [];
@@ -86,11 +75,17 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     private readonly servers: Servers,
   ) {
     this.connectTimeout = spec.connectTimeout;
+    this.isSerial = spec.streams === 1;
+  }
+
+  hasFree(): boolean {
+    return this.find(undefined) !== undefined;
   }
 
   /** With `balance: sticky`, a node is chosen for each connection, at random, as by a balancer of TCP connections. */
   choose({ policy, lastTarget, outgoing }: Operation): NodeId | undefined {
-    if (policy.balance.kind !== 'sticky' || this.spec === FREE || outgoing.receivers) return undefined;
+    if (policy.balance.kind !== 'sticky' || policy.connection.kind === 'none' || outgoing.receivers)
+      return undefined;
     if (outgoing.request.meta?.path !== undefined) return undefined;
     const { members } = this.edge;
     const reused = this.find(undefined);
@@ -100,8 +95,11 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   }
 
   acquire(attempt: Attempt): boolean {
-    // A proxy passes the request on over the connection of its session.
-    if (attempt.operation.outgoing.request.meta?.path !== undefined) return true;
+    const { outgoing, policy } = attempt.operation;
+    // A proxy passes the request on over the connection of its session, and a probe is a handshake itself.
+    if (outgoing.request.meta?.path !== undefined || outgoing.request === CONNECT) return true;
+    // A model may make some of its calls, such as health checks, without the policy.
+    if (policy.connection.kind === 'none' && this.spec.roundTrips > 0) return true;
     const connection = this.find(attempt.to) ?? this.open(attempt.to);
     attempt.connection = connection;
     if (connection.attempts.push(attempt) === this.spec.streams) without(this.free, connection);
@@ -206,6 +204,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
 
   private close(connection: Connection): void {
     connection.state = 'closed';
+    this.closed++;
     this.all.delete(connection);
     without(this.free, connection);
     this.servers.close(connection);

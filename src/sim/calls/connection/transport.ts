@@ -9,6 +9,12 @@ export type Release = 'responded' | 'error' | 'broken' | 'cancelled';
 export interface Transport<A, O> {
   /** The time for which an attempt may wait for its connection. With `Infinity`, the attempt's timeout covers that wait. */
   readonly connectTimeout: Duration;
+  /** The number of connections that have closed or failed to open. Only a pool has this and the next two members. */
+  readonly closed?: number;
+  /** Whether each connection carries one request at a time. */
+  readonly isSerial?: boolean;
+  /** Whether a request would find a connection, and need not open one. */
+  hasFree?(): boolean;
   /** The receiver that an existing connection dictates, or `undefined` if the balancer chooses. */
   choose(operation: O): NodeId | undefined;
   /** Returns true if the request can be sent now. Otherwise the engine's `connected` or `broke` is called later. */

@@ -1,6 +1,6 @@
 /** axios with the plugin axios-retry. */
-import { MILLISECOND } from '../../../kernel/time.js';
-import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+import { MILLISECOND, SECOND } from '../../../kernel/time.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, keptAliveFor, type Program } from './program.js';
 
 export const axiosRetry: Program = {
   name: 'axios-retry@4',
@@ -20,6 +20,8 @@ export const axiosRetry: Program = {
     pushback: { kind: 'at-least', extra: Infinity },
   },
   features: {
+    // The global agent of Node.js.
+    connection: keptAliveFor(5 * SECOND),
     backoff: [
       { kind: 'exponential', base: 200 * MILLISECOND, cap: Infinity, extra: 0.2 },
       { kind: 'linear', base: 100 * MILLISECOND },

@@ -1,6 +1,6 @@
 /** got, an HTTP client for Node.js. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
-import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, keptAliveFor, type Program } from './program.js';
 
 export const got: Program = {
   name: 'got@16',
@@ -20,7 +20,10 @@ export const got: Program = {
     backoff: { kind: 'exponential', base: SECOND, cap: Infinity, noise: 100 * MILLISECOND },
     pushback: { kind: 'exactly', cap: Infinity, giveUp: 'timeout', restart: false },
   },
+  // The global agent of Node.js.
+  features: { connection: keptAliveFor(5 * SECOND) },
   options: {
+    'an Agent with keepAlive and no timeout': 'connection: tcp(idle=unlimited, hint=false)',
     'retry.limit: 5': 'attempts: 6',
     'retry.methods: GET, POST': 'retry: on(operations=[get, post])',
     'retry.backoffLimit: 3000, retry.noise: 500': 'backoff: exponential(cap=3s, noise=500ms)',

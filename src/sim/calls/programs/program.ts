@@ -1,4 +1,5 @@
 /** Defines `Program`, the default behaviour of a real client library expressed as a call policy. */
+import type { Duration } from '../../../kernel/time.js';
 import { READS } from '../../../model/operations.js';
 import type { Policy } from '../../../model/policy.js';
 
@@ -25,4 +26,9 @@ export const COMMON_DEFAULTS = { timeout: Infinity, passDeadline: false, idempot
 /** Operations that stand for idempotent HTTP methods. All others are treated as POST. */
 export const IDEMPOTENT = [...READS, 'head', 'options', 'put', 'delete'];
 
-export const HTTP_LEAVES_OUT = 'the time to connect, the race with a server that closes an idle connection';
+export const HTTP_LEAVES_OUT =
+  'the time to connect and the race with a server that closes an idle connection, unless the policy sets `connection: tcp` or `tls`';
+
+/** The connections of an HTTP client that closes them after the duration `idle`, and obeys the header Keep-Alive. */
+export const keptAliveFor = (idle: Duration) =>
+  (['tcp', 'tls'] as const).map((kind) => ({ kind, idle, hint: true }));

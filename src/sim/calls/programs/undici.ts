@@ -1,16 +1,10 @@
 /** undici, the HTTP client of Node.js, with its `RetryAgent`. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
-import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, keptAliveFor, type Program } from './program.js';
 
-/** undici closes a connection after a timeout, and after 4 s without a request. */
-export const UNDICI_RESOLVE = {
-  kind: 'on-connect',
-  min: 0,
-  timeouts: true,
-  idle: 4 * SECOND,
-  keepalive: Infinity,
-  keepaliveTimeout: 20 * SECOND,
-} as const;
+/** undici closes a connection after 4 s without a request, and looks a name up for each new one. */
+export const UNDICI_FEATURES = { connection: keptAliveFor(4 * SECOND) };
+export const UNDICI_RESOLVE = { kind: 'on-connect', min: 0 } as const;
 
 export const undici: Program = {
   name: 'undici@8',
@@ -32,7 +26,9 @@ export const undici: Program = {
     backoff: { kind: 'exponential', base: 500 * MILLISECOND, cap: 30 * SECOND },
     pushback: { kind: 'exactly', cap: 30 * SECOND, giveUp: Infinity, restart: false },
   },
+  features: UNDICI_FEATURES,
   options: {
+    'keepAliveTimeout: 10000': 'connection: tcp(idle=10s)',
     'maxRetries: 3': 'attempts: 4',
     'minTimeout: 100, timeoutFactor: 3': 'backoff: exponential(100ms, factor=3)',
     'maxTimeout: 5000': 'backoff: exponential(cap=5s), pushback: exactly(cap=5s)',
