@@ -50,6 +50,20 @@ ${API}`,
 ${API}`,
   },
   {
+    names: ['grpc'],
+    model: 'traffic/load-balancer',
+    about:
+      'gRPC servers behind a balancer that chooses a server for each connection. Give the callers `like: grpc-js@1.14`. New servers stay idle unless the callers also have `connection: tcp(maxAge=30s)`. See scenarios/traffic/grpc-new-pods.yaml.',
+    approximation:
+      'Only the client grpc-js was measured. The maximum age of a connection is a setting of the caller, and not of the server.',
+    snippet: `lb:
+  model: traffic/load-balancer
+  params:
+    upstream: api
+    balancePer: connection
+${API}`,
+  },
+  {
     names: ['nginx'],
     model: 'traffic/gateway',
     about: 'nginx as a rate limiter (limit_req).',
