@@ -73,10 +73,12 @@ export const pullsFrom = defineTrait<string>('pulls from');
 export const forwards = defineTrait<{
   readonly to: readonly string[];
   readonly except?: readonly string[];
-  /** How the model treats connections with these parameters. The parser uses this to find settings without effect. */
+  /** How the model treats connections with these parameters. */
   readonly connections?: (params: Readonly<Record<string, unknown>>) => {
     /** Whether it keeps connections to the receiving groups without a policy under `calls`. */
     readonly opens: boolean;
+    /** The number of sessions that it passes to one server. */
+    readonly slots: number;
     /** The parameter that takes the place of `connections.idle` for callers without connections, if any. */
     readonly idleParam: string | undefined;
   };

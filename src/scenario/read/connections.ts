@@ -2,6 +2,7 @@
 import type { Node } from '../../language/document.js';
 import { join, readFields } from '../../language/section.js';
 import { connectionLimit } from '../../model/connections.js';
+import { forwards } from '../../model/extensions.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import { connectionsFields, printConnections, SERVER_DEFAULTS } from '../../sim/world/server-connections.js';
@@ -48,7 +49,11 @@ export function reportUnconnected(
     ...parts.clients.flatMap(({ name }) =>
       ['connection', 'like', 'limit', 'sessions', 'target'].map((key) => `clients.${name}.${key}`),
     ),
-    ...parts.nodes.flatMap(({ name }) => ['calls', 'model', 'params'].map((key) => `nodes.${name}.${key}`)),
+    ...parts.nodes.flatMap(({ name, model }) =>
+      ['calls', 'model', ...(forwards.of(models.get(model)) ? ['params'] : [])].map(
+        (key) => `nodes.${name}.${key}`,
+      ),
+    ),
   ];
   const report = (path: readonly string[], needs: string, hint: string) =>
     reportNoEffect(context, path.reduce(childOf, root), path.join('.'), { needs, hint, causes });

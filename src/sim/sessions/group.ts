@@ -21,7 +21,7 @@ import { listenerOf } from '../world/listener.js';
 import type { NoteMany } from '../world/measures.js';
 import { type Group, type Node, ownSession, refusesConnections } from '../world/node.js';
 import type { World } from '../world/world.js';
-import { pathsFrom, type Route, Routes } from './routes.js';
+import { pathsFrom, proxySlots, type Route, Routes } from './routes.js';
 import { SESSION_MEASURES } from './spec.js';
 import { ABSENT, DISCONNECTED, SessionTable } from './table.js';
 import { SessionTransport } from './transport.js';
@@ -143,11 +143,16 @@ export class SessionGroup {
     const turns = numbersFrom(0, choices.length).slice();
     const added = new Map<Node, number>();
     const hasRoom = (node: Node) => listenerOf(world, node).room > (added.get(node) ?? 0);
+    const takeSlots = proxySlots();
     for (const session of order) {
       const client = table.client[session]!;
       const route = choices[client]![turns[client]!++ % choices[client]!.length];
       this.arrive(session);
-      if (route === undefined || !route.path.every((node, i) => i === 0 || hasRoom(node))) {
+      if (
+        route === undefined ||
+        !route.path.every((node, i) => i === 0 || hasRoom(node)) ||
+        !takeSlots(route)
+      ) {
         world.kernel.post(0, this.connects, session, 0, undefined);
         continue;
       }

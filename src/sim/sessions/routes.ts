@@ -4,6 +4,7 @@
  * All sessions of a client that pass through the same proxies to the same node share one route. A crash or a partition
  * therefore costs one check for each route, and only the affected sessions are visited.
  */
+import { cached } from '../../kernel/cached.js';
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { SessionsChanged } from '../../model/connections.js';
@@ -113,6 +114,27 @@ export class Routes {
     for (let i = path.length - 1; i > 0; i--) sum += this.world.network.latency(path[i]!.id, path[i - 1]!.id);
     return sum;
   }
+}
+
+/**
+ * Returns a function that takes a slot for one more session at each proxy on a route, unless one of them has none left
+ * for its server. It serves the sessions that are connected when the run begins, which no proxy has admitted.
+ */
+export function proxySlots(): (route: Route) => boolean {
+  const slots = new Map<string, { left: number }>();
+  const slotsOf = cached(({ path }: Route) =>
+    path.flatMap(({ id, group, ctx }, i) => {
+      const left = forwards.of(group.model)?.connections?.(ctx.params).slots ?? Infinity;
+      const key = `${id} ${path[i + 1]?.id}`;
+      return left === Infinity ? [] : (slots.get(key) ?? put(slots, key, { left }));
+    }),
+  );
+  return (route) => {
+    const needed = slotsOf(route);
+    if (needed.some(({ left }) => left === 0)) return false;
+    for (const each of needed) each.left--;
+    return true;
+  };
 }
 
 /** The group that a client reaches when it calls `group`, which may be a name. `undefined` if the name has no address. */

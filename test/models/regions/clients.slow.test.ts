@@ -105,7 +105,8 @@ test('fetch without a timeout of its own fails after 301 s of silence', () => {
 });
 
 test('grpc-js moves at once if a lost connection finds the new address, and otherwise after 30 s', () => {
-  expectNear(delay('grpc-js', 'crash', 12, { 'nodes.www.params.ttl': '0s' }), 2);
+  // The earliest measured move, with a TTL of 5 s, was after 2 s. Without a cache, the next request moves.
+  expect(delay('grpc-js', 'crash', 12, { 'nodes.www.params.ttl': '0s' })).toBeLessThanOrEqual(0.5);
   const faults = `[{ at: 12s, crash: old }, ${moveAt(14)}]`;
   expectNear(delay('grpc-js', 'crash', 12, { faults }), 30.55);
 });

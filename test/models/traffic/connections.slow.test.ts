@@ -3,6 +3,7 @@
  * HAProxy 2.6.12, Node.js 20.20.2, undici 6.29.2 and grpc-js 1.14.7.
  */
 import { describe, expect, test } from 'vitest';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { problemsOf, run, scenarioOf } from '../../sim/places/support.js';
 import { models, type Settings } from '../../support/small-scenario.js';
@@ -12,16 +13,20 @@ const S = 1e9;
 
 /** The connections at each node of `api` at the given times, in seconds. */
 function connectionsAt(text: string, times: readonly number[], set: Settings = {}) {
-  const samples = run(text, set).record.series.filter(({ name }) => name === 'connections');
-  const nodes = [...new Set(samples.map(({ node }) => node))].filter((node) => node.startsWith('api/')).sort();
+  const samples = run(text, set).record.series.filter(({ series }) => series === 'connections');
+  const nodes = [...new Set(samples.map(({ node }) => node))]
+    .filter((node) => node.startsWith('api/'))
+    .sort();
   return times.map((time) =>
     nodes.map((name) => samples.findLast(({ node, at }) => node === name && at <= time * S)?.value ?? 0),
   );
 }
 
 describe('a rolling restart of four WebSocket servers', () => {
-  /** Each outage is a pair of its start and its duration. Returns the sessions per server at the given times. */
-  const restart = (params: string, sessions: number, outages: number[][], times: number[]) =>
+  type Outage = readonly [at: number, duration: number];
+
+  /** Returns the sessions per server at the given times. */
+  const restart = (params: string, sessions: number, outages: Outage[], times: number[]) =>
     connectionsAt(
       `
 duration: ${times.at(-1)! + 1}s
@@ -32,20 +37,29 @@ clients:
   users: { target: lb, sessions: ${sessions}, reconnect: 'exponential(1s, factor=1, jitter=50%)' }
 faults: [${outages.map(([at, time], i) => `{ at: ${at}s, for: ${time}s, crash: api/${i + 1} }`)}]`,
       times,
+      // A server that is down has no samples.
+    ).map((row, i) =>
+      row.map((count, j) =>
+        times[i]! > outages[j]![0] && times[i]! < outages[j]![0] + outages[j]![1] ? 0 : count,
+      ),
     );
 
   /** The measured tolerance is 2 %. A count is a whole number, so it may also differ by one. */
-  function expectCounts(found: number[][], measured: string, within = (count: number) => Math.max(1, 0.02 * count)) {
+  function expectCounts(
+    found: number[][],
+    measured: string,
+    within = (count: number) => Math.max(1, 0.02 * count),
+  ) {
     const rows = measured.split(', ').map((row) => row.split('/').map(Number));
     const near = found.map((row, i) =>
       row.map((count, j) => (Math.abs(count - rows[i]![j]!) <= within(rows[i]![j]!) ? rows[i]![j] : count)),
     );
-    expect(near).toEqual(rows);
+    expect(near.map((row) => row.join('/')).join(', ')).toBe(measured);
   }
 
   const HAPROXY = 'like: haproxy, check: connect, checkInterval: 200ms, redispatch: true';
-  const IN_TURN = [1, 4, 7, 10].map((at) => [at, 2]);
-  const EVERY_20S = [1, 21, 41, 61].map((at) => [at, 3]);
+  const IN_TURN = [1, 4, 7, 10].map((at): Outage => [at, 2]);
+  const EVERY_20S = [1, 21, 41, 61].map((at): Outage => [at, 3]);
 
   test.each([
     ['round-robin', '0/334/333/333, 111/0/445/444, 259/148/0/593, 457/346/197/0'],
@@ -81,7 +95,11 @@ clients:
   test.each<[Settings, number[]]>([
     [{}, [50, 50]],
     [{ 'nodes.lb.params.maxConnections': '30' }, [30, 30]],
-    [{ 'nodes.lb.params.balancePer': 'connection', 'nodes.lb.params.balance': 'least-connections' }, [50, 50]],
+    [{ 'nodes.lb.params.maxConnections': '30', 'clients.users.from': '0s' }, [30, 30]],
+    [
+      { 'nodes.lb.params.balancePer': 'connection', 'nodes.lb.params.balance': 'least-connections' },
+      [50, 50],
+    ],
   ])('that connect at once with %j are spread as %j', (set, counts) => {
     expect(connectionsAt(SESSIONS, [9], set)).toEqual([counts]);
   });
@@ -89,7 +107,7 @@ clients:
   test('free their slots if the response that opens them is lost', () => {
     const set = {
       'nodes.lb.params.maxConnections': '50',
-      faults: '[{ at: 1.012s, for: 1s, partition: [users, lb] }]',
+      faults: '[{ at: 1.012s, for: 1s, partition: isolate(users) }]',
     };
     expect(connectionsAt(SESSIONS, [2, 9], set)[1]).toEqual([50, 50]);
   });
@@ -121,7 +139,14 @@ clients:
     [{ 'clients.users.connection': 'tcp(streams=100, maxAge=1.5s)' }, [3, 1, 2]],
     [{ ...H2, 'nodes.lb.params.keepAliveRequests': '2' }, [2, 2, 2]],
     // A closed connection no longer counts, so the first server is the emptiest again.
-    [{ 'clients.users.connection': 'tcp(idle=0s)', 'nodes.lb.params.balance': 'first', 'nodes.lb.params.maxConnections': '1' }, [5, 1, 0]],
+    [
+      {
+        'clients.users.connection': 'tcp(idle=0s)',
+        'nodes.lb.params.balance': 'first',
+        'nodes.lb.params.maxConnections': '1',
+      },
+      [5, 1, 0],
+    ],
   ])('with %j, the servers get %j requests', (set, counts) => {
     expect(arrivals(set)).toEqual(counts);
   });
@@ -132,11 +157,14 @@ clients:
       'clients.users.count': '3',
       'clients.users.arrivals': 'constant(30/s)',
       'clients.users.until': '2s',
-      'nodes.scaler': '{ model: scaling/autoscaler, params: { group: api, max: 3, decisionInterval: 1h } }',
+      'nodes.scaler':
+        '{ model: scaling/autoscaler, params: { group: api, max: 3, target: 50%, decisionInterval: 1h } }',
       faults: '[{ at: 5s, request: scaler, f: scale, value: 1 }]',
       observe: '[ max(lb.open-connections) < 10 ]',
     };
-    const samples = run(BOUND, set).record.series.filter(({ name, node }) => name === 'connections' && node === 'lb/1');
+    const samples = run(BOUND, set).record.series.filter(
+      ({ series, node }) => series === 'connections' && node === 'lb/1',
+    );
     expect([4, 9].map((time) => samples.findLast(({ at }) => at < time * S)!.value)).toEqual([3, 1]);
   });
 });
@@ -163,7 +191,11 @@ clients: { users: { target: api, arrivals: '${pairs(3000)}', operations: { get: 
     ['got', true, 0],
     ['undici', true, 0],
   ])('like %s, with the hint %s: %d of 100 requests fail', (like, hint, measured) => {
-    const found = failures({ 'clients.users.like': like, 'clients.users.attempts': '1', 'nodes.api.connections.keepAliveHint': String(hint) });
+    const found = failures({
+      'clients.users.like': like,
+      'clients.users.attempts': '1',
+      'nodes.api.connections.keepAliveHint': String(hint),
+    });
     const tolerance = measured === 0 ? 0 : 10;
     expectWithin(found, measured - tolerance, measured + tolerance);
   });
@@ -171,7 +203,8 @@ clients: { users: { target: api, arrivals: '${pairs(3000)}', operations: { get: 
   test('nginx hides the failure of a GET, and 15 of 50 POST requests fail', () => {
     const behindNginx = (f: string) =>
       failures({
-        'nodes.lb': '{ model: traffic/load-balancer, params: { like: nginx, upstream: api, connections: keep-alive } }',
+        'nodes.lb':
+          '{ model: traffic/load-balancer, params: { like: nginx, upstream: api, connections: keep-alive } }',
         'nodes.api.connections': '{ idle: 6s, keepAliveHint: true }',
         'clients.users': `{ target: lb, arrivals: '${pairs(6000)}', operations: { ${f}: 100% } }`,
       });
@@ -187,21 +220,33 @@ duration: 100s
 nodes:
   web: { model: service, params: { operations: [ call api.get ] }, calls: { api: { like: grpc-js } } }
   api: { model: service, count: 2 }
-  scaler: { model: scaling/autoscaler, params: { group: api, max: 4, decisionInterval: 1h } }
+  scaler: { model: scaling/autoscaler, params: { group: api, max: 4, target: 50%, decisionInterval: 1h } }
 clients: { users: { target: web, arrivals: constant(4/s), from: 0.01s } }`;
 
   /** The servers that get calls from 6 to 30 s and after 31 s, and the times of the first and the last failure. */
   function replay(balance: string, stopped: readonly number[]) {
     const stops = stopped.map((server) => `{ at: 5s, crash: api/${server} }`);
     const faults = `[${['{ at: 0s, for: 1ms, crash: web }', '{ at: 2s, request: scaler, f: scale, value: 4 }', ...stops]}]`;
-    const runTo = (duration: number) => run(HEADLESS, { duration: `${duration}s`, faults, 'nodes.web.calls.api.balance': balance });
+    const runTo = (duration: number) =>
+      run(HEADLESS, { duration: `${duration}s`, faults, 'nodes.web.calls.api.balance': balance });
     const runs = [6, 30, 100].map(runTo);
     const counts = runs.map(({ record }) =>
-      [1, 2, 3, 4].map((i) => record.audits.filter(({ node, resource }) => node === `api/${i}` && resource === 'threads').reduce((sum, { arrivals }) => sum + arrivals, 0)),
+      [1, 2, 3, 4].map((i) =>
+        record.audits
+          .filter(({ node, resource }) => node === `api/${i}` && resource === 'threads')
+          .reduce((sum, { arrivals }) => sum + arrivals, 0),
+      ),
     );
-    const used = (i: number) => [...'abcd'].filter((_, j) => counts[i]![j]! > counts[i - 1]![j]! + 4).join('');
-    const failed = runs[2]!.operations.filter(({ isOk, at }) => !isOk && at < 99_000).map(({ at }) => Math.round(at / 1000));
-    return { before: used(1), after: used(2), failing: failed.length === 0 ? [] : [failed[0], failed.at(-1)] };
+    const used = (i: number) =>
+      [...'abcd'].filter((_, j) => counts[i]![j]! > counts[i - 1]![j]! + 4).join('');
+    const failed = runs[2]!.operations
+      .filter(({ isOk, at }) => !isOk && at < 99_000)
+      .map(({ at }) => Math.round(at / 1000));
+    return {
+      before: used(1),
+      after: used(2),
+      failing: failed.length === 0 ? [] : [failed[0], failed.at(-1)],
+    };
   }
 
   test.each([
@@ -211,9 +256,12 @@ clients: { users: { target: web, arrivals: constant(4/s), from: 0.01s } }`;
     ['pick-first', [1], 'b', 'b', []],
     ['round-robin', [1, 2], '', 'cd', [5, 30]],
     ['pick-first', [1, 2], '', 'c', [5, 30]],
-  ])('with %s, if the servers %j stop, calls go to "%s" and from 30 s to "%s"', (balance, stopped, before, after, failing) => {
-    expect(replay(balance, stopped)).toEqual({ before, after, failing });
-  });
+  ])(
+    'with %s, if the servers %j stop, calls go to "%s" and from 30 s to "%s"',
+    (balance, stopped, before, after, failing) => {
+      expect(replay(balance, stopped)).toEqual({ before, after, failing });
+    },
+  );
 });
 
 describe('settings about connections that have no effect are refused', () => {
@@ -225,8 +273,16 @@ nodes:
 clients: { users: { target: lb, arrivals: constant(1/s) } }`;
   const TCP = { 'clients.users.connection': 'tcp' };
   const SESSIONS = { 'clients.users.sessions': '10' };
-  const SCALER = { 'nodes.scaler': '{ model: scaling/autoscaler, params: { group: api, max: 3 } }' };
+  const SCALER = {
+    'nodes.scaler': '{ model: scaling/autoscaler, params: { group: api, max: 3, target: 50% } }',
+  };
   const BY_CONNECTION = { 'nodes.lb.params.balancePer': 'connection' };
+
+  function problemsWith(set: Settings) {
+    const settings = Object.entries(set).map(([path, value]) => ({ path, value, isStated: true }));
+    const parsed = parseScenario(PLAIN, { file: 'x', models, readFile: () => undefined, settings });
+    return parsed.ok ? [] : parsed.problems.map(({ path, expected }) => `${path}: ${expected}`);
+  }
 
   test.each<[string, string, Settings, Settings]>([
     ['nodes.api.connections.idle', '5s', TCP, { 'nodes.lb.params.connections': 'keep-alive' }],
@@ -236,14 +292,19 @@ clients: { users: { target: lb, arrivals: constant(1/s) } }`;
     ['nodes.api.connections.drain', '5s', SESSIONS, { ...SESSIONS, ...SCALER }],
     ['nodes.api.connections.drain', '5s', SCALER, { ...SESSIONS, ...SCALER }],
     ['nodes.lb.params.keepAliveTimeout', '5s', { ...BY_CONNECTION, ...TCP }, BY_CONNECTION],
-    ['clients.users.connection', 'tcp(min=3)', { 'clients.users.limit': 'pool(2)' }, { 'clients.users.limit': 'pool(3)' }],
+    [
+      'clients.users.connection',
+      'tcp(min=3)',
+      { 'clients.users.limit': 'pool(2)' },
+      { 'clients.users.limit': 'pool(3)' },
+    ],
   ])('%s: %s is refused with %j, and accepted with %j', (path, value, without, withEffect) => {
-    expect(problemsOf(PLAIN, { ...without, [path]: value })).toEqual([expect.stringContaining(`${path}: `)]);
-    expect(problemsOf(PLAIN, { ...withEffect, [path]: value })).toEqual([]);
+    expect(problemsWith({ ...without, [path]: value })).toEqual([expect.stringContaining(`${path}: `)]);
+    expect(problemsWith({ ...withEffect, [path]: value })).toEqual([]);
   });
 
   test('heartbeatTimeout needs heartbeat', () => {
-    const problems = (given: string) => problemsOf(PLAIN, { 'clients.users.connection': `tcp(${given})` });
+    const problems = (given: string) => problemsWith({ 'clients.users.connection': `tcp(${given})` });
     expect(problems('heartbeatTimeout=5s')).toEqual([expect.stringContaining('the argument heartbeat')]);
     expect(problems('heartbeat=1s, heartbeatTimeout=5s')).toEqual([]);
   });
