@@ -34,7 +34,7 @@ export const broadcasts = defineTrait<Broadcast>('broadcasts');
 export const OPEN_SESSION = 'connect';
 
 /**
- * Tells a proxy that it now carries `change` more sessions to the node `server`, or fewer if it is negative. A model
+ * Notifies a proxy that it now carries `change` more sessions to the node `server`, or fewer if it is negative. A model
  * receives this message if it has a handler for it.
  */
 export interface SessionsChanged {
@@ -52,7 +52,7 @@ export interface CallerConnection {
   goAway(): void;
 }
 
-/** Tells a node that a connection has closed, if `ctx.connectionOf` has returned that connection. */
+/** Notifies a node that a connection has closed, if `ctx.connectionOf` has returned that connection. */
 export interface ConnectionEnded {
   readonly kind: 'connection-ended';
   readonly id: number;

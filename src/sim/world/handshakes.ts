@@ -169,7 +169,7 @@ export class Handshakes implements Servers {
       if (this.world.nodes[connection.to]!.mode !== 'down')
         this.world.sendToSelfLater(connection.to, 0, ended);
     };
-    return new Watched(connection, this.goAway);
+    return new Watched(connection, this);
   }
 
   /** A connection without a handshake opens when a request arrives on it. */
@@ -190,9 +190,10 @@ export class Handshakes implements Servers {
     for (const connection of (node.listener as Listener).connections()) this.goAway(connection);
   }
 
-  private readonly goAway = (connection: Connection): void => {
+  /** Asks the caller to close the connection. */
+  goAway(connection: Connection): void {
     if (connection.pool.spec !== FREE) this.tell(connection, { kind: CLOSE });
-  };
+  }
 
   private readonly onIdle = this.hangUp.bind(this);
 
@@ -211,7 +212,7 @@ class Watched implements CallerConnection {
 
   constructor(
     private readonly connection: Connection,
-    private readonly send: (connection: Connection) => void,
+    private readonly handshakes: Handshakes,
   ) {
     this.id = connection.id;
   }
@@ -221,7 +222,7 @@ class Watched implements CallerConnection {
   }
 
   goAway(): void {
-    this.send(this.connection);
+    this.handshakes.goAway(this.connection);
   }
 }
 
