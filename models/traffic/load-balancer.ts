@@ -52,7 +52,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   leavesOut:
     'rate limits (see traffic/gateway), the CPU time that the balancer spends on a request, reloads, ejection by success rate, agent checks; the hash functions of ' +
     'nginx and HAProxy (keys spread and move in the same way, but a given key may map to a different server); cookies that survive ' +
-    'a restart of the balancer or are shared between its nodes; a limit on idle connections to a server. Sessions do not count towards `maxRequests`, and those that are connected at the start of the run are spread evenly, regardless of `weights`',
+    'a restart of the balancer or are shared between its nodes; a limit on idle connections to a server. Sessions do not count towards `maxRequests`, or at all if the upstream is a name. The resource `connection slots` omits them if requests wait for a specific server. Sessions that are connected at the start of the run are spread evenly, regardless of `weights`',
   params,
   follows: ['upstream', 'local', 'backup'],
   traits: [

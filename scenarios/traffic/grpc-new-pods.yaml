@@ -37,5 +37,5 @@ expect:
 sweep:
   connections:
     kept forever: {}
-    maximum age of 10 s: { clients.apps.connection: tcp(maxAge=10s) }
     balanced per request: { nodes.lb.params.balancePer: request }
+    maximum age of 10 s: { clients.apps.connection: tcp(maxAge=10s) }

@@ -29,5 +29,5 @@ expect:
 sweep:
   first to close:
     the servers, after 5 s: {}
-    the balancer, after 4 s: { nodes.lb.calls.api.connection: tcp(idle=4s) }
     the servers, after 2 min: { nodes.api.connections.idle: 2min }
+    the balancer, after 4 s: { nodes.lb.calls.api.connection: tcp(idle=4s) }

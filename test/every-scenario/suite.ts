@@ -107,6 +107,9 @@ const BEGIN_BADLY = [
   'scaling/noisy-neighbour.yaml',
   'streaming/rolling-restart.yaml',
   'streaming/watermark-delay.yaml',
+  'traffic/grpc-new-pods.yaml',
+  'traffic/keep-alive-race.yaml',
+  'traffic/websockets-behind-nginx.yaml',
 ];
 /** In this mode a model throws if it shares a message or a disk record. The event queue must not affect the result. */
 const STRICT = { queue: 'heap', freeze: true } as const;
