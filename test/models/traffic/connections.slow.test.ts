@@ -18,7 +18,7 @@ function connectionsAt(text: string, times: readonly number[], set: Settings = {
     .filter((node) => node.startsWith('api/'))
     .sort();
   return times.map((time) =>
-    nodes.map((name) => samples.findLast(({ node, at }) => node === name && at <= time * S)?.value ?? 0),
+    nodes.map((name) => Number(samples.findLast(({ node, at }) => node === name && at <= time * S)?.value ?? 0)),
   );
 }
 
@@ -107,9 +107,10 @@ clients:
   test('free their slots if the response that opens them is lost', () => {
     const set = {
       'nodes.lb.params.maxConnections': '50',
+      'clients.users.timeout': '1s',
       faults: '[{ at: 1.012s, for: 1s, partition: isolate(users) }]',
     };
-    expect(connectionsAt(SESSIONS, [2, 9], set)[1]).toEqual([50, 50]);
+    expect(connectionsAt(SESSIONS, [2, 9], set)).toEqual([[0, 0], [50, 50]]);
   });
 });
 
