@@ -18,7 +18,9 @@ function connectionsAt(text: string, times: readonly number[], set: Settings = {
     .filter((node) => node.startsWith('api/'))
     .sort();
   return times.map((time) =>
-    nodes.map((name) => Number(samples.findLast(({ node, at }) => node === name && at <= time * S)?.value ?? 0)),
+    nodes.map((name) =>
+      Number(samples.findLast(({ node, at }) => node === name && at <= time * S)?.value ?? 0),
+    ),
   );
 }
 
@@ -110,7 +112,10 @@ clients:
       'clients.users.timeout': '1s',
       faults: '[{ at: 1.012s, for: 1s, partition: isolate(users) }]',
     };
-    expect(connectionsAt(SESSIONS, [2, 9], set)).toEqual([[0, 0], [50, 50]]);
+    expect(connectionsAt(SESSIONS, [2, 9], set)).toEqual([
+      [0, 0],
+      [50, 50],
+    ]);
   });
 });
 
