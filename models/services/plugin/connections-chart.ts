@@ -40,7 +40,7 @@ const NODES_MAX = 40;
 const NAMED_MAX = 8;
 
 const connectionsData = defineDataset({
-  name: 'connections',
+  name: 'connections-over-time',
   detail({ scenario, record }): Connections | undefined {
     const step = windowStep(scenario.duration);
     const points = record.series.filter(({ series }) => series === 'connections');
@@ -85,7 +85,7 @@ const isOfConnections = (metric: Metric | undefined): boolean =>
   );
 
 export const connectionsChart: FamilyChart = {
-  name: 'connections',
+  name: 'connections-over-time',
   title: 'Connections',
   question: 'Where are the connections, and what do their sessions experience?',
   howToRead: () =>

@@ -9,6 +9,26 @@ import type { Variant } from '../../language/variants.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Connection, PooledConnection, SessionConnection } from '../../model/policy.js';
 
+const HEARTBEAT_TIMEOUT = 20 * SECOND;
+
+/** A TCP connection that takes a round trip to open, and costs nothing else. */
+export const FREE_CONNECTION: PooledConnection = {
+  kind: 'tcp',
+  idle: Infinity,
+  min: 0,
+  streams: 1,
+  maxAge: Infinity,
+  connectTimeout: Infinity,
+  heartbeat: Infinity,
+  heartbeatTimeout: HEARTBEAT_TIMEOUT,
+  roundTrips: 1,
+  cpu: 0,
+  memory: 0,
+  callerCpu: 0,
+  hint: false,
+  closeOnError: false,
+};
+
 const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
 const flag = { is: 'flag', byDefault: 'false' } as const;
 
@@ -95,21 +115,19 @@ export const CONNECTIONS: readonly Variant[] = [
 
 /** The value of `connection: postgres`, without arguments. */
 export const POSTGRES_CONNECTION: PooledConnection = {
+  ...FREE_CONNECTION,
   kind: 'postgres',
-  idle: Infinity,
-  min: 0,
-  streams: 1,
-  maxAge: Infinity,
-  connectTimeout: Infinity,
-  heartbeat: Infinity,
-  heartbeatTimeout: 20 * SECOND,
   roundTrips: 4,
   cpu: 7900 * MICROSECOND,
   memory: 1_400_000,
   callerCpu: 5400 * MICROSECOND,
-  hint: false,
-  closeOnError: false,
 };
+
+/** Whether `heartbeatTimeout` differs from its default, although no pings are sent. */
+export const lacksHeartbeat = (connection: Connection): boolean =>
+  connection.kind !== 'none' &&
+  connection.heartbeat === Infinity &&
+  ![HEARTBEAT_TIMEOUT, Infinity].includes(connection.heartbeatTimeout);
 
 export const isOfSessions = (connection: Connection): connection is SessionConnection =>
   connection.kind === 'websocket' || connection.kind === 'websocket-tls';

@@ -26,6 +26,7 @@ export function sampleConnections(world: World): void {
   const interval = Math.min(INTERVAL_MAX, steps * INTERVAL_MIN);
   const tracked = sumOf(measured, ({ members }) => members.length) * (measures.timing!.duration / interval);
   const trackEvery = Math.ceil(tracked / POINTS_MAX) * interval;
+  const drawn = new Set<number>();
   const event = kernel.handler(() => {
     const from = kernel.now - interval;
     for (const group of groups) {
@@ -36,10 +37,11 @@ export function sampleConnections(world: World): void {
       for (const id of members) {
         const { listener, mode } = nodes[id]!;
         const peak = (listener as Listener | undefined)?.takePeak() ?? 0;
-        if (mode === 'down' && peak === 0) continue;
-        note(from, peak, 1);
-        if (mode !== 'down' && from % trackEvery === 0)
-          track(world, id, CONNECTIONS_SERIES, listener?.count ?? 0);
+        if (mode !== 'down' || peak > 0) note(from, peak, 1);
+        // A node that is down gets one last point.
+        if (from % trackEvery !== 0 || (mode === 'down' && !drawn.delete(id))) continue;
+        if (mode !== 'down') drawn.add(id);
+        track(world, id, CONNECTIONS_SERIES, mode === 'down' ? 0 : (listener?.count ?? 0));
       }
     kernel.post(kernel.now + interval, event, 0, 0, undefined);
   });

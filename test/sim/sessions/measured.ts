@@ -12,7 +12,9 @@ export function measured(text: string, settings: Settings = {}) {
     record,
     operations,
     errors: operations.flatMap(({ error }) => error ?? []),
-    latencies: operations.map(({ completedAt = Infinity, intendedAt }) => (completedAt - intendedAt) / S),
+    latencies: operations.map(
+      ({ completedAt = Infinity, invokedAt, intendedAt = invokedAt }) => (completedAt - intendedAt) / S,
+    ),
     counted: (name: string) => sumOf(record.counters, (each) => (each.name === name ? each.value : 0)),
     measure(key: string) {
       const sample = record.measures.find((each) => each.key === key)!;

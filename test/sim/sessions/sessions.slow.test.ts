@@ -192,7 +192,7 @@ describe('pushes', () => {
   test('every session of the key gets a message, on whichever node it is', () => {
     const run = chat();
     const { count, mean } = run.measure('delivery');
-    expect(count).toBe(20 * run.operations.filter(({ intendedAt }) => intendedAt < 20 * S).length);
+    expect(count).toBe(20 * run.operations.filter(({ invokedAt }) => invokedAt < 20 * S).length);
     // Two links to the gateway, one to the cache, one back, and two to the receiver.
     expect(mean * 1000).toBeGreaterThan(6);
     expect(mean * 1000).toBeLessThan(6.3);
