@@ -142,7 +142,10 @@ const isStated = (cell: Cell | string | undefined): boolean => typeof cell === '
 type Cells = (Cell | string)[];
 
 function clientTable({ result: { rows, faults, expectations } }: ReportData): Overview['numbers'] {
-  const clients = clientNames(rows);
+  // Sessions that only listen have no operations.
+  const clients = clientNames(rows).filter(
+    (name) => clientMetric(rows, name, 'availability')?.value !== null,
+  );
   if (clients.length === 0) return undefined;
   const hasOutage = faults.length > 0 && clients.some((client) => hasNotableOutage(rows, client));
   const bounded = expectations.flatMap(({ metric }) => metric ?? []);

@@ -23,7 +23,7 @@ import type { Policy, Prefer } from '../../../model/policy.js';
 import type { Version } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { hashOfKey } from '../../../sim/calls/balance.js';
-import { isPooled } from '../../../sim/calls/connection.js';
+import { isPooled, withCostsAt } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
 import { type Handshakes, neverReuses, positionAt, walkPool } from './connections.js';
@@ -317,7 +317,7 @@ export class System implements Surroundings {
     const pools = from.nodes * (usesOne ? 1 : group.nodes);
     const rate = this.callRates.get(`${from.name} ${group.name}`) ?? 0;
     const server = positionAt(at, group, { times, spread, busiest });
-    return walkPool({ spec, pools, rate, roundTrip, outcome }, at, server);
+    return walkPool({ spec: withCostsAt(group.model, spec), pools, rate, roundTrip, outcome }, at, server);
   }
 
   replicate({ bytes, responseBytes }: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src/host/builtin.js';
 import type { Policy } from '../../../../src/model/index.js';
 import { printScenario } from '../../../../src/scenario/print.js';
+import { isOfSessions } from '../../../../src/sim/calls/connection.js';
 import { printPolicy } from '../../../../src/sim/calls/policy.js';
 import { PROGRAMS } from '../../../../src/sim/calls/programs.js';
 import { models } from '../../../support/small-scenario.js';
@@ -18,6 +19,9 @@ clients:
   users: { target: web, arrivals: constant(1/s), operations: { get: 100% }, ${policy} }
 faults: [ ${faults} ]`;
 
+const CALLERS = PROGRAMS.filter(({ policy }) => !policy.connection || !isOfSessions(policy.connection));
+const OF_SESSIONS = PROGRAMS.filter((each) => !CALLERS.includes(each));
+
 /** Enables retries, because a backoff, a budget and pushback are rejected without them. */
 const retrying = (settings: string) =>
   /attempts|hedge/.test(settings) ? settings : `attempts: 3, ${settings}`;
@@ -28,7 +32,7 @@ function parse(text: string) {
   return parsed.scenario;
 }
 
-test.each(PROGRAMS)(
+test.each(CALLERS)(
   '$name: each documented option parses, and prints to the same scenario',
   ({ name, options }) => {
     for (const settings of ['', ...Object.values(options)]) {
@@ -43,12 +47,28 @@ test.each(PROGRAMS)(
   },
 );
 
-test.each(PROGRAMS)(
+test.each(CALLERS)(
   '$name: its settings have the same meaning without like, which shrinking relies on',
   ({ name, policy }) => {
     const settings = Object.entries(printPolicy(policy)).map(([key, value]) => `${key}: ${value}`);
     expect(parse(file(retrying(settings.join(', ')))).clients[0]).toMatchObject({ ...policy, like: 'none' });
     expect(printPolicy(parse(file(`like: ${name}`)).nodes[0]!.calls.api!)).toEqual({ like: name });
+  },
+);
+
+test.each(OF_SESSIONS)(
+  '$name: its options print to the same scenario, and its settings have the same meaning without like',
+  ({ name, options, policy }) => {
+    const sessions = (settings: string) =>
+      parse(`duration: 20s
+nodes: { web: { model: service } }
+clients: { users: { target: web, sessions: 10, ${settings} } }`);
+    for (const settings of ['', ...Object.values(options)]) {
+      const scenario = sessions(`like: ${name}, ${settings}`);
+      expect(parse(printScenario(scenario, models))).toEqual(scenario);
+    }
+    const settings = Object.entries(printPolicy(policy)).map(([key, value]) => `${key}: ${value}`);
+    expect(sessions(settings.join(', ')).clients[0]).toMatchObject({ ...policy, like: 'none' });
   },
 );
 
@@ -105,6 +125,6 @@ test('a proxy forwards Retry-After, but not connection errors', () => {
 test('a crash resets a request in progress, with or without a library', () => {
   const end = (like: string) =>
     replay(`like: ${like}, attempts: 1`, times(1, 'silence'), { faults: '{ at: 50ms, crash: api }' })[0];
-  for (const { name } of PROGRAMS) expect(end(name)).toMatchObject({ end: 'connection reset', endedAt: 50 });
+  for (const { name } of CALLERS) expect(end(name)).toMatchObject({ end: 'connection reset', endedAt: 50 });
   expect(end('none')).toMatchObject({ end: 'connection reset', endedAt: 50 });
 });
