@@ -26,7 +26,7 @@ export function measured(text: string, settings: Settings = {}) {
         quantile: (q: number) => orderStatistic(sorted(sample), q) / unit,
       };
     },
-    /** The connections of each node of a group that is up at that time. */
+    /** The connections of each node of a group that has started by that time. */
     connections(group: string, time: number): readonly number[] {
       const points = record.series.filter(
         ({ series, node, at }) => series === 'connections' && node.startsWith(`${group}/`) && at <= time * S,

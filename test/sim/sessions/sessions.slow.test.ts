@@ -90,7 +90,7 @@ describe('a server that fails', () => {
     expect(count).toBe(250);
     expect(mean).toBeGreaterThan(2);
     expect(mean).toBeLessThan(2.1);
-    expect(run.connections('gateways', 19).toSorted()).toEqual([333, 333, 334]);
+    expect(run.connections('gateways', 19).toSorted()).toEqual([0, 333, 333, 334]);
     expect(run.measure('connected').mean).toBeCloseTo(1 - (0.25 * mean) / 20, 4);
     expect(run.measure('missed').mean).toBeCloseTo((0.25 * 0.75 * 2) / 20, 2);
   });
@@ -283,11 +283,11 @@ describe('groups that change size', () => {
     });
 
   test('a node that is removed closes its sessions at once, over a period, or when it is killed', () => {
-    expect(deploy('0s').connections('gateways', 3)).toEqual([0]);
+    expect(deploy('0s').connections('gateways', 3)).toEqual([0, 0]);
     const gradual = deploy('10s');
     expect(gradual.connections('gateways', 7)[0]).toBeCloseTo(500, -1);
     expect(gradual.connections('gateways', 11)[0]).toBeCloseTo(100, -1);
-    expect(deploy('10s', '6s').connections('gateways', 7.5)).toHaveLength(1);
+    expect(deploy('10s', '6s').connections('gateways', 7.5)[0]).toBe(0);
   });
 
   test('a draining node still serves its sessions', () => {
