@@ -27,13 +27,18 @@ export const setOptions = ({ set }: Pick<Remedy, 'set'>): string =>
  * States a change, its effect and its price.
  *
  * @param shown the names of the metrics whose values without the change are already on the screen
+ * @param passes what a pass without a metric means
  */
-export function remedyText(remedy: Remedy, shown: readonly string[] = []): string {
+export function remedyText(
+  remedy: Remedy,
+  shown: readonly string[] = [],
+  passes = 'the scenario passes',
+): string {
   const { label, metric, cost, success, givesUp, huntRuns, verdict } = remedy;
   const effects = [
     metric && metricChangeText(metric, shown),
     huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes`,
-    !metric && huntRuns === undefined && verdict === 'pass' && 'the scenario passes',
+    !metric && huntRuns === undefined && verdict === 'pass' && passes,
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
     cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
   ].filter((text) => typeof text === 'string');

@@ -13,6 +13,7 @@ const CAMPAIGNS = {
   advice: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/advice`],
   agreement: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/agreement`],
   'bad-input': [BUILD, `${VITEST} test/campaigns/bad-input`],
+  collapse: [BUILD, `${VITEST} test/experiment/collapse`],
   coverage: [BUILD, 'node test/coverage-campaign.mjs'],
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],

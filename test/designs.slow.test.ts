@@ -131,12 +131,12 @@ describe('the ticket sale', () => {
 
   test('absorbs the burst that the waiting room drains in 30 s, which is not a sustained load', () => {
     const { json } = run('limit', 'ticket-sale', '--runs', '5', '--precision', '10%');
-    const { answer, resources, overloads, burst_s } = limitResult.parse(json);
+    const { answer, resources, stability, burst_s } = limitResult.parse(json);
     const limit = 300 * (1 + 30 / 0.99 / 10);
     expect(answer?.number).toBeLessThan(limit);
     expect(answer?.number).toBeGreaterThan(0.9 * limit);
     expect(burst_s).toBeCloseTo(10, 1);
-    expect([resources[0]!.group, overloads]).toEqual(['waiting-room', []]);
+    expect([resources[0]!.group, stability]).toEqual(['waiting-room', undefined]);
   });
 
   test('checks nothing at a database that the purchases do not reach', () => {

@@ -38,6 +38,12 @@ const PICTURES = [
     { 'heat-map': 'api-servers-map' },
   ],
   ['limit', 'services/orders', [], { limit: 'order-service-limit' }],
+  [
+    'limit',
+    'overload/vulnerable',
+    ['--margin', '--set', 'expect=[availability(users) > 99%]'],
+    { margin: 'margin' },
+  ],
   ['run', 'scaling/cheapest-design', ['--sensitivity'], { sensitivity: 'gains-and-savings' }],
   ['run', 'services/slow-dependency', [], { 'system-graph': 'slow-dependency' }],
   ['run', 'services/slow-payments', [], { 'latency-over-time': 'slow-payments' }],

@@ -40,9 +40,9 @@ const definitions = {
 };
 
 export const overloadParams = withChanges(definitions, {
-  lifoAfter: change.to('50ms', 'faults', { givesUp: 'the order of waiting requests' }),
+  lifoAfter: change.to('50ms', ['faults', 'collapse'], { givesUp: 'the order of waiting requests' }),
   codelTarget: [
-    change.to('20ms', 'faults', { givesUp: 'requests that wait too long' }),
+    change.to('20ms', ['faults', 'collapse'], { givesUp: 'requests that wait too long' }),
     change.more('errors'),
   ],
   shed: change.to('by-priority', 'errors', { givesUp: 'requests of low priority' }),

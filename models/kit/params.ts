@@ -159,7 +159,7 @@ export const FASTER_FAILOVER = {
 /** A short queue rejects bursts, and a long queue keeps a server busy with requests that have timed out. */
 export const QUEUE_LIMIT_CHANGES = [
   change.more('errors', { start: 10 }),
-  change.less('faults', { start: 100, givesUp: 'requests that find the queue full' }),
+  change.less(['faults', 'collapse'], { start: 100, givesUp: 'requests that find the queue full' }),
 ];
 
 /** The thread pool of a server and its queue, which is unlimited by default. */
@@ -170,7 +170,14 @@ export const serverParams = (threads: number | 'unlimited' = 'unlimited') =>
       queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
     },
     {
-      threads: change.limit('threads'),
+      threads: [
+        change.limit('threads'),
+        change.less('collapse', {
+          start: 50,
+          with: { queueLimit: 20 },
+          givesUp: 'requests that find the queue full',
+        }),
+      ],
       queueLimit: QUEUE_LIMIT_CHANGES,
     },
   );

@@ -21,6 +21,7 @@ import { latencyOverTime } from './latency-over-time.js';
 import { latencyPercentiles } from './latency-percentiles.js';
 import { leadership } from './leadership.js';
 import { limit } from './limit.js';
+import { margin } from './margin.js';
 import { measures } from './measures.js';
 import { memory } from './memory.js';
 import { operations } from './operations.js';
@@ -121,7 +122,7 @@ export const sizingCharts: readonly Chart<SizingResult>[] = [sizing];
 
 export const cheapestCharts: readonly Chart<CheapestResult>[] = [cheapest];
 
-export const limitCharts: readonly Chart<LimitResult>[] = [limit];
+export const limitCharts: readonly Chart<LimitResult>[] = [limit, margin];
 
 export const huntCharts: readonly Chart<HuntResult>[] = [huntCoverage];
 

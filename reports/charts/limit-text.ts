@@ -1,7 +1,7 @@
-/** Writes the findings of `foretell limit`: the sustainable load, the bottleneck, and the recovery from overload. */
+/** Writes the findings of `foretell limit`: the sustainable load and the bottleneck. */
 
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
-import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
+import type { LimitResult, Resource } from '../../src/analysis/results/limit.js';
 import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import { isBracketed } from '../../src/analysis/results/sweep.js';
 import { isBottleneck } from '../advice-text.js';
@@ -114,14 +114,6 @@ export function busiestText({ bottleneck, resources: [first] }: LimitResult): st
   const { resource, group, node = group, utilisation } = first;
   return `Busiest: ${resource} of ${node}, at ${formatRatio(utilisation)} utilisation`;
 }
-
-/** Describes the recovery after an overload, for example `recovers within 20 s`. */
-export const afterText = ({ after, within_s }: Overload): string =>
-  after === 'recovers'
-    ? `recovers within ${timeText(within_s)}`
-    : after === 'collapses'
-      ? after
-      : 'recovery unknown';
 
 export function needsText(result: LimitResult): string | undefined {
   if (result.needs === undefined) return undefined;

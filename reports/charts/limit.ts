@@ -1,16 +1,18 @@
-/** Draws the chart of `foretell limit`: the search, the utilisation at the limit, and the goodput under overload. */
+/** Draws the chart of `foretell limit`: the search, the utilisation at the limit, and the goodput around a trigger. */
 
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult, Resource } from '../../src/analysis/results/limit.js';
+import type { TrialResult } from '../../src/analysis/results/stability.js';
 import { isBottleneck } from '../advice-text.js';
 import { highest, metricsUpTo, timeAxis } from './axes.js';
 import { fitTitle, frame, sentences, stacked } from './frame.js';
-import { afterText, busiestText, detailTexts, limitFinding, resourceName } from './limit-text.js';
+import { busiestText, detailTexts, limitFinding, resourceName } from './limit-text.js';
 import { group } from './marks.js';
-import { atPixels, textsAt } from './pixels.js';
+import { atPixels, pixelOn, textsAt } from './pixels.js';
 import { searchPanels } from './search-panel.js';
 import { bottleneckTexts, lastSteps, metricName, sizing, sizingHeadline, sloText } from './sizing.js';
+import { collapseOf, outcomeText, stabilityFinding, triggerName } from './stability-text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 3;
@@ -20,12 +22,12 @@ export const limit: Chart<LimitResult> = {
   name: 'limit',
   title: 'Limit',
   question:
-    'How much load does the design sustain, what is the bottleneck, and does it recover from an overload?',
+    'How much load does the design sustain, what is the bottleneck, and does it recover from a short trigger?',
   howToRead: (result) =>
     sentences(
       sizing.howToRead(result),
-      result.overloads.length > 0 &&
-        'In an overload, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound. The red line is the rate of failed operations. The time to recover also covers backlogs, which are not drawn.',
+      shownTrials(result).length > 0 &&
+        'Around a trigger, which is shaded, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound. The red line is the rate of failed operations. The time to recover also covers backlogs, which are not drawn.',
     ),
   needs: sizing.needs,
   applies: sizing.applies,
@@ -34,22 +36,28 @@ export const limit: Chart<LimitResult> = {
 };
 
 function spec(result: LimitResult): Spec {
-  const bottleneck = bottleneckTexts(result)[0] ?? busiestText(result);
-  const below = [...overloadPanels(result), ...resourcePanel(result)];
+  const lead = collapseOf(result)
+    ? stabilityFinding(result)
+    : (bottleneckTexts(result)[0] ?? busiestText(result));
+  const below = [...trialPanels(result), ...resourcePanel(result)];
   const search = searchPanels(result, lastSteps(result), metricName(result), below.length > 0 ? 150 : 280);
   return frame(
     result,
     {
       title: result.parameter.path === 'load' ? titleOf(result) : sizingHeadline(result),
-      subtitle: [bottleneck !== undefined && `${bottleneck}.`],
-      notes: detailTexts(result).flatMap((text) => (text === bottleneck ? [] : [`${text}.`])),
+      subtitle: [lead !== undefined && `${lead}.`],
+      notes: [stabilityFinding(result) ?? [], ...detailTexts(result)]
+        .flat()
+        .flatMap((text) => (text === lead ? [] : [`${text}.`])),
     },
     stacked([...search, ...(below.length > 0 ? [{ hconcat: below, spacing: GAP }] : [])]),
   );
 }
 
 /** The confirmed bottleneck comes first, because it need not be the busiest resource. */
-function resourcePanel({ resources, overloads, bottleneck = [], hasTimedFaults }: LimitResult): Spec[] {
+function resourcePanel(result: LimitResult): Spec[] {
+  const { resources, bottleneck = [], hasTimedFaults } = result;
+  const isBeside = shownTrials(result).length > 0;
   const confirmed = (isBottleneck(bottleneck) ? bottleneck : []).flatMap(
     (factor) =>
       resources.find(
@@ -59,7 +67,7 @@ function resourcePanel({ resources, overloads, bottleneck = [], hasTimedFaults }
   const rows = [...new Set([...confirmed, ...resources])].slice(0, RESOURCES_MAX);
   const colorOf = (row: Resource) => (confirmed.includes(row) ? OKABE_ITO.vermillion : OKABE_ITO.blue);
   if (rows.length === 0) return [];
-  const width = overloads.length > 0 ? RESOURCES_WIDTH : WIDTH;
+  const width = isBeside ? RESOURCES_WIDTH : WIDTH;
   const bar = (i: number, share: number) => ({
     x: 0,
     x2: Math.round(share * width),
@@ -93,23 +101,39 @@ function resourcePanel({ resources, overloads, bottleneck = [], hasTimedFaults }
     {
       title,
       width,
-      height: overloads.length > 0 ? HEIGHT : ROW * rows.length,
+      height: isBeside ? HEIGHT : ROW * rows.length,
       view: { stroke: null },
       layer,
     },
   ];
 }
 
-/** One panel for each overload, with the offered load and the goodput over time. */
-function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
+const SEVERITY = ['recovers', 'drains', 'unknown', 'collapses'];
+
+/** The two triggers with the worst outcomes. */
+const shownTrials = ({ stability }: LimitResult): readonly TrialResult[] =>
+  (stability?.trials ?? [])
+    .toSorted((a, b) => SEVERITY.indexOf(b.outcome) - SEVERITY.indexOf(a.outcome) || b.within_s - a.within_s)
+    .slice(0, 2);
+
+/** One panel for each trigger, with the offered load and the goodput over time. */
+function trialPanels(result: LimitResult): Spec[] {
+  const { resources } = result;
+  const trials = shownTrials(result);
   const room = WIDTH - (resources.length > 0 ? RESOURCES_WIDTH + GAP : 0);
-  const width = Math.floor((room + GAP) / overloads.length) - GAP;
-  const top = highest(overloads.flatMap(({ windows }) => windows.map((each) => each.offered_per_s)));
-  const hasFailures = overloads.some(({ windows }) => windows.some((each) => each.failed_per_s > 0));
-  return overloads.map((overload, i) => {
-    const { windows, factor } = overload;
+  const width = Math.floor((room + GAP) / trials.length) - GAP;
+  // The key needs room above the usual load.
+  const top = highest(
+    trials.flatMap(({ windows }) => [
+      ...windows.map((each) => each.offered_per_s),
+      2.2 * (windows.at(-1)?.offered_per_s ?? 0),
+    ]),
+  );
+  const hasFailures = trials.some(({ windows }) => windows.some((each) => each.failed_per_s > 0));
+  return trials.map((trial, i) => {
+    const { windows, from_s, size_s } = trial;
     const encoding = {
-      x: timeAxis([0, windows.at(-1)?.time_s || 1], 'time_s', 'time', 4),
+      x: timeAxis([windows[0]?.time_s ?? 0, windows.at(-1)?.time_s || 1], 'time_s', 'time', 4),
       y: {
         ...metricsUpTo(top, null),
         axis: { title: i === 0 ? 'per s' : null, labels: i === 0, ticks: i === 0, tickCount: 3 },
@@ -121,7 +145,13 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
       { text: 'goodput', x: width - 4, y: 23, color: OKABE_ITO.blue },
       ...(hasFailures ? [{ text: 'failed', x: width - 4, y: 37, color: OKABE_ITO.vermillion }] : []),
     ];
+    const [from, to] = [from_s, from_s + size_s].map((time) => pixelOn(encoding.x, time, width));
     const layer = [
+      ...atPixels([{ x: from!, x2: Math.max(to!, from! + 1), y: 0, y2: HEIGHT }], {
+        type: 'rect',
+        color: INK.band,
+        opacity: 0.12,
+      }),
       ...group(windows, encoding, [
         {
           mark: { type: 'area', ...step, color: OKABE_ITO.blue, opacity: 0.5 },
@@ -139,8 +169,9 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
       ...textsAt(i === 0 ? key : [], { align: 'right' }),
     ];
     const title = {
-      text: `Peak of ${factor} × the limit`,
-      subtitle: afterText(overload),
+      text: triggerName(trial),
+      subtitle: outcomeText(trial),
+      limit: width,
       subtitlePadding: 3,
     };
     return { title, width, height: HEIGHT, layer };

@@ -23,16 +23,7 @@ import {
   signed,
   undecidedDifferenceTexts,
 } from '../charts/comparison-text.js';
-import {
-  afterText,
-  beyondText,
-  busiestText,
-  failureAbove,
-  limitFinding,
-  loadText,
-  needsText,
-  timeText,
-} from '../charts/limit-text.js';
+import { beyondText, busiestText, failureAbove, limitFinding, needsText } from '../charts/limit-text.js';
 import {
   bottleneckFindings,
   distantFailureOf,
@@ -43,6 +34,7 @@ import {
   sizingFinding,
   unevaluatedTexts,
 } from '../charts/sizing.js';
+import { collapseOf, stabilityFinding } from '../charts/stability-text.js';
 import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/step-text.js';
 import { quantity } from '../charts/text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
@@ -52,6 +44,7 @@ import { aside, basisOf, hinted, type Overview, remark, SIGNS, sentence, worstFi
 import type { Check, Remark } from './page.js';
 import { left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
+import { stabilityFindings, stabilitySteps } from './stability.js';
 
 const METRICS_MAX = 6;
 /** The number of tested values that are shown on each side of the answer. */
@@ -240,31 +233,38 @@ export const sizingOverview = (result: SizingResult): Overview => ({
 });
 
 const TIMED_FAULTS = hinted(
-  'The search for the limit includes all faults in the file. The overload tests include only faults that last for the whole run',
+  'The search for the limit includes all faults in the file. The tests for a collapse include only faults that last for the whole run',
   'Use --set faults=[] to omit all faults',
 );
 
 export function limitOverview(result: LimitResult): Overview {
-  const overloads = result.overloads.map(
-    (each) =>
-      `at ${loadText(result, each.load)} (${each.factor} × the limit) for ${timeText(each.to_s - each.from_s)}: ${afterText(each)}`,
-  );
   const shared = searchOverview(result);
+  const stability = stabilityFindings(result);
+  const isUrgent = collapseOf(result) ?? result.stability?.margin ?? result.stability?.meanTimes;
   return {
     ...shared,
+    ...(isUrgent && { numbers: onlyKeyRows(shared.numbers!) }),
     warnings: [...shared.warnings, ...(result.hasTimedFaults ? [TIMED_FAULTS] : [])],
     topic: result.parameter.path === 'load' ? 'How much load does the design sustain?' : topicOf(result),
-    answer: sentence(limitFinding(result)),
+    answer: [limitFinding(result), stabilityFinding(result) ?? []].flat().map(sentence).join(' '),
     findings: [
+      ...(isUrgent ? stability : []),
       ...searchFindings(result),
       ...ifAny('Busiest', busiestText(result)),
-      ...ifAny('Overload', overloads.join('; ') || undefined),
+      ...(isUrgent ? [] : stability),
       ...ifAny('Margin', isTabulated(marginOf(result), result) ? undefined : beyondText(result)),
       ...ifAny('Traffic', result.traffic),
     ],
-    steps: [...searchSteps(result), ...ifAny('Next', needsText(result))],
+    steps: [...stabilitySteps(result), ...searchSteps(result), ...ifAny('Next', needsText(result))],
   };
 }
+
+/** Leaves the room on a screen to the findings about a collapse. */
+const onlyKeyRows = ({ table: all, noun, keyRows = [] }: NonNullable<Overview['numbers']>) => ({
+  table: { ...all, rows: keyRows.map((i) => all.rows[i]!) },
+  noun,
+  keyRows: keyRows.map((_, i) => i),
+});
 
 /** The tested value that shows how much margin the limit has. */
 const marginOf = (result: LimitResult) =>

@@ -5,6 +5,7 @@ import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
+import { runTrials } from './collapse/stable.js';
 import { subjectOf } from './explain/chain/subject.js';
 import { spanToShow } from './explain/detail/window.js';
 import { diagramOf } from './explain/diagram.js';
@@ -77,6 +78,7 @@ export function evaluateRecord(
     record,
     linearizableObject,
     disturbanceOf(scenario, record, models, options),
+    (metrics) => runTrials({ scenario, models }, metrics, { ...options, seed: record.seed }),
   );
   const evaluations = [...summary.evaluations, ...summary.informational];
   const subject = subjectOf([...scenario.expect, ...scenario.observe], evaluations, record);

@@ -8,7 +8,10 @@
 import alea from 'seedrandom/lib/alea.js';
 
 /** Draws a uniform variate: a multiple of 2^-53 in [0, 1). */
-export type Stream = () => number;
+export type Stream = (() => number) & {
+  /** Set if the stream may change its seed, so that its numbers must not be drawn in advance. */
+  readonly isBranching?: true;
+};
 
 export interface Streams {
   /**
@@ -30,6 +33,17 @@ export function createStreams(seed: string): Streams {
       const stream: Stream = alea(prefix + purpose).double;
       byPurpose.set(purpose, stream);
       return stream;
+    },
+  };
+}
+
+/** Creates streams that all continue from a new seed when `branch` is called. */
+export function createBranchingStreams(seed: string): Streams & { branch(seed: string): void } {
+  let current = createStreams(seed);
+  return {
+    named: (purpose) => Object.assign(() => current.named(purpose)(), { isBranching: true } as const),
+    branch(next) {
+      current = createStreams(next);
     },
   };
 }

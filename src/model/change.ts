@@ -13,6 +13,7 @@
  * - `overload`: a resource is saturated, or a backlog grows.
  * - `imbalance`: some nodes of a group are saturated, while others have spare capacity.
  * - `retries`: many calls are retried while a resource is saturated.
+ * - `collapse`: the system stays down after a trigger has ended. Changes against `retries` are tried then too.
  * - `faults`: the failure needs a fault.
  * - `safety`: a property such as linearizability or at-least-once delivery is violated. Hunts try only these changes.
  * - `cost`: the system costs too much, or has too many nodes.
@@ -23,6 +24,7 @@ export type FailureKind =
   | 'overload'
   | 'imbalance'
   | 'retries'
+  | 'collapse'
   | 'faults'
   | 'safety'
   | 'cost';

@@ -42,8 +42,6 @@ export interface Scenario {
   /** Operations scheduled before this time are not measured. For an automatic warm-up, it is 0 until pilot runs set it. */
   readonly warmUp: Instant;
   readonly warmUpBy: WarmUpBy;
-  /** Set in a variant that measures from time 0, if its nodes must still start as if there were a warm-up. */
-  readonly hadWarmUp?: boolean;
   /** Set in a variant whose runs stop as soon as they miss a bound by far, because only their verdict is needed. */
   readonly stopsIfHopeless?: boolean;
   readonly seed: string;

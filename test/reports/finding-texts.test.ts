@@ -17,7 +17,6 @@ const limit: LimitResult = {
   answer: { ...size.answer!, number: 15 },
   load: { unit: '1/s', stated: 10, held: 15 },
   resources: [{ group: 'db', resource: 'cores', size: 1, utilisation: 0.5, fullAt: 30 }],
-  overloads: [],
 };
 
 describe('the finding of size', () => {

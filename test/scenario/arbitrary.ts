@@ -8,6 +8,7 @@ import type { Partition } from '../../src/language/selectors/partition.js';
 import type { Selector } from '../../src/language/selectors/selector.js';
 import { unknownDelayKeys } from '../../src/scenario/read/unsent.js';
 import type { ParamSetting, Scenario } from '../../src/scenario/scenario.js';
+import { connectionInEffect } from '../../src/sim/calls/no-effect.js';
 import { type FaultAction, faultText } from '../../src/sim/faults/index.js';
 import { ns, policy } from './arbitrary-policy.js';
 import { name, stepsOf } from './arbitrary-steps.js';
@@ -276,6 +277,8 @@ export const scenarios: fc.Arbitrary<Scenario> = fc
           ...app,
           arrivals: draw.arrivals,
           ...draw.policy,
+          // A printed file omits the arguments that have no effect.
+          connection: connectionInEffect(draw.policy)!,
           until: draw.duration,
           maxOperations: draw.maxOperations,
         },

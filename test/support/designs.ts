@@ -28,5 +28,7 @@ export function designs() {
     foretell('run', write(text), '--jobs', '1');
     return htmlText(readFileSync(join(folder, 'out/design/latest/report.html'), 'utf8'));
   };
-  return { write, runCommand, report };
+  /** The text of a file in the folder of the last result. */
+  const saved = (name: string): string => readFileSync(join(folder, 'out/design/latest', name), 'utf8');
+  return { write, runCommand, report, saved };
 }

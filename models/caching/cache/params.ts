@@ -104,7 +104,7 @@ export const patternParams = withChanges(definitions, {
   invalidation: change.to('sync', 'safety', { from: ['event', 'ttl'] }),
   leases: change.to(true, 'safety'),
   holdOff: change.more('safety', { start: '500ms' }),
-  stampede: change.to('single-flight', ['overload', 'latency']),
+  stampede: change.to('single-flight', ['overload', 'latency', 'collapse']),
   refreshAhead: change.more('latency', { start: '1s' }),
 });
 

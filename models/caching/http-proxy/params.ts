@@ -113,7 +113,7 @@ export const params = withChanges(definitions, {
   staleIfError: change.more('faults', { start: '5min', givesUp: 'freshness' }),
   staleIfDown: change.more('faults', { start: '5min', givesUp: 'freshness' }),
   errorsReplace: change.to(false, 'faults'),
-  collapse: change.to(true, 'overload'),
+  collapse: change.to(true, ['overload', 'collapse']),
   lockTimeout: change.more('overload'),
   uncacheableTtl: change.more('latency', { start: '60s' }),
 });

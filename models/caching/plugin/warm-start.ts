@@ -38,9 +38,8 @@ export const warmStart: Family['preparations'][number] = (scenario, pilot) => {
   return { initial: initialOf(warm, states), facts };
 };
 
-const startsWarm = ({ params }: NodeGroup, { warmUp, warmUpBy, hadWarmUp = false }: Scenario): boolean =>
-  params.start === 'warm' ||
-  (params.start === 'auto' && (warmUp > 0 || warmUpBy.kind !== 'time' || hadWarmUp));
+const startsWarm = ({ params }: NodeGroup, { warmUp, warmUpBy }: Scenario): boolean =>
+  params.start === 'warm' || (params.start === 'auto' && (warmUp > 0 || warmUpBy.kind !== 'time'));
 
 const initialOf =
   (usages: readonly Usage[], states: SteadyStates): Initial =>

@@ -265,11 +265,11 @@ export const params = withChanges(definitions, {
     change.more(['errors', 'safety']),
     change.to('unlimited', 'safety', { givesUp: 'the removal of messages that can never be processed' }),
     change.to('unlimited', 'safety', { with: { backoff: '1s' }, givesUp: 'the removal of poison messages' }),
-    change.less('overload', { start: 10, givesUp: 'messages that keep failing' }),
+    change.less(['overload', 'collapse'], { start: 10, givesUp: 'messages that keep failing' }),
   ],
   retryFor: change.more(['errors', 'safety']),
   visibilityTimeout: [
-    change.more(['overload', 'safety']),
+    change.more(['overload', 'safety', 'collapse']),
     change.less(['latency', 'faults'], {
       start: '30s',
       givesUp: 'protection against duplicates of slow messages',

@@ -123,7 +123,7 @@ const definitions = {
   ),
   maxConnections: count(
     'unlimited',
-    'Maximum number of concurrent requests and sessions at each server',
+    'Maximum number of concurrent requests to each server. An open session counts as one',
     fromOne,
   ),
   queueScope: choice(

@@ -20,6 +20,8 @@ export interface Disturbance {
   readonly kind: 'fault' | 'peak';
   /** What happened at the time `over`, such as `the last fault ended`. */
   readonly what: string;
+  /** The time at which the first fault or load peak began. */
+  readonly began: Instant;
   /** The time at which the last fault or load peak ended. */
   readonly over: Instant;
   /** Simulates the run without faults and load peaks. The simulation runs on the first call. */

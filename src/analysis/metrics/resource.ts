@@ -26,6 +26,10 @@ export interface ResourceWindow {
   /** The work that arrived and completed in the window. Only meters count it. */
   offered?: number;
   completed?: number;
+  /** The jobs that arrived at a station in the window, and were served. */
+  customers?: number;
+  /** The work that was rejected, or left without service. It is not merged over runs. */
+  dropped?: number;
 }
 
 export interface ResourceMetrics {

@@ -1,4 +1,4 @@
-/** The result of `foretell limit`: the search, resource utilisation at the limit, and the behaviour under overload. */
+/** The result of `foretell limit`: the search, resource utilisation at the limit, and the tests for a collapse. */
 
 import * as z from 'zod';
 import {
@@ -13,7 +13,7 @@ import {
   text,
   textOrNull,
 } from './definition.js';
-import { circumstances } from './statistic.js';
+import { stability } from './stability.js';
 import { sizingResult } from './sweep.js';
 
 const resource = record('A resource that can saturate.', {
@@ -28,39 +28,6 @@ const resource = record('A resource that can saturate.', {
   node: text('The busiest node or version, if the nodes of the group are loaded unevenly.').exactOptional(),
   fullAt: numberOrNull(
     'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown, and for memory.',
-  ),
-});
-
-const overload = record('A load spike and the recovery from it. Metrics cover all clients together.', {
-  factor: number('The peak load as a multiple of the highest sustainable load.'),
-  load: number('The load of the peak.'),
-  usual: number('The load before and after the peak.'),
-  from_s: number('Start of the peak.'),
-  to_s: number('End of the peak.'),
-  runs: count('Number of runs.'),
-  succeeded: numberOrNull('Share of the operations during the peak that succeeded.'),
-  p99: record('The p99 latency of the operations during the peak.', {
-    value: numberOrNull('The latency in ms.'),
-    ...circumstances,
-  }),
-  after: oneOf(
-    'Whether the system recovers after the peak, based on the `recovers` expectation, the backlogs and the bounds on other metrics. The value collapses means that at least one run has not recovered after within_s.',
-    ['recovers', 'collapses', 'unknown'],
-  ),
-  within_s: number(
-    'The time within which every run recovered, rounded up to the next tested deadline. If a run did not recover, this is the longest deadline tested.',
-  ),
-  why: textOrNull('The evidence, if the system does not recover.'),
-  windows: list(
-    'Operation rates in time windows, averaged over the runs. An operation belongs to the window in which it started.',
-    record('A time window.', {
-      time_s: number('Start time of the window.'),
-      offered_per_s: number('Rate of all operations, regardless of outcome.'),
-      good_per_s: number(
-        'Rate of operations that succeeded within the latency bound of the SLO, if it has one.',
-      ),
-      failed_per_s: number('Rate of operations that did not succeed.'),
-    }),
   ),
 });
 
@@ -97,11 +64,10 @@ export const limitResult = record('Output of foretell limit. All loads are in th
     'Present if a fault begins during the runs. Utilisations are then those of the busiest time window.',
   ),
   resources: list('The resources at the limit, the busiest first.', resource),
-  overloads: list('The overload tests. Empty if no limit was found, or if the load is a burst.', overload),
+  stability: stability.exactOptional(),
   needs: needs.exactOptional(),
 });
 
 export type LimitResult = TypeOf<typeof limitResult>;
 export type Resource = TypeOf<typeof resource>;
-export type Overload = TypeOf<typeof overload>;
 export type Needs = TypeOf<typeof needs>;

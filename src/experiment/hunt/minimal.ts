@@ -8,13 +8,10 @@ import type { CaseSize, Minimal } from '../../analysis/results/hunt.js';
 import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { firstKeys } from '../../language/keys/index.js';
-import type { AnyModel } from '../../model/index.js';
-import { printScenario } from '../../scenario/print.js';
-import { defaultSettings } from '../../scenario/read/params.js';
-import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { printElsewhere } from '../print-elsewhere.js';
 import { unrepeatable } from '../run/determinism/unrepeatable.js';
 import type { Models } from '../run/simulate.js';
-import { changedParams } from './candidates/measure.js';
 import { type CaseOptions, type CaseOutcome, runCase } from './case.js';
 import { changedSettings, removedGroups } from './changed-settings.js';
 import { controlsOf } from './controls.js';
@@ -115,16 +112,6 @@ export function minimalText(
   models: Models,
   { foundBy, version, signature, modelPath = (path) => path }: Provenance,
 ): string {
-  const nodes = scenario.nodes.map((group) => ({
-    ...group,
-    model: modelPath(group.model),
-    params: statedParams(group, models),
-  }));
-  const known = new Map<string, AnyModel>(models);
-  for (const { model } of scenario.nodes) known.set(modelPath(model), models.get(model)!);
-  const clients = scenario.clients.map((group) =>
-    group.driver ? { ...group, driver: modelPath(group.driver) } : group,
-  );
   const programs = [
     ...scenario.nodes.flatMap(({ model, env }) => (env ? model : [])),
     ...scenario.clients.flatMap(({ driver }) => driver ?? []),
@@ -142,24 +129,8 @@ export function minimalText(
     ...[...new Set(programs)].map((path) => `${modelPath(path)}: ${models.get(path)!.program!.build}`),
   ];
   const name = `${signature} in ${scenario.name}`;
-  const text = printScenario(
-    {
-      ...scenario,
-      name,
-      question: `Does ${signature} hold?`,
-      nodes,
-      clients,
-      plugins: scenario.plugins.map(modelPath),
-    },
-    known,
-  );
+  const text = printElsewhere({ ...scenario, name, question: `Does ${signature} hold?` }, models, modelPath);
   return `${head.map((line) => `# ${line}`.trimEnd()).join('\n')}\n${text}`;
-}
-
-/** Omits parameters that have their default values. If a default changes later, the run's digest reveals it. */
-function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
-  const names = changedParams(group, defaultSettings(models.get(group.model)!));
-  return Object.fromEntries(Object.entries(group.params).filter(([name]) => names.includes(name)));
 }
 
 const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? '' : 's'}`;

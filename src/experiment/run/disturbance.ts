@@ -34,7 +34,12 @@ export function disturbanceOf(
   ];
   const [last] = all.toSorted((a, b) => b.over - a.over);
   const without = () => baselineOf(calmed(scenario), models, { ...options, isShown: false, seed });
-  return last && { ...last, without };
+  const began = Math.min(
+    last?.over ?? 0,
+    ...faults.flatMap(({ from, to }) => (from === 0 && to >= duration ? [] : from)),
+    ...clients.map((group) => firstOfPeak(group, scenario)),
+  );
+  return last && { ...last, began, without };
 }
 
 /** The last baseline run of this thread, which the trials of a cause share. Histories are large, so only one is kept. */
@@ -58,6 +63,16 @@ function lastOfPeak(group: ClientGroup, { clients, duration }: Scenario): Last {
   const changes = group.arrivals.kind === 'profile' ? lastOfLoad(group.arrivals, duration) : 0;
   const over = stopsEarly(group, clients) ? group.until : changes;
   return { kind: 'peak', what: `the last load peak of ${group.name} ended`, over };
+}
+
+/** When the group first changes the load after the warm-up, or `Infinity`. */
+function firstOfPeak(group: ClientGroup, { clients, warmUp }: Scenario): Instant {
+  const { arrivals, from, until } = group;
+  if (stopsEarly(group, clients)) return from > warmUp ? from : until;
+  const points = arrivals.kind === 'profile' ? arrivals.points : [];
+  return (
+    points.find(({ at, rate }, i) => at > warmUp && (points[i + 1]?.rate ?? rate) !== rate)?.at ?? Infinity
+  );
 }
 
 const stopsEarly = ({ until }: ClientGroup, clients: Scenario['clients']): boolean =>

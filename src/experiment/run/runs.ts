@@ -65,6 +65,8 @@ export interface Runner {
   report(line: string): void;
   /** Starts a time limit; the returned function is true until the limit expires. */
   within(ms: number): () => boolean;
+  /** Lets the host notice an interrupt, between runs that bypass the executor. */
+  pause?(): Promise<void>;
 }
 
 export interface WorkEstimate {

@@ -18,6 +18,7 @@ import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
 import { greatest, groupedBy, mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
+import type { Streams } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { EventWatch } from '../../kernel/watched.js';
 import type { Classifier } from '../../language/keys/classes.js';
@@ -69,6 +70,8 @@ export type { Models };
 
 export interface SimulateOptions {
   readonly seed: string;
+  /** Replaces the random streams that the seed would give. */
+  readonly streams?: Streams;
   /** The implementation of the event queue. Both implementations give the same record. The default is `fast`. */
   readonly queue?: 'fast' | 'heap';
   readonly shuffleTies?: boolean;

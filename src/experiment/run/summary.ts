@@ -65,12 +65,22 @@ export function summarise(
   record: RunRecord,
   linearizable: LinearizabilityCheck,
   disturbance?: Disturbance,
+  trials?: (metrics: Metrics) => { readonly evaluation: Evaluation; readonly events: number },
 ): RunSummary {
-  const { seed, digest, events, endedAt, stopped, faults, counters, measures, violations } = record;
+  const { seed, digest, endedAt, stopped, faults, counters, measures, violations } = record;
   const metrics = metricsOfRun(scenario, record);
+  let { events } = record;
+  // Budgets count simulated events, so those of trials belong to the run.
+  const stability =
+    trials &&
+    (() => {
+      const tested = trials(metrics);
+      events += tested.events;
+      return tested.evaluation;
+    });
   const all = (expectations: readonly Expectation[]) =>
     expectations.map((expectation) =>
-      evaluate(expectation, { scenario, record, metrics, linearizable, disturbance }),
+      evaluate(expectation, { scenario, record, metrics, linearizable, disturbance, stability }),
     );
   const [evaluations, informational] = [all(scenario.expect), all(scenario.observe)];
   const outages = outagesOf(record, scenario).map((own) => {

@@ -13,7 +13,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Get help:': ['help'],
   'Search:': ['--goal', '--precision', '--confidence', '--tolerance'],
   'Runs:': ['--runs', '--seed', '--until-ci', '--for', '--resume', '--shuffle-ties'],
-  'Diagnosis:': ['--sensitivity', '--no-advice', '--no-shrink', '--shrink-for'],
+  'Diagnosis:': ['--sensitivity', '--margin', '--mean-time', '--no-advice', '--no-shrink', '--shrink-for'],
   'Output:': ['--verbose', '--json', '--out', '--force', '--no-report', '--open'],
   'Additional files:': ['--png', '--junit', '--history', '--spans'],
   'Execution:': ['--jobs', '--on', '--shard', '--log-progress', '--queue'],

@@ -130,10 +130,12 @@ searches(
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
 searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
-  .description('find the maximum sustainable load, the bottleneck, and the behaviour under overload')
+  .description('find the maximum sustainable load, the bottleneck, and whether the design can collapse')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
+  .option('--margin', 'find the smallest size of each trigger after which the system stays down, by load')
+  .option('--mean-time', 'estimate the mean time until a vulnerable design collapses by chance')
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 program

@@ -7,6 +7,7 @@
 
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { RunOptions } from '../../experiment/run/job.js';
 import type { Executor, Runner } from '../../experiment/run/runs.js';
@@ -146,6 +147,7 @@ export async function withRunner<T>(
         };
       },
       report: printLine,
+      pause: () => setImmediate(),
       within(ms) {
         const until = performance.now() + ms;
         return () => !noted(performance.now() >= until);

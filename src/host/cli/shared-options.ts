@@ -38,7 +38,7 @@ export function searches(command: Command, precision: Option, runsMax: number): 
       'keep this fault active throughout every run, such as "crash(api/1)" or "zone(us-a)"; "zone" and "region" try the loss of each; repeatable',
       several('--surviving'),
     )
-    .addOption(noAdvice('do not simulate changes to confirm the bottleneck'));
+    .addOption(noAdvice('do not simulate changes to confirm the bottleneck, or the loop behind a collapse'));
 }
 
 /** Adds the options of a command that runs scenarios and reports metrics. */

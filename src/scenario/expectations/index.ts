@@ -25,6 +25,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { progress, recovers } from './after-faults.js';
 import { type Bound, evaluateBound } from './bound.js';
+import { noCollapse, stable } from './collapse.js';
 import { converges } from './converges.js';
 import { cost } from './cost.js';
 import { HISTORY_EXPECTATIONS, linearizable } from './history-keywords.js';
@@ -57,6 +58,8 @@ const BUILT_IN = [
   progress,
   converges,
   recovers,
+  noCollapse,
+  stable,
   rpo,
   rto,
   nodeCount,

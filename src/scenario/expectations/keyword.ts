@@ -50,6 +50,8 @@ export interface Evidence {
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly disturbance?: RecoveryEvidence['disturbance'];
+  /** Runs the trials of `stable`. */
+  readonly stability?: (() => Evaluation) | undefined;
   /** The metrics of the run. They are empty in hunts, which do not evaluate performance. */
   readonly metrics: Metrics;
   readonly linearizable: LinearizabilityCheck;

@@ -60,6 +60,13 @@ export class Meters {
     return (name === undefined ? own?.values().next().value : own?.get(name))?.length ?? 0;
   }
 
+  /** The present queue length of all meters together. */
+  queued(): number {
+    let sum = 0;
+    for (const { nodes } of this.totals.values()) for (const { length } of nodes) sum += length;
+    return sum;
+  }
+
   crash(node: NodeId): void {
     for (const meter of this.byNode.get(node)?.values() ?? []) meter.crash();
   }
@@ -100,7 +107,7 @@ class Total {
       keyClass,
     });
     for (let i = 0; i < windowCount(timing); i++)
-      this.metrics.windows.push({ waiting: 0, busy: 0, offered: 0, completed: 0 });
+      this.metrics.windows.push({ waiting: 0, busy: 0, offered: 0, completed: 0, dropped: 0 });
   }
 
   isMeasured(at = this.timing.clock.now): boolean {
@@ -203,7 +210,10 @@ export class NodeMeter implements Meter {
   }
 
   rejected(count = 1): void {
-    if (this.total.isMeasured()) this.total.metrics.rejected += count;
+    const { metrics, timing } = this.total;
+    if (!this.total.isMeasured()) return;
+    metrics.rejected += count;
+    metrics.windows[Math.floor(timing.clock.now / timing.step)]!.dropped! += count;
   }
 
   queued(length: number, isOnCredit?: boolean): void {

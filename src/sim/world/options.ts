@@ -1,6 +1,7 @@
 /** The options for creating a world, including its observers. */
 
 import type { EventQueue } from '../../kernel/queue.js';
+import type { Streams } from '../../kernel/random.js';
 import type { EventWatch } from '../../kernel/watched.js';
 import type { KeyClass } from '../../language/keys/classes.js';
 import type { DeclaredOperations } from '../../model/operations.js';
@@ -16,6 +17,8 @@ export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups'>;
 
 export interface WorldOptions {
   readonly seed: string;
+  /** Replaces the random streams that the seed would give. */
+  readonly streams?: Streams | undefined;
   readonly queue: EventQueue;
   readonly link: CompiledLink;
   readonly linkRules?: readonly LinkRule[];

@@ -19,7 +19,7 @@ export class ReadAhead {
   private refill(): void {
     this.stream ??= this.create();
     const { batch, stream } = this;
-    if (batch.length < BATCH_MAX) batch.push(Number.NaN);
+    if (batch.length < BATCH_MAX && !stream.isBranching) batch.push(Number.NaN);
     for (let i = 0; i < batch.length; i++) batch[i] = stream();
     this.taken = 0;
   }

@@ -64,6 +64,16 @@ export class Stations {
     throw new Error(`${node.name} has no resource "${name}"`);
   }
 
+  /** The number of jobs that wait for a server or have one, in all resources. */
+  jobs(): number {
+    let sum = 0;
+    for (const station of this.all) {
+      const { waiting, inService } = station.occupancy();
+      sum += waiting + inService;
+    }
+    return sum;
+  }
+
   /** The node resumes: continues the work that the pause interrupted. */
   thaw(node: Node): void {
     for (const job of node.frozen.splice(0)) job.station.catchUp(job);

@@ -111,7 +111,7 @@ export class World implements WorldCore {
   };
 
   constructor(options: WorldOptions) {
-    this.streams = createStreams(options.seed);
+    this.streams = options.streams ?? createStreams(options.seed);
     this.kinds = new OperationKinds(options.operations);
     this.keyClasses = compileKeyClasses(options.keyClasses);
     this.topology = options.topology;

@@ -4,10 +4,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { beyondText, limitFinding } from '../../../reports/charts/limit-text.js';
 import { renderLimit } from '../../../reports/pages/index.js';
-import { limitResult } from '../../../src/analysis/results/limit.js';
+import { type LimitResult, limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
 import { loadOf } from '../../../src/experiment/run/load.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { designs } from '../../support/designs.js';
 import { effort } from '../../support/effort.js';
 import { unmet } from '../../support/reasons.js';
@@ -35,6 +36,19 @@ function expectJustBelow(found: number | undefined, truth: number, share: number
   expect(found).toBeGreaterThanOrEqual((1 - share) * truth);
 }
 
+const outcomesOf = ({ stability }: LimitResult) => [
+  ...new Set(stability!.trials.map(({ outcome }) => outcome)),
+];
+
+/** The spike leaves a backlog, which drains at the spare capacity. `error` is the relative error allowed in its time. */
+function expectFluidRecovery({ stability, answer }: LimitResult, capacity: number, error: number): void {
+  const { load, trials } = stability!;
+  const { kind, size_s, outcome, within_s } = trials[0]!;
+  expect([load, kind, outcome]).toEqual([answer!.number, 'spike', expect.stringMatching(/recovers|drains/)]);
+  const drain = ((2 * load - capacity) * size_s) / (capacity - load);
+  expect(Math.abs(within_s / drain - 1)).toBeLessThan(error);
+}
+
 test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the fluid model predicts', async () => {
   const found = limit(
     station('service: exponential(10ms)', 'arrivals: poisson(30/s), timeout: 1min', '60s'),
@@ -46,14 +60,10 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   // The tolerance is 3 % for the precision of the search, plus 3 % for loads that 20 runs cannot decide.
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
   expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
-  const { load, usual, from_s, to_s, after, within_s } = found.overloads[1]!;
-  const drain = ((load - 100) * (to_s - from_s)) / (100 - usual);
-  expect({ load, usual, after }).toEqual({ load: 2 * found.answer!.number, usual: 30, after: 'recovers' });
-  // Recovery is checked at times that double, with a margin of one time window.
-  expect(within_s).toBeGreaterThan(drain);
-  expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
+  expectFluidRecovery(found, 100, 0.2);
+  expect(found.output).toMatch(/it survives a spike to twice the load/);
   const { files } = await renderLimit(found);
-  expect(files.get('charts/limit.svg')).toMatch(/recovers within.*Utilisation.*at the limit/s);
+  expect(files.get('charts/limit.svg')).toMatch(/(recovers within|drains in).*Utilisation.*at the limit/s);
   expect(files.get('report.md')).toContain('**Busiest:**');
 });
 
@@ -66,7 +76,12 @@ test('two servers without a queue reject 20 % at one erlang (Erlang B), even if 
   const found = limit(text, '--slo', 'errors(users) < 20%');
   expectJustBelow(found.answer?.number, 100, 0.06);
   // At two erlangs, 40 % are refused.
-  expect(found.overloads[1]!.succeeded).toBeCloseTo(0.6, 1);
+  const { windows, from_s, size_s } = found.stability!.trials[0]!;
+  const spike = windows.filter(({ time_s }) => time_s >= from_s && time_s < from_s + size_s);
+  expect(sumOf(spike, (each) => each.failed_per_s) / sumOf(spike, (each) => each.offered_per_s)).toBeCloseTo(
+    0.4,
+    1,
+  );
 });
 
 test('a closed loop sustains (R + Z) / S clients', () => {
@@ -76,10 +91,7 @@ test('a closed loop sustains (R + Z) / S clients', () => {
     'mean(users) < 55ms',
   );
   expect(found.load).toMatchObject({ unit: 'count', held: 15 });
-  expect(found.overloads.map(({ load, p99, after }) => [load, Math.round(p99.value! / 10), after])).toEqual([
-    [18, 8, 'recovers'],
-    [30, 20, 'recovers'],
-  ]);
+  expect(outcomesOf(found)).toEqual(['recovers']);
 });
 
 test('without an SLO the limit is below the capacity, and retries turn an overload into a collapse', () => {
@@ -90,10 +102,9 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
   );
   expect(found.notes).toContainEqual(expect.stringContaining('no SLO'));
   expectJustBelow(found.answer?.number, 100, 0.2);
-  expect(found.overloads[1]).toMatchObject({
-    after: 'collapses',
-    why: expect.stringMatching(/^0 % succeeded/),
-  });
+  expect(found.stability!.trials).toMatchObject([
+    { outcome: 'collapses', why: expect.stringMatching(/^100 % of the operations of users fail/) },
+  ]);
 });
 
 test('resources are ranked by the utilisation law', () => {
@@ -128,7 +139,7 @@ test('--surviving: two of three M/D/1 queues sustain 50/s each, and recover with
   const found = limit(THREE, ...GONE);
   expectJustBelow(found.answer?.number, 100, 0.08);
   expect(found.resources[0]!.utilisation).toBeCloseTo(0.5, 1);
-  expect(found.overloads.map(({ after }) => after)).toEqual(['recovers', 'recovers']);
+  expect(outcomesOf(found)).toEqual(['recovers']);
   expect(found.rerun).toMatch(/^foretell limit .* --surviving 'crash\(api\/2\)'/);
 });
 
@@ -146,7 +157,7 @@ test('with --surviving, size needs one node more than limit --vary finds without
   expect(sizingResult.parse(runCommand('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
   expect(limit(THREE, ...GONE.slice(0, 2), ...vary)).toMatchObject({
     answer: { number: 2 },
-    overloads: [{ load: 84 }, { load: 140 }],
+    stability: { load: 70 },
   });
 });
 
@@ -172,7 +183,8 @@ test('if no load passes, the finding names the bound that fails at most loads', 
 test('a design that sustains no load fails, also with two threads', () => {
   const args = [...GONE, '--set', 'clients.users.attempts=1'];
   const found = limit(THREE, ...args);
-  expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
+  expect(found).toMatchObject({ status: 1, answer: null });
+  expect(found.stability).toBeUndefined();
   expect(new Set(found.steps.map(({ verdict }) => verdict))).toEqual(new Set(['fail']));
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
@@ -182,7 +194,7 @@ test.runIf(effort(0, 1))(
   () => {
     const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
     const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
-    expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
+    expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [] });
     expect(found.output).toContain('sustains at least');
   },
 );
@@ -254,11 +266,7 @@ clients:
   users: { target: db, arrivals: constant(12/s), operations: { write: 100% } }
 expect: [p50(users) < 100ms]
 `;
-  const { overloads, resources } = limit(text);
-  const { load, usual, from_s, to_s, after, within_s } = overloads[1]!;
-  const capacity = resources[0]!.fullAt!;
-  const drain = ((load - capacity) * (to_s - from_s)) / (capacity - usual);
-  expect(after).toBe('recovers');
-  expect(within_s).toBeGreaterThan(0.9 * drain);
-  expect(within_s).toBeLessThan(2.2 * drain);
+  const found = limit(text);
+  // A poll of two records takes 104 ms. Only 1 % of that capacity is spare, so the time is sensitive.
+  expectFluidRecovery(found, 2 / 0.104, 0.3);
 });

@@ -225,14 +225,15 @@ test('size needs a bound', () => {
 
 test('limit: two workers sustain 20 jobs a second, and recover when the backlog has drained', () => {
   const text = queue(12, 'p50(users) < 1s', 'lag(worker) < 300ms');
-  const { answer, overloads } = limitResult.parse(
+  const { answer, stability } = limitResult.parse(
     runCommand('limit', text, ...FEW, '--precision', '10%').json,
   );
   expect(answer!.number).toBeGreaterThanOrEqual(18);
   expect(answer!.number).toBeLessThanOrEqual(20.4);
-  const { load, usual, from_s, to_s, after, within_s } = overloads[1]!;
-  const drain = ((load - 20) * (to_s - from_s)) / (20 - usual);
-  expect(after).toBe('recovers');
+  const { load, trials } = stability!;
+  const { size_s, outcome, within_s } = trials[0]!;
+  const drain = ((2 * load - 20) * size_s) / (20 - load);
+  expect(['recovers', 'drains']).toContain(outcome);
   expect(within_s).toBeGreaterThan(0.95 * drain);
   expect(within_s).toBeLessThan(2 * drain);
 });

@@ -52,7 +52,7 @@ test('the utilisation bars of a limit begin with the confirmed bottleneck', () =
     utilisation: 0.9 - i / 10,
     fullAt: null,
   }));
-  const result: LimitResult = { ...base, kind: 'limit', load: null, resources, overloads: [] };
+  const result: LimitResult = { ...base, kind: 'limit', load: null, resources };
   const barsOf = (each: LimitResult) =>
     rowsIn<{ text: string }>(limit.spec(each), 'text').flatMap(
       ({ text }) => /^(\w+) cores$/.exec(text)?.[1] ?? [],

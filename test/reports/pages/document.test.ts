@@ -20,7 +20,7 @@ import { comparison, sizing } from './fixture-decisions.js';
 const pageOf = (overview: Overview) => resultPage('Title', overview, { charts: [], missing: [] }, {});
 
 test('a document keeps the fact of a warning, and omits its advice on options', () => {
-  const search = { ...sizing(), kind: 'limit', load: null, resources: [], overloads: [] } as const;
+  const search = { ...sizing(), kind: 'limit', load: null, resources: [] } as const;
   const page = pageOf({
     ...limitOverview({ ...search, hasTimedFaults: true }),
     steps: [{ label: 'Next', text: 'Add a node.', options: '--set nodes.api.count=4' }],

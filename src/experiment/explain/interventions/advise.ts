@@ -14,7 +14,7 @@ import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { type Bench, createBench } from './bench.js';
-import type { Editable } from './candidate.js';
+import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
@@ -43,12 +43,13 @@ export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'rea
   return verdict === 'fail' && !reasons.some(isMistake) && !reasons.every(isEmpty);
 }
 
-/** Adds causes and remedies to the report of a repairable failure. */
+/** Adds causes and remedies to the report of a repairable failure. `isWanted` restricts the changes to try. */
 export async function withAdvice(
   report: ReportData,
   design: Editable,
   runner: Runner,
   hunt: ShortHunt,
+  isWanted: (candidate: Candidate) => boolean = () => true,
 ): Promise<ReportData> {
   const { result, detail, diagram } = report;
   const bench = createBench(design, 'searching for a remedy', runner);
@@ -59,7 +60,7 @@ export async function withAdvice(
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
   if (screen === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const advised = await searchRemedies(
-    candidatesOf(design),
+    candidatesOf(design).filter(isWanted),
     clues,
     trialsOf({ bench, clues, screen, result, runner, hunt }),
   );

@@ -40,3 +40,7 @@ export const addsCapacity = ({ factor: { role }, direction }: Candidate): boolea
 /** Whether the candidate needs neither hardware nor new code. It may give something up only if the file chose the value. */
 export const isFree = ({ factor: { role }, givesUp, isStated }: Candidate): boolean =>
   role === 'limit' || (role === 'setting' && (givesUp === undefined || isStated));
+
+/** Whether the candidate can break a feedback loop that sustains an overload. */
+export const breaksLoop = ({ against }: Candidate): boolean =>
+  against.includes('retries') || against.includes('collapse');

@@ -249,6 +249,7 @@ const POLICY_NOUNS: Readonly<Record<string, string>> = {
   balance: 'load balancing',
   prefer: 'locality preference',
   retry: 'retry rule',
+  passDeadline: 'deadline propagation',
   budget: 'retry budget',
   hedge: 'hedging',
   eject: 'outlier ejection',

@@ -59,8 +59,8 @@ function poolChanges(
 
 export const RECONNECT_CHANGES: readonly Change[] = [
   change.less(['latency', 'faults', 'errors']),
-  change.more('overload', { givesUp: 'a prompt return of the sessions' }),
-  change.to('full-jitter(5s, 30s)', ['overload', 'faults'], {
+  change.more(['overload', 'collapse'], { givesUp: 'a prompt return of the sessions' }),
+  change.to('full-jitter(5s, 30s)', ['overload', 'faults', 'collapse'], {
     from: ['none', 'constant', 'linear', 'exponential', 'capped-exponential'],
     givesUp: 'a prompt return of some sessions',
   }),

@@ -1,5 +1,6 @@
 /** The changes that the keys common to all models declare: node counts, call policies, life cycles and disks. */
 
+import { durationNotation } from '../../../language/quantity-format.js';
 import { type Change, change } from '../../../model/change.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
@@ -45,12 +46,13 @@ function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edg
   const repeated = { givesUp: 'at-most-once execution, so the operation must be idempotent' };
   return {
     timeout: [
-      change.more('errors', longer),
+      change.more(['errors', 'collapse'], longer),
       retries
         ? change.less(['faults', 'latency'])
         : change.less('faults', { ...repeated, with: { attempts: 3 } }),
     ],
     deadline: [change.more('errors', longer)],
+    passDeadline: policy.timeout < Infinity ? [passedDeadline(policy)] : [],
     attempts: [
       change.more(['errors', 'faults'], retries ? {} : repeated),
       change.less(['retries', 'safety'], { givesUp: 'some tolerance of transient errors' }),
@@ -94,6 +96,16 @@ function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edg
     idempotencyKeys: [change.to(true, 'safety')],
   };
 }
+
+/** Callees drop work whose deadline has passed. Without a deadline, the change allows the time of one attempt. */
+const passedDeadline = ({ timeout, deadline }: Policy): Change =>
+  change.to(true, 'collapse', {
+    from: [false],
+    ...(deadline === Infinity && {
+      with: { deadline: durationNotation(timeout) },
+      givesUp: 'retries after a timeout',
+    }),
+  });
 
 const ROUTING_CHANGES: Changes = {
   balance: [

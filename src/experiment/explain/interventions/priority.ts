@@ -12,11 +12,12 @@ import { cached } from '../../../kernel/cached.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { FailureKind } from '../../../model/change.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
+import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { addsCapacity, type Candidate } from './candidate.js';
+import { addsCapacity, breaksLoop, type Candidate } from './candidate.js';
 import { type Observation, pressureAt } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
@@ -53,6 +54,8 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     if (kind === 'overload') return pressureOf(group);
     if (kind === 'imbalance')
       return pressures.some((each) => each.group === group && each.isUneven) ? pressureOf(group) : 0;
+    // With `stable`, the observed run is a healthy one, which shows little about the loop.
+    if (kind === 'collapse') return Math.max(DEFAULT, pressureOf(group));
     if (kind === 'retries') return retryShare(clues, group);
     if (kind === 'faults')
       return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
@@ -76,7 +79,8 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   return (candidate) => {
     const { factor, against, isStated, givesUp, weight } = candidate;
     const { group, resource, role } = factor;
-    const likely = Math.max(...against.map((kind) => kinds[kind] * placeWeight(factor, kind)));
+    const all = breaksLoop(candidate) ? [...against, 'collapse' as const] : against;
+    const likely = Math.max(...all.map((kind) => kinds[kind] * placeWeight(factor, kind)));
     // The metrics of a model fit no kind of failure, so all of its own settings are suspects.
     const own =
       factor.callee === undefined && subjects.includes(group ?? '') && role === 'setting' ? DEFAULT : 0;
@@ -89,7 +93,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
 }
 
 function kindsOf(
-  { failed, isOfSafety, faulted, system }: Clues,
+  { scenario, failed, isOfSafety, faulted, system }: Clues,
   { expectations, failed: errors, missed, pressures }: Observation,
 ): Record<FailureKind, number> {
   // A change can uncover another failure, which the next change must then repair.
@@ -111,6 +115,7 @@ function kindsOf(
     overload: 1,
     imbalance: 2,
     retries: 2 * Math.max(0, ...pressures.map(({ value }) => value)),
+    collapse: failed.some((i) => isOfCollapse(scenario.expect[i]!)) ? 2 : 0,
     faults: faulted === undefined ? UNLIKELY : 1,
     safety: isOfSafety || isUncovered ? 2 : 0,
     cost: Number(isOfSize),

@@ -33,7 +33,7 @@ import { programsOf } from './programs.js';
 export function buildWorld(
   scenario: Scenario,
   models: Models,
-  options: Pick<WorldOptions, 'seed' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'> & {
+  options: Pick<WorldOptions, 'seed' | 'streams' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'> & {
     readonly queue?: 'fast' | 'heap';
     readonly journal?: Journal;
   },
@@ -48,6 +48,7 @@ export function buildWorld(
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const settings: WorldOptions = {
     seed: options.seed,
+    streams: options.streams,
     onEvent: options.onEvent,
     spans: options.spans,
     queue,

@@ -1,6 +1,6 @@
 /**
  * Finds the limit of a design: searches along the load or another parameter, then confirms the bottleneck
- * and runs two overloads.
+ * and tests whether the design is vulnerable to a collapse.
  *
  * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
  * highest load that is proven to be sustained.
@@ -28,20 +28,26 @@ import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
 import { type TestedValue, verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
-import { runOverloads } from './overload.js';
+import { createLaboratory } from './laboratory.js';
+import { type StabilityRequest, stabilityOf } from './stability.js';
 
 export interface Limited {
   readonly result: LimitResult;
+  /** The scenarios that `result.stability` names, by file name. */
+  readonly replays: ReadonlyMap<string, Scenario>;
   /** True if the search found no limit, but at least one value was inconclusive. */
   readonly undecided: boolean;
   readonly interrupted: boolean;
 }
 
 /** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
-export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
+export type LimitRequest = Omit<Sizing, 'axis'> & {
+  readonly axis: Axis | undefined;
+  readonly request: StabilityRequest;
+};
 
 const CUT_SHORT =
-  'The limit was found, but --for or an interrupt stopped the tests of overload and of the required size. The exit code therefore does not report a pass';
+  'The limit was found, but --for or an interrupt stopped the tests for a collapse and of the required size. The exit code therefore does not report a pass';
 
 const SPENT =
   'The search reached its budget of simulated work before the requested precision. A smaller --precision or more --runs raises the budget';
@@ -80,6 +86,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     ...found,
     ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
     kind: 'limit',
+    rerun: found.rerun + flagsOf(search.request),
     notes: [
       ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),
@@ -89,8 +96,8 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     ...(ofLoad && sessions > 0 && { sessions }),
     ...(hasTimedFaults && { hasTimedFaults }),
     resources: [],
-    overloads: [],
   };
+  let replays: Limited['replays'] = new Map();
   if (chosen !== undefined) {
     const { metrics } = chosen.evaluation;
     const settings = [...fixed, ...axis.settingsAt(chosen.number)];
@@ -103,31 +110,32 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
     if (daily) result = { ...result, daily };
-    // The overload tests need a load that the design sustains indefinitely.
+    // The triggers need a load that the design sustains indefinitely.
     const burst = held && burstOf(held.groups, loaded.scenario.duration);
     if (burst !== undefined) result = { ...result, burst_s: burst / SECOND };
-    if (burst === undefined && load !== undefined && held !== undefined && !sized.interrupted && isKnown) {
-      const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
-      const overloads = await runOverloads(atLimit, load.stated, runner);
-      const { group } = result.bottleneck?.find(({ role }) => role === 'hardware' || role === 'limit') ?? {};
-      const fails = Math.min(
-        ...found.steps.flatMap(({ verdict, number }) =>
-          verdict === 'fail' && number > chosen.number ? number : [],
-        ),
+    if (burst === undefined && load !== undefined && held !== undefined && !sized.interrupted) {
+      const atLimit = { source, settings, load: held, metrics, seed: found.seeds[0]! };
+      // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
+      const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
+      const lab = createLaboratory(atLimit, tested, load.stated, runner);
+      const stability = await stabilityOf(
+        lab,
+        resources.map(({ group }) => group),
+        search.request,
       );
-      const needs =
-        ofLoad &&
-        group &&
-        !runner.stopped &&
-        (await needsOf(sizing, load, { held: held.stated, fails }, group, runner));
-      result = { ...result, overloads, ...(needs && { needs }) };
+      const needs = ofLoad && isKnown && !runner.stopped && (await needsOf(sizing, load, result, runner));
+      result = { ...result, stability, ...(needs && { needs }) };
       if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
+      replays = lab.replays;
     }
   }
   // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.
   const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
-  return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
+  return { result, replays, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
 }
+
+const flagsOf = ({ margin, meanTime }: StabilityRequest): string =>
+  `${margin ? ' --margin' : ''}${meanTime ? ' --mean-time' : ''}`;
 
 /** The load or, if the clients only stay connected, the number of their sessions. */
 function defaultAxis(file: string, scenario: Scenario, load: Load | undefined): Axis {
@@ -258,19 +266,19 @@ const isWide = ({ answer, nextCheaper }: SizingResult, precision = 0): boolean =
 /** The search tries at most this multiple of the node count that linear scaling predicts. */
 const BEYOND = 2;
 
-/**
- * Finds how many nodes the bottleneck group needs to sustain the scenario's highest load.
- *
- * @param loads the highest load that the current nodes sustain, and the lowest above it that fails
- * @param group the group that has the bottleneck
- */
+/** Finds how many nodes the bottleneck group needs to sustain the scenario's highest load. */
 async function needsOf(
   sizing: Sizing,
   load: Load,
-  { held, fails }: { readonly held: number; readonly fails: number },
-  group: string,
+  { bottleneck, answer, steps }: LimitResult,
   runner: Runner,
 ): Promise<Needs | undefined> {
+  const { group } = bottleneck?.find(({ role }) => role === 'hardware' || role === 'limit') ?? {};
+  if (group === undefined) return undefined;
+  const held = answer!.number;
+  const fails = Math.min(
+    ...steps.flatMap(({ verdict, number }) => (verdict === 'fail' && number > held ? number : [])),
+  );
   const { source, request } = sizing;
   const { scenario, models } = source.loadAgain(sizing.fixed);
   // The `count` of a group that a model resizes is only its initial size.

@@ -16,7 +16,7 @@ import { type Verdict, worst } from '../../../analysis/verdict.js';
 import { put, sumOf } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
-import { isBounded, isStatistical } from '../../../scenario/expectations/bounded.js';
+import { isBounded, isCorrectness, isStatistical } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
@@ -158,7 +158,12 @@ function evaluationOf(
     );
   const own = all.filter((_, i) => deciding.includes(scenario.expect[i]!));
   const bounds = own.filter(hasMetric);
-  const unevaluated = own.filter((each) => !hasMetric(each) && each.verdict === 'inconclusive');
+  // The value under test decides performance, so an open question about performance leaves the value undecided.
+  const isOpen = (each: ExpectationResult) =>
+    each.checked > 0 && !isCorrectness(scenario.expect[all.indexOf(each)]!);
+  const unevaluated = own.filter(
+    (each) => !hasMetric(each) && each.verdict === 'inconclusive' && !isOpen(each),
+  );
   const isGrowing = steadiness.steadiness.kind === 'growing';
   const growth = isGrowing ? backlogReasons(steadiness.steadiness, scenario) : [];
   const evaluated = own.filter((each) => !unevaluated.includes(each));

@@ -1,10 +1,14 @@
-/** `foretell limit`: finds the maximum sustainable load, the bottleneck, and the behaviour under overload. */
+/** `foretell limit`: finds the maximum sustainable load, the bottleneck, and whether the design can collapse. */
 
+import { join } from 'node:path';
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
+import { printElsewhere } from '../../../experiment/print-elsewhere.js';
 import { runLimit } from '../../../experiment/search/limit/run.js';
+import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import { modelPathFrom } from '../../files/model-files.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
@@ -14,7 +18,7 @@ import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner
 import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
-export interface LimitOptions extends SearchOptions, OutputOptions, RunnerOptions {}
+export interface LimitOptions extends SearchOptions, StabilityRequest, OutputOptions, RunnerOptions {}
 
 const NO_SLO =
   'The file states no SLO, so a load counts as sustainable if 99 % of the requests succeed and no backlog grows; specify an SLO with --slo';
@@ -47,15 +51,19 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     scenario,
     vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary],
   );
-  const assumptions = assumptionsOf(
-    await source.load(found.fixed),
-    `The search varies ${result.parameter.label}`,
+  const loaded = await source.load(found.fixed);
+  const assumptions = assumptionsOf(loaded, `The search varies ${result.parameter.label}`);
+  const name = `limit-${hashOf([version(), source.sources(), result.rerun])}`;
+  const modelPath = (model: string) => modelPathFrom(join(home, name), file, model);
+  const replays = Array.from(
+    found.replays,
+    ([path, each]) => [path, printElsewhere(each, loaded.models, modelPath)] as const,
   );
   await keepAndPrint(
     result,
-    { home, name: `limit-${hashOf([version(), source.sources(), result.rerun])}` },
+    { home, name },
     () =>
-      withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
+      withReport(new Map([['rows.csv', sizingCsv(result)], ...replays]), options, (of) =>
         of.renderLimit(result, { ...options, assumptions, origin: originOf([source], options.set) }),
       ),
     limitSummary,

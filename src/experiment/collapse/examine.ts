@@ -1,0 +1,87 @@
+/**
+ * Decides what a trigger does to a design. A run that shows no recovery is repeated with a longer time after the trigger,
+ * because an open breaker, a cold cache or an autoscaler makes a slow recovery look like a collapse at first.
+ */
+
+import { type Aftermath, aftermathOf } from '../../analysis/check/collapse.js';
+import { formatDuration, trimZeros } from '../../analysis/format.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { roundedUp } from '../../kernel/samples.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { goodputOf, totalOf } from '../evaluate/goodput.js';
+import { periodOf, type Trial, withTrial } from './trial.js';
+import { type Design, isResized, slowestTimerOf } from './triggers.js';
+
+/** What the examination needs from a run. */
+export interface TrialRun {
+  readonly metrics: Metrics;
+  readonly stopped: string | undefined;
+}
+
+export interface Examined extends Aftermath {
+  /** The last trial, with its scenario and its metrics. */
+  readonly trial: Trial;
+  readonly scenario: Scenario;
+  readonly metrics: Metrics;
+}
+
+/** Yields scenarios, and receives their runs. The caller decides where they run. */
+export type Examination<T = Examined> = Generator<Scenario, T, TrialRun>;
+
+const LONGER = 4;
+/** A timer lengthens a trial only up to this many operations after the trigger. */
+const OPERATIONS_MAX = { usual: 200_000, withAutoscaler: 600_000 };
+
+/** Runs one trial. */
+export function* observe(design: Design, trial: Trial): Examination {
+  const scenario = withTrial(design.scenario, trial);
+  const { metrics, stopped } = yield scenario;
+  const aftermath: Aftermath =
+    stopped === undefined
+      ? aftermathOf(metrics, periodOf(design.scenario, trial))
+      : { outcome: 'unknown', within: trial.after, why: stopped };
+  return { ...aftermath, trial, scenario, metrics };
+}
+
+export const hasSurvived = ({ outcome }: Pick<Aftermath, 'outcome'>): boolean =>
+  outcome === 'recovers' || outcome === 'drains';
+
+/** The time after a trigger that gives the slowest timer of the design two turns, if that is affordable. */
+export function patienceOf(design: Design): Duration {
+  const operations = OPERATIONS_MAX[isResized(design) ? 'withAutoscaler' : 'usual'];
+  return roundedUp(Math.ceil(Math.min(2 * slowestTimerOf(design), (operations / design.rate) * SECOND)), 2);
+}
+
+/**
+ * Runs a trial, and longer ones if necessary. A collapse is confirmed, unless its backlog has run away.
+ *
+ * @param affordable the most operations that may follow the trigger in a trial that only settles an unknown outcome
+ */
+export function* examine(design: Design, first: Trial, affordable = OPERATIONS_MAX.usual): Examination {
+  let found = yield* observe(design, first);
+  for (
+    let isLonger = false;
+    !hasSurvived(found) && !found.isRunaway && !(isLonger && found.outcome === 'collapses');
+    isLonger = true
+  ) {
+    const after = Math.max(LONGER * found.trial.after, patienceOf(design));
+    const isTooLong =
+      (design.rate * after) / SECOND > affordable || (isLonger && after > LONGER * LONGER * first.after);
+    if (found.outcome === 'unknown' && isTooLong) return found;
+    found = yield* observe(design, { ...first, after });
+  }
+  const timer = slowestTimerOf(design);
+  // A backlog shows that work sustains the outage. Without one, the system may be waiting for a timer.
+  if (found.outcome !== 'collapses' || found.within >= timer || (found.isOverloaded && !isResized(design)))
+    return found;
+  const why = `${found.why}, but a timer of ${trimZeros(formatDuration(timer, 2))} may still end that`;
+  return { ...found, outcome: 'unknown', why };
+}
+
+/** The rate of all client operations in these runs, per second. */
+export const rateIn = (metrics: Metrics): number =>
+  totalOf(goodputOf(metrics, []), 'offered') / metrics.runs / ((metrics.duration - metrics.warmUp) / SECOND);
+
+/** The operations that a trigger covers, unless a budget says otherwise. */
+export const TRIGGER_OPERATIONS = 2000;

@@ -1,0 +1,66 @@
+/** Evaluates the expectation `stable` in the thread of a run. */
+
+import { aftermathText, evaluateAftermath } from '../../analysis/check/collapse.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { formatCount } from '../../analysis/format.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { triggerText } from '../../analysis/results/stability.js';
+import { greatest } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
+import { loadOf } from '../run/load.js';
+import { type SimulateOptions, simulate } from '../run/simulate.js';
+import { metricsOfRun } from '../run/summary.js';
+import {
+  type Examination,
+  type Examined,
+  examine,
+  hasSurvived,
+  rateIn,
+  TRIGGER_OPERATIONS,
+} from './examine.js';
+import { type Design, trialOf, triggersOf } from './triggers.js';
+
+/** `metrics` are those of the scenario's own run. `events` counts the events of all trials. */
+export function runTrials(
+  { scenario, models }: Omit<Design, 'rate'>,
+  metrics: Metrics,
+  options: SimulateOptions,
+) {
+  const load = loadOf(scenario);
+  const examination = examineAll({
+    scenario,
+    models,
+    rate: Math.max(rateIn(metrics), load?.unit === '1/s' ? load.stated : 0),
+  });
+  let [step, events] = [examination.next(), 0];
+  while (!step.done) {
+    const { record } = simulate(step.value, models, { ...options, isShown: false });
+    events += record.events;
+    step = examination.next({ metrics: metricsOfRun(step.value, record), stopped: record.stopped });
+  }
+  return { evaluation: step.value, events };
+}
+
+/** Examines every trigger, until one ends in a collapse. */
+function* examineAll(design: Design): Examination<Evaluation> {
+  const all: Examined[] = [];
+  const nameOf = ({ trial }: Examined) => triggerText({ ...trial.trigger, size_s: trial.size / SECOND });
+  for (const trigger of triggersOf(design)) {
+    const found = yield* examine(design, trialOf(design, trigger, TRIGGER_OPERATIONS));
+    if (found.outcome === 'collapses')
+      return evaluateAftermath(
+        found,
+        `the system stays down after ${nameOf(found)}; ${aftermathText(found)}`,
+      );
+    all.push(found);
+  }
+  const open = all.find((each) => !hasSurvived(each));
+  if (open !== undefined)
+    return evaluateAftermath(open, `no recovery from ${nameOf(open)} is shown; ${aftermathText(open)}`);
+  const slowest = greatest(all, ({ within }) => within)!;
+  const count = formatCount(all.length, 'trigger');
+  return evaluateAftermath(
+    slowest,
+    `it survives ${count}; after the worst, ${nameOf(slowest)}, ${aftermathText(slowest)}`,
+  );
+}

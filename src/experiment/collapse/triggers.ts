@@ -1,0 +1,124 @@
+/** The triggers that may start a collapse, and how long they and the time after them must last. */
+
+import type { Trigger } from '../../analysis/results/stability.js';
+import { sumOf } from '../../kernel/collect.js';
+import { roundedDown, roundedUp } from '../../kernel/samples.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
+import { mean } from '../../language/distributions/index.js';
+import type { ParamSpec } from '../../model/params.js';
+import type { Policy } from '../../model/policy.js';
+import { pullersOf, reachedFrom } from '../../scenario/called-groups.js';
+import { resizerOf } from '../../scenario/resized.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { LoadedScenario } from '../../scenario/source.js';
+import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
+import { longestOf } from '../../sim/calls/longest.js';
+import { loadOf } from '../run/load.js';
+import type { Trial } from './trial.js';
+
+/** A scenario, with the rate of its client operations per second. */
+export interface Design extends Pick<LoadedScenario, 'scenario' | 'models'> {
+  readonly rate: number;
+}
+
+/**
+ * Lists the triggers that apply, with the most promising first: a spike, each cache emptied, and a stall and a restart of
+ * each group that serves clients or consumes their messages.
+ *
+ * @param busiest groups to put first
+ */
+export function triggersOf(
+  { scenario, models }: Design,
+  busiest: readonly string[] = [],
+): readonly Trigger[] {
+  const { nodes, clients } = scenario;
+  const reached = new Set(
+    clients.length > 0 ? clients.map(({ target }) => target) : nodes.map(({ name }) => name),
+  );
+  for (const name of reached)
+    for (const next of [...reachedFrom(nodes, name), ...pullersOf(scenario, name)]) reached.add(next);
+  const groups = [...new Set([...busiest, ...reached])].flatMap((name) =>
+    nodes.filter((each) => each.name === name && reached.has(name)),
+  );
+  const isCache = ({ model }: NodeGroup) => models.get(model)?.kind === 'cache';
+  return [
+    ...(loadOf(scenario) ? [{ kind: 'spike' } as const] : []),
+    ...groups.filter(isCache).map(({ name }) => ({ kind: 'empty', group: name }) as const),
+    ...groups.flatMap((each) =>
+      (isCache(each) ? (['stall'] as const) : (['stall', 'restart'] as const)).map((kind) => ({
+        kind,
+        group: each.name,
+      })),
+    ),
+  ];
+}
+
+const MINUTE = 60 * SECOND;
+/** The time after a trigger is at least this many times as long as the trigger. */
+const AFTER = 4;
+/** A trial takes about this many times the operations of its trigger's duration, apart from the warm-up. */
+export const TRIAL_COST = 7;
+
+/** A trigger starts no retries unless it outlasts their timeout. Timeouts above a minute are ignored. */
+export function shortestSizeOf(scenario: Scenario): Duration {
+  const timeouts = policiesIn(scenario).flatMap(({ attempts, timeout }) =>
+    attempts > 1 && timeout <= MINUTE ? timeout : [],
+  );
+  return roundedUp(Math.ceil(1.5 * Math.max(0, ...timeouts)), 2);
+}
+
+/** Plans a trial whose trigger covers about this many operations, or else has the given size. */
+export function trialOf(
+  { scenario, rate }: Design,
+  trigger: Trigger,
+  operations: number,
+  size?: Duration,
+): Trial {
+  const unit = roundedDown(Math.ceil(Math.min((operations / rate) * SECOND, scenario.duration)), 1);
+  const usual = Math.max(Math.min(unit, MINUTE), shortestSizeOf(scenario));
+  const restarted = scenario.nodes.filter(({ name }) => name === trigger.group && trigger.kind !== 'stall');
+  const after = AFTER * Math.max(unit, usual, size ?? 0) + 2 * sumOf(restarted, startOf);
+  return {
+    trigger,
+    size: trigger.kind === 'empty' ? 0 : (size ?? usual),
+    after: roundedUp(Math.ceil(Math.max(after, scenario.warmUp)), 2),
+  };
+}
+
+const startOf = ({ lifecycle }: NodeGroup): Duration =>
+  lifecycle ? mean(lifecycle.start) + mean(lifecycle.ready) + lifecycle.warmUp + lifecycle.discovery : 0;
+
+/** The longest back-off of a container that keeps crashing. Longer timers are too slow to count as a recovery. */
+const TIMER_MAX = 5 * MINUTE;
+
+/** The longest time after which some mechanism may still end an outage, such as an open breaker or an autoscaler. */
+export function slowestTimerOf({ scenario, models }: Design): Duration {
+  const { nodes } = scenario;
+  const ofParams = nodes.flatMap(({ model, params }) =>
+    Object.entries<ParamSpec>(models.get(model)!.params).flatMap(([name, { kind }]) =>
+      kind === 'duration' && typeof params[name] === 'number' ? params[name] : [],
+    ),
+  );
+  const ofPolicies = policiesIn(scenario).flatMap((policy) => [
+    longestOf(policy),
+    policy.breaker.kind === 'none' ? 0 : policy.breaker.open,
+  ]);
+  const ofNodes = nodes.map((group) => {
+    const provision = sumOf(nodes, ({ name, lifecycle }) =>
+      lifecycle && (name === group.name || name === group.lifecycle?.machines)
+        ? mean(lifecycle.provision)
+        : 0,
+    );
+    if (resizerOf(group.name, nodes, models)) return Math.min(TIMER_MAX, MINUTE + provision + startOf(group));
+    return group.runtime?.memory === undefined ? Math.min(TIMER_MAX, startOf(group)) : TIMER_MAX;
+  });
+  return Math.max(0, ...[...ofParams, ...ofPolicies, ...ofNodes].filter((time) => time <= TIMER_MAX));
+}
+
+export const isResized = ({ scenario: { nodes }, models }: Design): boolean =>
+  nodes.some(({ name }) => resizerOf(name, nodes, models) !== undefined);
+
+const policiesIn = ({ nodes, clients }: Scenario): readonly Policy[] => [
+  ...clients,
+  ...nodes.flatMap(({ calls }) => Object.values(calls).map((own) => ({ ...POLICY_DEFAULTS, ...own }))),
+];

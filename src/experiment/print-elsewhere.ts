@@ -1,0 +1,33 @@
+/** Prints a derived scenario as a file for another folder, such as that of a result. */
+
+import type { AnyModel } from '../model/model.js';
+import { printScenario } from '../scenario/print.js';
+import { defaultSettings } from '../scenario/read/params.js';
+import type { NodeGroup, Scenario } from '../scenario/scenario.js';
+import type { Models } from '../scenario/source.js';
+import { changedParams } from './hunt/candidates/measure.js';
+
+/** `modelPath` makes the path of a module of the user relative to the new file. */
+export function printElsewhere(
+  scenario: Scenario,
+  models: Models,
+  modelPath: (path: string) => string,
+): string {
+  const nodes = scenario.nodes.map((group) => ({
+    ...group,
+    model: modelPath(group.model),
+    params: statedParams(group, models),
+  }));
+  const known = new Map<string, AnyModel>(models);
+  for (const { model } of scenario.nodes) known.set(modelPath(model), models.get(model)!);
+  const clients = scenario.clients.map((group) =>
+    group.driver ? { ...group, driver: modelPath(group.driver) } : group,
+  );
+  return printScenario({ ...scenario, nodes, clients, plugins: scenario.plugins.map(modelPath) }, known);
+}
+
+/** Omits parameters that have their default values. */
+function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
+  const names = changedParams(group, defaultSettings(models.get(group.model)!));
+  return Object.fromEntries(Object.entries(group.params).filter(([name]) => names.includes(name)));
+}

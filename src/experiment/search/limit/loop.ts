@@ -1,0 +1,57 @@
+/** Names the loop that sustains a collapse, and its remedies, by the search that `foretell run` uses after a failure. */
+
+import type { Advised } from '../../../analysis/results/advice.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
+import { examine } from '../../collapse/examine.js';
+import { type Trial, withTrial } from '../../collapse/trial.js';
+import { shortestSizeOf } from '../../collapse/triggers.js';
+import { withAdvice } from '../../explain/interventions/advise.js';
+import { breaksLoop } from '../../explain/interventions/candidate.js';
+import { runScenario } from '../../run-scenario.js';
+import type { Laboratory } from './laboratory.js';
+
+/** A longer timeout must not pass merely because the trigger no longer outlasts it. */
+function outlasting(trial: Trial, { scenario }: Pick<LoadedScenario, 'scenario'>): Trial {
+  const size = trial.size && Math.max(trial.size, shortestSizeOf(scenario));
+  return { ...trial, size, after: Math.max(trial.after, 4 * size) };
+}
+
+/**
+ * Searches among the changes that break a loop. More capacity would only move the load at which the design is vulnerable.
+ *
+ * @param others further trials that a remedy must survive
+ */
+export async function loopOf(
+  lab: Laboratory,
+  trial: Trial,
+  others: readonly Trial[],
+): Promise<Advised | undefined> {
+  const { runner, load } = lab;
+  const settings = lab.settingsAt(load);
+  const loadAgain = (all: readonly Setting[]): LoadedScenario => {
+    const design = lab.designAt(load, all.slice(settings.length));
+    return { ...design, scenario: withTrial(design.scenario, outlasting(trial, design)) };
+  };
+  const source: ScenarioFile = { ...lab.source, loadAgain };
+  const ran = await runScenario(source, loadAgain(settings), { settings, runs: 1 }, runner);
+  if (runner.stopped || ran?.result.expectations[0]?.verdict !== 'fail') return undefined;
+  const noHunt = async () => ({ runs: 0, passes: true });
+  const { advice = [], diagnosis } = (
+    await withAdvice(ran.report, { source, settings }, runner, noHunt, breaksLoop)
+  ).result;
+  const survives = async (set: Readonly<Record<string, string>>) => {
+    const design = lab.designAt(
+      load,
+      Object.entries(set).map(([path, value]) => ({ path, value })),
+    );
+    for (const each of others) {
+      const found = await lab.run(design, examine(design, outlasting(each, design), 0));
+      if (found === undefined || found.outcome === 'collapses') return false;
+    }
+    return true;
+  };
+  const remedies = [];
+  for (const remedy of advice) if (await survives(remedy.set)) remedies.push(remedy);
+  return { advice: remedies, diagnosis: diagnosis! };
+}

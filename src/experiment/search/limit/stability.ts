@@ -1,0 +1,134 @@
+/** Tests whether a design is vulnerable to a metastable failure at a load, and how far the load must fall to end one. */
+
+import type { Stability, TrialResult } from '../../../analysis/results/stability.js';
+import { sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
+import { type Examined, examine, hasSurvived, observe, patienceOf } from '../../collapse/examine.js';
+import { periodOf, type Trial } from '../../collapse/trial.js';
+import { type Design, shortestSizeOf, TRIAL_COST, trialOf, triggersOf } from '../../collapse/triggers.js';
+import { goodputOf } from '../../evaluate/goodput.js';
+import type { Laboratory } from './laboratory.js';
+import { loopOf } from './loop.js';
+import { marginOf } from './margin.js';
+import { meanTimesOf } from './mean-time.js';
+
+export interface StabilityRequest {
+  /** Whether to search for the loop that sustains a collapse, and for its remedies. */
+  readonly advice?: boolean;
+  readonly margin?: boolean;
+  readonly meanTime?: boolean;
+}
+
+/** The operations of all trials, unless one shows a collapse: a multiple of those in a run, within a range. */
+const BUDGET = { runs: 8, min: 36_000, max: 130_000 };
+const TRIGGERS = { min: 2, max: 4, operationsMin: 1500 };
+/** The load that ends a collapse is found to within this share of the tested load. */
+const SHED_PRECISION = 1 / 40;
+
+/**
+ * Runs the tests at the laboratory's load. If the command is interrupted, the result has the parts that were complete.
+ *
+ * @param busiest the node groups, the busiest first
+ */
+export async function stabilityOf(
+  lab: Laboratory,
+  busiest: readonly string[],
+  request: StabilityRequest,
+): Promise<Stability> {
+  const design = lab.designAt(lab.load);
+  const triggers = triggersOf(design, busiest);
+  const { planned, spare } = planOf(design, triggers);
+  const tested: Examined[] = [];
+  for (const trial of planned) {
+    const found = await lab.run(design, examine(design, trial, request.margin ? undefined : spare));
+    if (found === undefined) break;
+    tested.push(found);
+    if (found.outcome === 'collapses') break;
+  }
+  const isCollapse = ({ outcome }: Examined) => outcome === 'collapses';
+  const first = request.margin ? await marginOf(lab, triggers, [lab.load]) : undefined;
+  if (!tested.some(isCollapse) && first?.collapse) tested.push(first.collapse);
+  const collapse = tested.find(isCollapse);
+  const trial =
+    collapse && trialOf(design, collapse.trial.trigger, TRIGGERS.operationsMin, collapse.trial.size);
+  const shed = trial && (await shedOf(lab, design, trial));
+  const lower =
+    first && collapse && (await marginOf(lab, first.vulnerable, lowerLoads(lab, shed?.load ?? 0)));
+  const meanTimes = request.meanTime && (await meanTimesOf(lab, trial));
+  const loop = trial && request.advice && (await loopOf(lab, trial, planned));
+  return {
+    load: lab.load,
+    trials: tested.map((each) => resultOf(each, design.scenario.expect, lab)),
+    untested: request.margin ? 0 : triggers.length - tested.length,
+    ...(shed && { shed }),
+    ...loop,
+    ...(first && { margin: [...(lower?.thresholds ?? []), ...first.thresholds] }),
+    ...(meanTimes && { meanTimes }),
+  };
+}
+
+/** Divides the budget among the first triggers. `spare` is the number of operations that remain for each. */
+function planOf(design: Design, triggers: ReturnType<typeof triggersOf>) {
+  const { scenario, rate } = design;
+  const operationsIn = (time: number) => (rate * time) / SECOND;
+  const budget = Math.min(BUDGET.max, Math.max(BUDGET.min, BUDGET.runs * operationsIn(scenario.duration)));
+  const costOf = (trial: Trial) => operationsIn(periodOf(scenario, trial).over + trial.size + trial.after);
+  const least = Math.max(TRIGGERS.operationsMin, operationsIn(shortestSizeOf(scenario)));
+  const affordable = Math.floor(budget / (TRIAL_COST * least + operationsIn(scenario.warmUp)));
+  const count = Math.min(triggers.length, TRIGGERS.max, Math.max(TRIGGERS.min, affordable));
+  const each = Math.max(
+    TRIGGERS.operationsMin,
+    (budget / count - operationsIn(scenario.warmUp)) / TRIAL_COST,
+  );
+  const planned = triggers.slice(0, count).map((trigger) => trialOf(design, trigger, each));
+  while (planned.length > TRIGGERS.min && sumOf(planned, costOf) > budget) planned.pop();
+  return { planned, spare: (budget - sumOf(planned, costOf)) / planned.length };
+}
+
+/** Bisects for the highest load at which an established collapse ends. */
+async function shedOf(lab: Laboratory, design: Design, trial: Trial): Promise<Stability['shed']> {
+  const after = Math.max(trial.after, patienceOf(design));
+  let [low, high] = [0, lab.load];
+  let shown: Examined | undefined;
+  while (high - low > SHED_PRECISION * lab.load) {
+    const load = lab.rounded((low + high) / 2);
+    if (load <= low || load >= high) break;
+    const found = await lab.run(design, observe(design, { ...trial, after, shedTo: load / lab.load }));
+    if (found === undefined) return undefined;
+    if (hasSurvived(found)) low = load;
+    else high = load;
+    if (hasSurvived(found) || low === 0) shown = found;
+  }
+  return shown && { load: low || null, persists: high, replay: lab.keep('shed', shown) };
+}
+
+/** The loads of the map below the tested one: three above the load that ends a collapse, and that of the file. */
+function lowerLoads(lab: Laboratory, shed: number): readonly number[] {
+  const even = [0.1, 0.4, 0.7].map((share) => lab.rounded(shed + share * (lab.load - shed)));
+  return [...new Set([...even, lab.stated])].filter((load) => load < lab.load).sort((a, b) => b - a);
+}
+
+function resultOf(found: Examined, slo: readonly Expectation[], lab: Laboratory): TrialResult {
+  const { trial, outcome, within, why = null, metrics, scenario } = found;
+  const stepS = metrics.step / SECOND;
+  const windows = goodputOf(metrics, slo).map(({ offered, succeeded, good }, i) => ({
+    time_s: i * stepS,
+    offered_per_s: offered / stepS,
+    good_per_s: good / stepS,
+    failed_per_s: (offered - succeeded) / stepS,
+  }));
+  return {
+    ...trial.trigger,
+    size_s: trial.size / SECOND,
+    outcome,
+    within_s: within / SECOND,
+    why,
+    replay: lab.keep('', found),
+    from_s: periodOf(scenario, trial).began / SECOND,
+    windows: windows.slice(
+      Math.ceil(metrics.warmUp / metrics.step),
+      Math.floor(metrics.duration / metrics.step),
+    ),
+  };
+}

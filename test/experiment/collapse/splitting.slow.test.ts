@@ -1,0 +1,110 @@
+/** Compares multilevel splitting with exact first-passage times, and with an independent simulation of a collapse. */
+import { expect, test } from 'vitest';
+import { processOf } from '../../../src/experiment/collapse/excursions.js';
+import { meanTimeOf, type Process } from '../../../src/experiment/collapse/splitting.js';
+import { createStreams } from '../../../src/kernel/random.js';
+import { SECOND } from '../../../src/kernel/time.js';
+import { effort } from '../../support/effort.js';
+import { models, type Settings } from '../../support/small-scenario.js';
+import { RARE_COLLAPSE, scenarioOf } from './designs.js';
+
+/** The mean time in which an M/M/1 queue grows from 0 to `size` jobs. A step up from n takes (1 + mu t(n - 1)) / lambda. */
+function firstPassage(lambda: number, mu: number, size: number): number {
+  let [step, total] = [0, 0];
+  for (let n = 0; n < size; n++) {
+    step = (1 + mu * step) / lambda;
+    total += step;
+  }
+  return total;
+}
+
+/** The uniformised chain of that queue, in which a step takes 1 / (lambda + mu). */
+function chain(lambda: number, mu: number, size: number): Process<number> {
+  const moves = (seed: string) => {
+    const draw = createStreams(seed).named('chain');
+    return (n: number) => (draw() < lambda / (lambda + mu) ? n + 1 : Math.max(0, n - 1));
+  };
+  return {
+    async sample(seed) {
+      const [move, all] = [moves(seed), [0]];
+      while (all.length < 1200) all.push(move(all.at(-1)!));
+      const levels = all.slice(200);
+      return { levels, time: levels.length / (lambda + mu), stateAt: (i) => levels[i]! };
+    },
+    async follow(from, seed, floor, ceiling) {
+      const move = moves(seed);
+      let [n, highest] = [from, from];
+      while (n > floor && n < Math.min(size, ceiling)) {
+        n = move(n);
+        highest = Math.max(highest, n);
+      }
+      return { isEvent: n >= size, highest, ...(n >= ceiling && n < size && { state: n }) };
+    },
+  };
+}
+
+const running = () => false;
+
+test('the intervals cover the exact first-passage time of a Markov chain, and the estimates are unbiased', async () => {
+  const exact = firstPassage(6, 10, 25);
+  const found = [];
+  for (let seed = 0; seed < 20; seed++)
+    found.push((await meanTimeOf(chain(6, 10, 25), `${seed}`, running))!.time!);
+  expect(found.filter(({ low, high }) => low < exact && exact < high).length).toBeGreaterThanOrEqual(16);
+  expect(found.reduce((sum, { mean }) => sum + exact / mean, 0) / found.length).toBeCloseTo(1, 0.7);
+});
+
+test('there is no estimate if the levels make no progress', async () => {
+  expect(await meanTimeOf(chain(1, 10, 500), '1', running)).toEqual({ levels: expect.any(Number) });
+});
+
+function designAt(rate: number, settings: Settings = {}) {
+  const scenario = scenarioOf(RARE_COLLAPSE, { 'clients.c.arrivals': `poisson(${rate}/s)`, ...settings });
+  return processOf({ scenario, models, rate }, Math.ceil((2000 / rate) * SECOND), async () => {});
+}
+
+test.runIf(effort(false, true))(
+  'replayed prefixes give the exact first-passage time of a simulated M/M/1 queue',
+  async () => {
+    const { process } = designAt(4, { 'clients.c.attempts': '1', 'clients.c.timeout': 'unlimited' });
+    // A request is in two resources of the service while it is served, so 8 jobs are the level 9.
+    const upTo9: typeof process = {
+      ...process,
+      async follow(from, seed, floor, ceiling) {
+        const ended = await process.follow(from, seed, floor, Math.min(9, ceiling));
+        return ended.highest >= 9 ? { isEvent: true, highest: 9 } : ended;
+      },
+    };
+    const { time } = (await meanTimeOf(upTo9, '1', running))!;
+    const exact = firstPassage(4, 10, 8);
+    expect([time!.low < exact, exact < time!.high]).toEqual([true, true]);
+    expect(Math.abs(Math.log2(time!.mean / exact))).toBeLessThan(1 / 2);
+  },
+);
+
+const HOUR_S = 3600;
+
+test.each(
+  effort(
+    [],
+    [
+      [7, 10.5 * HOUR_S],
+      [6, 18 * 24 * HOUR_S],
+    ],
+  ),
+)(
+  'at %i a second, the time to a collapse is within a factor of 2 of an independent simulation',
+  async (rate, reference) => {
+    const { process, events } = designAt(rate);
+    const { mean, low, high } = (await meanTimeOf(process, '1', running))!.time!;
+    expect(Math.abs(Math.log2(mean / reference))).toBeLessThan(1);
+    // Plain runs need (1.96 / e)² collapses for the relative error e, and each operation takes at least three events.
+    const error = (1 / low - 1 / high) / 2 / (1 / mean);
+    const share = events() / ((1.96 / error) ** 2 * reference * rate * 3);
+    globalThis.process.stdout.write(
+      `${rate}/s: ${mean / HOUR_S} h (${low / HOUR_S} to ${high / HOUR_S}), ${share} of the events of plain runs\n`,
+    );
+    if (rate === 6) expect(share).toBeLessThan(0.1);
+  },
+  600_000,
+);

@@ -1,0 +1,141 @@
+/**
+ * `stable` and `no-collapse` find each kind of loop, and nothing in the same design without the loop.
+ * `npm run campaign -- collapse` tests 50 generated systems.
+ */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { SECOND } from '../../../src/kernel/time.js';
+import { systemOf } from '../../generator/systems.js';
+import { effort } from '../../support/effort.js';
+import { parsed } from '../../support/evaluated.js';
+import { ROOT } from '../../support/repository.js';
+import type { Settings } from '../../support/small-scenario.js';
+import { evaluated, RARE_COLLAPSE } from './designs.js';
+
+const stable = (text: string, settings?: Settings) => evaluated('stable', text, settings);
+
+/** The cache is filled only by reads that beat their timeout, and the database can serve a fifth of the reads. */
+const LOOK_ASIDE = `
+duration: 20s
+warmUp: 2s
+nodes:
+  cache: { model: caching/cache, params: { upstream: db }, calls: { db: { timeout: 300ms } } }
+  db: { model: service, params: { kind: store, threads: 1, operations: [ wait 50ms ] } }
+clients:
+  users: { target: cache, arrivals: poisson(100/s), operations: { read: 100% }, keys: uniform(100) }
+`;
+
+/** A message that waits in a worker for longer than the visibility timeout is delivered again. */
+const REDELIVERY = `
+duration: 20s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: worker, prefetch: unlimited, visibilityTimeout: 1s } }
+  worker: { model: service, params: { threads: 1, operations: [ wait 25ms ] } }
+clients:
+  users: { target: jobs, arrivals: poisson(28/s), operations: { publish: 100% } }
+`;
+
+describe.each([
+  ['retries', RARE_COLLAPSE, { 'clients.c.attempts': '1' }, /spike.*100 % of the operations of c fail/],
+  [
+    'cache misses',
+    LOOK_ASIDE,
+    { 'nodes.cache.calls.db.timeout': 'unlimited' },
+    /emptying of cache.*backlog of db/,
+  ],
+  ['redeliveries', REDELIVERY, { 'nodes.jobs.params.prefetch': '5' }, /backlog of \w+ .* has grown/],
+] as const)('a loop of %s', (_, text, withoutLoop, evidence) => {
+  test('makes a healthy design vulnerable', () => {
+    expect(stable(text)).toMatchObject({ verdict: 'fail', observed: expect.stringMatching(evidence) });
+  });
+
+  test('is not found in the same design without it', () => {
+    expect(stable(text, withoutLoop)).toMatchObject({ verdict: 'pass' });
+  });
+});
+
+test('retries are harmless at a load below the capacity divided by the attempts', () => {
+  expect(stable(RARE_COLLAPSE, { 'clients.c.arrivals': 'poisson(1.8/s)' }).verdict).toBe('pass');
+});
+
+test('a breaker that stays open for longer than the first trial is not a collapse', () => {
+  const settings = {
+    'clients.c.attempts': '1',
+    'clients.c.breaker': 'failures(5, open=4min)',
+    duration: '20s',
+  };
+  const { verdict, value } = stable(RARE_COLLAPSE, settings);
+  expect(verdict).toBe('pass');
+  expect(value).toBeGreaterThan(200 * SECOND);
+});
+
+describe.each([
+  ['canva-2024', 'load shedding'],
+  ['dynamodb-2015', 'more capacity, longer timers'],
+  ['google-cloud-2025', 'randomised exponential backoff'],
+])('the outage %s, without its faults', (name, fix) => {
+  const text = readFileSync(`${ROOT}scenarios/outages/${name}.yaml`, 'utf8');
+
+  test('is vulnerable', () => {
+    expect(stable(text, { faults: '[]' }).verdict).toBe('fail');
+  });
+
+  test.runIf(effort(false, true))(`is not vulnerable with ${fix}`, () => {
+    expect(stable(text, { design: fix, faults: '[]' })).toMatchObject({ verdict: 'pass' });
+  });
+});
+
+test.each(effort([], [...Array(50).keys()]))(
+  'generated system %i is not vulnerable at four fifths of its capacity',
+  (number) => {
+    const { scenario, title } = systemOf(number, 0.8);
+    const { verdict, observed } = stable(JSON.stringify(scenario));
+    if (effort(false, true)) process.stdout.write(`${verdict} ${title}: ${observed}\n`);
+    expect(verdict, observed).not.toBe('fail');
+  },
+);
+
+describe('no-collapse', () => {
+  const stalled = (settings: Settings) =>
+    evaluated('no-collapse', RARE_COLLAPSE, { faults: '[{ at: 60s, for: 60s, pause: s }]', ...settings });
+  const plain = { 'clients.c.attempts': '1', 'nodes.s.params.queueLimit': 'unlimited' };
+  const regular = {
+    ...plain,
+    'clients.c.arrivals': 'constant(9.5/s)',
+    'nodes.s.params.operations': '[wait 100ms]',
+  };
+
+  test('fails if retries keep the system down', () => {
+    expect(stalled({}).verdict).toBe('fail');
+  });
+
+  test('passes for a backlog that outlasts the run and fails every request, and extrapolates its end', () => {
+    const { verdict, observed, value } = stalled(regular);
+    expect([verdict, observed]).toEqual(['pass', expect.stringMatching(/^the backlog drains in about/)]);
+    expect(value! / SECOND).toBeCloseTo((60 * 9.5) / (10 - 9.5), -2);
+  });
+
+  test('is inconclusive if a backlog neither grows nor drains', () => {
+    expect(stalled({ ...regular, 'clients.c.arrivals': 'constant(10/s)' })).toMatchObject({
+      verdict: 'inconclusive',
+      observed: expect.stringContaining('stays near'),
+    });
+  });
+
+  test.each([
+    ['without a fault', { faults: '[]' }, 'no fault or load spike'],
+    ['if the run ends too soon', { duration: '130s' }, 'too little of the run'],
+    ['if the system was down before', { 'clients.c.arrivals': 'poisson(30/s)' }, 'even before'],
+  ])('is inconclusive %s', (_, settings, why) => {
+    expect(stalled(settings)).toMatchObject({
+      verdict: 'inconclusive',
+      observed: expect.stringContaining(why),
+    });
+  });
+
+  test('takes no group', () => {
+    expect(parsed(RARE_COLLAPSE, { expect: '[no-collapse(s)]' })).toMatchObject({
+      problems: [{ expected: 'no-collapse without an argument' }],
+    });
+  });
+});
