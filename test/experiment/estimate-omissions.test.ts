@@ -69,3 +69,25 @@ test('a scheduled run is billed as a request at each node, with its time', () =>
   expect(requests!.perMonth).toBeCloseTo((1.5 * 730 * 3600) / 1e6);
   expect(execution!.perMonth).toBeCloseTo(1.5 * 0.1 * 730);
 });
+
+test('the time for which a CPU limit stops a request is part of its duration', () => {
+  const costAt = (cpu: string) =>
+    estimateOf({
+      'clients.users.arrivals': 'constant(0.1/s)',
+      'nodes.api.params.operations': '[ compute 1s ]',
+      'nodes.api.price': '{ execution: $1/h }',
+      'nodes.api.resources': `{ limits: { cpu: ${cpu} } }`,
+    }).groups.find(({ name }) => name === 'api')!.costs[0]!.perMonth;
+  // At 200m, 1 s of work needs 50 periods of 100 ms, and ends 20 ms into the last one.
+  expect(costAt('200m') / costAt('1')).toBeCloseTo(4.92, 1);
+});
+
+test.each([0, 2])('a group that an autoscaler keeps at %i or more nodes has that minimum', (min) => {
+  const params = `{ like: keda@2.15, group: db, min: ${min}, max: 10, metric: backlog(db), target: 20 per node }`;
+  const { groups } = estimateOf({
+    'nodes.db.count': '2',
+    'nodes.jobs': '{ model: messaging/queue, params: { consumers: db } }',
+    'nodes.keda': `{ model: scaling/autoscaler, params: ${params} }`,
+  });
+  expect(groups.find(({ name }) => name === 'db')).toMatchObject({ nodesMin: min, nodes: 10 });
+});

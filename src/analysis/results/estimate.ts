@@ -74,9 +74,7 @@ const resource = record('A limited resource. Its utilisation is rate × each ÷ 
 const group = record('A node group.', {
   name: text('The name of the group.'),
   nodes: count('The number of nodes. For a group that is resized, the largest number.'),
-  nodesMin: count(
-    'For a group that is resized, the smallest number of nodes, but at least 1. Otherwise the same as nodes.',
-  ),
+  nodesMin: count('For a group that is resized, the smallest number of nodes. Otherwise the same as nodes.'),
   nodesMean: count('The number of nodes at the mean load, on which the cost is based.'),
   sizedBy: oneOf(
     'Present if the size can change. nodesMean is the size at which an autoscaler meets its targets, the size for the assumed utilisation, or the initial size because the estimate cannot predict another.',

@@ -9,7 +9,7 @@ import { hostsNodes } from '../../../model/control-plane.js';
 import type { NodeGroup } from '../../../scenario/scenario.js';
 import type { Usage } from '../../../sim/world/usage.js';
 import { itemsOf } from '../../run/simulate/costs.js';
-import { fewestNodes, type Member } from './groups.js';
+import type { Member } from './groups.js';
 import { entriesFor } from './keys.js';
 import { meanSizeOf } from './mean-size.js';
 import type { Loaded } from './resources.js';
@@ -57,7 +57,7 @@ export function groupOf(
   return {
     name,
     nodes,
-    nodesMin: fewestNodes(member),
+    nodesMin: Math.min(nodes, nodesMin ?? nodes),
     isResized: nodesMin !== undefined,
     isEstimated: model!.demand !== undefined || hostsNodes.of(model) !== undefined,
     operations: [...groupedBy(own, ({ operation }) => operation)]

@@ -16,7 +16,6 @@ import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { visible } from '../../../scenario/read/params.js';
 import { isInfrastructure } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { PERIOD } from '../../../sim/pods/cpu.js';
 import { CPU_LIMIT } from '../../../sim/pods/resources.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { groupOf, PRICES } from './group-totals.js';
@@ -255,10 +254,9 @@ function delaysOf(
       // The requests of a burst wait for each other, however low the load is.
       const ahead = Math.max(0, (bursts.get(each.group) ?? 1) / each.serversPerQueue - 1) / 2;
       const wait = random + ahead * each.each * SECOND;
-      return [
-        `${each.group} ${each.resource}`,
-        each.resource === CPU_LIMIT ? throttled(each, wait) : wait,
-      ] as const;
+      // Under a quota of less than one core, a queue moves more slowly.
+      const speed = each.resource === CPU_LIMIT ? Math.min(1, each.serversPerQueue) : 1;
+      return [`${each.group} ${each.resource}`, wait / speed] as const;
     });
   return {
     waits: new Map(waits),
@@ -293,12 +291,6 @@ const hasRandomTimes = ({ model, stated }: Member): boolean =>
     ([name, setting]) =>
       (model!.params as ParamsSpec)[name]?.changes?.some(({ role }) => role === 'work') && isRandom(setting),
   );
-
-/** Under a quota of less than one core, a queue moves more slowly, and work that exceeds the quota waits even alone. */
-function throttled({ serversPerQueue, each }: Loaded, wait: number): number {
-  const speed = Math.min(1, serversPerQueue);
-  return wait / speed + Math.max(0, each * SECOND - speed * PERIOD) * (1 / speed - 1);
-}
 
 /** The mean wait of an M/M/c queue in ns. */
 function waitOf({ serversPerQueue, utilisation, each }: Loaded): number {

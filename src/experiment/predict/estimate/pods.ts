@@ -4,6 +4,7 @@ import { put } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { visible } from '../../../scenario/read/params.js';
 import { MIB } from '../../../sim/pods/collectors.js';
+import { PERIOD } from '../../../sim/pods/cpu.js';
 import { gcCostPerRequest, heapLimitOf, heapSpecOf, isExhausted } from '../../../sim/pods/heap.js';
 import { heapCycleOf, residentIn } from '../../../sim/pods/heap-cycle.js';
 import { CORES, CPU_LIMIT, MACHINE_CPU, MEMORY } from '../../../sim/pods/resources.js';
@@ -21,6 +22,12 @@ export function quotaUse(group: Member, time: number): readonly PodUsage[] {
   return capacity === undefined
     ? []
     : [{ group, resource: CPU_LIMIT, capacity, unit: 'servers', per: 'node', each: time / SECOND }];
+}
+
+/** The time in ns for which a quota of less than one core stops `time` ns of work, even on an idle node. */
+export function throttledTime(group: Member, time: number): number {
+  const speed = Math.min(1, group.stated?.resources?.limits.cpu ?? 1);
+  return Math.max(0, time - speed * PERIOD) * (1 / speed - 1);
 }
 
 /** The use of the machines' cores by `time` ns on a core. Without a known placement, the machines that have a node share it evenly. */

@@ -5,7 +5,7 @@ import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.j
 import type { Policy } from '../../../model/policy.js';
 import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
-import { HEAP, machineUse, quotaUse, usesOfWork } from './pods.js';
+import { HEAP, machineUse, quotaUse, throttledTime, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
 import {
   type Awaited,
@@ -154,7 +154,11 @@ function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
   for (const { group: pool, placed } of shared)
     if (placed === undefined && pool.nodes > 1) system.ignore('the uneven load of machines', pool.name);
   const waits = [node.resource, ...(quota.length > 0 ? [CPU_LIMIT] : [])];
-  return { ...inner, time: time + sumOf(waits, (resource) => system.waitFor({ group: owner, resource })) };
+  const stopped = quota.length > 0 ? throttledTime(owner, time) : 0;
+  return {
+    ...inner,
+    time: time + stopped + sumOf(waits, (resource) => system.waitFor({ group: owner, resource })),
+  };
 }
 
 /** Tallies what a request, record or job that stays for `time` ns uses of its node's limits. */
