@@ -93,11 +93,12 @@ export async function findCheapest(
       if (trial === undefined) break;
       trials.push(trial);
       search.add(trial);
+      if (lacksJob(trial, plan)) break;
     }
   } finally {
     end();
   }
-  const interrupted = search.next() !== undefined;
+  const interrupted = search.next() !== undefined && !lacksJob(trials.at(-1), plan);
   if (interrupted) runner.report(`interrupted after ${formatCount(trials.length, 'design')}`);
   if (trials.length === 0) return undefined;
   const searched = { scenario: base.scenario, axes, designs, trials, search, plan };
@@ -128,6 +129,22 @@ export async function findCheapest(
     files: {},
   };
 }
+
+/** No size of pods can pass in runs that end before a scheduled operation is due. Other searches may vary its period. */
+const lacksJob = (trial: DesignTrial | undefined, plan: PodPlan | undefined): boolean =>
+  plan !== undefined && trial?.evaluation.reasons.some(({ kind }) => kind === 'never due') === true;
+
+/** The duration in seconds without which no number of runs can decide a design, or 0. */
+const durationNeeded = ({ evaluation }: DesignTrial): number =>
+  Math.max(
+    0,
+    ...evaluation.reasons.map((each) => {
+      if (each.kind === 'never due' || each.kind === 'slowing' || each.kind === 'too short')
+        return each.needs_s ?? 0;
+      const cause = each.kind === 'expectation' ? each.expectation.reason : undefined;
+      return cause?.kind === 'rare pause' ? cause.durationNeeded_s : 0;
+    }),
+  );
 
 function trialOf(design: Design, tried: TestedValue, { place }: Loss, surcharge: number): DesignTrial {
   const { evaluation } = tried;
@@ -289,8 +306,20 @@ function doubtsOf({ scenario, axes, trials, search, plan }: Searched): string[] 
   const edges = (plan ? [] : search.edges()).filter(
     (i) => !axes[i]!.range.whole || axes[i]!.numbers[best!.design.at[i]!]! > 1,
   );
+  const tooShort = undecided.filter((each) => durationNeeded(each) > 0);
+  const longer = (those: readonly DesignTrial[]) =>
+    `--set duration=${Math.max(...those.map(durationNeeded))}s`;
+  if (lacksJob(trials.at(-1), plan))
+    return [
+      `The search stopped, because the runs end before a scheduled operation is due. Use ${longer(trials)}`,
+    ];
+  const claim = `may show that a ${best ? 'cheaper ' : ''}design meets the SLO`;
   return [
-    ...named(`More runs may show that a ${best ? 'cheaper ' : ''}design meets the SLO`, undecided),
+    ...named(`Longer runs (${longer(tooShort)}) ${claim}`, tooShort),
+    ...named(
+      `More runs ${claim}`,
+      undecided.filter((each) => !tooShort.includes(each)),
+    ),
     ...named('Another design meets the SLO at a cost that is not significantly higher', close),
     ...(clash === undefined
       ? []
