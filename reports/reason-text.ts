@@ -14,6 +14,9 @@ import {
 } from './expectation-reason.js';
 import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
+/** Runs need this multiple of the time in which a leak fills the memory, to show the kill and the recovery. */
+const LEAK_MARGIN = 1.25;
+
 export function reasonText(reason: Reason): string {
   switch (reason.kind) {
     case 'expectation':
@@ -25,7 +28,7 @@ export function reasonText(reason: Reason): string {
     case 'unclear backlog':
       return unclearTrendText(reason);
     case 'leak':
-      return `${leakText(reason)}, which is after the end of the run. Increase the duration to see the effect`;
+      return `${leakText(reason)}, which is after the end of the run. To see the effect, use --set duration=${Math.ceil(LEAK_MARGIN * reason.exhausted_s!)}s`;
     case 'crash loop':
       return `${reasonFact(reason)}. To see the longest back-off, use --set duration=${reason.needs_s}s`;
     case 'resizing':

@@ -1,5 +1,6 @@
 /** Memory, kills and restarts, against arithmetic. */
 import { describe, expect, test } from 'vitest';
+import { reasonText } from '../../../reports/reason-text.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
@@ -168,6 +169,7 @@ describe('the result', () => {
     const [reason] = reasons;
     expect(verdict).toBe('inconclusive');
     expect(reason?.kind === 'leak' && reason.exhausted_s! / seconds).toBeCloseTo(1, 2);
+    expect(Number(/--set duration=(\d+)s$/.exec(reasonText(reason!))![1]) / seconds).toBeCloseTo(1.25, 1);
   });
 
   test('is inconclusive until the kills of a leak have reached the longest back-off', () => {
