@@ -43,7 +43,7 @@ export const autoscaling: Chart = {
         notes: [notDrawn(course!.groups.length - GROUPS_MAX, 'more group')],
         span,
       },
-      windowPanels(data, span, [loadPanel([course!]), ...panelsOf(course!, [course!], '', 110)]),
+      windowPanels(data, span, [...loadIfAny([course!]), ...panelsOf(course!, [course!], '', 110)]),
     );
   },
 };
@@ -60,7 +60,10 @@ export const comparedAutoscaling: Chart<ComparisonResult> = {
     const sizes = [result.a, result.b].flatMap((side, i) =>
       (side.sizes ?? []).map((each) => `${'AB'[i]}: ${sizeText(each)}.`),
     );
-    const panels = [loadPanel(both), ...both.flatMap((each, i) => panelsOf(each, both, `${'AB'[i]}: `, 90))];
+    const panels = [
+      ...loadIfAny(both),
+      ...both.flatMap((each, i) => panelsOf(each, both, `${'AB'[i]}: `, 90)),
+    ];
     const span: Span = [0, highest(both.map(({ duration_s }) => duration_s))];
     return frame(
       result,
@@ -133,6 +136,10 @@ const shading = ({ missed, duration_s }: SizeCourse): Spec[] =>
   group(missed, { x: timeScale([0, duration_s], 'from_s'), x2: { field: 'to_s' } }, [
     { mark: { type: 'rect', color: FAILING, opacity: 0.1, stroke: null } },
   ]);
+
+/** The load is that of the clients, so workers that only schedules feed have none. */
+const loadIfAny = (all: readonly SizeCourse[]): Panel[] =>
+  all.some(({ load }) => load.some(Boolean)) ? [loadPanel(all)] : [];
 
 export function loadPanel(all: readonly SizeCourse[]): Panel {
   const isSame = all.every(({ load }) => load.join() === all[0]!.load.join());

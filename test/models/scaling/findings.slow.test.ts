@@ -54,6 +54,13 @@ describe('a step in load', () => {
     expect(vegaLite.safeParse(autoscaling.spec(report)).error?.issues[0] ?? 'pass').toBe('pass');
   });
 
+  test('the chart has no panel for the load if no client sends any', async () => {
+    const report = await reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] } });
+    const idle = { ...report.sizeCourse!, load: report.sizeCourse!.load.map(() => 0) };
+    expect(JSON.stringify(autoscaling.spec(report))).toContain('requests/s');
+    expect(JSON.stringify(autoscaling.spec({ ...report, sizeCourse: idle }))).not.toContain('requests/s');
+  });
+
   test('a comparison charts both designs, also if one has a fixed size', () => {
     const scaled = scenarioOf(STEP, SLOW_START);
     const { lifecycle: _, ...api } = scaled.nodes[0]!;
