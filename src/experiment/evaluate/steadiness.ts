@@ -26,6 +26,7 @@ import {
   observeRun,
   usedStations,
 } from './steadiness/observed.js';
+import { queuesOn, type StageBound, stageBoundsOf } from './steadiness/stages.js';
 import { isFilled, isSpared, memoryOf, type StatedQueue, type StationSums } from './steadiness/station.js';
 import type {
   Backlog,
@@ -63,16 +64,22 @@ export function trackSteadiness(
     };
   }
   const observed = createObserved(scenario, loads);
+  const stages = stageBoundsOf(scenario);
   const longer = UNCLEAR_FACTOR * (scenario.duration - scenario.warmUp);
   let found: { growth?: Growth; steadiness?: Steadiness } = {};
   const growth = () => (found.growth ??= findGrowth(observed));
+  // A backlog that grows is judged by its trend.
+  const queuesOf = (bounds: readonly StageBound[]) =>
+    growth().growing.length + growth().exempt.length > 0
+      ? []
+      : bounds.flatMap((each) => queuesOn(observed, each));
   return {
     add(metrics, deployments = []) {
       observeRun(observed, metrics, deployments);
       found = {};
     },
     get steadiness() {
-      found.steadiness ??= steadinessOf(observed, growth());
+      found.steadiness ??= steadinessOf(observed, growth(), queuesOf(stages));
       return found.steadiness;
     },
     get exempt() {
@@ -81,13 +88,23 @@ export function trackSteadiness(
 
     grows: (of, resource) => growth().growing.some((each) => each.of === of && each.resource === resource),
     spans: (runs) =>
-      growth().unclear.length > 0 ? { start: longer, steady: longer } : neededSpans(observed, runs),
-    reliability: (of, resource, operation) =>
-      reliabilityOf(observed, [...growth().growing, ...growth().exempt], of, resource, operation),
+      growth().unclear.length > 0
+        ? { start: longer, steady: longer }
+        : neededSpans(observed, runs, queuesOf(stages)),
+    reliability(of, resource, operation) {
+      const own = stages.filter(({ group, measure }) => group === of && measure === operation);
+      return own.length > 0 && observed.change === undefined
+        ? ofMemories(observed, queuesOf(own))
+        : reliabilityOf(observed, [...growth().growing, ...growth().exempt], of, resource, operation);
+    },
   };
 }
 
-function steadinessOf(observed: Observed, { growing, unclear }: Growth): Steadiness {
+function steadinessOf(
+  observed: Observed,
+  { growing, unclear }: Growth,
+  ofMessages: readonly (Memory & Queue)[],
+): Steadiness {
   const { scenario, change, finals, runs } = observed;
   const { duration, warmUp } = scenario;
   const [why, span] = [change?.why, duration - warmUp];
@@ -101,7 +118,7 @@ function steadinessOf(observed: Observed, { growing, unclear }: Growth): Steadin
     return { kind: 'unclear', why, needs, isChanging: finals.length > 0, ...unclear[0] };
   }
   if (why !== undefined) return { kind: 'changing', why };
-  const { steady: needed, slowest } = neededSpans(observed, runs);
+  const { steady: needed, slowest } = neededSpans(observed, runs, ofMessages);
   if (needed <= span || slowest === undefined) return { kind: 'steady' };
   const most = Math.min(FARTHEST * duration, LONGEST);
   return { kind: 'too short', needs: roundUp(Math.min(warmUp + MARGIN * needed, most)), slowest };
@@ -219,7 +236,11 @@ const RELIABLE: Reliability = {
 const BURST_MAX = 0.005;
 
 /** The durations needed with this number of runs, and the queue that needs the longest. */
-function neededSpans(observed: Observed, runs: number): Spans & { readonly slowest?: Queue } {
+function neededSpans(
+  observed: Observed,
+  runs: number,
+  ofMessages: readonly (Memory & Queue)[],
+): Spans & { readonly slowest?: Queue } {
   const { scenario, change, examined, classes } = observed;
   if (change !== undefined) return ANY_SPAN;
   const { clients, warmUp, duration } = scenario;
@@ -228,9 +249,12 @@ function neededSpans(observed: Observed, runs: number): Spans & { readonly slowe
     selected.length > 0
       ? selected.flatMap(({ client, name }) => awaitedStations(observed, client, name))
       : clients.flatMap(({ name }) => awaitedStations(observed, name));
-  const needs = (clients.length === 0 ? usedStations(observed) : awaited).map((station) => {
-    const of = { ...memoryAt(observed, station), runs, warmUp };
-    const { group, resource, servers } = station;
+  const ofRequests = (clients.length === 0 ? usedStations(observed) : awaited).map((station) => ({
+    ...station,
+    ...memoryAt(observed, station),
+  }));
+  const needs = [...ofRequests, ...ofMessages].map(({ group, resource, servers, correlation, queues }) => {
+    const of = { correlation, queues, runs, warmUp };
     return { start: startSpan(of), steady: steadySpan(of), slowest: { group, resource, servers } };
   });
   for (const sums of examined.backlogs.values()) {
@@ -265,20 +289,22 @@ function reliabilityOf(
 }
 
 function ofStations(observed: Observed, stations: readonly StationSums[], growing: boolean): Reliability {
-  const { runs } = observed;
   const { duration, warmUp } = observed.scenario;
+  const filled = growing || stations.every((each) => isFilled(each, warmUp, duration - warmUp));
+  const memories = stations.map((each) => memoryAt(observed, each));
+  return { ...ofMemories(observed, memories), growing, filled };
+}
+
+function ofMemories({ runs, scenario: { duration, warmUp } }: Observed, all: readonly Memory[]): Reliability {
   const span = duration - warmUp;
-  const filled = growing || stations.every((each) => isFilled(each, warmUp, span));
-  const memories = stations
-    .map((each) => memoryAt(observed, each))
-    .filter(({ correlation }) => correlation > 0);
-  if (memories.length === 0) return { ...RELIABLE, growing, filled };
+  const memories = all.filter(({ correlation }) => correlation > 0);
+  if (memories.length === 0) return RELIABLE;
   const started = memories.every((each) => startSpan({ ...each, runs, warmUp }) <= span);
   const least = Math.min(
     ...memories.map(({ correlation, queues }) => (runs * queues * span) / (2 * correlation)),
   );
   const missing = Math.max(...memories.map(({ correlation }) => missingShare(correlation, warmUp, span)));
-  return { growing, filled, independent: started ? least : 0, rough: { independent: least, missing } };
+  return { ...RELIABLE, independent: started ? least : 0, rough: { independent: least, missing } };
 }
 
 function memoryAt(observed: Observed, station: StationSums): Memory {

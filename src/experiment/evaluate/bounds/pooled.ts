@@ -19,10 +19,11 @@ import type { Row } from '../../../analysis/results/result.js';
 import type { MeasureRecord } from '../../../analysis/run-record.js';
 import { roughRange, shareError } from '../../../analysis/stats/independent.js';
 import { CONFIDENCE, type Interval, sectionedInterval } from '../../../analysis/stats/interval.js';
+import { pooledQuantileInterval, type Tail } from '../../../analysis/stats/pooled-quantile.js';
 import { type Counts, shareInterval, shareSample } from '../../../analysis/stats/share-interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
 import { worst } from '../../../analysis/verdict.js';
-import { sumOf } from '../../../kernel/collect.js';
+import { put, sumOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { type Bound, evaluateBound, SUCCEEDED_MIN } from '../../../scenario/expectations/bound.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
@@ -38,7 +39,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { isAbsolute, isSteady, sampleOfMeasure } from '../statistics/shares.js';
 import { FEW_RUNS, intervalOf, type PerRun, type PooledRuns } from '../statistics/statistics.js';
 import { timesOf } from '../statistics/tails.js';
-import { isOfQueues, whyUnreliable } from '../statistics/trust.js';
+import { isOfQueues, type Judged, whyUnreliable } from '../statistics/trust.js';
 import { roundUp } from '../steadiness.js';
 import {
   type Finding,
@@ -163,9 +164,10 @@ export function findMeasured(
   bound: Measured,
   bySeed: readonly SeedEvaluation[],
   measures: readonly (readonly MeasureRecord[])[],
-  { steadiness }: PooledRuns,
+  all: PooledRuns,
   isOpenLoop = false,
 ): Finding {
+  const { steadiness } = all;
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };
   const shares = bound.unit === 'ratio' && !bound.isAmount ? sharesByRun(bound, measures) : [];
   const sample = sampleOfMeasure(shares, isSteady(steadiness));
@@ -184,20 +186,50 @@ export function findMeasured(
     return verdict === 'inconclusive' && !idle
       ? withTooFew(bound, findingOf(evaluation), perRun.runs)
       : findingOf(evaluation);
+  // Only longer runs show what becomes of overdue work.
+  if (verdict === 'inconclusive') return findingOf(evaluation);
 
   const intervalAt = (confidence: number) => (value === Infinity ? undefined : around(value, confidence));
   const found = { ...findingOf(evaluation), interval: intervalAt(CONFIDENCE), sample };
   if (bound.metric.kind !== 'quantile')
-    return value === Infinity ? found : { ...found, test: testOf(bound, found, perRun, intervalAt, []) };
+    return value === Infinity
+      ? found
+      : inSteadyState(
+          bound,
+          { ...found, test: testOf(bound, found, perRun, intervalAt, []) },
+          intervalAt,
+          all,
+        );
   // The runs' own percentiles understate the error if large values come in bursts, so the counts must agree.
-  const counts = measures.map((run) => countsAbove(bound, metricsIn(bound, run)));
+  const samples = measures.map((run) => metricsIn(bound, run));
+  const counts = samples.map((each) => countsAbove(bound, each));
   const counted = testOf(bound, found, perRun, () => undefined, counts);
-  const test = unanimous(counted, intervalTest(bound, value, intervalAt));
   const { quantile } = bound.metric;
+  const own = { ...found, test: unanimous(counted, intervalTest(bound, value, intervalAt)) };
+  const steady = inSteadyState(bound, own, tailIntervals(samples, quantile, value), all);
   const excesses = isOpenLoop ? counts.map((each) => tailExcess(bound, quantile, each)) : [];
   return {
-    ...found,
-    test: (standard) => (isRefuted(excesses, standard.confidence) ? 'fail' : test(standard)),
+    ...steady,
+    test: (standard) => (isRefuted(excesses, standard.confidence) ? 'fail' : steady.test!(standard)),
+  };
+}
+
+/** The ends of an interval are searched in steps of 1 %, up to 50 times below and above the value. */
+const GRID = { step: 1.01, reach: 50 };
+
+/** The intervals of a percentile that follow from the number of large values in each run, as for a latency. */
+function tailIntervals(samples: readonly Sample[], quantile: number, value: number) {
+  const known = new Map<number, readonly Tail[]>();
+  const countAt = (bound: number) =>
+    samples.map((sample) => {
+      const { part, count } = countsAbove({ comparison: '<=', bound }, sample);
+      return { above: part, count };
+    });
+  const tailsAt = (bound: number) => known.get(bound) ?? put(known, bound, countAt(bound));
+  return (confidence: number): Interval | undefined => {
+    const candidates = [value / GRID.reach];
+    while (candidates.at(-1)! < value * GRID.reach) candidates.push(candidates.at(-1)! * GRID.step);
+    return pooledQuantileInterval(candidates, tailsAt, quantile, confidence);
   };
 }
 
@@ -258,7 +290,7 @@ const countsTest = (limit: Compared, runs: readonly Counts[]): Test =>
 const isAbove = ({ comparison, bound }: Compared, value: number): boolean =>
   comparison === '<' || comparison === '>=' ? value >= bound : value > bound;
 
-function countsAbove(bound: Measured, sample: Sample): Counts {
+function countsAbove(bound: Compared, sample: Sample): Counts {
   const { values, bins = [], unfinished = 0 } = sample;
   const binned = sumOf(bins, ({ count, max }) => (isAbove(bound, max) ? count : 0));
   return {
@@ -332,17 +364,20 @@ const BIAS_MAX = 0.01;
  * @param intervalAt the interval of the metric in runs of this length
  */
 function inSteadyState(
-  bound: Bound,
+  bound: Bound | Measured,
   found: Finding,
   intervalAt: (confidence: number) => Interval | undefined,
   all: PooledRuns,
 ): Finding {
-  const why = whyUnreliable(bound, all.steadiness);
+  // The measures of a client group, such as the errors of one region, have no correlation time of their own.
+  if (bound.kind === 'measured' && all.merged.clients.has(bound.group)) return found;
+  const what = judgedBy(bound);
+  const why = whyUnreliable(what, all.steadiness);
   const { value = Infinity, test } = found;
   if (why === undefined || value === Infinity || test === undefined) return found;
   if (why === 'growing') return { ...found, qualifiers: { missing: why } };
-  const { missing } = all.steadiness.reliability(bound.of, bound.station?.resource, bound.operation).rough;
-  const hasVariance = all.merged.runs >= RUNS_MIN && isOfQueues(bound);
+  const { missing } = all.steadiness.reliability(what.of, what.station?.resource, what.operation).rough;
+  const hasVariance = all.merged.runs >= RUNS_MIN && isOfQueues(what);
   if (hasVariance && missing < BIAS_MAX) return found;
 
   const rangeAt = (confidence: number): Interval => {
@@ -361,16 +396,22 @@ function inSteadyState(
   return { ...found, interval: rangeAt(CONFIDENCE), test: combined, isRough: true };
 }
 
+const judgedBy = (bound: Bound | Measured): Judged =>
+  bound.kind === 'bound'
+    ? bound
+    : { metric: bound.metric, of: bound.group, operation: bound.measure, station: undefined };
+
 /** The possible steady-state values of the metric. */
 function roughRangeOf(
-  bound: Bound,
+  bound: Bound | Measured,
   value: number,
   confidence: number,
   { steadiness, merged }: PooledRuns,
 ): Interval {
-  const { metric, of, operation, station } = bound;
+  const what = judgedBy(bound);
+  const { metric, of, operation, station } = what;
   // Utilisation and throughput rise while a station fills, so the observed value is only a lower bound.
-  if (!isOfQueues(bound)) return { low: value, high: Infinity };
+  if (!isOfQueues(what)) return { low: value, high: Infinity };
   const { independent, missing } = steadiness.reliability(of, station?.resource, operation).rough;
   if (metric.kind === 'delayed') {
     const error = independent === 0 ? 1 : shareError(value, independent, confidence);
@@ -383,6 +424,7 @@ function roughRangeOf(
     confidence,
   );
   // Queueing only adds to the time that even the fastest request needs.
-  const fastest = unitOf(bound) === 'duration' ? (minOf(timesOf(merged, bound)) ?? 0) : 0;
+  const fastest =
+    bound.kind === 'bound' && unitOf(bound) === 'duration' ? (minOf(timesOf(merged, bound)) ?? 0) : 0;
   return { low: Math.max(low, fastest), high: high / (1 - missing) };
 }

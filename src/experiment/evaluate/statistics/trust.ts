@@ -15,13 +15,15 @@ const OF_QUEUES: readonly MetricSubject['metric']['kind'][] = [
 /** Station metrics that are underestimated until the station has filled to its steady-state level. */
 const OF_FILLING: readonly MetricSubject['metric']['kind'][] = ['in system', 'throughput', 'utilisation'];
 
-export const isOfQueues = ({ metric }: MetricSubject): boolean => OF_QUEUES.includes(metric.kind);
+export type Judged = Pick<MetricSubject, 'metric' | 'of' | 'operation' | 'station'>;
+
+export const isOfQueues = ({ metric }: Judged): boolean => OF_QUEUES.includes(metric.kind);
 /** The highest quantile for which a run length is recommended. */
 const HIGH_QUANTILE = 0.99;
 
 /** The text to report in place of a value, or `undefined` if the value is reliable. */
 export function whyUnreliable(
-  what: MetricSubject,
+  what: Judged,
   runs: SteadinessTracker,
 ): Extract<NoValue, 'too short' | 'too few' | 'growing'> | undefined {
   const { metric, of, operation, station } = what;

@@ -1,7 +1,12 @@
 /** The queue lengths of every resource in one period of a run, summed over runs. Stations and meters are treated alike. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
-import { queueLengthsOf, type ResourceMetrics, resourcesIn } from '../../../analysis/metrics/resource.js';
+import {
+  queueLengthsOf,
+  type ResourceMetrics,
+  resourcesIn,
+  utilisationOf,
+} from '../../../analysis/metrics/resource.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
 import {
   addLengths,
@@ -21,6 +26,10 @@ export interface BacklogSums
     ResourceMetrics,
     'group' | 'name' | 'keyClass' | 'time' | 'offered' | 'completed' | 'rejected'
   > {
+  /** The units that work waits for, or `Infinity` if the resource has none. */
+  readonly servers: number;
+  /** The time integral of their utilisation. */
+  busy: number;
   /** The period in which the trend is examined. */
   readonly period: Period;
   readonly series: QueueSeries;
@@ -50,6 +59,7 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     const queues = resource.busiestNode === undefined ? stations.get(key)?.nodes : 1;
     const sums = all.get(key) ?? put(all, key, createBacklog(resource, period, queues));
     for (const name of ['time', 'offered', 'completed', 'rejected'] as const) sums[name] += resource[name];
+    sums.busy += (utilisationOf(resource) ?? 0) * resource.time;
     if (resource.isRate) sums.beyondRate += ((resource.busiest - resource.time) * resource.capacity) / SECOND;
     const lengths = queueLengthsOf(resource, step);
     addWindows(sums.lengths, lengths);
@@ -91,8 +101,21 @@ function addWindows(totals: number[], lengths: readonly number[]): void {
   for (const [i, length] of lengths.entries()) totals[i] = (totals[i] ?? 0) + length;
 }
 
-function createBacklog({ group, name, keyClass }: ResourceMetrics, period: Period, queues = 1): BacklogSums {
-  const counts = { time: 0, offered: 0, completed: 0, rejected: 0, beyondRate: 0 };
+function createBacklog(resource: ResourceMetrics, period: Period, queues = 1): BacklogSums {
+  const { group, name, keyClass, capacity, isMemory } = resource;
+  const servers = isMemory || capacity === 0 ? Infinity : capacity;
+  const counts = { time: 0, busy: 0, offered: 0, completed: 0, rejected: 0, beyondRate: 0 };
   const [series, together] = [emptySeries(queues), emptySeries()];
-  return { group, name, keyClass, period, series, together, lengths: [], isRepaying: true, ...counts };
+  return {
+    group,
+    name,
+    keyClass,
+    servers,
+    period,
+    series,
+    together,
+    lengths: [],
+    isRepaying: true,
+    ...counts,
+  };
 }

@@ -91,7 +91,7 @@ function groupsReachedFrom(
 }
 
 /** Whether a node group is a message queue. */
-function isQueue(scenario: Scenario, group: string): boolean {
+export function isQueue(scenario: Scenario, group: string): boolean {
   const model = modelOf(
     scenario,
     scenario.nodes.find(({ name }) => name === group),

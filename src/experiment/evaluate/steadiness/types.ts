@@ -103,6 +103,9 @@ export interface SteadinessTracker {
   grows(of: string, resource: string): boolean;
   /** The durations needed with this number of runs. */
   spans(runs: number): Spans;
-  /** Returns the reliability of a client group's metrics, or of a station's metrics if `resource` is given. */
+  /**
+   * Returns the reliability of a client group's metrics, or of a station's metrics if `resource` is given. For a stage of
+   * a pipeline, `operation` is the key of a measure.
+   */
   reliability(of: string, resource?: string, operation?: string): Reliability;
 }

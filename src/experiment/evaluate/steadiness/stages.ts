@@ -1,0 +1,71 @@
+/**
+ * Finds the queues in which messages wait, for the bounds on their time in a pipeline.
+ *
+ * No client waits for these queues, but the bounds depend on them as a client's latency depends on its stations.
+ */
+import { correlationTime } from '../../../analysis/stats/correlation.js';
+import { END_TO_END } from '../../../model/end-to-end.js';
+import { groupsCalledBy, reachedFrom, upstreamOf } from '../../../scenario/called-groups.js';
+import type { Measured } from '../../../scenario/expectations/measured.js';
+import { modelOf } from '../../../scenario/model-of.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { isQueue } from './clients.js';
+import type { Memory } from './length.js';
+import { type Observed, usedStations } from './observed.js';
+import { memoryOf } from './station.js';
+import type { Queue } from './types.js';
+
+/** A bound on the time of messages, and the groups at which they can wait. */
+export interface StageBound extends Pick<Measured, 'group' | 'measure' | 'keyClass'> {
+  readonly path: ReadonlySet<string>;
+}
+
+export function stageBoundsOf(scenario: Scenario): readonly StageBound[] {
+  const { nodes, expect } = scenario;
+  const others = nodes.filter(({ name }) => !isQueue(scenario, name));
+  return expect.flatMap((bound) => {
+    if (bound.kind !== 'measured' || bound.metric.kind === 'max') return [];
+    const { group, measure, keyClass } = bound;
+    const stage = nodes.find(({ name }) => name === group);
+    const key = keyClass === undefined ? measure : measure.slice(0, -keyClass.length - 1);
+    if (key !== END_TO_END && !modelOf(scenario, stage)?.measures?.[key]?.isOfStage) return [];
+    // The work on a message ends at the next queue.
+    const workers = [
+      ...(key === END_TO_END ? upstreamOf(scenario, group) : [group]),
+      ...groupsCalledBy(stage!),
+    ];
+    return { ...bound, path: new Set(workers.flatMap((name) => [...reachedFrom(others, name)])) };
+  });
+}
+
+/** A queue that rejects more than this share of its work is often full. */
+const REJECTED_MAX = 0.01;
+
+/**
+ * The correlation times of the stations and meters on a path. A consumer admits only a few messages at once, but the
+ * others wait for it in the broker, so its queue counts as unlimited.
+ */
+export function queuesOn(observed: Observed, { path, keyClass }: StageBound): readonly (Memory & Queue)[] {
+  const { examined, stations, loads } = observed;
+  const resources = [...examined.backlogs].filter(
+    ([, each]) => path.has(each.group) && (each.keyClass === undefined || each.keyClass === keyClass),
+  );
+  // A full queue that rejects work has no long backlogs, however busy its consumers are.
+  const isFull = resources.some(([, { rejected, offered }]) => rejected > REJECTED_MAX * offered);
+  // The formula assumes random arrivals. A path on which nothing has ever waited is either regular or far from its limit.
+  const hasWaited = resources.some(([, { lengths }]) => lengths.some((length) => length > 0));
+  if (isFull || !hasWaited) return [];
+  const ofMeters = resources.flatMap(([key, { group, name, servers, busy, time, completed }]) => {
+    if (stations.has(key) || servers === Infinity || completed === 0) return [];
+    const [load, service] = [Math.min(1, busy / time), (servers * busy) / completed];
+    const queue = { load, service, servers, variability: 1, room: Infinity, patience: Infinity };
+    return { group, resource: name, servers, correlation: correlationTime(queue), queues: 1 };
+  });
+  const ofStations = usedStations(observed)
+    .filter(({ group }) => path.has(group))
+    .map((each) => {
+      const { group, resource, servers } = each;
+      return { group, resource, servers, ...memoryOf(each, loads.get(group)) };
+    });
+  return [...ofStations, ...ofMeters];
+}
