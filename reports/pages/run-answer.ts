@@ -44,8 +44,11 @@ export function answerOf(data: Judged): Answer {
   const { head, rest } = split(subject === undefined ? reasonText(reason) : expectationReasonText(subject));
   if (subject === undefined) return { text: sentence(head), reason, rest };
   const stated = [subject];
+  // A reason that counts runs begins with the verdict.
+  const lead = (verb: string) =>
+    subject.reason?.kind === 'runs' ? subject.text : `${subject.text} ${verb}:`;
   if (verdict === 'inconclusive')
-    return { text: sentence(`${subject.text} is inconclusive: ${head}`), reason, stated, rest };
+    return { text: sentence(`${lead('is inconclusive')} ${head}`), reason, stated, rest };
   const { metric, text, checked } = subject;
   if (metric !== undefined && isViolated(metric)) {
     const side = metric.value! > metric.bound ? 'above' : 'below';
@@ -62,8 +65,7 @@ export function answerOf(data: Judged): Answer {
       reason,
       stated,
     };
-  const verb = subject.reason?.kind === 'runs' ? '' : 'fails: ';
-  return { text: sentence(`${text} ${verb}${head}`), reason, stated, rest };
+  return { text: sentence(`${lead('fails')} ${head}`), reason, stated, rest };
 }
 
 /** Prefers the failure that the report explains in detail, unless the first reason is an exception. */

@@ -14,7 +14,7 @@ import {
   overAt,
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
-import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
+import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import { type Evaluation, evaluation, greatest, nothingChecked } from '../../../src/plugin.js';
 import {
   calmSince,
@@ -77,9 +77,7 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const whose = options.namesKey ? ` for key ${JSON.stringify(longest.message.key ?? null)}` : '';
   const observed = `longest lag ${formatBeside(value, limit, formatDuration)}${whose}${when}${excused}`;
   if (value < limit || (inclusive && value === limit))
-    return waits.some(({ to }) => to < Infinity)
-      ? evaluation('pass', observed, waits.length, { value })
-      : nothingChecked('every message was still in the queue at the end of the run');
+    return evaluateMet(evaluation('pass', observed, waits.length, { value }), waits, limit, record);
   const reason = `${observed}: ${describeWait(longest)}`;
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, waits.length, {
@@ -88,6 +86,33 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
     at,
     steps: stepsOf([longest.message], record),
   });
+}
+
+/**
+ * An age is only a lower limit of a lag. As for the measures of a queue, the bound stays open if more messages have
+ * reached some age than have been acknowledged after a quarter of that age, since the last fault that is still in effect.
+ */
+function evaluateMet(
+  passed: Evaluation,
+  waits: readonly Wait[],
+  limit: Duration,
+  { faults, endedAt }: DeliveryRecord,
+): Evaluation {
+  if (waits.every(({ to }) => to === Infinity))
+    return nothingChecked('every message was still in the queue at the end of the run');
+  const since =
+    greatest(
+      faults.filter((each) => each.nodes.length > 0 && each.to >= endedAt),
+      ({ from }) => from,
+    )?.from ?? 0;
+  const descending = (times: readonly Duration[]) => Float64Array.from(times).sort().reverse();
+  const ages = descending(waits.flatMap(({ from, to }) => (to === Infinity ? endedAt - from : [])));
+  const lags = descending(waits.flatMap(({ from, to }) => (to >= since && to < Infinity ? to - from : [])));
+  const overdue = 1 + ages.findLastIndex((age, i) => (lags[i] ?? -1) < age / 4);
+  if (overdue === 0) return passed;
+  const waiting = `${formatCount(overdue, 'message')} had been waiting unusually long when the run ended`;
+  const reason = `${waiting}. To see whether they finish in time, use --set duration=${Math.ceil((endedAt + limit) / SECOND)}s`;
+  return { ...passed, verdict: 'inconclusive', reason };
 }
 
 /**

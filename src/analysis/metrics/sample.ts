@@ -27,6 +27,11 @@ export interface Sample {
    * `unfinished`. An undecided outcome is left out of its share.
    */
   readonly undecided?: readonly number[];
+  /**
+   * The work that seemed stalled when a run ended at the instant `at`; see `sim/world/overdue.ts`. Its ages are also
+   * among the values.
+   */
+  readonly overdue?: { readonly ages: readonly number[]; readonly at: number };
 }
 
 export function addToBins(bins: Map<number, Bin>, value: number, count = 1): void {
@@ -46,6 +51,12 @@ export const pooled = (samples: readonly Sample[]): Sample => ({
   unfinished: samples.reduce((total, { unfinished = 0 }) => total + unfinished, 0),
   ...(samples.some(({ undecided }) => undecided) && {
     undecided: samples.flatMap(({ undecided = [] }) => undecided),
+  }),
+  ...(samples.some(({ overdue }) => overdue) && {
+    overdue: {
+      ages: samples.flatMap(({ overdue }) => overdue?.ages ?? []),
+      at: Math.max(...samples.map(({ overdue }) => overdue?.at ?? 0)),
+    },
   }),
 });
 

@@ -148,7 +148,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   world.stations.endMeasuring();
   awaitResponses(scenario, { driver, clients, stations, sessions: world.work.sessions && sessionsOf(world) });
   const contents = driver.finish();
-  endMonitors(world);
+  const schedules = endWork(world, scheduledRuns);
   const deployments = control.records();
   const metrics = stationMetricsOf(stations.metrics(), audits, deployments);
   const histories = mapped(clients, (group) => group.record());
@@ -179,7 +179,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...(pauses.length > 0 && { pauses }),
     audits,
     ...(deployments.length > 0 && { deployments }),
-    ...(scheduledRuns && { schedules: scheduledRuns() }),
+    ...(schedules && { schedules }),
     ...control.misfits(),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
@@ -204,12 +204,18 @@ function observe(world: World, scenario: Scenario, needs: Needs) {
   return billing;
 }
 
-/** Lets the monitors report the work that is unfinished at the end of the run. */
-function endMonitors({ groups, kernel, lineage, work }: World): void {
+/** Lets the schedules and monitors report the work that is unfinished at the end of the run. Returns the schedules' records. */
+function endWork(
+  { groups, kernel, lineage, measures, work }: World,
+  endSchedules: ReturnType<typeof recordScheduledRuns>,
+) {
+  const schedules = endSchedules?.();
   work.sessions?.finish();
+  measures.isOver = true;
   lineage?.end();
   for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);
   lineage?.countUnfinished();
+  return schedules;
 }
 
 /** What the run provides for recording the operations of clients. */

@@ -28,6 +28,7 @@ import {
 } from '../../analysis/metrics/sample.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { isOfWholeGroup } from '../../sim/world/part-measures.js';
 import { SUCCEEDED_MIN } from './bound.js';
@@ -158,9 +159,53 @@ function evaluateDecided(
     format,
   );
   const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
-  return holds(expectation, value)
-    ? evaluation('pass', observed, count, { value })
-    : evaluation('fail', observed, count, { value, reason: `observed ${observed}` });
+  if (!holds(expectation, value))
+    return evaluation('fail', observed, count, { value, reason: `observed ${observed}` });
+  if (!restsOnOverdue(expectation, metrics)) return evaluation('pass', observed, count, { value });
+  const { ages, at } = metrics.overdue!;
+  const reason = overdueText(ages.length, at, bound);
+  return evaluation('inconclusive', `at least ${observed}`, count, { value, reason });
+}
+
+/** Whether a bound that holds would be violated if the overdue work never finished. */
+function restsOnOverdue(expectation: Measured, metrics: Sample): boolean {
+  const { metric } = expectation;
+  const { overdue, unfinished = 0 } = metrics;
+  if (overdue === undefined || holds(expectation, Infinity)) return false;
+  const count = sizeOf(metrics);
+  if (metric.kind === 'mean') return 1 - (unfinished + overdue.ages.length) / count < SUCCEEDED_MIN;
+  const share = overdue.ages.filter((age) => holds(expectation, age)).length / count;
+  const quantile = metric.kind === 'max' ? 1 : metric.quantile;
+  return !holds(expectation, orderStatistic(sorted(metrics), quantile + share));
+}
+
+/**
+ * For a bound on every window or every key, which has passed. One of these may consist of overdue work alone, so the bound
+ * stays open however little of that work there is.
+ *
+ * @param periods the times to which the bound is restricted
+ */
+export function unlessOverdue(
+  passed: Evaluation,
+  inner: Measured,
+  measures: readonly MeasureRecord[],
+  periods: readonly { readonly from: Instant; readonly to: Instant }[] = [{ from: 0, to: Infinity }],
+): Evaluation {
+  const { overdue } = metricsIn(inner, measures);
+  if (overdue === undefined || holds(inner, Infinity)) return passed;
+  const { ages, at } = overdue;
+  const count = ages.filter((age) =>
+    periods.some(({ from, to }) => from <= at - age && at - age < to),
+  ).length;
+  return count === 0
+    ? passed
+    : { ...passed, verdict: 'inconclusive', reason: overdueText(count, at, inner.bound) };
+}
+
+/** By the suggested time, the messages that were waiting at the instant `at` have finished or exceeded the bound. */
+function overdueText(count: number, at: number, bound: number): string {
+  const waiting = `${formatCount(count, 'message')} had been waiting unusually long when the run ended`;
+  return `${waiting}. To see whether they finish in time, use --set duration=${Math.ceil((at + bound) / SECOND)}s`;
 }
 
 const unfinishedText = ({ unfinished = 0 }: Sample): string =>

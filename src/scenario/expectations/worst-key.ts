@@ -4,6 +4,7 @@
  * The worst of many noisy estimates is worse than the true value of any key. A violation therefore fails only if it is
  * significant after a Bonferroni correction for the number of keys. The same bias makes a pass conservative.
  */
+
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatBeside, formatCount, formatRatio } from '../../analysis/format.js';
 import { BEYOND_MIN } from '../../analysis/metrics/histogram.js';
@@ -20,6 +21,7 @@ import type { Bound } from './bound.js';
 import { holds } from './holds.js';
 import { type Evidence, type ExpectationKeyword, type Subject, withoutBound } from './keyword.js';
 import type { Measured } from './measured.js';
+import { unlessOverdue } from './measured.js';
 import { formatOf, type Metric } from './metrics.js';
 import { readBound } from './read-bound.js';
 import { unitOf } from './units.js';
@@ -122,9 +124,13 @@ function evaluate({ text, inner }: WorstKey, { record, scenario }: Evidence): Ev
         : isMet
           ? undefined
           : `chance can explain this, because the worst of many estimates is biased. Lengthen the run by increasing its duration`;
-  return doubt === undefined
-    ? evaluation('pass', observed, checked, { value })
-    : evaluation('inconclusive', observed, checked, { value, reason: `observed ${observed}, but ${doubt}` });
+  if (doubt !== undefined)
+    return evaluation('inconclusive', observed, checked, {
+      value,
+      reason: `observed ${observed}, but ${doubt}`,
+    });
+  const passed = evaluation('pass', observed, checked, { value });
+  return inner.kind === 'measured' ? unlessOverdue(passed, inner, record.measures) : passed;
 }
 
 /** The number of a key's operations that failed or never finished. */

@@ -18,6 +18,7 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { clockText, dailyIn } from '../time-of-day.js';
 import { SUCCEEDED_MIN } from './bound.js';
 import { type Evidence, type ExpectationKeyword, withoutBound } from './keyword.js';
+import { unlessOverdue } from './measured.js';
 import { UNITS, unitOf } from './units.js';
 import { statisticOf, WINDOW_EXAMPLE, type Windowed } from './windowed.js';
 
@@ -99,7 +100,12 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
       ? `${formatCount(worst.failed)} of ${formatCount(worst.count, noun)} failed ${found.when}`
       : `${formatBeside(value, inner.bound, UNITS[unitOf(inner)].format)} ${found.when}`;
   const parts = { value, worst: found };
-  if (!worst.isViolated) return evaluation('pass', observed, checked, parts);
+  if (!worst.isViolated) {
+    const passed = evaluation('pass', observed, checked, parts);
+    return inner.kind === 'measured'
+      ? unlessOverdue(passed, inner, record.measures, expectation.periods)
+      : passed;
+  }
   if (worst.isSignificant)
     return evaluation('fail', observed, checked, { ...parts, reason: `observed ${observed}` });
   const reason = `observed ${observed}, but the worst of many windows with ${formatCount(worst.count, noun)} can miss the bound by chance. Use more runs or a longer window`;

@@ -9,6 +9,7 @@ import type { MeasureOptions } from '../../model/context.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
 import type { Timing } from './meters.js';
+import { OverdueWork } from './overdue.js';
 import { withKeyClasses } from './part-measures.js';
 
 interface Measure extends MeasureRecord {
@@ -16,6 +17,7 @@ interface Measure extends MeasureRecord {
   bins?: readonly Bin[];
   unfinished?: number;
   undecided?: number[];
+  overdue?: NonNullable<MeasureRecord['overdue']>;
   theory?: number;
 }
 
@@ -29,6 +31,10 @@ export class MeasureRegistry {
   timing: Timing | undefined = undefined;
   /** Must be set before measures are declared. */
   keyClasses = compileKeyClasses();
+  /** The start of the last fault that outlasts the run. Must be set before measures are declared. */
+  lastingFaultAt: Instant = 0;
+  /** Set when the run has ended. The stages then report the ages of the messages that remain. */
+  isOver = false;
   /** Listeners for every value, also during the warm-up, by `group.key`. */
   taps: Map<string, ((value: number) => void)[]> | undefined = undefined;
   /** Receives the time of each message in a stage; see `stageMeasures`. */
@@ -42,6 +48,8 @@ export class MeasureRegistry {
   private listeners: Map<Measure, Listener[]> | undefined = undefined;
   /** The measures that also exist for each class of keys. */
   private readonly byKey = new Set<Measure>();
+  /** For the times of messages. */
+  private readonly progress = new Map<Measure, OverdueWork>();
   private readonly warmUp = new MeasureWarmUp<Measure>();
 
   /** Registers measures, so that measures that are never recorded can be reported. */
@@ -63,6 +71,7 @@ export class MeasureRegistry {
     for (const [key, spec] of Object.entries(measures)) {
       const each = put(all, key, measure(key, spec));
       if (spec.elapsed) this.warmUp.elapsed.add(each);
+      if (spec.isOfStage || key === END_TO_END) this.progress.set(each, new OverdueWork(this.lastingFaultAt));
       if (declared[key]?.byKey) this.byKey.add(each);
     }
   }
@@ -154,6 +163,9 @@ export class MeasureRegistry {
     }
     if (this.timing && !this.warmUp.admits(declared, metric, this.timing)) return;
     if (this.listeners !== undefined) this.tell(declared, metric, options?.key);
+    const progress = metric === Infinity ? undefined : this.progress.get(declared);
+    if (this.isOver) progress?.addPending(metric);
+    else progress?.addFinished(this.timing?.clock.now ?? 0, metric);
     if (options === undefined) {
       this.add(declared, metric);
       return;
@@ -188,6 +200,10 @@ export class MeasureRegistry {
   /** Returns the records of all measures, in the order in which the models declare them. */
   records(): readonly MeasureRecord[] {
     for (const [measure, bins] of this.bins) measure.bins = [...bins.values()];
+    for (const [measure, progress] of this.progress) {
+      const ages = progress.overdue();
+      if (ages.length > 0) measure.overdue = { ages, at: this.timing!.clock.now };
+    }
     const records: MeasureRecord[] = [];
     for (const measures of this.groups.values()) {
       for (const measure of measures.values()) {

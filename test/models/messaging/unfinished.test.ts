@@ -37,7 +37,8 @@ describe('lag and the measures of a queue', () => {
 
   test('count messages that still wait with their age', () => {
     const { evaluations, verdicts } = evaluated(queue('', BOUNDS));
-    expect(verdicts).toEqual(Array(4).fill('pass'));
+    // Three quarters of the messages are still waiting, so their ages do not show that they meet the bounds.
+    expect(verdicts).toEqual(Array(4).fill('inconclusive'));
     expect(evaluations[3]!.value! / evaluations[0]!.value!).toBeCloseTo(1, 2);
   });
 
@@ -50,7 +51,7 @@ describe('lag and the measures of a queue', () => {
           'compute 100ms',
           'faults: [{ at: 2.5s, for: 100ms, crash: jobs }]',
         ),
-        { 'nodes.jobs.disk': '{ sync: 1s }' },
+        { 'nodes.jobs.disk': '{ sync: 100ms }', 'clients.app.until': '3s', duration: '45s' },
       ).verdicts;
     expect(verdicts('memory')).toEqual(['fail', 'fail']);
     expect(verdicts('mirrors')).toEqual(['pass', 'pass']);

@@ -13,6 +13,7 @@ import { ownMeasuresOf, versionsOf } from '../../../scenario/node-group.js';
 import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
+import { isInstant } from '../../../sim/faults/index.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
 import { attachPods } from '../../../sim/pods/attach.js';
@@ -68,6 +69,12 @@ export function buildWorld(
   const { duration, warmUp } = scenario;
   world.measures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
   world.measures.keyClasses = world.keyClasses;
+  world.measures.lastingFaultAt = scenario.faults
+    .filter(
+      (each) =>
+        each.at < duration && each.at + (each.duration ?? Infinity) >= duration && !isInstant(each.action),
+    )
+    .reduce((last, { at }) => Math.max(last, at), 0);
   world.meters.timing = world.measures.timing;
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
