@@ -6,7 +6,7 @@ import { formatRatio } from '../../kernel/format.js';
 import { firstFew } from '../../kernel/text.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { enqueues } from '../../model/extensions.js';
-import { groupsCalledBy } from '../../scenario/called-groups.js';
+import { groupsCalledBy, upstreamOf } from '../../scenario/called-groups.js';
 import { type Expectation, groupOf, withoutWindow } from '../../scenario/expectations/index.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
@@ -60,20 +60,31 @@ function lostMessages(group: NodeGroup, scenario: Scenario, runs: Runs): LostWor
 
 const failedRuns = (scenario: Scenario, runs: Runs): LostWork[] =>
   (runs[0]?.schedules ?? []).flatMap(({ group, operation }, i) => {
-    if (isCovered(scenario, [group], [])) return [];
+    if (isCovered(scenario, [group], []) || isSeenDownstream(scenario, group, runs)) return [];
     const total = (field: 'ended' | 'failed') => sumOf(runs, ({ schedules }) => schedules![i]![field]);
     const share = total('failed') / total('ended');
     return { of: `${group}.${operation}`, share, items: 'scheduled runs', fate: 'failed' };
   });
 
-/** A bound on what the runs of a job do says nothing about runs that never start. Only a family's expectation can. */
-const missedStarts = ({ expect, observe }: Scenario, runs: Runs): LostWork[] =>
+/** A bound on what the runs of a job do say nothing about runs that never start. A family's expectation does. */
+const missedStarts = (scenario: Scenario, runs: Runs): LostWork[] =>
   (runs[0]?.schedules ?? []).flatMap(({ group, operation }, i) => {
+    const { expect, observe } = scenario;
     if ([...expect, ...observe].some((each) => each.kind === 'own' && groupOf(each) === group)) return [];
+    if (isSeenDownstream(scenario, group, runs)) return [];
     const total = (field: 'due' | 'missed') => sumOf(runs, ({ schedules }) => schedules![i]![field]);
     const share = total('missed') / total('due');
     return { of: `${group}.${operation}`, share, items: 'periods', fate: 'had no run' };
   });
+
+/** Whether the measure `end-to-end` of a later stage, which exists only if it is bounded, counts work as lost. */
+const isSeenDownstream = (scenario: Scenario, source: string, runs: Runs): boolean =>
+  runs.some(({ measures }) =>
+    measures.some(
+      ({ group, key, unfinished = 0 }) =>
+        key === END_TO_END && unfinished > 0 && upstreamOf(scenario, group).has(source),
+    ),
+  );
 
 /** Whether an expectation is about one of the groups. A cost says nothing about losses, nor do most measures. */
 function isCovered({ expect, observe }: Scenario, groups: readonly string[], measures: readonly string[]) {

@@ -32,7 +32,7 @@ interface Tally {
   readonly group: string;
   finished: number;
   /** The work that has failed, that remains at the end of the run, or that could not publish. `causes` are the attempts at it. */
-  readonly unfinished: {
+  unfinished: {
     readonly since: Instant;
     readonly state: State;
     readonly causes: readonly Cause[];
@@ -57,6 +57,8 @@ export class Lineage implements LineageHooks {
   private readonly messages = new Map<number, Stored>();
   /** The actions in progress, by `operationSeed`. */
   private readonly actions = new Map<number, Cause>();
+  /** The nodes that run those of the actions that are not operations of clients. */
+  private readonly runners = new Map<number, Node>();
   /** By `Cause.source`. */
   private readonly tallies = new Map<string, Tally>();
   private readonly stages: ReadonlyMap<string, Stage>;
@@ -85,8 +87,23 @@ export class Lineage implements LineageHooks {
     const cause = this.actions.get(seed);
     if (cause === undefined) return;
     this.actions.delete(seed);
+    this.runners.delete(seed);
     const tally = this.tallies.get(cause.source)!;
     this.count(tally, cause.since, [cause], isOk ? 'finished' : this.isOver ? 'pending' : 'lost');
+  }
+
+  /** A scheduled job that no node has started never finishes, like one that has failed. */
+  actionMissed(group: string, operation: string, since: Instant): void {
+    this.count(this.tallyOf(`${group}.${operation}`, group), since, [], 'lost');
+  }
+
+  /** Forgets the runs of a job that have failed without publishing. Returns the starts of those that failed afterwards. */
+  excuseFailures(group: string, operation: string): readonly Instant[] {
+    const tally = this.tallyOf(`${group}.${operation}`, group);
+    tally.unfinished = tally.unfinished.filter(
+      ({ state, causes }) => state !== 'lost' || causes.some(({ published }) => published.length > 0),
+    );
+    return tally.unfinished.flatMap(({ state, since }) => (state === 'lost' ? since : []));
   }
 
   sent(from: NodeId, to: NodeId, message: Message): void {
@@ -125,8 +142,10 @@ export class Lineage implements LineageHooks {
     return this.stores.has(name) && (enqueues.of(model) === true || !this.world.kinds.isRead(f));
   }
 
-  beganOwn({ group }: Node, request: Request): void {
+  beganOwn(node: Node, request: Request): void {
+    const { group } = node;
     const { id, f, operationSeed } = request;
+    if (isAction(request)) this.runners.set(operationSeed, node);
     const cause = isAction(request)
       ? this.actionBegan(operationSeed, group.name, f, this.world.kernel.now)
       : this.handling(group.name, operationSeed);
@@ -137,6 +156,11 @@ export class Lineage implements LineageHooks {
   endedOwn(request: Request, isOk: boolean): void {
     this.ended(request.id);
     if (isAction(request)) this.actionEnded(request.operationSeed, isOk);
+  }
+
+  /** Nobody repeats the actions of a process that has ended. The messages that it was handling remain in their stores. */
+  crashed(node: Node): void {
+    for (const [seed, runner] of this.runners) if (runner === node) this.actionEnded(seed, false);
   }
 
   began(node: Node, { id, f, operationSeed }: Request): void {

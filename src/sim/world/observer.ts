@@ -97,6 +97,7 @@ export interface LineageHooks {
   began(node: Node, request: Request): void;
   batched(id: number, members: readonly Request[]): void;
   ended(request: number): void;
+  crashed(node: Node): void;
 }
 
 /** What the world reports to the sessions of clients. Implemented in `sim/sessions`. */

@@ -99,6 +99,7 @@ export class Work {
   /** The process of a node has ended, for whatever reason. All work that it had in progress has failed. */
   crashed(node: Node): void {
     this.held?.crashed(node);
+    this.world.lineage?.crashed(node);
     for (const [id, each] of this.open)
       if (each.node === node) this.countUnawaited(id, 'unknown', each.count);
   }

@@ -1,11 +1,12 @@
 /** Records how long the runs of scheduled operations take, and how many of them fail. */
 
 import type { ScheduleRecord } from '../../../analysis/run-record.js';
-import { put } from '../../../kernel/collect.js';
+import { numbersFrom, put } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keywordOf } from '../../../sim/steps/keywords.js';
 import { allSteps } from '../../../sim/steps/parts.js';
+import type { Lineage } from '../../../sim/world/lineage.js';
 import type { Node } from '../../../sim/world/node.js';
 import type { World } from '../../../sim/world/world.js';
 import { type Scheduled, schedulesOf } from '../schedules.js';
@@ -15,6 +16,7 @@ interface Run {
   readonly node: Node;
   readonly incarnation: number;
   readonly startedAt: Instant;
+  readonly period: number;
 }
 
 /** The runs that have ended at one node. `rises` counts the latest ones that outlasted their period and their predecessor. */
@@ -28,33 +30,47 @@ interface Job extends Scheduled {
   /** Set if only some nodes pass a step. It tells for each period whether any node may have done the work. */
   readonly periods: Map<number, boolean> | undefined;
   readonly courses: Map<Node, Course>;
-  /** The periods in which a node has started a run. */
-  readonly started: Set<number>;
+  /** The number of runs that have started in each period. */
+  readonly started: Map<number, number>;
+  /** The number of those that have succeeded, or are still in progress. */
+  readonly succeeded: Map<number, number>;
   longest: Duration;
   ended: number;
   failed: number;
 }
 
 /** Returns a function that ends the recording, or `undefined` if the scenario has no schedule. */
-export function recordScheduledRuns(scenario: Scenario, { work, kernel }: World) {
+export function recordScheduledRuns(scenario: Scenario, world: World) {
+  const { work, kernel } = world;
   const jobs = schedulesOf(scenario).map((each): Job => {
     const periods = isGuarded(each, scenario) ? new Map() : undefined;
-    return { ...each, periods, courses: new Map(), started: new Set(), longest: 0, ended: 0, failed: 0 };
+    return {
+      ...each,
+      periods,
+      courses: new Map(),
+      started: new Map(),
+      succeeded: new Map(),
+      longest: 0,
+      ended: 0,
+      failed: 0,
+    };
   });
   if (jobs.length === 0) return undefined;
   const running = new Map<number, Run>();
-  const count = ({ job, startedAt }: Run, outcome: 'ok' | 'failed' | 'open') => {
+  const count = ({ job, startedAt, period }: Run, outcome: 'ok' | 'failed' | 'open') => {
+    if (outcome !== 'failed') increment(job.succeeded, period);
     if (startedAt < scenario.warmUp || startedAt >= scenario.duration) return;
-    const period = Math.round(startedAt / job.period);
     job.periods?.set(period, outcome !== 'failed' || job.periods.get(period) === true);
     if (outcome !== 'open') job.ended++;
     if (outcome === 'failed') job.failed++;
   };
   work.own = {
-    began(node, { id, f }) {
+    began(node, { id, f, value }) {
       const job = jobs.find(({ group, operation }) => operation === f && group === node.group.name);
-      job?.started.add(Math.round(kernel.now / job.period));
-      if (job) running.set(id, { job, node, incarnation: node.incarnation, startedAt: kernel.now });
+      if (job === undefined) return;
+      const period = periodOf(value, kernel.now / job.period);
+      increment(job.started, period);
+      running.set(id, { job, node, incarnation: node.incarnation, startedAt: kernel.now, period });
     },
     ended({ id }, isOk) {
       const run = running.get(id);
@@ -71,8 +87,33 @@ export function recordScheduledRuns(scenario: Scenario, { work, kernel }: World)
       if (!hasCrashed) job.longest = Math.max(job.longest, kernel.now - startedAt);
       count(run, hasCrashed ? 'failed' : 'open');
     }
-    return jobs.map((job) => recordOf(job, scenario.warmUp, Math.min(kernel.now, scenario.duration)));
+    return jobs.map((job) => {
+      const due = duePeriods(job, scenario.warmUp, Math.min(kernel.now, scenario.duration));
+      const missed = due.filter((period) => !job.started.has(period));
+      if (world.lineage) reportLosses(job, missed, world.lineage);
+      return recordOf(job, due.length, missed.length);
+    });
   };
+}
+
+function increment(counts: Map<number, number>, period: number): void {
+  counts.set(period, (counts.get(period) ?? 0) + 1);
+}
+
+/**
+ * A period without runs has lost as many as other periods have. If only some nodes pass a step, the runs of the others
+ * fail by design, so a period has lost only the successes that it lacks.
+ */
+function reportLosses(job: Job, missed: readonly number[], lineage: Lineage): void {
+  const { group, operation, started } = job;
+  const done = new Map(job.periods ? job.succeeded : started);
+  const usual = [...done.values()].reduce((most, runs) => Math.max(most, runs), 1);
+  if (job.periods)
+    for (const since of lineage.excuseFailures(group, operation))
+      increment(done, Math.round(since / job.period));
+  for (const period of job.periods ? [...started.keys(), ...missed] : missed)
+    for (let runs = done.get(period) ?? 0; runs < usual; runs++)
+      lineage.actionMissed(group, operation, period * job.period);
 }
 
 function isGuarded({ group, operation }: Scheduled, { nodes }: Scenario): boolean {
@@ -95,11 +136,21 @@ function addDuration({ job, node }: Run, duration: Duration): void {
   job.longest = Math.max(job.longest, duration);
 }
 
-function recordOf({ periods, courses, started, ...job }: Job, from: Instant, to: Instant): ScheduleRecord {
-  const first = Math.max(1, Math.ceil(from / job.period));
+/** A run names its period, which it may start late after a pause. That number is useless if the node's clock is far off. */
+const periodOf = (named: unknown, elapsed: number): number =>
+  typeof named === 'number' && Math.abs(elapsed - named) < 1 ? named : Math.round(elapsed);
+
+function duePeriods({ period }: Job, from: Instant, to: Instant): readonly number[] {
+  const first = Math.max(1, Math.ceil(from / period));
   // A node whose clock is behind may start the last period after the end.
-  const due = Math.max(0, Math.floor(to / job.period - 0.5) - first + 1);
-  const missed = due - [...started].filter((period) => period >= first && period < first + due).length;
+  return numbersFrom(first, Math.max(0, Math.floor(to / period - 0.5) - first + 1));
+}
+
+function recordOf(
+  { periods, courses, started, succeeded, ...job }: Job,
+  due: number,
+  missed: number,
+): ScheduleRecord {
   const isSlowing = [...courses.values()].some(({ runs, rises }) => rises >= Math.max(2, runs / 2));
   const byPeriod = periods && {
     ended: periods.size,
