@@ -132,8 +132,9 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     const { outgoing, policy } = attempt.operation;
     // A proxy passes the request on over the connection of its session, and a probe is a handshake itself.
     if (outgoing.request.meta?.path !== undefined || outgoing.request === CONNECT) return true;
-    // A model may make some of its calls, such as health checks, without the policy.
-    if (policy.connection.kind === 'none' && this.spec.roundTrips > 0) return true;
+    // A model may make some of its calls, such as health checks, without the policy. Its own pool needs none.
+    if (policy.connection.kind === 'none' && this.spec.roundTrips > 0 && this.ownMax === undefined)
+      return true;
     const connection = this.find(attempt.to) ?? this.open(attempt.to);
     attempt.connection = connection;
     if (connection.attempts.push(attempt) === this.spec.streams) without(this.free, connection);
