@@ -61,6 +61,7 @@ export const loadBalancer: Model<LoadBalancer> = {
       except: COMMANDS,
       connections: ({ connections, balancePer, maxConnections }) => ({
         opens: connections !== 'open',
+        binds: balancePer === 'connection',
         slots: maxConnections as number,
         idleParam: balancePer === 'connection' ? 'keepAliveTimeout' : undefined,
       }),

@@ -77,6 +77,8 @@ export const forwards = defineTrait<{
   readonly connections?: (params: Readonly<Record<string, unknown>>) => {
     /** Whether it keeps connections to the receiving groups without a policy under `calls`. */
     readonly opens: boolean;
+    /** Whether all requests on a caller's connection go to the same server. */
+    readonly binds: boolean;
     /** The number of sessions that it passes to one server. */
     readonly slots: number;
     /** The parameter that takes the place of `connections.idle` for callers without connections, if any. */

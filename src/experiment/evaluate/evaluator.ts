@@ -248,7 +248,7 @@ function runsWanted(
   const state = steadiness.steadiness;
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
   if (state.kind === 'growing') return state.certain || done > 1 ? done : 2;
-  const hidden = Math.max(runsForLottery(scenario), isMissed ? 0 : runsForRetries(scenario, merged));
+  const hidden = Math.max(runsForLottery(scenario, merged), isMissed ? 0 : runsForRetries(scenario, merged));
   const least = findings.some(({ test }) => test) ? Math.min(most, hidden) : 0;
   // A single run has only one pilot run, so `--runs 1` would not reproduce it.
   if (done === 1 && scenario.warmUpBy.kind !== 'time') return next;

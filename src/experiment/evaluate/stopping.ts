@@ -22,6 +22,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { selectorsOf } from '../../sim/faults/index.js';
 import type { Finding, Standard } from './bounds/finding.js';
 import { verdictOf } from './bounds/result.js';
+import { placementChoices } from './placement.js';
 
 /** The evidence that a verdict needs. `confidence` is one-sided, and covers the whole experiment. */
 export const standardOf = (confidence: number, tolerance: number): Standard => ({
@@ -86,10 +87,10 @@ const RUNS_PER_NODE = 4;
 const LOTTERY_RUNS_MAX = 24;
 
 /**
- * The runs needed if one random choice decides a whole run: whether a fault hits the leader, or in which region the leader
- * is elected. A few runs can then agree closely and all miss the case that matters.
+ * The runs needed if one random choice decides a whole run: whether a fault hits the leader, in which region the leader
+ * is elected, or where lasting connections go. A few runs can then agree closely and all miss the case that matters.
  */
-export function runsForLottery(scenario: Scenario): number {
+export function runsForLottery(scenario: Scenario, metrics: Metrics): number {
   const selectors = scenario.faults.flatMap(({ action }) => selectorsOf(action));
   const counts = scenario.nodes.map((group) => {
     const model = modelOf(scenario, group);
@@ -100,8 +101,16 @@ export function runsForLottery(scenario: Scenario): number {
       ? group.count
       : 0;
   });
-  return Math.min(LOTTERY_RUNS_MAX, RUNS_PER_NODE * Math.max(0, ...counts));
+  const forRoles = Math.min(LOTTERY_RUNS_MAX, RUNS_PER_NODE * Math.max(0, ...counts));
+  return Math.max(forRoles, runsForPlacement(scenario, metrics));
 }
+
+/** Two connections meet at one of n nodes in one run of n, and a larger group is often the remedy that is being tested. */
+const PLACEMENT_RUNS_MAX = 64;
+
+/** The part of {@link runsForLottery} that is due to connections. */
+export const runsForPlacement = (scenario: Scenario, metrics: Metrics): number =>
+  Math.min(PLACEMENT_RUNS_MAX, RUNS_PER_NODE * placementChoices(scenario, metrics));
 
 /** Whether the roles of the selected nodes differ from run to run. */
 function isBlind(selector: Selector, isElected: boolean): boolean {
