@@ -31,6 +31,7 @@ export function reasonText(reason: Reason): string {
     case 'resizing':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or start the group at the size at which it settles`;
     case 'dormant defect':
+    case 'moving sessions':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s`;
     case 'pending':
       return pendingText(reason);
@@ -82,6 +83,10 @@ export function reasonFact(reason: Reason): string {
       return `the runs end before the size of ${reason.group} has settled: it has ${formatCount(reason.size, 'node')}, and its autoscaler wants ${formatCount(reason.wanted)}`;
     case 'dormant defect':
       return `the runs end before the defect of ${reason.version} of ${reason.group} has begun`;
+    case 'moving sessions':
+      return reason.phase === 'drain'
+        ? `the runs end while nodes of ${reason.group} that are being removed still hold ${formatCount(reason.sessions, 'session')}`
+        : `the runs end during the ramp-up of ${reason.group}, with ${formatCount(reason.sessions, 'session')} still to begin`;
     default:
       return reasonText(reason);
   }

@@ -19,7 +19,10 @@ export const releaseNotes: NoteWriter = (scenario, { rows, collected }) => {
     const own = releases.filter(({ controller }) => controller.name === name);
     const courses = own.map(({ version, target, all, hasGate }) => {
       const course = runs.length === 1 ? ofOneRun(all[0]!) : ofRuns(all, hasGate);
-      return `${version} of ${target.name} began at ${timeText(all[0]!.events[0]!.at)}. ${course}`;
+      const drains = target.connections?.drain
+        ? ' It does not wait for old nodes to close their sessions.'
+        : '';
+      return `${version} of ${target.name} began at ${timeText(all[0]!.events[0]!.at)}. ${course}${drains}`;
     });
     const means = rows.filter(({ of, quantile }) => of === name && quantile === undefined);
     return [

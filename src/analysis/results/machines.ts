@@ -41,4 +41,17 @@ export const dormant = worded(
   },
 );
 
-export type Misfit = TypeOf<typeof pending | typeof overcommitted | typeof resizing | typeof dormant>;
+export const moving = worded(
+  'moving sessions',
+  'The runs end before all sessions have begun or have moved.',
+  {
+    group: text('The client group whose sessions begin, or the node group that drains.'),
+    phase: oneOf('What is still in progress.', ['ramp-up', 'drain']),
+    sessions: count('Number of sessions that have not begun, or that are on nodes being removed.'),
+    needs_s: number('The duration that each run would need.'),
+  },
+);
+
+export type Misfit = TypeOf<
+  typeof pending | typeof overcommitted | typeof resizing | typeof dormant | typeof moving
+>;

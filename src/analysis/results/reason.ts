@@ -14,7 +14,7 @@ import {
   worded,
 } from './definition.js';
 import { expectation } from './expectation.js';
-import { dormant, overcommitted, pending, resizing } from './machines.js';
+import { dormant, moving, overcommitted, pending, resizing } from './machines.js';
 import { crashLoopFields, leakFields } from './pods.js';
 import { growingBacklog, unclearTrend } from './steadiness.js';
 
@@ -57,6 +57,7 @@ export const reason = z
     ),
     resizing,
     dormant,
+    moving,
     pending,
     overcommitted,
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {

@@ -67,7 +67,12 @@ export function outcomeOf(
   // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
   const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
   const unsettled = mayPass
-    ? [...crashLoopReasons(scenario, ended), ...resizingIn(scenario, ended), ...dormantIn(ended)]
+    ? [
+        ...crashLoopReasons(scenario, ended),
+        ...resizingIn(scenario, ended),
+        ...dormantIn(ended),
+        ...movingIn(ended),
+      ]
     : [];
   const all = [...failing, ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };
@@ -140,9 +145,7 @@ function misfitsIn(runs: readonly RunFacts[]): Reason[] {
 function resizingIn(scenario: Scenario, runs: readonly RunFacts[]): Reason[] {
   const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'resizing');
   if (moves.length === 0 || !hasConstantLoad(scenario)) return [];
-  return [...groupedBy(moves, ({ group }) => group).values()]
-    .filter((all) => 2 * all.length >= runs.length)
-    .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
+  return inMostRuns(moves, runs);
 }
 
 /** The groups with a defect that no run has reached. */
@@ -154,6 +157,21 @@ function dormantIn(runs: readonly RunFacts[]): Reason[] {
     .filter((all) => all.length === runs.length)
     .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
 }
+
+/** The groups whose sessions still begin or drain at the end of most runs. */
+function movingIn(runs: readonly RunFacts[]): Reason[] {
+  const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'moving sessions');
+  return inMostRuns(moves, runs);
+}
+
+/** For each group that is still changing at the end of at least half of the runs, the case that needs the longest run. */
+const inMostRuns = (
+  moves: readonly ReasonOf<'resizing' | 'moving sessions'>[],
+  runs: readonly RunFacts[],
+): Reason[] =>
+  [...groupedBy(moves, ({ group }) => group).values()]
+    .filter((all) => 2 * all.length >= runs.length)
+    .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
 
 function idleFaults(runs: readonly RunFacts[]): Reason[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));

@@ -31,6 +31,7 @@ import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { dailyIn, varies } from '../../scenario/time-of-day.js';
 import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
 import { typicalRun } from '../evaluate/bounds/per-run.js';
+import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
@@ -275,6 +276,8 @@ const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInp
     ? []
     : fewPeriodsWarnings(scenario, evaluator)),
   ...memoryWarnings(scenario, evaluator.runs),
+  ...drainWarnings(scenario),
+  ...placementWarnings(scenario, evaluator),
   ...(hasInputs ? unknownNotes(scenario) : inputNotes(scenario)),
 ];
 

@@ -142,17 +142,15 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const { kernel } = world;
   const driver = createRunDriver(scenario, world, needs);
   driver.runTo(scenario.duration);
-  const audits = world.stations.audits();
-  const counters = countersOf(world);
-  const { pods, resources, pauses } = recordPods(world, options.seed);
-  world.stations.endMeasuring();
-  awaitResponses(scenario, { driver, clients, stations, sessions: world.work.sessions && sessionsOf(world) });
+  const { audits, counters, pods, resources, pauses, sessions, moving } = endMeasuring(world, options.seed);
+  awaitResponses(scenario, { driver, clients, stations, sessions });
   const contents = driver.finish();
   endMonitors(world);
   const deployments = control.records();
   const metrics = stationMetricsOf(stations.metrics(), audits, deployments);
   const histories = mapped(clients, (group) => group.record());
   const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
+  const misfits = [...control.misfits(), ...moving];
   const record: RunRecord = {
     seed: options.seed,
     digest: kernel.digest.hex(),
@@ -180,11 +178,21 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     audits,
     ...(deployments.length > 0 && { deployments }),
     ...(scheduledRuns && { schedules: scheduledRuns() }),
-    ...control.misfits(),
+    ...(misfits.length > 0 && { misfits }),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
   };
   return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
+}
+
+/** Records the state at the end of the duration, before the run goes on to wait for responses. */
+function endMeasuring(world: World, seed: string) {
+  const audits = world.stations.audits();
+  const counters = countersOf(world);
+  const ofPods = recordPods(world, seed);
+  world.stations.endMeasuring();
+  const sessions = world.work.sessions && sessionsOf(world);
+  return { audits, counters, ...ofPods, sessions, moving: sessions?.moving() ?? [] };
 }
 
 function deploy(world: World, scenario: Scenario, models: Models): Control {

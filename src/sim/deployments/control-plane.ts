@@ -1,5 +1,6 @@
 /** Implements `ctx.controlPlane()`, and owns the groups that change size. It is created only in runs that need it. */
-import type { DeploymentRecord, RunRecord } from '../../analysis/run-record.js';
+import type { Misfit } from '../../analysis/results/machines.js';
+import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import {
@@ -88,13 +89,12 @@ export class Control implements ControlPlane, DeploymentPort {
     return Array.from(this.deployments, ([name, { sizes, created }]) => sizes.record(name, created));
   }
 
-  misfits(): Pick<RunRecord, 'misfits'> {
-    const misfits = [...this.deployments.values()].flatMap((each) => [
+  misfits(): readonly Misfit[] {
+    return [...this.deployments.values()].flatMap((each) => [
       ...each.misfits(),
       ...each.unfinishedMove(),
       ...each.versions.dormant(),
     ]);
-    return misfits.length === 0 ? {} : { misfits };
   }
 
   after(delay: Duration, run: () => void): void {

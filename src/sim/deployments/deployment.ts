@@ -474,6 +474,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
       if (pod.guests.size === 0 && hasDrained(node, this.world)) this.end(pod);
       else this.later(pod, DRAIN_CHECK, endIfIdle);
     };
+    this.world.work.sessions?.leaves(node, preStop, gracePeriod);
     this.later(pod, gracePeriod, () => this.end(pod));
     this.later(pod, node.exists ? preStop : 0, () => {
       pod.refusal = { ...REFUSAL };

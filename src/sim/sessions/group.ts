@@ -170,6 +170,13 @@ export class SessionGroup {
     for (const route of routes.active) routes.changed(route, route.members.length);
   }
 
+  /** The number of sessions that are still to begin, and when the last of them will. */
+  ramp(): { readonly left: number; readonly endsAt: Instant } {
+    const { from, until, sessions } = this.group;
+    const endsAt = Math.min(until, from + sessions!.rampUp);
+    return { left: this.world.kernel.now < endsAt ? this.table.count - this.present : 0, endsAt };
+  }
+
   private arrive(session: number): void {
     this.count(1, 0);
     this.table.route[session] = DISCONNECTED;

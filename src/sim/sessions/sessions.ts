@@ -1,17 +1,22 @@
 /** Connects the sessions of all client groups to the world. Only a run with sessions has this object. */
-import { put } from '../../kernel/collect.js';
+import type { Misfit } from '../../analysis/results/machines.js';
+import { groupedBy, put, sumOf } from '../../kernel/collect.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { holdsSessions } from '../../model/connections.js';
 import type { NodeId, Request } from '../../model/message.js';
 import type { Process } from '../../model/process.js';
 import type { Pushing } from '../steps/step.js';
 import type { ClientGroup } from '../workload/client-group.js';
 import { handlerOf } from '../world/handlers.js';
-import { listenerOf, TOO_MANY } from '../world/listener.js';
+import { type Listener, listenerOf, TOO_MANY } from '../world/listener.js';
 import type { Group, Node } from '../world/node.js';
 import type { SessionHooks } from '../world/observer.js';
 import type { World } from '../world/world.js';
 import { SessionGroup } from './group.js';
 import { Pushes } from './pushes.js';
+
+/** A run should last this much longer than a drain, to show the effect of the last sessions that reconnect. */
+const AFTER_DRAIN = 10 * SECOND;
 
 /** Returns the sessions of a run, and creates them at the first call. */
 export function sessionsOf(world: World): Sessions {
@@ -33,6 +38,8 @@ export function pushingTo(world: World, sender: NodeId, name: string): Pushing {
 export class Sessions implements SessionHooks {
   readonly groups = new Map<string, SessionGroup>();
   readonly pushes: Pushes;
+  /** For each node that is being removed, when it will have closed its last session. */
+  private readonly leaving = new Map<Node, Instant>();
 
   constructor(private readonly world: World) {
     this.pushes = new Pushes(world);
@@ -79,6 +86,7 @@ export class Sessions implements SessionHooks {
   }
 
   crashed(node: Node): void {
+    this.leaving.delete(node);
     this.pushes.crashed(node);
     if (node.listener !== undefined) for (const group of this.groups.values()) group.crashed(node);
   }
@@ -86,6 +94,29 @@ export class Sessions implements SessionHooks {
   finish(): void {
     this.pushes.finish();
     for (const group of this.groups.values()) group.finish();
+  }
+
+  leaves(node: Node, preStop: Duration, gracePeriod: Duration): void {
+    const period = Math.min(preStop + node.group.connections.drain, gracePeriod);
+    this.leaving.set(node, this.world.kernel.now + period);
+  }
+
+  /** The ramps and drains that are still in progress. */
+  moving(): readonly Misfit[] {
+    const move = (group: string, phase: 'ramp-up' | 'drain', sessions: number, needs: Duration): Misfit[] =>
+      sessions === 0
+        ? []
+        : [{ kind: 'moving sessions', group, phase, sessions, needs_s: 10 * Math.ceil(needs / SECOND / 10) }];
+    const ramps = [...this.groups.values()].flatMap((group) => {
+      const { left, endsAt } = group.ramp();
+      // Half of a longer run should have all sessions.
+      return move(group.name, 'ramp-up', left, 2 * endsAt);
+    });
+    const drains = [...groupedBy([...this.leaving], ([node]) => node.group.name)].flatMap(([name, nodes]) => {
+      const held = sumOf(nodes, ([{ listener }]) => (listener as Listener | undefined)?.sessions ?? 0);
+      return move(name, 'drain', held, Math.max(...nodes.map(([, closedAt]) => closedAt)) + AFTER_DRAIN);
+    });
+    return [...ramps, ...drains];
   }
 
   drain(node: Node): void {

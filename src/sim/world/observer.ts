@@ -1,6 +1,6 @@
 /** What the world reports to an observer, which must not change anything. Implemented in `src/sim/spans`. */
 
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { CallResult, Message, NodeId, Request } from '../../model/message.js';
 import type { Batching } from '../../model/process.js';
 import type { Edge } from '../calls/edge.js';
@@ -104,6 +104,8 @@ export interface SessionHooks {
   /** The node has responded with `ok`. */
   responded(node: Node, request: Request): void;
   crashed(node: Node): void;
+  /** The removal of the node has begun. It will stop accepting connections after `preStop`, and end after `gracePeriod`. */
+  leaves(node: Node, preStop: Duration, gracePeriod: Duration): void;
   /** The node is being removed, and has stopped accepting connections. */
   drain(node: Node): void;
   /** Records what is unfinished at the end of the run. */

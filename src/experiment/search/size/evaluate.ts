@@ -20,6 +20,7 @@ import { isBounded, isStatistical } from '../../../scenario/expectations/bounded
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
+import { drainWarnings, placementWarnings } from '../../evaluate/connections.js';
 import {
   createEvaluator,
   type Evaluator,
@@ -203,6 +204,8 @@ function evaluationOf(
       ...lostWorkWarnings(scenario, runs),
       ...fewPeriodsWarnings(scenario, evaluator),
       ...memoryWarnings(scenario, runs),
+      ...drainWarnings(scenario),
+      ...placementWarnings(scenario, evaluator),
       ...idleFaultWarnings(found, scenario),
       ...warningsIn(families.notes()),
     ],
@@ -226,10 +229,13 @@ const idleFaultWarnings = (reasons: readonly Reason[], { faults }: Scenario): re
       : [],
   );
 
-/** The duration that each run needs if it ends before an autoscaler or a back-off has settled, or a defect has begun. */
+/** The duration that runs need if they end before an autoscaler, a back-off or sessions settle, or a defect begins. */
 function durationToSettle(reasons: readonly Reason[]): Duration | undefined {
   const needs = reasons.flatMap((each) =>
-    each.kind === 'resizing' || each.kind === 'crash loop' || each.kind === 'dormant defect'
+    each.kind === 'resizing' ||
+    each.kind === 'crash loop' ||
+    each.kind === 'dormant defect' ||
+    each.kind === 'moving sessions'
       ? each.needs_s
       : [],
   );

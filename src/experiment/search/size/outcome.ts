@@ -221,7 +221,7 @@ export function lengthNote(tried: readonly TestedValue[], describe: Describe): r
       `Runs of ${requested} have too few operations to decide the SLO, so they were lengthened (up to ${lasts}, for the value ${at})`,
     ];
   return [
-    `Runs of ${requested} end before the busiest queues reach a steady state, so they were lengthened (up to ${lasts}, for the value ${at})`,
+    `Runs of ${requested} end before the system reaches a steady state, so they were lengthened (up to ${lasts}, for the value ${at})`,
   ];
 }
 
