@@ -3,6 +3,7 @@ import { defineFamily } from '../../src/plugin.js';
 import { gateway } from './gateway.js';
 import { limiterStore } from './limiter-store.js';
 import { loadBalancer } from './load-balancer.js';
+import { failingChecks } from './plugin/failing-checks.js';
 import { products } from './plugin/products.js';
 import { rotations } from './plugin/rotations.js';
 
@@ -10,5 +11,6 @@ export const traffic = defineFamily({
   name: 'traffic',
   models: [loadBalancer, gateway, limiterStore],
   explanations: [rotations],
+  notes: [failingChecks],
   products,
 });

@@ -9,6 +9,9 @@ import { HAPROXY } from './params.js';
 import { update } from './rotation.js';
 import type { Ctx, Server, State } from './types.js';
 
+/** The operation of a health check without `checkOperation`. */
+export const HEALTH = 'health';
+
 /** Schedules the first health check of each server, staggered over one check interval. */
 export function startChecks({ servers }: State, ctx: Ctx): void {
   const { check, checkInterval } = ctx.params;
@@ -36,7 +39,7 @@ export function presumeHealthy(server: Server, { params }: Ctx): void {
 
 export function* checkWhileListed(state: State, server: Server, ctx: Ctx): Process {
   const { check, checkOperation, checkInterval, rise, fall } = ctx.params;
-  const request = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? 'health', key: 'health' };
+  const request = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? HEALTH, key: 'health' };
   for (; server.listed; yield* ctx.sleep(checkInterval)) {
     if (server.admin === 'disabled') continue;
     const result = yield* ctx.call(server.id, request, state.policies.check);

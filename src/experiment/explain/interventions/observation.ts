@@ -28,6 +28,8 @@ export interface Observation extends Outcome {
   readonly operations: number;
   /** The share of all client operations that did not succeed. */
   readonly failed: number;
+  /** The share of the sessions without a connection, on average and at the end of the runs. */
+  readonly disconnected: readonly [mean: number, last: number];
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
   readonly missed: number;
   /** The largest share of its work that a resource has left in its queue. */
@@ -79,6 +81,7 @@ export function observationOf(
     warnings: warningsIn(notes).length,
     operations,
     failed: shareWithout('succeeded'),
+    disconnected: disconnectedIn(scenario, runs),
     missed: shareWithout('good'),
     unfinished: Math.max(
       0,
@@ -92,6 +95,16 @@ export function observationOf(
     events: sumOf(runs, ({ events }) => events) / runs.length,
     digest: runs.map(({ digest }) => digest).join(),
   };
+}
+
+function disconnectedIn({ clients }: Scenario, runs: Evaluator['runs']): Observation['disconnected'] {
+  const series = runs
+    .flatMap(({ measures }) => measures)
+    .filter(({ group, key }) => key === 'connected' && clients.some(({ name }) => name === group))
+    .map(({ windows = [] }) => windows.filter(({ count }) => count > 0));
+  const shareIn = (windows: (typeof series)[number]) =>
+    windows.length === 0 ? 0 : 1 - sumOf(windows, ({ sum }) => sum) / sumOf(windows, ({ count }) => count);
+  return [shareIn(series.flat()), shareIn(series.flatMap((windows) => windows.slice(-1)))];
 }
 
 /** The pressure on a resource or, without one, the highest pressure in the group. */

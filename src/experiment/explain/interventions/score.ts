@@ -14,7 +14,7 @@ export interface Score {
   readonly isMet: boolean;
   /** How much of their allowance the failed bounds use. At 1 or below, they hold with a clear margin. */
   readonly tightness: number;
-  /** Whether something fails that did not fail before, fewer operations succeed, or the result gets a new warning. */
+  /** Whether something fails that did not fail before, fewer operations succeed or sessions connect, or the result gets a new warning. */
   readonly isHarmful: boolean;
   /** How far the variant is from passing. It serves only to compare variants. */
   readonly distance: number;
@@ -76,9 +76,19 @@ export function failsMore(before: Observation, after: Observation): boolean {
   return after.failed > before.failed + (1 + 3 * Math.sqrt(before.failed * operations)) / operations;
 }
 
+/** A chosen allowance for chance. Sessions lose their connections together, so their number is no sample size. */
+const DISCONNECTED = { factor: 1.25, margin: 0.01 };
+
+const disconnectsMore = (before: Observation, after: Observation): boolean =>
+  after.disconnected.some(
+    (share, i) => share > DISCONNECTED.factor * before.disconnected[i]! + DISCONNECTED.margin,
+  );
+
 /** A safe system may have to refuse operations that an unsafe one accepts wrongly, but it must still do its work. */
 export const losesTooMany = (before: Observation, after: Observation, isOfSafety: boolean): boolean =>
-  isOfSafety ? 1 - after.failed < (1 - before.failed) / 2 : failsMore(before, after);
+  isOfSafety
+    ? 1 - after.failed < (1 - before.failed) / 2
+    : failsMore(before, after) || disconnectsMore(before, after);
 
 /** Negative if the first variant costs less than the second, and 0 if they cost about the same. */
 export const compareCosts = (a: Score, b: Score): number =>

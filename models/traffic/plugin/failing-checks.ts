@@ -1,0 +1,24 @@
+/**
+ * Warns about a health check that no server can pass. Open sessions outlive the empty rotation, so a run may otherwise
+ * show only that sessions do not reconnect.
+ */
+import { groupsCalledBy, type NoteWriter, stepsOf } from '../../../src/plugin.js';
+import { HEALTH } from '../load-balancer/checks.js';
+import { loadBalancer } from '../load-balancer.js';
+
+export const failingChecks: NoteWriter = ({ nodes, operations }) =>
+  nodes.flatMap((balancer) => {
+    const { name, model, params } = balancer;
+    if (model !== loadBalancer.name || params.check !== 'request') return [];
+    const [checked = HEALTH] = (params.checkOperation as { readonly names: readonly string[] }).names;
+    const handlers = [checked, operations[checked], 'other'];
+    return nodes
+      .filter((group) => groupsCalledBy(balancer).includes(group.name))
+      .filter((group) => {
+        const known = stepsOf(group);
+        return known.length > 0 && !known.some(({ operation }) => handlers.includes(operation));
+      })
+      .map((group) => ({
+        text: `Every health check of ${name} fails at ${group.name}, which has no operation ${checked}. Add that operation, or name another in checkOperation`,
+      }));
+  });
