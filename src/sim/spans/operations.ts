@@ -1,7 +1,7 @@
 /** Records finished client operations: critical paths, outcomes over time, and example traces. */
 import type { CriticalPath, OperationTrace } from '../../analysis/results/system.js';
 import { put, sumOf } from '../../kernel/collect.js';
-import { type Duration, MILLISECOND } from '../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
 import type { Sample } from './sample.js';
 import { Sampler } from './sampler.js';
@@ -32,6 +32,8 @@ export interface OperationRecord {
   readonly degraded: Series;
   /** The latency of all operations, including failed ones. Each window's `causes` splits it along the critical path. */
   readonly latency: Series;
+  /** The latest start of an operation that has ended within the run. */
+  lastBegan: Instant;
 }
 
 export interface ClientRecord {
@@ -60,9 +62,15 @@ export class Operations {
     const failed = hasFailed(span);
     const degraded = span.outcome === 'degraded';
     const measured = isMeasured(period, span.from);
-    // Count an operation that is still stuck at the end of the run in the last window.
     const isStuck = measured && took > STUCK * period.duration;
-    const at = isStuck ? Math.min(span.to, period.duration - 1) : span.to;
+    const isOpen = span.to >= period.duration;
+    if (!isOpen) record.lastBegan = Math.max(record.lastBegan, span.from);
+    // An operation that has no response at the end of the run, and no timeout to date its failure, fails when it began.
+    const isUnanswered = isStuck && isOpen && failed && span.outcome !== 'timeout';
+    // A stuck operation counts in the last window, unless later ones have ended and so show how the run ends.
+    const isOvertaken = isUnanswered && span.from < record.lastBegan;
+    const at = isOvertaken ? span.from : isStuck ? Math.min(span.to, period.duration - 1) : span.to;
+    if (isUnanswered && !isOvertaken) addValue(record.failing, span.from, 1, causeOf(span));
     // Ignore unfinished operations that are not stuck, because the end of a run also cuts off healthy operations.
     if (isStuck || span.outcome !== 'unfinished')
       addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
@@ -89,6 +97,7 @@ export class Operations {
       failing: createSeries(this.period),
       degraded: createSeries(this.period),
       latency: createSeries(this.period),
+      lastBegan: 0,
     };
   }
 }
