@@ -231,6 +231,8 @@ export interface PooledConnection extends AnyConnection {
   readonly callerCpu: Duration;
   readonly hint: boolean;
   readonly closeOnError: boolean;
+  /** Whether a request waits for another connection after a failed handshake. */
+  readonly keepTrying: boolean;
 }
 
 /** The connection of one session. */

@@ -48,6 +48,7 @@ const pooledConnection = fc.record({
   callerCpu: ns,
   hint: fc.boolean(),
   closeOnError: fc.boolean(),
+  keepTrying: fc.boolean(),
 });
 
 const cappedExponential = fc.record({

@@ -101,6 +101,7 @@ function connectionOf({ params: { connections, connectTimeout } }: Ctx): Policy[
     callerCpu: 0,
     hint: false,
     closeOnError: false,
+    keepTrying: false,
   };
 }
 

@@ -27,6 +27,7 @@ export const FREE_CONNECTION: PooledConnection = {
   callerCpu: 0,
   hint: false,
   closeOnError: false,
+  keepTrying: false,
 };
 
 const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
@@ -53,6 +54,7 @@ const pooled = (costs: ReturnType<typeof common>, callerCpu: string) =>
       callerCpu: { is: 'duration', byDefault: callerCpu },
       hint: flag,
       closeOnError: flag,
+      keepTrying: flag,
     },
     check: ({ min, roundTrips }: PooledConnection) =>
       min > 0 && roundTrips === 0
@@ -81,7 +83,7 @@ export const CONNECTIONS: readonly Variant[] = [
   {
     name: 'tcp',
     about:
-      'A request reuses the connection that was freed last, or opens a new one and waits for it. The handshake takes `roundTrips`, `cpu` at the server and `callerCpu` at the caller. The server holds `memory` and a slot for each connection. A connection carries `streams` requests at a time: 1 for HTTP/1.1, and more for HTTP/2. The caller closes it after the duration `idle` without a request, unless only `min` connections are left, and in the last tenth of `maxAge`. With `idle=0s`, each request has its own connection. With `hint=true`, the caller closes a connection 1 s before the idle timeout that the server announces. With `closeOnError=true`, it also closes one after an error response. If `connectTimeout` is set, it limits the handshake, and the policy’s `timeout` begins afterwards. A ping is sent every `heartbeat`, and the connection breaks if the server stays silent for `heartbeatTimeout`.',
+      'A request reuses the connection that was freed last, or opens a new one and waits for it. The handshake takes `roundTrips`, `cpu` at the server and `callerCpu` at the caller. The server holds `memory` and a slot for each connection. A connection carries `streams` requests at a time: 1 for HTTP/1.1, and more for HTTP/2. The caller closes it after the duration `idle` without a request, unless only `min` connections are left, and in the last tenth of `maxAge`. With `idle=0s`, each request has its own connection. With `hint=true`, the caller closes a connection 1 s before the idle timeout that the server announces. With `closeOnError=true`, it also closes one after an error response. If `connectTimeout` is set, it limits the handshake, and the policy’s `timeout` begins afterwards. With `keepTrying=true`, a request whose handshake a full server rejects, or whose only server is down, waits for another connection and tries again every 250 ms until its time is up. A ping is sent every `heartbeat`, and the connection breaks if the server stays silent for `heartbeatTimeout`.',
     example: 'tcp(idle=60s)',
     ...pooled(common(1, '90us', '8kB'), '0s'),
   },
@@ -134,6 +136,18 @@ export const isOfSessions = (connection: Connection): connection is SessionConne
 
 export const isPooled = (connection: Connection): connection is PooledConnection =>
   connection.kind !== 'none' && !isOfSessions(connection);
+
+/** The arguments that depend on the protocol, and not on how a library uses its connections. */
+const OF_PROTOCOL = ['kind', 'roundTrips', 'cpu', 'memory', 'callerCpu', 'message'];
+
+/** The arguments that a connection of this kind takes over from a library's connections with another protocol. */
+export function behaviourFor(kind: string, others: readonly { readonly kind: string }[]): object {
+  const isAlike = (other: { readonly kind: string }) =>
+    [isPooled, isOfSessions].some((is) => is(other as Connection) && is({ kind } as Connection));
+  return Object.fromEntries(
+    Object.entries(others.find(isAlike) ?? {}).filter(([name]) => !OF_PROTOCOL.includes(name)),
+  );
+}
 
 /** The connection with the costs that it has at a node of this model. */
 export function withCostsAt(model: AnyModel | undefined, connection: PooledConnection): PooledConnection {

@@ -4,6 +4,7 @@ import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import type { Policy } from '../../model/policy.js';
+import { behaviourFor } from './connection.js';
 import { awsSdkJs, awsSdkJsBefore } from './programs/aws-sdk-js.js';
 import { axiosRetry } from './programs/axios-retry.js';
 import { cockatiel } from './programs/cockatiel.js';
@@ -63,10 +64,11 @@ export function readLike(text: string): Read<string> {
 }
 
 /** The program's default arguments for one variant of a property, such as `share` of `breaker`. */
-export const argumentsOf = ({ policy, features }: Program, key: keyof Policy, kind: string): object =>
-  [policy[key], ...(features?.[key] ?? [])]
-    .filter((each) => typeof each === 'object')
-    .find((each) => each.kind === kind) ?? {};
+export function argumentsOf({ policy, features }: Program, key: keyof Policy, kind: string): object {
+  const variants = [policy[key], ...(features?.[key] ?? [])].filter((each) => typeof each === 'object');
+  const own = variants.find((each) => each.kind === kind);
+  return own ?? (key === 'connection' ? behaviourFor(kind, variants) : {});
+}
 
 /**
  * Fills in the properties and arguments that the policy omits from the library named by `like`.

@@ -121,6 +121,33 @@ describe('HikariCP', () => {
 
   test('keeps no more connections than the size of the pool', () =>
     expect(hikari({ limit: 'pool(4)' }).backendsAt(5)).toBe(4));
+
+  const waiting = (connection: string) => ({ like: 'hikari@4', connection: `postgres(${connection})` });
+
+  test('waits for a database that restarts', () => {
+    const { failed, firstSuccess } = restarted(2, { duration: 10, policy: { like: 'hikari@4' } });
+    expect(failed).toBeLessThanOrEqual(1); // the query in progress
+    expect(isNearTime(firstSuccess, 2)).toBe(true);
+    expect(restarted(2, { duration: 10, policy: waiting('keepTrying=false') }).failed).toBeGreaterThan(35);
+  });
+
+  test('gives up after connectionTimeout', () => {
+    const { operations } = observed({
+      policy: waiting('connectTimeout=3s'),
+      clients: { app: burst(1, 1) },
+      faults: [{ at: '0s', crash: 'db' }],
+    });
+    expect(operations('app')).toMatchObject([{ isOk: false, end: expect.closeTo(4, 1) }]);
+  });
+
+  test('shares the connections that it has if the database has no slot for more', () => {
+    const failures = (policy: object) =>
+      observed({ policy, db: { maxConnections: 2 }, clients: { app: burst(1, 8) } })
+        .operations('app')
+        .filter(({ isOk }) => !isOk).length;
+    expect(failures({ like: 'hikari@4' })).toBe(0);
+    expect(failures(waiting('keepTrying=false'))).toBe(6);
+  });
 });
 
 test.each(['pg@8', 'hikari@4'])('%s sends the writes of services and clients to the primary', (like) => {

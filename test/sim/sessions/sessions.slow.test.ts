@@ -307,6 +307,20 @@ describe('groups that change size', () => {
   });
 });
 
+test('a preset keeps its heartbeat with another protocol, and takes the costs of that protocol', () => {
+  const connectionOf = (connection: string, like?: string) => {
+    const settings = { 'clients.fans.connection': connection, ...(like && { 'clients.fans.like': like }) };
+    const { scenario } = evaluated(LISTENING, settings);
+    expect(evaluated(printScenario(scenario, models)).scenario.clients).toEqual(scenario.clients);
+    return scenario.clients[0]!.connection;
+  };
+  const plain = connectionOf('websocket-tls');
+  expect(plain).toMatchObject({ heartbeat: Infinity, buffer: false });
+  const preset = { ...plain, heartbeat: 25 * S, connectTimeout: 20 * S, buffer: true };
+  expect(connectionOf('websocket-tls', 'socket.io')).toEqual(preset);
+  expect(connectionOf('websocket-tls(buffer=false)', 'socket.io')).toEqual({ ...preset, buffer: false });
+});
+
 test.each([CHAT, LISTENING])('a scenario with sessions is printed as it was read', (text) => {
   const { scenario } = evaluated(text);
   expect(evaluated(printScenario(scenario, models)).scenario.clients).toEqual(scenario.clients);

@@ -4,7 +4,7 @@
  * The pool opens a connection when an attempt finds none with a free stream, and closes it when it is idle, old or
  * broken. It has no maximum of its own: the policy `limit` bounds the attempts, and so the connections.
  */
-import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import type { OwnPool } from '../../../model/connections.js';
 import { CONNECT, type Failure, type NodeId } from '../../../model/message.js';
 import type { PooledConnection } from '../../../model/policy.js';
@@ -19,6 +19,8 @@ import type { Release, Transport } from './transport.js';
 const AGE_SPREAD = 0.1;
 /** A caller that follows the server's announcement closes this much earlier than the server. */
 const HINT_MARGIN = SECOND;
+/** The pause after a failed handshake, for `keepTrying`. It is the first pause of HikariCP. */
+const LOGIN_PAUSE = 250 * MILLISECOND;
 
 /** The connections that a pool of calls keeps if the policy states none. They hold a slot at the server, and cost nothing. */
 export const FREE: PooledConnection = { ...FREE_CONNECTION, roundTrips: 0 };
@@ -70,6 +72,8 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   private readonly all = new Set<Connection>();
   /** The connections with a free stream. The last was freed most recently. */
   private readonly free: Connection[] = [];
+  /** The attempts whose handshake has failed, and which wait for another connection. */
+  private readonly rejected: Attempt[] = [];
   private ownMax: number | undefined = undefined;
 
   constructor(
@@ -147,7 +151,10 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
 
   release(attempt: Attempt, how: Release): void {
     const connection = attempt.connection as Connection | undefined;
-    if (connection === undefined) return;
+    if (connection === undefined) {
+      without(this.rejected, attempt);
+      return;
+    }
     const { attempts, state } = connection;
     const { streams, closeOnError } = this.spec;
     const [wasFull, wasFirst] = [attempts.length === streams, attempts[0] === attempt];
@@ -168,6 +175,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     }
     if (wasFull) this.free.push(connection);
     if (attempts.length === 0) this.rest(connection);
+    if (this.rejected[0]?.to === connection.to) this.resume(this.rejected[0]);
   }
 
   crash(): void {
@@ -194,8 +202,24 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
 
   /** The handshake has failed. */
   refused(connection: Connection, response: Response & { readonly failure: Failure }): void {
+    const { edge, engine, spec } = this;
+    // If one of several servers is down, the balancer must learn of it, so that it can choose another.
+    const staysWithServer = response.failure.kind === 'error' || edge.members.length === 1;
+    const waits = spec.keepTrying && connection.state === 'opening' && staysWithServer;
     this.close(connection);
-    for (const attempt of [...connection.attempts]) this.engine.broke(attempt, response);
+    for (const attempt of [...connection.attempts])
+      if (waits) {
+        attempt.connection = undefined;
+        this.rejected.push(attempt);
+        if (this.find(attempt.to)?.state === 'open') this.resume(attempt);
+        else engine.later(edge, LOGIN_PAUSE, () => this.resume(attempt));
+      } else engine.broke(attempt, response);
+  }
+
+  private resume(attempt: Attempt): void {
+    if (!this.rejected.includes(attempt)) return;
+    without(this.rejected, attempt);
+    if (this.acquire(attempt)) this.engine.connected(attempt);
   }
 
   /** Sends no further request on the connection, and closes it when those in progress have ended. */

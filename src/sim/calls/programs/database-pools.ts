@@ -28,10 +28,10 @@ export const nodePostgres: Program = {
 export const hikari: Program = {
   name: 'hikari@4',
   about:
-    'HikariCP, the JDBC pool, with PostgreSQL. This preset is not measured. It keeps 10 connections open, and replaces each within 30 min. A query waits up to 30 s for a free connection, and has no timeout.',
+    'HikariCP, the JDBC pool, with PostgreSQL. This preset is not measured. It keeps 10 connections open, and replaces each within 30 min. A query waits up to 30 s for a connection, even if the database refuses new ones, and has no timeout.',
   source: 'the README of HikariCP 4.0, section "Configuration"; not measured',
   leavesOut:
-    'keepaliveTime and the validation of connections. The pool fills at the first query, and not when the application starts. A query fails at once if the database refuses a connection, whereas HikariCP keeps trying until connectionTimeout. The caller’s CPU time for a login is that of node-postgres',
+    'keepaliveTime and the validation of connections. The pool fills at the first query, and not when the application starts. Each waiting query tries to connect every 250 ms, whereas HikariCP has one thread with a growing pause. If the database has several nodes, a write fails at once while the primary is down, whereas HikariCP keeps trying until connectionTimeout. The caller’s CPU time for a login is that of node-postgres',
   policy: {
     ...COMMON_DEFAULTS,
     limit: { kind: 'pool', size: 10, queueLimit: Infinity, queueTimeout: 30 * SECOND },
@@ -41,6 +41,7 @@ export const hikari: Program = {
       idle: 600 * SECOND,
       maxAge: 1800 * SECOND,
       connectTimeout: 30 * SECOND,
+      keepTrying: true,
     },
   },
   options: {

@@ -20,7 +20,6 @@ export const grpcJs: Program = {
     reconnect: { kind: 'exponential', base: SECOND, cap: 120 * SECOND, factor: 1.6, jitter: 0.2 },
   },
   features: {
-    connection: [{ kind: 'tls', streams: Infinity }],
     backoff: [{ kind: 'exponential', jitter: 0.2 }],
     hedge: [{ kind: 'after', delay: 0, onFailure: true }],
   },
