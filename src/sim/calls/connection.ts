@@ -56,13 +56,14 @@ const pooled = (costs: ReturnType<typeof common>, callerCpu: string) =>
       closeOnError: flag,
       keepTrying: flag,
     },
-    check: ({ min, roundTrips }: PooledConnection) =>
-      min > 0 && roundTrips === 0
-        ? {
-            expected: 'at least one round trip when min is set',
-            hint: 'remove min, because a connection without a handshake opens with its first request',
-          }
-        : undefined,
+    check({ min, keepTrying, roundTrips }: PooledConnection) {
+      if (roundTrips > 0 || (min === 0 && !keepTrying)) return undefined;
+      const name = min > 0 ? 'min' : 'keepTrying';
+      return {
+        expected: `at least one round trip when ${name} is set`,
+        hint: `remove ${name}, because a connection without a handshake opens with its first request`,
+      };
+    },
   }) satisfies Partial<Variant>;
 
 const ofSessions = (costs: ReturnType<typeof common>, message: string) =>

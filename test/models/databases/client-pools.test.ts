@@ -131,6 +131,9 @@ describe('HikariCP', () => {
     expect(restarted(2, { duration: 10, policy: waiting('keepTrying=false') }).failed).toBeGreaterThan(35);
   });
 
+  test('keepTrying is refused without a handshake', () =>
+    expect(() => hikari({ connection: 'postgres(min=0, roundTrips=0)' })).toThrow('when keepTrying is set'));
+
   test('gives up after connectionTimeout', () => {
     const { operations } = observed({
       policy: waiting('connectTimeout=3s'),
