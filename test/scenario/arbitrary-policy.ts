@@ -39,17 +39,23 @@ const anyConnection = {
   memory: count,
 };
 
-const pooledConnection = fc.record({
-  kind: fc.constantFrom('tcp', 'tls', 'postgres'),
-  ...anyConnection,
-  idle: fc.oneof(orNever, fc.constant(0)),
-  min: fc.nat(100),
-  streams: fc.oneof(few, fc.constant(Infinity)),
-  callerCpu: ns,
-  hint: fc.boolean(),
-  closeOnError: fc.boolean(),
-  keepTrying: fc.boolean(),
-});
+/** Without a heartbeat, another `heartbeatTimeout` than the default is refused. */
+const withValidHeartbeat = <T extends { heartbeat: number; heartbeatTimeout: number }>(connection: T): T =>
+  connection.heartbeat === Infinity ? { ...connection, heartbeatTimeout: 20e9 } : connection;
+
+const pooledConnection = fc
+  .record({
+    kind: fc.constantFrom('tcp', 'tls', 'postgres'),
+    ...anyConnection,
+    idle: fc.oneof(orNever, fc.constant(0)),
+    min: fc.nat(100),
+    streams: fc.oneof(few, fc.constant(Infinity)),
+    callerCpu: ns,
+    hint: fc.boolean(),
+    closeOnError: fc.boolean(),
+    keepTrying: fc.boolean(),
+  })
+  .map(withValidHeartbeat);
 
 const cappedExponential = fc.record({
   kind: fc.constant('capped-exponential'),
@@ -61,12 +67,14 @@ const cappedExponential = fc.record({
 /** Generates what a client group with sessions adds to its policy. */
 export const ofSessions = fc.record({
   sessions: fc.record({ count, rampUp: fc.oneof(ns, fc.constant(0)) }),
-  connection: fc.record({
-    kind: fc.constantFrom('websocket', 'websocket-tls'),
-    ...anyConnection,
-    message: ns,
-    buffer: fc.boolean(),
-  }),
+  connection: fc
+    .record({
+      kind: fc.constantFrom('websocket', 'websocket-tls'),
+      ...anyConnection,
+      message: ns,
+      buffer: fc.boolean(),
+    })
+    .map(withValidHeartbeat),
   reconnect: fc.oneof(none, cappedExponential),
 });
 
@@ -78,8 +86,7 @@ export const serverConnections = fc.record({
   drain: ns,
 });
 
-/** Generates any call policy that a scenario file can express. */
-export const policy: fc.Arbitrary<Policy> = fc.record(
+const anyPolicy: fc.Arbitrary<Policy> = fc.record(
   {
     like: fc.constant('none'),
     pushback: fc.record({ kind: fc.constant('at-least'), extra: ns }),
@@ -164,3 +171,11 @@ export const policy: fc.Arbitrary<Policy> = fc.record(
   },
   { noNullPrototype: true },
 ) as fc.Arbitrary<Policy>;
+
+/** Generates any call policy that a scenario file can express. A `min` above the size of the pool is refused. */
+export const policy = anyPolicy.map((each): Policy => {
+  const { connection, limit } = each;
+  return 'min' in connection && limit.kind === 'pool'
+    ? { ...each, connection: { ...connection, min: Math.min(connection.min, limit.size) } }
+    : each;
+});

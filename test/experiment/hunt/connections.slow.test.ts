@@ -82,12 +82,17 @@ test('shrinking keeps sessions valid, reduces their number, and gives listeners 
 });
 
 test('any sessions and server connections print and read back', () => {
+  // A drain needs a group that changes size, and an idle timeout needs a caller that keeps connections.
+  const { scenario: base } = read(CHAT, {
+    'nodes.lb.calls.gateways.connection': 'tcp',
+    'nodes.hpa': '{ model: scaling/autoscaler, params: { group: gateways, min: 3, max: 5, target: 60% } }',
+  });
   fc.assert(
     fc.property(ofSessions, serverConnections, (own, connections) => {
       const scenario = {
-        ...chat,
-        nodes: chat.nodes.map((group) => (group.name === 'gateways' ? { ...group, connections } : group)),
-        clients: chat.clients.map((group) => ({ ...group, ...own })),
+        ...base,
+        nodes: base.nodes.map((group) => (group.name === 'gateways' ? { ...group, connections } : group)),
+        clients: base.clients.map((group) => ({ ...group, ...own })),
       } as Scenario;
       const { nodes, clients } = readBack(scenario);
       expect(clients).toEqual(scenario.clients);
