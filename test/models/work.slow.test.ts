@@ -84,7 +84,7 @@ const OF_REQUESTS = `
   caching/redis transactions/saga transactions/ledger transactions/stock
   transactions/task transactions/store messaging/read-model queueing/station
   queueing/source queueing/dispatcher queueing/fork-join examples/station
-  examples/frontend examples/gossip caching/service`.split(/\s+/);
+  examples/frontend examples/gossip caching/service databases/pooler`.split(/\s+/);
 
 interface Addition {
   readonly work?: object;
