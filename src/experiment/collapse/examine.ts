@@ -4,12 +4,13 @@
  */
 
 import { type Aftermath, aftermathOf } from '../../analysis/check/collapse.js';
-import { formatDuration, trimZeros } from '../../analysis/format.js';
+import { formatDuration, formatRatio, trimZeros } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { roundedUp } from '../../kernel/samples.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { goodputOf, totalOf } from '../evaluate/goodput.js';
+import { loadOf } from '../run/load.js';
 import { periodOf, type Trial, withTrial } from './trial.js';
 import { type Design, isResized, slowestTimerOf } from './triggers.js';
 
@@ -30,6 +31,8 @@ export interface Examined extends Aftermath {
 export type Examination<T = Examined> = Generator<Scenario, T, TrialRun>;
 
 const LONGER = 4;
+/** The share of the load that is too small to sustain a collapse. */
+const IDLE = 1 / 20;
 /** A timer lengthens a trial only up to this many operations after the trigger. */
 const OPERATIONS_MAX = { usual: 200_000, withAutoscaler: 600_000 };
 
@@ -71,12 +74,27 @@ export function* examine(design: Design, first: Trial, affordable = OPERATIONS_M
     if (found.outcome === 'unknown' && isTooLong) return found;
     found = yield* observe(design, { ...first, after });
   }
+  if (found.outcome !== 'collapses') return found;
+  const doubt = pendingTimer(design, found) ?? (yield* lostState(design, found));
+  return doubt === undefined ? found : { ...found, outcome: 'unknown', why: `${found.why}, but ${doubt}` };
+}
+
+/** A backlog shows that work sustains the outage. Without one, the system may be waiting for a timer. */
+function pendingTimer(design: Design, { within, isOverloaded }: Examined): string | undefined {
   const timer = slowestTimerOf(design);
-  // A backlog shows that work sustains the outage. Without one, the system may be waiting for a timer.
-  if (found.outcome !== 'collapses' || found.within >= timer || (found.isOverloaded && !isResized(design)))
-    return found;
-  const why = `${found.why}, but a timer of ${trimZeros(formatDuration(timer, 2))} may still end that`;
-  return { ...found, outcome: 'unknown', why };
+  return within >= timer || (isOverloaded && !isResized(design))
+    ? undefined
+    : `a timer of ${trimZeros(formatDuration(timer, 2))} may still end that`;
+}
+
+/** A restart can destroy state that the system cannot do without. That outage needs no load, so it is not metastable. */
+function* lostState(design: Design, { trial, isRunaway }: Examined): Examination<string | undefined> {
+  if (trial.trigger.kind !== 'restart' || isRunaway || loadOf(design.scenario) === undefined)
+    return undefined;
+  const control = yield* observe(design, { ...trial, shedTo: IDLE });
+  return hasSurvived(control) || control.isRunaway
+    ? undefined
+    : `it also stays down at ${formatRatio(IDLE)} of the load, so the cause may be lost state and not a feedback loop`;
 }
 
 /** The rate of all client operations in these runs, per second. */

@@ -69,6 +69,20 @@ test('a breaker that stays open for longer than the first trial is not a collaps
   expect(value).toBeGreaterThan(200 * SECOND);
 });
 
+test('a group that a restart leaves without its state is not called vulnerable', () => {
+  const text = `
+duration: 10s
+nodes:
+  db: { model: consensus/vr, count: 3 }
+clients:
+  users: { target: db, arrivals: poisson(20/s), operations: { write: 100% }, timeout: 1s }
+`;
+  expect(stable(text)).toMatchObject({
+    verdict: 'inconclusive',
+    observed: expect.stringContaining('lost state'),
+  });
+});
+
 describe.each([
   ['canva-2024', 'load shedding'],
   ['dynamodb-2015', 'more capacity, longer timers'],

@@ -111,10 +111,8 @@ mutants:
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts
     find: |2-
-          this.sendCancel(attempt);
-          this.close(attempt, undefined);
+          this.close(attempt, undefined, 'cancelled');
     replace: |2-
-          this.sendCancel(attempt);
           attempt.over = true;
           this.waiting.delete(attempt.id);
           remove(attempt.operation, attempt);
