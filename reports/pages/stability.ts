@@ -72,6 +72,7 @@ export function stabilityBlocks(result: LimitResult): Block[] {
   const rows = trials.map((each) => [
     capital(triggerText(each)),
     verdictCell(VERDICTS[each.outcome], { text: outcomeText(each) }),
+    formatCount(each.runs),
     each.replay,
   ]);
   const time = (seconds: number | null) =>
@@ -94,9 +95,9 @@ export function stabilityBlocks(result: LimitResult): Block[] {
     untested === 0 ? '' : ` The option --margin also tests ${formatCount(untested, 'other trigger')}.`;
   return [
     ...titled('Triggers', [
-      table(['Trigger', left('Afterwards', 9), left('File', 0)], rows),
+      table(['Trigger', left('Afterwards', 9), right('Runs'), left('File', 0)], rows),
       note(
-        `Each trigger was tested in one run at ${loadText(result, load)}. Its file is in the folder of the result.${others}`,
+        `Each trigger was tested at ${loadText(result, load)}. Its file is in the folder of the result.${others}`,
       ),
       ...trials.flatMap((each) => (each.why === null ? [] : note(`${evidenceText(each)}.`))),
     ]),

@@ -16,7 +16,7 @@ import { type Evaluation, evaluation } from './evaluation.js';
 
 export interface Aftermath {
   readonly outcome: 'recovers' | 'drains' | 'collapses' | 'unknown';
-  /** The time from the end of the trigger to the recovery. It is extrapolated for `drains`, and else the time observed. */
+  /** The time from the end of the trigger to the recovery. It is extrapolated for `drains`, and else the time observed, or 0 if the run is unsuitable. */
   readonly within: Duration;
   /** The evidence, unless the system recovers. */
   readonly why: string | undefined;
@@ -24,6 +24,9 @@ export interface Aftermath {
   readonly isOverloaded?: boolean;
   /** Whether a backlog is many times all the work that entered the system, so that a longer run could exhaust the memory. */
   readonly isRunaway?: boolean;
+  /** Whether a long queue received more than its usual work, and whether operations failed, well after the trigger. */
+  readonly isAmplified?: boolean;
+  readonly lingers?: boolean;
 }
 
 /** When the first disturbance of a run began, and when the last one was over. */
@@ -44,6 +47,8 @@ const NOTICEABLE = 0.02;
 const DOWN = 0.1;
 /** A backlog has run away at this multiple of the usual work of a whole run. */
 const RUNAWAY = 10;
+/** Work is amplified from this multiple of its usual rate. A retry budget stays below it. */
+const AMPLIFIED = 1.3;
 
 /** Splits values by time window into the parts of a run. `tail` omits the first quarter of `after`. */
 type Split = <T>(windows: readonly T[]) => Record<'before' | 'after' | 'tail' | 'end', readonly T[]>;
@@ -64,13 +69,18 @@ export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): After
     };
   };
   const { groups, problem, sent } = clientsIn(metrics, split);
-  if (problem !== undefined) return undecided(problem);
+  if (problem !== undefined) return { ...undecided(problem), within: 0 };
   const queues = resourcesIn(metrics).flatMap((each) => (each.isMemory ? [] : queueOf(each, metrics, split)));
   const timeOf = (windows: number) => Math.round((first + windows) * step - over);
   const standing = queues.filter(({ endsNormal }) => !endsNormal);
   const failing = groups.filter(({ endsNormal }) => !endsNormal);
+  const signs = {
+    isAmplified: queues.some(({ isAmplified }) => isAmplified),
+    lingers: groups.some((each) => !each.isNormalAt(1)),
+  };
   if (standing.length + failing.length === 0)
     return {
+      ...signs,
       outcome: 'recovers',
       within: timeOf(windowsToRecover([...queues, ...groups], last - first)),
       why: undefined,
@@ -82,7 +92,12 @@ export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): After
     ({ remaining }) => remaining,
   );
   if (slowest !== undefined && overloaded.length === 0 && !slowest.isEasing)
-    return { outcome: 'drains', within: timeOf(last - first + slowest.remaining), why: slowest.text };
+    return {
+      ...signs,
+      outcome: 'drains',
+      within: timeOf(last - first + slowest.remaining),
+      why: slowest.text,
+    };
   const longest = greatest(overloaded.length > 0 ? overloaded : standing, ({ length }) => length);
   const why = [worst?.text, longest?.text].filter((text) => text !== undefined).join(', and ');
   const isDown = (worst?.excess ?? 0) >= DOWN;
@@ -125,34 +140,41 @@ const operationsIn = (windows: readonly Outcomes[]): number => sumOf(windows, ({
 
 /** `excess` is the share of a group's operations that fail at the end, beyond the share before the trigger. */
 function clientsIn(metrics: Metrics, split: Split) {
-  const all = Array.from(metrics.clients.keys(), (name) => ({
-    name,
+  const outcomesOf = (client: string, operation?: string) => ({
+    name: `the ${operation === undefined ? '' : `${operation} `}operations of ${client}`,
     ...split(
-      windowsOf(metrics, name, undefined).map(({ latency, degraded }) => ({
+      windowsOf(metrics, client, operation).map(({ latency, degraded }) => ({
         operations: countOf(latency),
         failed: Math.min(countOf(latency), countOf(latency) - finiteCountOf(latency) + degraded),
+        degraded,
       })),
     ),
-  }));
+  });
+  const all = Array.from(metrics.clients.keys(), (client) => outcomesOf(client));
+  // A rare operation can be down although nearly all others succeed.
+  const parts = [...metrics.clients].flatMap(([client, operations]) =>
+    operations.size > 1 ? Array.from(operations.keys(), (operation) => outcomesOf(client, operation)) : [],
+  );
   // A system may begin to collapse by chance before the trigger, so the better half of that time is the reference.
   const usualOf = (before: readonly Outcomes[]) => Math.min(...halvesOf(before).map(shareOf));
   const pooled = shareOf(all.flatMap(({ before }) => before));
-  const groups = all
-    .filter(({ end }) => operationsIn(end) > 0)
-    .map(({ name, before, after, tail, end }): Signal & { readonly excess: number } => {
-      const usual = operationsIn(before) > 0 ? usualOf(before) : pooled;
-      const isNormal = (windows: readonly Outcomes[]) => {
-        const noise = SIGNIFICANT * Math.sqrt(Math.max(usual, NOTICEABLE) / operationsIn(windows));
-        return shareOf(windows) <= usual + Math.min(usual, DOWN) + NOTICEABLE + noise;
-      };
-      return {
-        endsNormal: isNormal(end),
-        isNormalAt: (i) => isNormal(after.slice(i, i + 1)) && isNormal(after.slice(i, i + 3)),
-        excess: shareOf(end) - usual,
-        isEasing: isFalling(tail.map((window) => shareOf([window]))),
-        text: `${formatRatio(shareOf(end))} of the operations of ${name} fail`,
-      };
-    });
+  const groups = [
+    ...all.filter(({ end }) => operationsIn(end) > 0),
+    ...parts.filter(({ end }) => operationsIn(end) >= OPERATIONS_MIN),
+  ].map(({ name, before, after, tail, end }): Signal & { readonly excess: number } => {
+    const usual = operationsIn(before) > 0 ? usualOf(before) : pooled;
+    const isNormal = (windows: readonly Outcomes[]) => {
+      const noise = SIGNIFICANT * Math.sqrt(Math.max(usual, NOTICEABLE) / operationsIn(windows));
+      return shareOf(windows) <= usual + Math.min(usual, DOWN) + NOTICEABLE + noise;
+    };
+    return {
+      endsNormal: isNormal(end),
+      isNormalAt: (i) => isNormal(after.slice(i, i + 1)) && isNormal(after.slice(i, i + 3)),
+      excess: shareOf(end) - usual,
+      isEasing: isFalling(tail.map((window) => shareOf([window]))),
+      text: `${formatRatio(shareOf(end))} of ${name} fail${end.some(({ degraded }) => degraded > 0) ? ' or are degraded' : ''}`,
+    };
+  });
   const operations = (part: 'before' | 'end') => sumOf(all, (each) => operationsIn(each[part]));
   const problem =
     pooled > 1 / 2
@@ -169,6 +191,7 @@ interface Queue extends Signal {
   readonly length: number;
   /** The mean number of arrivals in a window before the trigger. */
   readonly usual: number;
+  readonly isAmplified: boolean;
   /** For a queue that drains, the number of further windows that it needs. */
   readonly remaining: number;
 }
@@ -207,6 +230,7 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
         : isOverflowing
           ? 'overflows'
           : 'flat';
+  const usual = operationsIn(before) / Math.max(1, before.length);
   const jobs = formatCount(Math.round(length));
   const state = {
     grows: `has grown to ${jobs}`,
@@ -219,11 +243,20 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
     isNormalAt: (i) => after[i]!.length <= normal,
     trend,
     length,
-    usual: operationsIn(before) / Math.max(1, before.length),
+    usual,
+    isAmplified: isAmplifiedIn(
+      after.slice(1).filter((window) => window.length > normal),
+      usual,
+    ),
     remaining: isDraining ? length / -mean(changes) : 0,
     isEasing: isFalling(tail.slice(1).map(({ change, failed }) => (isDraining ? -change : change + failed))),
     text: `the backlog of ${resource.group} (${resource.name}) ${state}`,
   };
+}
+
+function isAmplifiedIn(windows: readonly Outcomes[], usual: number): boolean {
+  const most = AMPLIFIED * usual;
+  return windows.some(({ operations }) => operations > most + SIGNIFICANT * Math.sqrt(most));
 }
 
 function halvesOf<T>(values: readonly T[]): readonly (readonly T[])[] {
@@ -253,7 +286,7 @@ const timeText = (time: Duration): string => trimZeros(formatDuration(time, 2));
 export function aftermathText({ outcome, within, why }: Aftermath): string {
   if (outcome === 'recovers') return `it recovers within ${timeText(within)}`;
   if (outcome === 'drains') return `the backlog drains in about ${timeText(within)}`;
-  return `${timeText(within)} later, ${why}`;
+  return within === 0 ? why! : `${timeText(within)} later, ${why}`;
 }
 
 /** A backlog that drains passes, however long it takes. */

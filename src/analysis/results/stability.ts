@@ -32,6 +32,7 @@ const trial = record('One trigger, and what followed it.', {
     'Whether the system returned to its earlier state, had a backlog that was still draining, or stayed down without any improvement.',
     ['recovers', 'drains', 'collapses', 'unknown'],
   ),
+  runs: count('The number of seeds that were tried. A narrow escape is repeated with other seeds.'),
   within_s: number(
     'The time from the end of the trigger to the recovery. It is extrapolated for a backlog that drains. For other outcomes, it is the time that the run covers.',
   ),
@@ -79,8 +80,10 @@ export const stability = record(
     trials: list('The triggers that were tested, up to the first collapse.', trial),
     untested: count('The number of further triggers that apply.'),
     shed: record('For a vulnerable design, how far the load must fall to end the collapse.', {
-      load: numberOrNull('The highest load at which the collapse ended, or null if it ended at none.'),
-      persists: number('The lowest load above it at which the collapse did not end.'),
+      load: numberOrNull(
+        'The highest load at which the collapse ended in six of six runs, or null if there is none.',
+      ),
+      persists: number('The lowest load above it at which the collapse did not always end.'),
       replay,
     }).exactOptional(),
     ...adviceFields,

@@ -7,12 +7,13 @@ import { type Aftermath, aftermathOf } from '../../analysis/check/collapse.js';
 import { formatDuration, formatRatio, trimZeros } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { roundedUp } from '../../kernel/samples.js';
+import { listed } from '../../kernel/text.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { loadOf } from '../run/load.js';
 import { periodOf, type Trial, withTrial } from './trial.js';
-import { type Design, isResized, slowestTimerOf } from './triggers.js';
+import { type Design, isResized, maximaOf, slowestTimerOf } from './triggers.js';
 
 /** What the examination needs from a run. */
 export interface TrialRun {
@@ -25,12 +26,16 @@ export interface Examined extends Aftermath {
   readonly trial: Trial;
   readonly scenario: Scenario;
   readonly metrics: Metrics;
+  /** The number of seeds that were tried, if there were several. */
+  readonly runs?: number;
 }
 
 /** Yields scenarios, and receives their runs. The caller decides where they run. */
 export type Examination<T = Examined> = Generator<Scenario, T, TrialRun>;
 
 const LONGER = 4;
+/** The sizes of the trigger in the repeats of a narrow escape, as multiples of its first size. */
+const REPEATS = [1, 1, 1, 2, 2];
 /** The share of the load that is too small to sustain a collapse. */
 const IDLE = 1 / 20;
 /** A timer lengthens a trial only up to this many operations after the trigger. */
@@ -57,23 +62,73 @@ export function patienceOf(design: Design): Duration {
 }
 
 /**
- * Runs a trial, and longer ones if necessary. A collapse is confirmed, unless its backlog has run away.
+ * Runs a trial. If the system escapes narrowly, chance may have helped, so the trial is repeated with other seeds.
  *
  * @param affordable the most operations that may follow the trigger in a trial that only settles an unknown outcome
  */
 export function* examine(design: Design, first: Trial, affordable = OPERATIONS_MAX.usual): Examination {
-  let found = yield* observe(design, first);
-  for (
-    let isLonger = false;
-    !hasSurvived(found) && !found.isRunaway && !(isLonger && found.outcome === 'collapses');
-    isLonger = true
-  ) {
-    const after = Math.max(LONGER * found.trial.after, patienceOf(design));
+  const found = yield* settle(design, first, affordable);
+  if (!hasSurvived(found) || !isNarrow(design, found)) return found;
+  const repeats = repeatsOf(design, first);
+  let { stayedDown } = found;
+  for (const [i, trial] of repeats.entries()) {
+    const again = yield* settle(design, trial, affordable, stayedDown !== undefined);
+    if (!hasSurvived(again)) return { ...again, runs: i + 2, why: again.why + sizesText(trial) };
+    stayedDown ??= again.stayedDown;
+  }
+  const runs = repeats.length + 1;
+  if (stayedDown === undefined) return { ...found, runs };
+  return {
+    ...stayedDown,
+    runs,
+    outcome: 'unknown',
+    why: `${stayedDown.why}, but longer runs with other seeds recovered`,
+  };
+}
+
+/** Whether a loop was at work after the trigger. Kills for lack of memory form a loop that adds no work. */
+const isNarrow = ({ scenario }: Design, { stayedDown, isAmplified, lingers }: Settled): boolean =>
+  stayedDown !== undefined ||
+  isAmplified === true ||
+  (lingers === true && scenario.nodes.some(({ runtime }) => runtime?.memory !== undefined));
+
+/** New nodes have empty queues, which can end a collapse. So some repeats leave the autoscalers no room. */
+function repeatsOf(design: Design, first: Trial): readonly Trial[] {
+  const counts = maximaOf(design);
+  return REPEATS.map((factor, i) => ({
+    ...first,
+    size: factor * first.size,
+    after: factor * first.after,
+    repeat: (first.repeat ?? 0) + i + 1,
+    ...(counts.size > 0 && i % 2 === 0 && { counts }),
+  }));
+}
+
+const sizesText = ({ counts }: Trial): string =>
+  counts === undefined
+    ? ''
+    : ` (with ${listed(Array.from(counts, ([group, count]) => `${group} at its maximum of ${count}`))})`;
+
+interface Settled extends Examined {
+  /** A shorter run that stayed down for much longer than this run needed to recover. */
+  readonly stayedDown?: Examined | undefined;
+}
+
+/** Runs a trial, and longer ones if necessary. A collapse is confirmed, unless its backlog has run away. */
+function* settle(design: Design, first: Trial, affordable: number, startsLong = false): Examination<Settled> {
+  const longer = ({ after }: Trial) => Math.max(LONGER * after, patienceOf(design));
+  let found = yield* observe(design, startsLong ? { ...first, after: longer(first) } : first);
+  let down: Examined | undefined;
+  while (!hasSurvived(found) && !found.isRunaway) {
+    const [after, isLonger] = [longer(found.trial), found.trial.after > first.after];
     const isTooLong =
       (design.rate * after) / SECOND > affordable || (isLonger && after > LONGER * LONGER * first.after);
-    if (found.outcome === 'unknown' && isTooLong) return found;
+    if (found.outcome === 'collapses' ? isLonger : isTooLong) break;
+    if (found.outcome === 'collapses') down = found;
     found = yield* observe(design, { ...first, after });
   }
+  if (found.outcome === 'recovers' && down !== undefined && found.within < down.within / 2)
+    return { ...found, stayedDown: down };
   if (found.outcome !== 'collapses') return found;
   const doubt = pendingTimer(design, found) ?? (yield* lostState(design, found));
   return doubt === undefined ? found : { ...found, outcome: 'unknown', why: `${found.why}, but ${doubt}` };

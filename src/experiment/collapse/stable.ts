@@ -5,8 +5,9 @@ import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { triggerText } from '../../analysis/results/stability.js';
-import { greatest } from '../../kernel/collect.js';
+import { greatest, put } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { loadOf } from '../run/load.js';
 import { type SimulateOptions, simulate } from '../run/simulate.js';
 import { metricsOfRun } from '../run/summary.js';
@@ -20,21 +21,35 @@ import {
 } from './examine.js';
 import { type Design, trialOf, triggersOf } from './triggers.js';
 
-/** `metrics` are those of the scenario's own run. `events` counts the events of all trials. */
+interface Tested {
+  readonly evaluation: Evaluation;
+  /** The events of all trials. */
+  readonly events: number;
+}
+
+/** The trials choose their own seeds, so all runs of a scenario share them, and their number does not change the verdict. */
+const remembered = new WeakMap<Scenario, Map<number, Tested>>();
+
+/** `metrics` are those of the scenario's own run. They give the rate if the file does not state it. */
 export function runTrials(
   { scenario, models }: Omit<Design, 'rate'>,
   metrics: Metrics,
   options: SimulateOptions,
-) {
+): Tested {
   const load = loadOf(scenario);
-  const examination = examineAll({
-    scenario,
-    models,
-    rate: Math.max(rateIn(metrics), load?.unit === '1/s' ? load.stated : 0),
-  });
+  const isStated = load?.unit === '1/s' && load.groups.length === scenario.clients.length;
+  const rate = isStated ? load.stated : Number(rateIn(metrics).toPrecision(1));
+  const byRate = remembered.get(scenario) ?? new Map<number, Tested>();
+  remembered.set(scenario, byRate);
+  return byRate.get(rate) ?? put(byRate, rate, simulateAll({ scenario, models, rate }, options));
+}
+
+function simulateAll(design: Design, options: SimulateOptions): Tested {
+  const examination = examineAll(design);
   let [step, events] = [examination.next(), 0];
   while (!step.done) {
-    const { record } = simulate(step.value, models, { ...options, isShown: false });
+    const { seed } = step.value;
+    const { record } = simulate(step.value, design.models, { ...options, seed, isShown: false });
     events += record.events;
     step = examination.next({ metrics: metricsOfRun(step.value, record), stopped: record.stopped });
   }

@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Fault, faultText, isPermanent } from '../../sim/faults/index.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { isActive, loadOf, rateOf } from '../run/load.js';
+import { seedAt } from '../run/seeds.js';
 
 export interface Trial {
   readonly trigger: Trigger;
@@ -17,6 +18,10 @@ export interface Trial {
   readonly after: Duration;
   /** If it is set, the load falls to this share some time after the trigger, and `after` counts from then. */
   readonly shedTo?: number;
+  /** The number of a further seed. */
+  readonly repeat?: number;
+  /** Node counts to begin with, in place of those in the file. */
+  readonly counts?: ReadonlyMap<string, number>;
 }
 
 /** The load of a spike, as a multiple of the usual load. */
@@ -34,7 +39,7 @@ export function periodOf({ warmUp }: Scenario, { size, after, shedTo }: Trial): 
 
 /** The result is an ordinary scenario, which expects `no-collapse`. */
 export function withTrial(design: Scenario, trial: Trial): Scenario {
-  const { trigger, size, after, shedTo } = trial;
+  const { trigger, size, after, shedTo, repeat = 0, counts } = trial;
   const { began, over } = periodOf(design, trial);
   const steady = withSteadyLoad(design, over + after);
   const scaled = loadOf(steady)?.groups ?? [];
@@ -44,6 +49,8 @@ export function withTrial(design: Scenario, trial: Trial): Scenario {
   ];
   return {
     ...steady,
+    seed: seedAt(design.seed, repeat),
+    nodes: steady.nodes.map((group) => ({ ...group, count: counts?.get(group.name) ?? group.count })),
     clients: steady.clients.flatMap((group) =>
       scaled.includes(group) ? withChanges(group, changes) : group,
     ),

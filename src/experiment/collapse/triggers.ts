@@ -8,7 +8,7 @@ import { mean } from '../../language/distributions/index.js';
 import type { ParamSpec } from '../../model/params.js';
 import type { Policy } from '../../model/policy.js';
 import { pullersOf, reachedFrom } from '../../scenario/called-groups.js';
-import { resizerOf } from '../../scenario/resized.js';
+import { resizedBy, resizerOf } from '../../scenario/resized.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { LoadedScenario } from '../../scenario/source.js';
 import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
@@ -59,10 +59,10 @@ const AFTER = 4;
 /** A trial takes about this many times the operations of its trigger's duration, apart from the warm-up. */
 export const TRIAL_COST = 7;
 
-/** A trigger starts no retries unless it outlasts their timeout. Timeouts above a minute are ignored. */
+/** A trigger starts no retries unless it outlasts their timeout. Timeouts above five minutes are ignored. */
 export function shortestSizeOf(scenario: Scenario): Duration {
   const timeouts = policiesIn(scenario).flatMap(({ attempts, timeout }) =>
-    attempts > 1 && timeout <= MINUTE ? timeout : [],
+    attempts > 1 && timeout <= TIMER_MAX ? timeout : [],
   );
   return roundedUp(Math.ceil(1.5 * Math.max(0, ...timeouts)), 2);
 }
@@ -115,8 +115,16 @@ export function slowestTimerOf({ scenario, models }: Design): Duration {
   return Math.max(0, ...[...ofParams, ...ofPolicies, ...ofNodes].filter((time) => time <= TIMER_MAX));
 }
 
-export const isResized = ({ scenario: { nodes }, models }: Design): boolean =>
-  nodes.some(({ name }) => resizerOf(name, nodes, models) !== undefined);
+/** The largest size of each group that an autoscaler resizes. */
+export const maximaOf = ({ scenario, models }: Omit<Design, 'rate'>): ReadonlyMap<string, number> =>
+  new Map(
+    scenario.nodes.flatMap(({ model, params }) => {
+      const resized = resizedBy(models.get(model), params);
+      return resized !== undefined && resized.max > 1 ? [[resized.group, resized.max] as const] : [];
+    }),
+  );
+
+export const isResized = (design: Omit<Design, 'rate'>): boolean => maximaOf(design).size > 0;
 
 const policiesIn = ({ nodes, clients }: Scenario): readonly Policy[] => [
   ...clients,

@@ -9,7 +9,6 @@ import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { firstKeys } from '../../language/keys/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { printElsewhere } from '../print-elsewhere.js';
 import { unrepeatable } from '../run/determinism/unrepeatable.js';
 import type { Models } from '../run/simulate.js';
 import { type CaseOptions, type CaseOutcome, runCase } from './case.js';
@@ -17,6 +16,7 @@ import { changedSettings, removedGroups } from './changed-settings.js';
 import { controlsOf } from './controls.js';
 import { explicit } from './explicit.js';
 import { type Cases, generateScenario } from './generate.js';
+import { printElsewhere } from './print-elsewhere.js';
 import { type ShrinkOptions, type Shrunk, shrink } from './shrink.js';
 import type { Found } from './tracker.js';
 

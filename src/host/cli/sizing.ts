@@ -9,6 +9,7 @@ import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
 import { type Copies, copiesOf } from '../../scenario/places/stacks.js';
 import { resizerOf } from '../../scenario/resized.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
@@ -28,6 +29,10 @@ export async function requirementsOf(source: ScenarioFile, { set, slo, vary, sur
   return { scenario, ...requiredOf(scenario, { slo, ofLoad, isAlwaysFaulty: surviving !== undefined }) };
 }
 
+/** The SLO of a search whose file states no bound. */
+export const availabilityOf = ({ clients }: Scenario): readonly string[] =>
+  clients.map(({ name }) => `availability(${name}) > 99%`);
+
 /** The settings that all runs of a search share. Throws {@link UsageError}. */
 export async function fixedOf(
   source: ScenarioFile,
@@ -38,7 +43,9 @@ export async function fixedOf(
   const fixed = [...own, ...expecting([...slo, ...expected]), ...addingFaults(source.values(own), surviving)];
   for (const each of (await source.load(fixed)).scenario.expect.slice(0, slo.length))
     if (!isBounded(each))
-      throw new UsageError(`--slo takes a bound such as p99(app) < 200ms, not "${each.text}"`);
+      throw new UsageError(
+        `--slo takes a bound such as p99(app) < 200ms, not "${each.text}"; state other expectations under expect`,
+      );
   return fixed;
 }
 

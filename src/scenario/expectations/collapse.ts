@@ -24,7 +24,7 @@ const expectation = (
       : fail(call, `${name} without an argument`, text, 'it applies to the whole system'),
   groupOf: () => WHOLE_SYSTEM,
   evaluate,
-  summary: 'one run',
+  summary: 'the longest',
   needs: [],
   isPerformance: true,
   allowsBulkCalls: true,
@@ -44,7 +44,7 @@ export const noCollapse = expectation('no-collapse', {
 
 export const stable = expectation('stable', {
   about:
-    'The design is not vulnerable to a metastable failure at the highest load in the file. Each run adds experiments without the file’s temporary faults: a spike to twice the load, an emptied cache, and a stall and a restart of each node group. None may end in a collapse.',
+    'The design is not vulnerable to a metastable failure at the highest load in the file. It makes experiments without the file’s temporary faults: a spike to twice the load, an emptied cache, and a stall and a restart of each node group. None may end in a collapse.',
   evaluate: (_, { stability }) => stability?.() ?? undecided('this command does not inject triggers'),
 });
 

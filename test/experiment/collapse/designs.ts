@@ -16,6 +16,16 @@ clients:
 expect: [ availability(c) > 99% ]
 `;
 
+/** A message that waits in a worker for longer than the visibility timeout is delivered again. */
+export const REDELIVERY = `
+duration: 20s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: worker, prefetch: unlimited, visibilityTimeout: 1s } }
+  worker: { model: service, params: { threads: 1, operations: [ wait 25ms ] } }
+clients:
+  users: { target: jobs, arrivals: poisson(28/s), operations: { publish: 100% } }
+`;
+
 export function scenarioOf(text: string, settings: Settings = {}) {
   const read = parsed(text, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));

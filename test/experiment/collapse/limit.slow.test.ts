@@ -5,7 +5,7 @@ import { limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
 import { designs } from '../../support/designs.js';
 import { effort } from '../../support/effort.js';
-import { RARE_COLLAPSE } from './designs.js';
+import { RARE_COLLAPSE, REDELIVERY } from './designs.js';
 
 vi.stubEnv('FORETELL_NO_ADVICE', undefined);
 
@@ -54,8 +54,33 @@ describe('limit', () => {
   });
 });
 
+test('a run with no-collapse passes if a backlog still drains behind a full prefetch buffer', () => {
+  const spike = 'profile(10s 36/s, 10s 72/s, 30s 72/s, 30s 36/s)';
+  const sets = [
+    'duration=120s',
+    'nodes.jobs.params.prefetch=20',
+    `clients.users.arrivals=${spike}`,
+    'expect=[no-collapse]',
+  ];
+  const { status, output } = runCommand('run', REDELIVERY, ...sets.flatMap((each) => ['--set', each]));
+  expect([status, output]).toEqual([0, expect.stringContaining('the backlog drains in about')]);
+});
+
 describe('the expectation stable', () => {
   const text = RARE_COLLAPSE.replace('expect: [', 'expect: [ stable,');
+
+  test('is enough for size, which rejects one thread although it is only 70 % busy', () => {
+    const args = [
+      '--set',
+      'expect=[stable]',
+      '--set',
+      'duration=1min',
+      '--no-advice',
+      '--vary',
+      'nodes.s.params.threads=1..4',
+    ];
+    expect(sizingResult.parse(runCommand('size', text, ...args).json).answer!.number).toBeGreaterThan(1);
+  });
 
   test('gets a remedy from run', () => {
     const { status, output } = runCommand('run', text, '--runs', '1');
@@ -64,10 +89,21 @@ describe('the expectation stable', () => {
 
   const endless = ['--set', 'nodes.s.params.queueLimit=unlimited', '--no-advice'];
 
-  test('lets size find the number of threads that can serve all 35 attempts a second', () => {
-    const { json } = runCommand('size', text, ...endless, '--vary', 'nodes.s.params.threads=1..8');
-    expect(sizingResult.parse(json).answer!.number).toBe(4);
-  });
+  test.runIf(effort(false, true))(
+    'lets size find the number of threads that can serve all 35 attempts a second',
+    () => {
+      const { json } = runCommand(
+        'size',
+        text,
+        ...endless,
+        '--set',
+        'expect=[stable]',
+        '--vary',
+        'nodes.s.params.threads=1..8',
+      );
+      expect(sizingResult.parse(json).answer!.number).toBe(4);
+    },
+  );
 
   test.runIf(effort(false, true))('lets limit find the load at which every attempt can be served', () => {
     const args = [...endless, '--set', 'nodes.s.params.threads=4', '--precision', '10%'];

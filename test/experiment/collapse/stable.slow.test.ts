@@ -10,7 +10,7 @@ import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
 import { ROOT } from '../../support/repository.js';
 import type { Settings } from '../../support/small-scenario.js';
-import { evaluated, RARE_COLLAPSE } from './designs.js';
+import { evaluated, RARE_COLLAPSE, REDELIVERY } from './designs.js';
 
 const stable = (text: string, settings?: Settings) => evaluated('stable', text, settings);
 
@@ -23,16 +23,6 @@ nodes:
   db: { model: service, params: { kind: store, threads: 1, operations: [ wait 50ms ] } }
 clients:
   users: { target: cache, arrivals: poisson(100/s), operations: { read: 100% }, keys: uniform(100) }
-`;
-
-/** A message that waits in a worker for longer than the visibility timeout is delivered again. */
-const REDELIVERY = `
-duration: 20s
-nodes:
-  jobs: { model: messaging/queue, params: { consumers: worker, prefetch: unlimited, visibilityTimeout: 1s } }
-  worker: { model: service, params: { threads: 1, operations: [ wait 25ms ] } }
-clients:
-  users: { target: jobs, arrivals: poisson(28/s), operations: { publish: 100% } }
 `;
 
 describe.each([
@@ -52,6 +42,73 @@ describe.each([
   test('is not found in the same design without it', () => {
     expect(stable(text, withoutLoop)).toMatchObject({ verdict: 'pass' });
   });
+});
+
+/** A node that restarts gets all the traffic, and its queue fills its memory. Only some seeds lose every node at once. */
+const OUT_OF_MEMORY = `
+duration: 60s
+warmUp: 10s
+nodes:
+  lb: { model: traffic/load-balancer, params: { upstream: api } }
+  api:
+    model: service
+    count: 4
+    resources: { limits: { memory: 512Mi } }
+    runtime: { memory: { base: 200Mi, perRequest: 8Mi } }
+    lifecycle: { start: 20s }
+    params: { cores: 1, operations: [ compute exponential(50ms) ] }
+clients:
+  users: { target: lb, arrivals: poisson(48/s), operations: { write: 100% }, timeout: 5s }
+`;
+
+/** Three nodes serve 50 of the 60 attempts a second. The empty queue of a new node can end a collapse of the others. */
+const AUTOSCALED = `
+duration: 60s
+warmUp: 10s
+nodes:
+  lb: { model: traffic/load-balancer, params: { upstream: api } }
+  api: { model: service, count: 2, lifecycle: { start: 60s }, params: { cores: 1, operations: [ compute exponential(60ms) ] } }
+  hpa: { model: scaling/autoscaler, params: { group: api, min: 2, max: 3, target: 70% } }
+clients:
+  users: { target: lb, arrivals: poisson(20/s), operations: { get: 100% }, timeout: 2s, attempts: 3 }
+`;
+
+const RARE_OPERATION = `
+duration: 60s
+nodes:
+  api:
+    model: service
+    params: { operations: { browse: [ compute 2ms ], pay: [ call psp ] } }
+    calls: { psp: { timeout: 2s, attempts: 4 } }
+  psp: { model: service, params: { threads: 1, queueLimit: 20, operations: [ wait 200ms ] } }
+clients:
+  users: { target: api, arrivals: poisson(50/s), operations: { browse: 94%, pay: 6% }, timeout: 10s }
+`;
+
+const LONG_TIMEOUT = { 'clients.c.timeout': '90s', 'nodes.s.params.queueLimit': '3000' };
+
+test.each([
+  ['that only some seeds show', OUT_OF_MEMORY, {}, 'of the operations of users fail'],
+  ['that a new node could end', AUTOSCALED, {}, 'of the operations of users fail'],
+  ['of 6 in 100 operations', RARE_OPERATION, {}, 'of the pay operations of users fail'],
+  ['that needs a trigger of over a minute', RARE_COLLAPSE, LONG_TIMEOUT, 'for 140 s'],
+])('a collapse %s is found', (_, text, settings, evidence) => {
+  expect(stable(text, settings)).toMatchObject({
+    verdict: 'fail',
+    observed: expect.stringContaining(evidence),
+  });
+});
+
+test.each([
+  [
+    'a bounded queue protects the memory',
+    OUT_OF_MEMORY,
+    { 'nodes.api.params.threads': '1', 'nodes.api.params.queueLimit': '20' },
+  ],
+  ['the autoscaler has room for every attempt', AUTOSCALED, { 'nodes.hpa.params.max': '8' }],
+  ['the rare operation is not retried', RARE_OPERATION, { 'nodes.api.calls.psp.attempts': '1' }],
+])('control: the design is stable if %s', (_, text, settings) => {
+  expect(stable(text, settings)).toMatchObject({ verdict: 'pass' });
 });
 
 test('retries are harmless at a load below the capacity divided by the attempts', () => {

@@ -24,8 +24,11 @@ export function steadinessResultOf(
 }
 
 /** Returns the reasons for failing a scenario with a growing backlog. It fails even if all expectations hold. */
-export function backlogReasons(found: Steadiness, scenario: RunLength, note?: FamilyNote): readonly Reason[] {
-  if (found.kind === 'unclear') return [{ kind: 'unclear backlog', ...unclearTrendOf(found, scenario) }];
+export function backlogReasons(found: Steadiness, scenario: Scenario, note?: FamilyNote): readonly Reason[] {
+  // `no-collapse` judges the trend of every backlog itself, and does not depend on a steady state.
+  const isJudged = scenario.expect.length > 0 && scenario.expect.every(({ kind }) => kind === 'no-collapse');
+  if (found.kind === 'unclear' && !isJudged)
+    return [{ kind: 'unclear backlog', ...unclearTrendOf(found, scenario) }];
   if (found.kind !== 'growing') return [];
   return [
     { kind: 'growing backlog', backlog: growingBacklogOf(found), ...(note && { explanation: note.text }) },

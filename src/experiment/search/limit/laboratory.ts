@@ -75,7 +75,8 @@ export function createLaboratory(limit: AtLimit, load: number, stated: number, r
         };
         const collect = () => collectFinished(({ summary }) => summary);
         const [summary] =
-          (await runVariant(point, { seeds: [seed], isPart: true, collect }, runner))?.values ?? [];
+          (await runVariant(point, { seeds: [step.value.seed], isPart: true, collect }, runner))?.values ??
+          [];
         if (summary === undefined) return undefined;
         step = examination.next(summary);
       }

@@ -65,10 +65,11 @@ function* bisect(design: Design, trigger: Trigger): Examination<Bracket> {
   const largest = yield* examine(design, trialAt(SIZES.largest * usual));
   if (largest.outcome !== 'collapses') return hasSurvived(largest) ? { survived: largest } : {};
   const bracket: Bracket = { down: largest };
+  const { counts } = largest.trial;
   let [low, high] = [SIZES.smallest * usual, largest.trial.size];
   while (high > SIZES.precision * low) {
     const size = roundedDown(Math.ceil(Math.sqrt(low * high)), 2);
-    const first = yield* observe(design, trialAt(size));
+    const first = yield* observe(design, { ...trialAt(size), ...(counts && { counts }) });
     const found = first.outcome === 'unknown' ? yield* examine(design, first.trial) : first;
     if (found.outcome === 'collapses') [bracket.down, high] = [found, size];
     else low = size;

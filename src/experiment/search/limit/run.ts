@@ -14,9 +14,11 @@ import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../../scenario/settings.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
 import { accepts, ifMistake, sweepOf } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { isListener } from '../../../sim/workload/client-group.js';
+import { isResized } from '../../collapse/triggers.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
@@ -62,7 +64,8 @@ const IDLE = 0.05;
  */
 export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
   const { source } = search;
-  const { scenario } = await source.load(search.fixed);
+  const base = await source.load(search.fixed);
+  const { scenario } = base;
   const load = loadOf(scenario);
   const axis = search.axis ?? defaultAxis(source.file, scenario, load);
   const ofLoad = search.axis === undefined && load !== undefined;
@@ -90,7 +93,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     notes: [
       ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),
-      ...(ofLoad ? loadNotes(scenario, load!) : sessionNotes(scenario, axis.parameter.path)),
+      ...(ofLoad ? loadNotes(base, load!) : sessionNotes(scenario, axis.parameter.path)),
     ],
     load: load === undefined ? null : { unit: load.unit, stated: load.stated, held: null },
     ...(ofLoad && sessions > 0 && { sessions }),
@@ -185,7 +188,7 @@ function dailyLoadOf({ clients }: Scenario, load: Load | undefined): LimitResult
   return { mean: rounded(all.reduce((sum, { mean }) => sum + mean, 0)), peak: rounded(peak) };
 }
 
-function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
+function loadNotes({ scenario, models }: LoadedScenario, { groups }: Load): readonly string[] {
   const names = (of: Scenario['clients']) => of.map(({ name }) => name).join(', ');
   const connected = scenario.clients.find(({ sessions }) => sessions !== undefined);
   const others = scenario.clients.filter((group) => !groups.includes(group) && !isListener(group));
@@ -196,7 +199,7 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
       'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
     connected !== undefined &&
       `The number of sessions is not scaled. To find its limit, use --vary clients.${connected.name}.sessions`,
-    scenario.nodes.some(({ lifecycle }) => lifecycle) &&
+    isResized({ scenario, models }) &&
       'Groups that change size begin every run at their initial count. If they must still grow after the warm-up, that period counts towards the SLO',
   ].filter((note) => note !== false);
 }

@@ -1,21 +1,28 @@
 /** Tests whether a design is vulnerable to a metastable failure at a load, and how far the load must fall to end one. */
 
+import type { Advised } from '../../../analysis/results/advice.js';
 import type { Stability, TrialResult } from '../../../analysis/results/stability.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
-import { type Examined, examine, hasSurvived, observe, patienceOf } from '../../collapse/examine.js';
+import {
+  type Examination,
+  type Examined,
+  examine,
+  hasSurvived,
+  observe,
+  patienceOf,
+} from '../../collapse/examine.js';
 import { periodOf, type Trial } from '../../collapse/trial.js';
 import { type Design, shortestSizeOf, TRIAL_COST, trialOf, triggersOf } from '../../collapse/triggers.js';
 import { goodputOf } from '../../evaluate/goodput.js';
 import type { Laboratory } from './laboratory.js';
-import { loopOf } from './loop.js';
 import { marginOf } from './margin.js';
 import { meanTimesOf } from './mean-time.js';
 
 export interface StabilityRequest {
-  /** Whether to search for the loop that sustains a collapse, and for its remedies. */
-  readonly advice?: boolean;
+  /** Searches for the loop that sustains a collapse, and for its remedies, which must also survive the other trials. */
+  readonly loopOf?: (lab: Laboratory, trial: Trial, others: readonly Trial[]) => Promise<Advised | undefined>;
   readonly margin?: boolean;
   readonly meanTime?: boolean;
 }
@@ -25,6 +32,8 @@ const BUDGET = { runs: 8, min: 36_000, max: 130_000 };
 const TRIGGERS = { min: 2, max: 4, operationsMin: 1500 };
 /** The load that ends a collapse is found to within this share of the tested load. */
 const SHED_PRECISION = 1 / 40;
+/** A load ends a collapse if it does so in this many runs. */
+const SHED_RUNS = 6;
 
 /**
  * Runs the tests at the laboratory's load. If the command is interrupted, the result has the parts that were complete.
@@ -50,13 +59,12 @@ export async function stabilityOf(
   const first = request.margin ? await marginOf(lab, triggers, [lab.load]) : undefined;
   if (!tested.some(isCollapse) && first?.collapse) tested.push(first.collapse);
   const collapse = tested.find(isCollapse);
-  const trial =
-    collapse && trialOf(design, collapse.trial.trigger, TRIGGERS.operationsMin, collapse.trial.size);
+  const trial = collapse && cheapestFor(design, collapse.trial);
   const shed = trial && (await shedOf(lab, design, trial));
   const lower =
     first && collapse && (await marginOf(lab, first.vulnerable, lowerLoads(lab, shed?.load ?? 0)));
   const meanTimes = request.meanTime && (await meanTimesOf(lab, trial));
-  const loop = trial && request.advice && (await loopOf(lab, trial, planned));
+  const loop = trial && (await request.loopOf?.(lab, trial, planned));
   return {
     load: lab.load,
     trials: tested.map((each) => resultOf(each, design.scenario.expect, lab)),
@@ -67,6 +75,10 @@ export async function stabilityOf(
     ...(meanTimes && { meanTimes }),
   };
 }
+
+/** A collapse that only a repeat has shown depends on chance, so only that same trial reproduces it. */
+const cheapestFor = (design: Design, found: Trial): Trial =>
+  found.repeat === undefined ? trialOf(design, found.trigger, TRIGGERS.operationsMin, found.size) : found;
 
 /** Divides the budget among the first triggers. `spare` is the number of operations that remain for each. */
 function planOf(design: Design, triggers: ReturnType<typeof triggersOf>) {
@@ -94,13 +106,23 @@ async function shedOf(lab: Laboratory, design: Design, trial: Trial): Promise<St
   while (high - low > SHED_PRECISION * lab.load) {
     const load = lab.rounded((low + high) / 2);
     if (load <= low || load >= high) break;
-    const found = await lab.run(design, observe(design, { ...trial, after, shedTo: load / lab.load }));
+    const found = await lab.run(design, worstOfRepeats(design, { ...trial, after, shedTo: load / lab.load }));
     if (found === undefined) return undefined;
     if (hasSurvived(found)) low = load;
     else high = load;
     if (hasSurvived(found) || low === 0) shown = found;
   }
   return shown && { load: low || null, persists: high, replay: lab.keep('shed', shown) };
+}
+
+/** Just above the load that always ends a collapse, some runs recover by chance. */
+function* worstOfRepeats(design: Design, trial: Trial): Examination {
+  const first = yield* observe(design, trial);
+  for (let i = 1; i < SHED_RUNS && hasSurvived(first); i++) {
+    const again = yield* observe(design, { ...trial, repeat: (trial.repeat ?? 0) + i });
+    if (!hasSurvived(again)) return again;
+  }
+  return first;
 }
 
 /** The loads of the map below the tested one: three above the load that ends a collapse, and that of the file. */
@@ -110,7 +132,7 @@ function lowerLoads(lab: Laboratory, shed: number): readonly number[] {
 }
 
 function resultOf(found: Examined, slo: readonly Expectation[], lab: Laboratory): TrialResult {
-  const { trial, outcome, within, why = null, metrics, scenario } = found;
+  const { trial, outcome, within, why = null, metrics, scenario, runs = 1 } = found;
   const stepS = metrics.step / SECOND;
   const windows = goodputOf(metrics, slo).map(({ offered, succeeded, good }, i) => ({
     time_s: i * stepS,
@@ -122,6 +144,7 @@ function resultOf(found: Examined, slo: readonly Expectation[], lab: Laboratory)
     ...trial.trigger,
     size_s: trial.size / SECOND,
     outcome,
+    runs,
     within_s: within / SECOND,
     why,
     replay: lab.keep('', found),

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
-import { printElsewhere } from '../../../experiment/print-elsewhere.js';
+import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import { runLimit } from '../../../experiment/search/limit/run.js';
 import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
+import { loopOf } from '../../../experiment/sustaining-loop.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { modelPathFrom } from '../../files/model-files.js';
 import { tryFolder } from '../../files/read-write.js';
@@ -15,10 +16,14 @@ import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
-import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { availabilityOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
-export interface LimitOptions extends SearchOptions, StabilityRequest, OutputOptions, RunnerOptions {}
+export interface LimitOptions
+  extends SearchOptions,
+    Omit<StabilityRequest, 'loopOf'>,
+    OutputOptions,
+    RunnerOptions {}
 
 const NO_SLO =
   'The file states no SLO, so a load counts as sustainable if 99 % of the requests succeed and no backlog grows; specify an SLO with --slo';
@@ -30,13 +35,13 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   if (vary === undefined && options.goal === 'smallest')
     throw new UsageError('--goal smallest needs --vary; without it, limit finds the largest load');
   const { scenario, slo: stated, expected, unevaluated } = await requirementsOf(source, options);
-  const slo = stated.length > 0 ? stated : scenario.clients.map(({ name }) => `availability(${name}) > 99%`);
+  const slo = stated.length > 0 ? stated : availabilityOf(scenario);
   const notes = stated.length > 0 ? [] : [NO_SLO];
   if (slo.length === 0)
     throw new UsageError(
       `${file} has no clients and no bound under expect; use --vary to name the value to change, and --slo to state the requirement`,
     );
-  const request = { ...options, slo, unevaluated };
+  const request = { ...options, slo, unevaluated, ...(options.advice && { loopOf }) };
   const losses = await lossesOf(source, request, expected, scenario);
   const { fixed } = losses[0]!;
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);

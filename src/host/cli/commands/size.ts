@@ -6,13 +6,14 @@ import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
 import { runSizing } from '../../../experiment/search/size/run.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
-import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { availabilityOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
 export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions, RunnerOptions {
@@ -24,7 +25,8 @@ export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions,
 export async function size(file: string, { vary: varied = [], ...others }: SizeOptions): Promise<number> {
   const options = { ...others, vary: subjectOf(varied, others.pods) };
   const source = openScenario(file);
-  const { scenario, slo, expected, unevaluated } = await requirementsOf(source, options);
+  const { scenario, slo: stated, expected, unevaluated } = await requirementsOf(source, options);
+  const slo = stated.length === 0 && scenario.expect.some(isOfCollapse) ? availabilityOf(scenario) : stated;
   if (slo.length === 0)
     throw new UsageError(
       `${file} has no bound under expect that can serve as an SLO; specify an SLO, as in --slo "p99(app) < 200ms"`,

@@ -1,11 +1,11 @@
 /** Prints a derived scenario as a file for another folder, such as that of a result. */
 
-import type { AnyModel } from '../model/model.js';
-import { printScenario } from '../scenario/print.js';
-import { defaultSettings } from '../scenario/read/params.js';
-import type { NodeGroup, Scenario } from '../scenario/scenario.js';
-import type { Models } from '../scenario/source.js';
-import { changedParams } from './hunt/candidates/measure.js';
+import type { AnyModel } from '../../model/model.js';
+import { printScenario } from '../../scenario/print.js';
+import { defaultSettings } from '../../scenario/read/params.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../../scenario/source.js';
+import { changedParams } from './candidates/measure.js';
 
 /** `modelPath` makes the path of a module of the user relative to the new file. */
 export function printElsewhere(

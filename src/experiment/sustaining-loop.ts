@@ -1,15 +1,15 @@
 /** Names the loop that sustains a collapse, and its remedies, by the search that `foretell run` uses after a failure. */
 
-import type { Advised } from '../../../analysis/results/advice.js';
-import type { Setting } from '../../../scenario/settings.js';
-import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
-import { examine } from '../../collapse/examine.js';
-import { type Trial, withTrial } from '../../collapse/trial.js';
-import { shortestSizeOf } from '../../collapse/triggers.js';
-import { withAdvice } from '../../explain/interventions/advise.js';
-import { breaksLoop } from '../../explain/interventions/candidate.js';
-import { runScenario } from '../../run-scenario.js';
-import type { Laboratory } from './laboratory.js';
+import type { Advised } from '../analysis/results/advice.js';
+import type { Setting } from '../scenario/settings.js';
+import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
+import { examine } from './collapse/examine.js';
+import { type Trial, withTrial } from './collapse/trial.js';
+import { shortestSizeOf } from './collapse/triggers.js';
+import { withAdvice } from './explain/interventions/advise.js';
+import { breaksLoop } from './explain/interventions/candidate.js';
+import { runScenario } from './run-scenario.js';
+import type { Laboratory } from './search/limit/laboratory.js';
 
 /** A longer timeout must not pass merely because the trigger no longer outlasts it. */
 function outlasting(trial: Trial, { scenario }: Pick<LoadedScenario, 'scenario'>): Trial {
