@@ -16,12 +16,14 @@ import { type Evaluation, evaluation } from './evaluation.js';
 
 export interface Aftermath {
   readonly outcome: 'recovers' | 'drains' | 'collapses' | 'unknown';
-  /** The time from the end of the trigger to the recovery. It is extrapolated for `drains`, and else the time observed, or 0 if the run is unsuitable. */
+  /** The time from the end of the trigger to the recovery. It is extrapolated for `drains`, and else the time observed. */
   readonly within: Duration;
   /** The evidence, unless the system recovers. */
   readonly why: string | undefined;
   /** For a collapse, whether a queue grows or overflows. */
   readonly isOverloaded?: boolean;
+  /** Whether most operations failed even before the trigger. */
+  readonly wasDown?: boolean;
   /** Whether a backlog is many times all the work that entered the system, so that a longer run could exhaust the memory. */
   readonly isRunaway?: boolean;
   /** Whether a long queue received more than its usual work, and whether operations failed, well after the trigger. */
@@ -68,8 +70,8 @@ export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): After
       end: after.slice(-Math.ceil(after.length / 3)),
     };
   };
-  const { groups, problem, sent } = clientsIn(metrics, split);
-  if (problem !== undefined) return { ...undecided(problem), within: 0 };
+  const { groups, problem, wasDown, sent } = clientsIn(metrics, split);
+  if (problem !== undefined) return { ...undecided(problem), wasDown };
   const queues = resourcesIn(metrics).flatMap((each) => (each.isMemory ? [] : queueOf(each, metrics, split)));
   const timeOf = (windows: number) => Math.round((first + windows) * step - over);
   const standing = queues.filter(({ endsNormal }) => !endsNormal);
@@ -176,13 +178,18 @@ function clientsIn(metrics: Metrics, split: Split) {
     };
   });
   const operations = (part: 'before' | 'end') => sumOf(all, (each) => operationsIn(each[part]));
-  const problem =
-    pooled > 1 / 2
-      ? `${formatRatio(pooled)} of the operations failed even before the disturbance`
-      : operations('before') > 0 && operations('end') < OPERATIONS_MIN
-        ? `only ${formatCount(operations('end'), 'operation')} ran near the end`
-        : undefined;
-  return { groups, problem, sent: sumOf(all, ({ before, after }) => operationsIn([...before, ...after])) };
+  const wasDown = pooled > 1 / 2;
+  const problem = wasDown
+    ? `${formatRatio(pooled)} of the operations failed even before the disturbance`
+    : operations('before') > 0 && operations('end') < OPERATIONS_MIN
+      ? `only ${formatCount(operations('end'), 'operation')} ran near the end`
+      : undefined;
+  return {
+    groups,
+    problem,
+    wasDown,
+    sent: sumOf(all, ({ before, after }) => operationsIn([...before, ...after])),
+  };
 }
 
 interface Queue extends Signal {
@@ -283,10 +290,10 @@ function isFalling(values: readonly number[]): boolean {
 const timeText = (time: Duration): string => trimZeros(formatDuration(time, 2));
 
 /** States an aftermath as a clause, such as `it recovers within 20 s`. */
-export function aftermathText({ outcome, within, why }: Aftermath): string {
+export function aftermathText({ outcome, within, why, wasDown }: Aftermath): string {
   if (outcome === 'recovers') return `it recovers within ${timeText(within)}`;
   if (outcome === 'drains') return `the backlog drains in about ${timeText(within)}`;
-  return within === 0 ? why! : `${timeText(within)} later, ${why}`;
+  return wasDown ? why! : `${timeText(within)} later, ${why}`;
 }
 
 /** A backlog that drains passes, however long it takes. */

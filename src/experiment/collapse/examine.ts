@@ -119,13 +119,18 @@ function* settle(design: Design, first: Trial, affordable: number, startsLong = 
   const longer = ({ after }: Trial) => Math.max(LONGER * after, patienceOf(design));
   let found = yield* observe(design, startsLong ? { ...first, after: longer(first) } : first);
   let down: Examined | undefined;
-  while (!hasSurvived(found) && !found.isRunaway) {
+  while (!hasSurvived(found) && !found.isRunaway && !found.wasDown) {
     const [after, isLonger] = [longer(found.trial), found.trial.after > first.after];
     const isTooLong =
       (design.rate * after) / SECOND > affordable || (isLonger && after > LONGER * LONGER * first.after);
     if (found.outcome === 'collapses' ? isLonger : isTooLong) break;
     if (found.outcome === 'collapses') down = found;
     found = yield* observe(design, { ...first, after });
+    // A longer run may collapse by chance before its trigger, which confirms the shorter run.
+    if (down !== undefined && found.wasDown) {
+      found = down;
+      break;
+    }
   }
   if (found.outcome === 'recovers' && down !== undefined && found.within < down.within / 2)
     return { ...found, stayedDown: down };

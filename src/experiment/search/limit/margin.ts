@@ -19,7 +19,7 @@ const SIZES = { smallest: 1 / 256, largest: 4, precision: 1.25 };
 
 export interface Margin {
   readonly thresholds: readonly Threshold[];
-  /** The triggers that led to a collapse, and the first such run. */
+  /** The triggers that the system was not shown to survive, and the first run that collapsed. */
   readonly vulnerable: readonly Trigger[];
   readonly collapse: Examined | undefined;
 }
@@ -32,6 +32,7 @@ export async function marginOf(
 ): Promise<Margin> {
   const thresholds: Threshold[] = [];
   const collapses: Examined[] = [];
+  const vulnerable = new Set(triggers);
   for (const trigger of triggers)
     for (const load of loads) {
       const design = lab.designAt(load);
@@ -46,11 +47,14 @@ export async function marginOf(
         recovery_s: survived ? survived.within / SECOND : null,
         ...((down ?? survived) && { replay: lab.keep(`at-${load}`, (down ?? survived)!) }),
       });
-      if (down === undefined) break;
-      collapses.push(down);
+      if (down !== undefined) collapses.push(down);
+      else if (survived !== undefined) {
+        vulnerable.delete(trigger);
+        break;
+      }
     }
-  const vulnerable = triggers.filter((trigger) => collapses.some(({ trial }) => trial.trigger === trigger));
-  return { thresholds, vulnerable, collapse: collapses[0] };
+
+  return { thresholds, vulnerable: [...vulnerable], collapse: collapses[0] };
 }
 
 interface Bracket {
@@ -58,11 +62,15 @@ interface Bracket {
   survived?: Examined;
 }
 
-/** The collapse after the largest trigger is confirmed by a longer run. Smaller triggers lead to the same state. */
+/** The first collapse is confirmed by a longer run. Smaller triggers lead to the same state. */
 function* bisect(design: Design, trigger: Trigger): Examination<Bracket> {
   const usual = trialOf(design, trigger, TRIGGER_OPERATIONS).size;
   const trialAt = (size: number) => trialOf(design, trigger, TRIGGER_OPERATIONS, size);
-  const largest = yield* examine(design, trialAt(SIZES.largest * usual));
+  let largest = yield* examine(design, trialAt(usual));
+  if (hasSurvived(largest) && usual > 0) {
+    const longer = yield* examine(design, trialAt(SIZES.largest * usual));
+    if (longer.outcome !== 'unknown') largest = longer;
+  }
   if (largest.outcome !== 'collapses') return hasSurvived(largest) ? { survived: largest } : {};
   const bracket: Bracket = { down: largest };
   const { counts } = largest.trial;

@@ -128,7 +128,8 @@ function* worstOfRepeats(design: Design, trial: Trial): Examination {
 /** The loads of the map below the tested one: three above the load that ends a collapse, and that of the file. */
 function lowerLoads(lab: Laboratory, shed: number): readonly number[] {
   const even = [0.1, 0.4, 0.7].map((share) => lab.rounded(shed + share * (lab.load - shed)));
-  return [...new Set([...even, lab.stated])].filter((load) => load < lab.load).sort((a, b) => b - a);
+  const distinct = even.filter((load) => Math.abs(load - lab.stated) > 0.1 * (lab.load - shed));
+  return [...new Set([...distinct, lab.stated])].filter((load) => load < lab.load).sort((a, b) => b - a);
 }
 
 function resultOf(found: Examined, slo: readonly Expectation[], lab: Laboratory): TrialResult {
