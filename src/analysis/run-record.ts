@@ -115,6 +115,8 @@ export interface DeploymentRecord {
   readonly meanUp: number;
   /** The number of instances that were created during the run. */
   readonly created: number;
+  /** Whether any of the sizes changed after the warm-up. */
+  readonly hasChanged: boolean;
   /** Present if the group has versions. */
   readonly usage?: readonly VersionUsage[];
 }

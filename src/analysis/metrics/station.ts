@@ -237,7 +237,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
     target.group === source.group && target.resource === source.resource,
     'only metrics of the same resource are merged',
   );
-  if (source.changesSize && source.time > 0) {
+  if ((source.changesSize || target.changesSize) && source.time > 0) {
     const share = source.time / (target.time + source.time);
     if (source.servers < Infinity) target.servers += share * (source.servers - target.servers);
     target.nodes += share * (source.nodes - target.nodes);

@@ -3,7 +3,10 @@
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { PlannedChange } from '../../analysis/results/steadiness.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { hostsNodes } from '../../model/control-plane.js';
+import { modelOf } from '../../scenario/model-of.js';
+import { resizedBy } from '../../scenario/resized.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import { varies } from '../../scenario/time-of-day.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
@@ -23,13 +26,19 @@ export interface Period {
 
 /** Describes how the scenario deliberately changes its load or system. Returns `undefined` if nothing changes. */
 export function changeOf(scenario: Scenario): Change | undefined {
+  return changeWith(
+    scenario,
+    scenario.nodes.filter((group) => mayChange(group, scenario)),
+  );
+}
+
+/** Like {@link changeOf}, if the deployments that change are known. */
+export function changeWith(scenario: Scenario, changing: readonly NodeGroup[]): Change | undefined {
   const { faults, clients, duration } = scenario;
   const changes = [
     ...faults.map((fault): Change => ({ why: { kind: 'faults' }, last: lastOfFault(fault, duration) })),
     ...clients.flatMap((group) => changesOfClients(group, scenario)),
-    ...scenario.nodes.flatMap((group): Change | [] =>
-      group.lifecycle ? { why: changeOfDeployment(group, scenario), last: 0 } : [],
-    ),
+    ...changing.map((group): Change => ({ why: changeOfDeployment(group, scenario), last: 0 })),
     // Work that timers start arrives in bursts, so the formulas for random arrivals do not apply.
     ...(clients.length === 0 && scenario.nodes.some(hasSteps)
       ? [{ why: { kind: 'own work' }, last: 0 } as const]
@@ -39,22 +48,34 @@ export function changeOf(scenario: Scenario): Change | undefined {
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };
 }
 
+/** A `lifecycle` alone only says how nodes restart. A model outside the families may resize any group that it names. */
+function mayChange(group: NodeGroup, scenario: Scenario): boolean {
+  const { name, lifecycle } = group;
+  if (lifecycle === undefined) return false;
+  if (lifecycle.machines !== undefined || hostsNodes.of(modelOf(scenario, group)) !== undefined) return true;
+  return scenario.nodes.some((each) => {
+    const model = modelOf(scenario, each);
+    return model === undefined ? refersTo(each, name) : resizedBy(model, each.params)?.group === name;
+  });
+}
+
+const refersTo = ({ params }: NodeGroup, group: string): boolean =>
+  Object.values(params).some(
+    (value) => typeof value === 'object' && 'nodes' in value && value.nodes.includes(group),
+  );
+
 /** A pool keeps its size unless a model refers to it. The speed of its nodes still depends on their neighbours. */
 function changeOfDeployment(
-  { name, lifecycle }: Scenario['nodes'][number],
+  { name, lifecycle }: NodeGroup,
   { nodes }: Scenario,
 ): PlannedChange {
   const pool = lifecycle?.machines ?? name;
-  const namesPool = ({ params }: Scenario['nodes'][number]) =>
-    Object.values(params).some(
-      (value) => typeof value === 'object' && 'nodes' in value && value.nodes.includes(pool),
-    );
-  return nodes.some((each) => each.lifecycle?.machines === pool) && !nodes.some(namesPool)
+  return nodes.some((each) => each.lifecycle?.machines === pool) && !nodes.some((each) => refersTo(each, pool))
     ? { kind: 'shared machines', group: pool }
     : { kind: 'group size', group: pool };
 }
 
-const hasSteps = ({ params }: Scenario['nodes'][number]): boolean =>
+const hasSteps = ({ params }: NodeGroup): boolean =>
   Object.values(params).some((value) => typeof value === 'object' && 'steps' in value);
 
 /** Backlogs are examined only after this share of a run, because every queue grows while it fills from empty. */

@@ -25,6 +25,7 @@ export class SizeRecorder {
   private peak = 0;
   private readyMin = Infinity;
   private readyMax = 0;
+  private hasChanged = false;
 
   constructor(
     private readonly world: World,
@@ -46,6 +47,8 @@ export class SizeRecorder {
     if (isDuring && sizes.ready !== this.readiness.at(-1)?.ready && this.readiness.length < CHANGES_MAX)
       this.readiness.push({ at: now, ready: sizes.ready });
     if (isDuring) this.peak = Math.max(now <= this.timing.warmUp ? 0 : this.peak, sizes.billed);
+    if (isDuring && now > this.timing.warmUp)
+      this.hasChanged ||= KEYS.some((key) => sizes[key] !== this.sizes[key]);
     this.sizes = sizes;
   }
 
@@ -75,7 +78,7 @@ export class SizeRecorder {
 
   record(group: string, created: number): DeploymentRecord {
     const meanUp = this.meanUp();
-    const { measured, windows, changes, readiness, readyMax, peak } = this;
+    const { measured, windows, changes, readiness, readyMax, peak, hasChanged } = this;
     const readyMin = Math.min(this.readyMin, readyMax);
     const usage = this.usage && { usage: this.usage.record() };
     return {
@@ -88,6 +91,7 @@ export class SizeRecorder {
       readyMax,
       peak,
       created,
+      hasChanged,
       meanUp,
       ...usage,
     };

@@ -4,7 +4,7 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { calmPeriod, changeOf, examinedPeriod, finalPeriods } from '../../run/constant-load.js';
+import { calmPeriod, changeOf, changeWith, examinedPeriod, finalPeriods } from '../../run/constant-load.js';
 import { addBacklogs, type BacklogSums, windowsIn } from './backlog.js';
 import { selectedClasses, trackClasses } from './classes.js';
 import { behindQueues, trackClients } from './clients.js';
@@ -19,6 +19,8 @@ export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, St
     scenario,
     loads,
     change: changeOf(scenario),
+    /** For each deployment, the number of runs in which it changed after the warm-up. */
+    changed: new Map<string, number>(),
     isClosed: clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed'),
     asynchronous: new Map(clients.map((group) => [group.name, behindQueues(scenario, group)])),
     examined: during(examinedPeriod(scenario)),
@@ -41,6 +43,7 @@ export function observeRun(
   const { examined, finals, calm, stations } = observed;
   observed.runs += 1;
   if (deployments.some(isScalingOut)) observed.scalingOut += 1;
+  observeChanges(observed, deployments);
   observed.classes.add(metrics);
   for (const { period, backlogs } of [examined, ...finals, calm])
     if (period) addBacklogs(backlogs, metrics, period);
@@ -49,6 +52,21 @@ export function observeRun(
   for (const [key, station] of metrics.stations)
     addStation(stations.get(key) ?? put(stations, key, createSums(station)), station, metrics, windows);
   observed.clients.add(metrics);
+}
+
+/**
+ * A deployment that could change, but in most runs does not, needs a steady state like a group of fixed size. Versions
+ * always count as a change, because a release can alter the behaviour of nodes without replacing them.
+ */
+function observeChanges(observed: Observed, deployments: readonly DeploymentRecord[]): void {
+  const { scenario, changed, runs } = observed;
+  if (deployments.length === 0) return;
+  for (const { group, hasChanged } of deployments)
+    changed.set(group, (changed.get(group) ?? 0) + Number(hasChanged));
+  const changing = scenario.nodes.filter(
+    ({ name, versions }) => versions !== undefined || 2 * (changed.get(name) ?? 0) >= runs,
+  );
+  observed.change = changeWith(scenario, changing);
 }
 
 export const usedStations = ({ stations }: Observed): readonly StationSums[] =>

@@ -35,7 +35,7 @@ export const deployedIn = ({ nodes }: Scenario, models: Models, world: World): r
     };
   });
 
-/** Replaces the numbers of nodes and servers by their means over time. No node counts as the busiest. */
+/** If the nodes have changed, replaces their number and that of the servers by means over time, and none is the busiest. */
 export function withChangingSize(
   station: StationMetrics,
   audits: readonly StationAudit[],
@@ -47,8 +47,14 @@ export function withChangingSize(
     ({ node, resource }) => resource === station.resource && node.startsWith(`${station.group}/`),
   );
   const each = station.servers / opened.length;
+  const windows = station.windows.map((window, i) => ({
+    ...window,
+    capacity: each * deployment.windows[i]!.up || 0,
+  }));
+  const { hasChanged, meanUp, usage } = deployment;
+  if (!hasChanged && usage === undefined && Math.round(meanUp) === opened.length) return { ...station, windows };
   // A group that never had a node has no load, so any positive capacity gives the right utilisation.
-  const nodes = deployment.meanUp || 1;
+  const nodes = meanUp || 1;
   return {
     ...station,
     changesSize: true,
@@ -57,14 +63,11 @@ export function withChangingSize(
     busiest: station.areas.present / nodes,
     busiestBusy: station.areas.busy / nodes,
     hottest: station.arrivals / nodes,
-    ...(deployment.usage && {
-      versions: deployment.usage.filter(({ resource }) => resource === station.resource),
+    ...(usage && {
+      versions: usage.filter(({ resource }) => resource === station.resource),
     }),
     busiestNodes: new Map(),
     idleNodes: 0,
-    windows: station.windows.map((window, i) => ({
-      ...window,
-      capacity: each * deployment.windows[i]!.up || 0,
-    })),
+    windows,
   };
 }
