@@ -207,21 +207,29 @@ export class Pushes {
     return all.size;
   }
 
-  /** Records the messages that have not reached their receivers by the end of the run. */
+  /**
+   * Records the messages that have not reached their receivers by the end of the run. One that has been on its way for
+   * the whole duration, as at a node that hangs, is missed. A younger one is undecided in both measures.
+   */
   finish(): void {
     const { now } = this.world.kernel;
-    const undecided = ({ group, since }: Push, count: number) =>
+    const { duration } = this.world.measures.timing!;
+    const outstanding = (push: Push, count: number) => {
+      const { group, since, sentAt } = push;
+      if (now - sentAt >= duration) return missed(push, count);
+      group.measures.missed(since, 1, count, true);
       group.measures.delivery(since, now - since, count, true);
+    };
     for (const push of this.published.values()) {
       const { deliveries, unreached } = deliveriesOf(push);
       const audience = unreached + sumOf(deliveries, ({ count }) => count);
       const { sender, sentAt, isGivenUp } = push;
       if (isGivenUp || sender.mode === 'down' || sender.startedAt > sentAt) missed(push, audience);
-      else undecided(push, audience);
+      else outstanding(push, audience);
     }
     for (const push of this.delivering) {
       push.group.measures.missed(push.since, 0, push.delivered);
-      undecided(
+      outstanding(
         push,
         sumOf(push.deliveries, ({ count, isOver }) => (isOver ? 0 : count)),
       );

@@ -23,7 +23,7 @@ interface Measure extends MeasureRecord {
 
 type Listener = (at: Instant, value: number, key: MeasureOptions['key']) => void;
 
-/** Records `count` equal values that belong to the instant `at`. With `isUndecided`, the value is a duration so far. */
+/** Records `count` equal values that belong to the instant `at`. With `isUndecided`, a duration is the time so far. */
 export type NoteMany = (at: Instant, value: number, count: number, isUndecided?: boolean) => void;
 
 export class MeasureRegistry {
@@ -120,11 +120,12 @@ export class MeasureRegistry {
       window.sum += count * metric;
     }
     if (at < warmUp) return;
+    if (isUndecided) measure.undecided ??= [];
+    for (let i = 0; isUndecided && i < count; i++) measure.undecided!.push(value);
+    if (isUndecided && measure.unit !== 'duration') return;
     if (this.listeners !== undefined)
       for (const listener of this.listeners.get(measure) ?? [])
         for (let i = 0; i < count; i++) listener(at, metric, undefined);
-    if (isUndecided) measure.undecided ??= [];
-    for (let i = 0; isUndecided && i < count; i++) measure.undecided!.push(value);
     if (metric === Infinity) {
       measure.unfinished = (measure.unfinished ?? 0) + count;
       return;
