@@ -36,6 +36,8 @@ export function reasonText(reason: Reason): string {
     case 'dormant defect':
     case 'moving sessions':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s`;
+    case 'no receiver':
+      return `${reasonFact(reason)}. A message goes to the sessions that have the key of its request, so check the keys of both client groups`;
     case 'pending':
       return pendingText(reason);
     case 'overcommitted':
@@ -90,6 +92,8 @@ export function reasonFact(reason: Reason): string {
       return reason.phase === 'drain'
         ? `the runs end while nodes of ${reason.group} that are being removed still hold ${formatCount(reason.sessions, 'session')}`
         : `the runs end during the ramp-up of ${reason.group}, with ${formatCount(reason.sessions, 'session')} still to begin`;
+    case 'no receiver':
+      return `no message that the operation ${reason.operation} of ${reason.group} pushed had a receiver among the sessions of ${reason.sessions}`;
     default:
       return reasonText(reason);
   }

@@ -64,6 +64,7 @@ export function briefReason(
   if (main.kind === 'crash loop') return 'runs end while the back-off grows';
   if (main.kind === 'dormant defect') return 'runs end before a defect begins';
   if (main.kind === 'moving sessions') return `runs end during the ${main.phase}`;
+  if (main.kind === 'no receiver') return 'pushes reach no session';
   if (main.kind === 'never due') return `${main.job} never runs`;
   if (main.kind === 'resizing') return 'runs end before the size settles';
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';

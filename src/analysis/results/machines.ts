@@ -1,4 +1,4 @@
-/** The ways in which the nodes of a run do not fit on their machines, or have not reached their lasting state by its end. */
+/** The ways in which the nodes of a run do not fit on their machines, or in which the run does not show their lasting state. */
 import { count, number, oneOf, type TypeOf, text, worded } from './definition.js';
 
 export const pending = worded('pending', 'Initial nodes found no machine during the whole run.', {
@@ -52,6 +52,12 @@ export const moving = worded(
   },
 );
 
+export const noReceiver = worded('no receiver', 'No message that an operation pushed had a session to go to.', {
+  group: text('The node group that pushes.'),
+  operation: text('The operation.'),
+  sessions: text('The client group.'),
+});
+
 export type Misfit = TypeOf<
-  typeof pending | typeof overcommitted | typeof resizing | typeof dormant | typeof moving
+  typeof pending | typeof overcommitted | typeof resizing | typeof dormant | typeof moving | typeof noReceiver
 >;

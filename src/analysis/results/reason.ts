@@ -14,7 +14,7 @@ import {
   worded,
 } from './definition.js';
 import { expectation } from './expectation.js';
-import { dormant, moving, overcommitted, pending, resizing } from './machines.js';
+import { dormant, moving, noReceiver, overcommitted, pending, resizing } from './machines.js';
 import { crashLoopFields, leakFields } from './pods.js';
 import { growingBacklog, unclearTrend } from './steadiness.js';
 
@@ -58,6 +58,7 @@ export const reason = z
     resizing,
     dormant,
     moving,
+    noReceiver,
     pending,
     overcommitted,
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {

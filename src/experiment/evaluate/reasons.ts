@@ -72,6 +72,7 @@ export function outcomeOf(
         ...resizingIn(scenario, ended),
         ...dormantIn(ended),
         ...movingIn(ended),
+        ...unaddressedIn(ended),
       ]
     : [];
   const all = [...failing, ...unknown, ...unsettled];
@@ -156,6 +157,14 @@ function dormantIn(runs: readonly RunFacts[]): Reason[] {
   return [...groupedBy(defects, ({ group }) => group).values()]
     .filter((all) => all.length === runs.length)
     .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
+}
+
+/** The operations whose pushed messages have had no receiver in any run. */
+function unaddressedIn(runs: readonly RunFacts[]): Reason[] {
+  const pushes = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'no receiver');
+  return [...groupedBy(pushes, (each) => JSON.stringify(each)).values()].flatMap((all) =>
+    all.length === runs.length ? all[0]! : [],
+  );
 }
 
 /** The groups whose sessions still begin or drain at the end of most runs. */

@@ -153,7 +153,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const metrics = stationMetricsOf(stations.metrics(), audits, deployments);
   const histories = mapped(clients, (group) => group.record());
   const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
-  const misfits = [...control.misfits(), ...moving];
+  const misfits = [...control.misfits(), ...moving, ...(sessions?.pushes.unaddressed() ?? [])];
   const record: RunRecord = {
     seed: options.seed,
     digest: kernel.digest.hex(),

@@ -1,10 +1,11 @@
 /**
- * One-way messages to all sessions of a key.
+ * One-way messages to all sessions of a key. Work without the key of a client, such as a scheduled job, addresses all.
  *
  * A message goes to each node that holds some of its receivers, and costs that node one job for all of them. The
  * receivers are counted by route, so no event or object exists for a single session. Every session of the key that had
  * begun when the message was pushed either receives it or misses it.
  */
+import type { Misfit } from '../../analysis/results/machines.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Broadcast, broadcasts } from '../../model/connections.js';
@@ -14,7 +15,7 @@ import type { Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { SessionGroup } from './group.js';
 import type { Route } from './routes.js';
-import { DISCONNECTED } from './table.js';
+import { ABSENT, DISCONNECTED } from './table.js';
 
 /** The interval at which a node that is cut off tries to read the log again. */
 const FETCH_RETRY = SECOND;
@@ -24,7 +25,9 @@ const INSTANTS_MAX = 16;
 interface Push {
   readonly id: number;
   readonly group: SessionGroup;
-  readonly key: number;
+  /** The sessions that it addresses have the numbers from `first` to before `end`. */
+  readonly first: number;
+  readonly end: number;
   /** When the action that caused it began. */
   readonly since: Instant;
   readonly sender: Node;
@@ -53,7 +56,17 @@ interface Delivery {
   isOver: boolean;
 }
 
+/** The messages that one operation of a node group has pushed to one client group. */
+interface Origin {
+  readonly group: string;
+  readonly operation: string;
+  readonly sessions: string;
+  /** Whether any of them has addressed a session that had begun. */
+  hasAudience: boolean;
+}
+
 export class Pushes {
+  private readonly origins = new Map<string, Origin>();
   /** The messages that no broker has passed on yet, by id. */
   private readonly published = new Map<number, Push>();
   /** Those that their senders have given up, by operation. A retry of the operation takes their place. */
@@ -95,12 +108,22 @@ export class Pushes {
     this.fanOut(push, broker, broadcast);
   }
 
-  private create(sender: Node, group: SessionGroup, { id, key }: Request): Push {
+  private create(sender: Node, group: SessionGroup, { id, f, key }: Request): Push {
     const { kernel, lineage } = this.world;
+    const { table } = group;
+    const [first, end] =
+      typeof key === 'number' ? [table.firstOf(key), table.firstOf(key + 1)] : [0, table.count];
+    const name = `${sender.group.name} ${f} ${group.name}`;
+    const origin =
+      this.origins.get(name) ??
+      put(this.origins, name, { group: sender.group.name, operation: f, sessions: group.name, hasAudience: false });
+    for (let session = first; session < end && !origin.hasAudience; session++)
+      origin.hasAudience = table.route[session] !== ABSENT;
     return {
       id: this.nextId++,
       group,
-      key: typeof key === 'number' ? key : -1,
+      first,
+      end,
       since: lineage?.sinceOf(id) ?? kernel.now,
       sender,
       sentAt: kernel.now,
@@ -193,6 +216,13 @@ export class Pushes {
     if (this.awaited?.all.delete(push)) this.awaited.ended();
   }
 
+  /** The operations whose messages have never had a receiver, so that the run does not show what they cost. */
+  unaddressed(): readonly Misfit[] {
+    return [...this.origins.values()].flatMap(({ hasAudience, ...origin }) =>
+      hasAudience ? [] : { kind: 'no receiver' as const, ...origin },
+    );
+  }
+
   crashed(node: Node): void {
     for (const push of this.delivering)
       for (const delivery of push.deliveries)
@@ -246,10 +276,10 @@ function missed({ group: { measures }, since }: Push, count: number): void {
 const operationOf = ({ name }: SessionGroup, { operationSeed }: Request) => `${name} ${operationSeed}`;
 
 /** Divides the sessions of a message's key by node. `unreached` counts those that have begun and have no node. */
-function deliveriesOf({ group: { table, routes }, key }: Push) {
+function deliveriesOf({ group: { table, routes }, first, end }: Push) {
   const used: Route[] = [];
   let unreached = 0;
-  for (let session = table.firstOf(key); session < table.count && table.key[session] === key; session++) {
+  for (let session = first; session < end; session++) {
     const id = table.route[session]!;
     if (id === DISCONNECTED || (id >= 0 && routes.all[id]!.isDead)) unreached++;
     else if (id >= 0 && routes.all[id]!.receivers++ === 0) used.push(routes.all[id]!);
@@ -276,9 +306,9 @@ function deliveriesOf({ group: { table, routes }, key }: Push) {
   return { deliveries, unreached };
 }
 
-function countOn({ group: { table }, key }: Push, { id }: Route): number {
+function countOn({ group: { table }, first, end }: Push, { id }: Route): number {
   let count = 0;
-  for (let session = table.firstOf(key); session < table.count && table.key[session] === key; session++)
+  for (let session = first; session < end; session++)
     if (table.route[session] === id) count++;
   return count;
 }

@@ -26,7 +26,7 @@ export const isPush = (step: Step): step is PushStep => step.kind === 'push';
 export const push: StepKeyword<PushStep> = {
   name: 'push',
   about:
-    'Sends a one-way message to all sessions of a client group that have the key of the request. With `via`, the step calls the operation `publish` of a cache (pub/sub) or a log, which passes the message on to the nodes that hold these sessions. Without it, the node sends to them directly. The step does not wait for the delivery. A session that is not connected misses the message.',
+    'Sends a one-way message to all sessions of a client group that have the key of the request. Work that has no key of a client, such as a scheduled operation and the messages that it publishes, sends to all sessions of the group. With `via`, the step calls the operation `publish` of a cache (pub/sub) or a log, which passes the message on to the nodes that hold these sessions. Without it, the node sends to them directly. The step does not wait for the delivery. A session that is not connected misses the message.',
   example: 'push users via redis',
   inside: false,
   read: ({ text, groups }) => text((args) => readPush(args, groups)),

@@ -56,7 +56,11 @@ export function walkPush(
   at: DemandPosition,
 ): void {
   const { source, group: sender, tally } = at.visit;
-  const audiences = audiencesOf(source.keys, keys, count, source.from.name === name);
+  // Work that a node starts has no key of a client, and so addresses all sessions.
+  const audiences =
+    source.from.model === undefined
+      ? audiencesOf(source.keys, keys, count, source.from.name === name)
+      : [{ size: count, share: 1 }];
   const meanOf = (of: (size: number) => number) => sumOf(audiences, ({ size, share }) => share * of(size));
   const times = at.times * totalOf(at.spread, sender.nodes);
   const later = { ...at, awaited: [] };
