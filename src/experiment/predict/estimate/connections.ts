@@ -17,6 +17,8 @@ export interface Pooled {
   readonly spec: PooledConnection;
   /** The number of pools: one for each pair of a caller and a node that it uses. */
   readonly pools: number;
+  /** The number of nodes that one caller uses. Its `min` connections are divided among them. */
+  readonly nodes: number;
   /** Calls per second, of all operations. It is 0 in the first pass. */
   readonly rate: number;
   /** The mean round trip in ns. */
@@ -76,15 +78,16 @@ const slotsOf = ({ model, params, stated }: Member): number =>
 
 /** Tallies the connections of one call. */
 export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandPosition): Handshakes {
-  const { spec, pools, rate, roundTrip, outcome } = pooled;
+  const { spec, pools, nodes, rate, roundTrip, outcome } = pooled;
+  const min = spec.min / nodes;
   const { group } = server.visit;
   const idle = Math.min(spec.idle, group.stated!.connections?.idle ?? Infinity);
   const busy = (rate * (outcome.time + roundTrip)) / SECOND / spec.streams / pools;
-  const kept = Math.max(spec.min, 1, Math.ceil(busy));
+  const kept = Math.max(min, 1, Math.ceil(busy));
   const perCall = (connections: number, lifetime: number) =>
     rate === 0 ? 0 : (pools * connections * SECOND) / lifetime / rate;
   // A Poisson stream leaves a gap longer than `idle` with this probability.
-  const expired = spec.min > 0 || idle === Infinity ? 0 : exp((-rate * idle) / SECOND / pools);
+  const expired = min >= 1 || idle === Infinity ? 0 : exp((-rate * idle) / SECOND / pools);
   const failed = spec.closeOnError ? (outcome.fails ?? 0) : 0;
   const opens = Math.min(1, expired + failed + perCall(kept, MEAN_AGE * spec.maxAge));
 
@@ -100,10 +103,10 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
   holdConnections(server, inUse, spec.memory, 'by requests');
   if (neverReuses(spec) || server.times === 0) return result;
 
-  const open = Math.max(spec.min, (1 - expired) * kept);
+  const open = Math.max(min, (1 - expired) * kept);
   holdConnections(server, Math.max(0, perCall(open, SECOND) - inUse), spec.memory, 'at any load');
   const inBurst = Math.max(1, Math.ceil(busy)) + BURST * Math.sqrt(busy);
-  if (inBurst <= spec.min) return result;
+  if (inBurst <= min) return result;
 
   const { system } = server;
   const limited = [

@@ -314,10 +314,11 @@ export class System implements Surroundings {
     const usesOne = affinityOf(balance, from.nodes) !== undefined || endOf(spread) === 'primary';
     if (balance.kind === 'sticky' && busiest?.affinity && group.nodes > 1 && times > 0)
       this.ignore('that each connection of a sticky caller chooses a node', group.name, { resources: 'all' });
-    const pools = from.nodes * (usesOne ? 1 : group.nodes);
+    const nodes = usesOne ? 1 : group.nodes;
+    const pools = from.nodes * nodes;
     const rate = this.callRates.get(`${from.name} ${group.name}`) ?? 0;
     const server = positionAt(at, group, { times, spread, busiest });
-    return walkPool({ spec: withCostsAt(group.model, spec), pools, rate, roundTrip, outcome }, at, server);
+    return walkPool({ spec: withCostsAt(group.model, spec), pools, nodes, rate, roundTrip, outcome }, at, server);
   }
 
   replicate({ bytes, responseBytes }: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void {
