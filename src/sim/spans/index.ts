@@ -111,8 +111,9 @@ export class Spans implements Observer {
     faults,
     endedAt,
     meters,
+    measures,
     pods = [],
-  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters' | 'pods'>): Followed {
+  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters' | 'measures' | 'pods'>): Followed {
     const { scenario, ledger, world, sample } = this;
     this.calls.close();
     this.requests.close();
@@ -156,7 +157,8 @@ export class Spans implements Observer {
       })),
     };
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
-    const records = { edges, groups, clients, meters, pods, awaited, step: windowStep(scenario.duration) };
+    const sessions = measures.filter(({ group }) => scenario.clients.some(({ name }) => name === group));
+    const records = { edges, groups, clients, meters, pods, sessions, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
     const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
     const windowed = { duration: scenario.duration, step: records.step };

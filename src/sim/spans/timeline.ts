@@ -5,6 +5,7 @@ import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import { OF_CLIENTS } from '../../analysis/results/event-kinds.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { TimelineEvent } from '../../analysis/results/system.js';
+import type { MeasureRecord } from '../../analysis/run-record.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
@@ -13,6 +14,7 @@ import { type Period, type Series, WINDOWS } from './series.js';
 import { type Backlog, backlogsOf, joinInputs } from './timeline/backlogs.js';
 import { Detector, SHARE_MIN } from './timeline/detector.js';
 import { contentionOf, rejectionsOf } from './timeline/full-meters.js';
+import { sessionSymptoms } from './timeline/sessions.js';
 import {
   clientSymptoms,
   edgeSymptoms,
@@ -37,7 +39,9 @@ interface Records {
   readonly clients: readonly ClientRecord[];
   readonly meters: readonly ResourceMetrics[];
   readonly pods: readonly PodUse[];
-  /** The length of the windows of meters. */
+  /** The measures of the client groups that have sessions. */
+  readonly sessions: readonly MeasureRecord[];
+  /** The length of the windows of meters and measures. */
   readonly step: Duration;
   /** The groups and edges on the critical paths of clients. */
   readonly awaited: ReadonlySet<string>;
@@ -71,6 +75,7 @@ export function timelineOf(
   }
   symptoms.push(...meterSymptoms(records, symptoms, triggers, period));
   symptoms.push(...clients.flatMap((client) => clientSymptoms(client, detector)));
+  if (triggers.length > 0) symptoms.push(...sessionSymptoms(records.sessions, records.step, triggers[0]!.from));
   const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
   const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
   const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
