@@ -127,7 +127,8 @@ const ratesOf = ({ offered_per_s, completed_per_s, isAwaited }: BacklogResult): 
 const capitalised = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
 
 /** Describes a saturated resource, for example `all of its 96 threads are busy`. */
-function busy({ resource, servers = Infinity }: BacklogResult): string {
+function busy({ resource, servers = Infinity, isThrottled }: GrowingBacklog): string {
+  if (isThrottled) return 'it uses all of its CPU limit';
   const one = resource.replace(/s$/, '');
   // The number of servers is a mean if the group changes size.
   if (one !== resource && !Number.isInteger(servers)) return `all of its ${resource} are busy`;

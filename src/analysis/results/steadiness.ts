@@ -35,6 +35,7 @@ const backlog = record('The work that waits for a resource, on all nodes of a gr
 export const growingBacklog = record('A backlog that grows.', {
   ...backlog.shape,
   allBusy: flag('Whether all servers are busy.'),
+  isThrottled: flag('Set for cores if a CPU limit allows less than they could do.').exactOptional(),
   shortMachines: text(
     'For cores, the machines on which they run, if threads wait for the CPU of these.',
   ).exactOptional(),

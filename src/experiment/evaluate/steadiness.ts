@@ -12,6 +12,7 @@ import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { dailyIn, totalRate, varies } from '../../scenario/time-of-day.js';
+import { CPU_LIMIT } from '../../sim/pods/resources.js';
 import { changeOf } from '../run/constant-load.js';
 import { isExempt } from '../run/key-classes.js';
 import { roomOf } from './batch-fed.js';
@@ -255,7 +256,9 @@ function neededSpans(
   }));
   const needs = [...ofRequests, ...ofMessages].map(({ group, resource, servers, correlation, queues }) => {
     const of = { correlation, queues, runs, warmUp };
-    return { start: startSpan(of), steady: steadySpan(of), slowest: { group, resource, servers } };
+    const { isThrottled } = observed.stations.get(stationKey(group, resource)) ?? {};
+    const slowest = { group, resource: isThrottled ? CPU_LIMIT : resource, servers };
+    return { start: startSpan(of), steady: steadySpan(of), slowest };
   });
   for (const sums of examined.backlogs.values()) {
     const share = sums.beyondRate / Math.max(1, sums.completed);

@@ -163,7 +163,7 @@ function shortMachinesOf({ scenario, examined }: Observed, { group, name }: Back
 function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Backlog {
   const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
   if (station === undefined) return backlog;
-  const { servers, isHeld, queueLimit } = station;
+  const { servers, isHeld, isThrottled, queueLimit } = station;
   const isAwaited = observed.scenario.clients.some(({ name }) =>
     awaitedStations(observed, name).includes(station),
   );
@@ -171,6 +171,7 @@ function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Bac
     ...backlog,
     servers,
     allBusy: isBusy(station),
+    ...(isThrottled && { isThrottled }),
     ...shortMachinesOf(observed, sums),
     ...(isHeld === false && { isAwaited }),
     // Jobs that retry a full queue pile up outside it, so the limit matters only while the queue has room.

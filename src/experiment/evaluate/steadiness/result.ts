@@ -41,6 +41,7 @@ export const noteOnBacklog = (found: Steadiness, notes: readonly FamilyNote[]): 
 export const growingBacklogOf = (found: Extract<Steadiness, { kind: 'growing' }>): GrowingBacklog => ({
   ...backlogResultOf(found),
   allBusy: found.allBusy,
+  ...(found.isThrottled && { isThrottled: true }),
   ...(found.shortMachines && { shortMachines: found.shortMachines }),
   isAtPeak: found.isAtPeak,
   isCertain: found.certain,

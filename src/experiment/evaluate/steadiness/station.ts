@@ -41,6 +41,8 @@ export interface Saturation extends Pick<StationMetrics, 'group' | 'resource'> {
 /** Sums over all runs of a station. */
 export interface StationSums
   extends Pick<StationMetrics, 'group' | 'resource' | 'servers' | 'nodes' | 'isHeld' | 'queueLimit'> {
+  /** For cores: whether a CPU limit allows less than they could do. */
+  isThrottled: boolean;
   time: Duration;
   busy: number;
   /** The value that `busy` would have if every node were as busy as the busiest. */
@@ -93,6 +95,7 @@ export function createSums({
     isHeld,
     queueLimit,
     ...counts,
+    isThrottled: false,
     busiest: 0,
     slowest: new Map(),
     lateBusy: 0,
@@ -114,6 +117,7 @@ export function addStation(
   const limit = station.resource === CORES ? meters.get(stationKey(station.group, CPU_LIMIT)) : undefined;
   const scale =
     limit && station.servers < Infinity ? Math.max(1, station.servers / nodes / limit.capacity) : 1;
+  sums.isThrottled ||= scale > 1;
   sums.busy += scale * station.areas.busy;
   sums.busiest += scale * imbalanceOf(station) * station.areas.busy;
   sums.present += station.areas.present;

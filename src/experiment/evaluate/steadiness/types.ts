@@ -49,6 +49,8 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly keyClass?: string | undefined;
   /** Whether all servers of all nodes are busy. */
   readonly allBusy: boolean;
+  /** For cores, whether a CPU limit allows less than they could do. */
+  readonly isThrottled?: true;
   /** For cores, the machines on which they run, if threads wait for the CPU of these. */
   readonly shortMachines?: string;
   /** Set for one of several independent resources of a node: whether any client waits for it. */

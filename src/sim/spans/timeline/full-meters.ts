@@ -3,6 +3,7 @@ import { formatCount, formatRate, formatRatio } from '../../../analysis/format.j
 import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
+import { SLOTS } from '../../world/listener.js';
 import { type Period, ratio } from '../series.js';
 import { type Backlog, rangesAbove, resourcePhrase } from './backlogs.js';
 
@@ -17,6 +18,8 @@ export function rejectionsOf(resource: ResourceMetrics, step: Duration, end: Ins
   const { capacity, isRate, waiting, rejected } = resource;
   if (capacity === Infinity || waiting > 0 || rejected === 0) return [];
   const windows = resource.windows.slice(0, Math.ceil(end / step));
+  // A request may try to connect many times or not at all, so this share says nothing about requests.
+  const items = resource.name === SLOTS ? 'attempts to connect' : 'requests';
   const shareIn = (some: typeof windows) => {
     const offered = sumOf(some, (each) => each.offered ?? 0);
     return ratio(offered - sumOf(some, (each) => each.completed ?? 0), offered);
@@ -29,7 +32,7 @@ export function rejectionsOf(resource: ResourceMetrics, step: Duration, end: Ins
     return {
       from: first * step,
       to: last === windows.length - 1 ? Infinity : (last + 1) * step,
-      text: `The limit of ${isRate ? formatRate(capacity) : formatCount(capacity)} for ${resourcePhrase(resource)} is reached, and ${share} of the requests are rejected there.`,
+      text: `The limit of ${isRate ? formatRate(capacity) : formatCount(capacity)} for ${resourcePhrase(resource)} is reached, and ${share} of the ${items} are rejected there.`,
     };
   });
 }
