@@ -57,13 +57,16 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   const margin = result.nextCheaper ?? overBudget ?? (answer === null ? sorted.at(-1) : undefined);
   const isListed =
     margin !== undefined && near.some(({ text }) => text === margin.text) && isTabulated(margin, result);
+  const ofMargin = margin === undefined || isListed ? [] : [remark('Margin', marginText(margin, result))];
+  // The overview shows only the first findings, and without an answer the reason matters most.
   const findings = [
+    ...(answer === null ? ofMargin : []),
     ...(result.requirements ? [remark('SLO', result.requirements.join('; '))] : []),
     ...(pods?.memory ? [remark('Memory', capital(pods.memory))] : []),
     ...(pods?.prices ? [remark('Prices', capital(pods.prices))] : []),
     remark('Search', searchText(result)),
     ...(pods ? [remark('Range', pods.range)] : []),
-    ...(margin === undefined || isListed ? [] : [remark('Margin', marginText(margin, result))]),
+    ...(answer === null ? [] : ofMargin),
     ...(traffic === undefined ? [] : [remark('Traffic', traffic)]),
   ];
   const overview = {

@@ -20,6 +20,7 @@ import { isBounded, isCorrectness, isStatistical } from '../../../scenario/expec
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
+import { isListener } from '../../../sim/workload/client-group.js';
 import { drainWarnings, placementWarnings } from '../../evaluate/connections.js';
 import {
   createEvaluator,
@@ -99,6 +100,7 @@ export interface SizeEvaluator extends Collector {
 /** A safety property, or the trend of a nearly saturated queue, gets this many runs even if the bounds are clear. */
 const THOROUGH_RUNS = 5;
 const NEARLY_SATURATED = 0.9;
+const NO_LOAD = { kind: 'check', explanation: 'no operation arrived in the measured time' } as const;
 
 export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOptions): SizeEvaluator {
   const { expect } = scenario;
@@ -149,13 +151,13 @@ function evaluationOf(
   const { runs, lost, merged, steadiness } = evaluator;
   const goodput = goodputOf(merged, []);
   const offered = totalOf(goodput, 'offered');
-  // A load so light that no operation arrived says nothing about the design.
-  const isEmpty = runs.length === 0 || (scenario.clients.length > 0 && offered === 0);
+  // A load so light that no operation arrived says nothing about the design. Sessions that only listen never send any.
+  const isEmpty = runs.length === 0 || (!scenario.clients.every(isListener) && offered === 0);
   const all = evaluator
     .expectations()
     .map(
       (each): ExpectationResult =>
-        isEmpty && each.checked === 0 ? { ...each, verdict: 'inconclusive' } : each,
+        isEmpty && each.checked === 0 ? { ...each, verdict: 'inconclusive', reason: NO_LOAD } : each,
     );
   const own = all.filter((_, i) => deciding.includes(scenario.expect[i]!));
   const bounds = own.filter(hasMetric);
