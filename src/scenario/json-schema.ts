@@ -415,7 +415,8 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
     },
     lifecycle: {
       ...section(fields.lifecycle),
-      description: 'How nodes start and stop in a group that changes size, or that has `runtime.memory`. An orchestrator then lists the ready nodes, so callers and balancers stop using a crashed node after `discovery`, even without health checks.',
+      description:
+        'How nodes start and stop in a group that changes size, or that has `runtime.memory`. An orchestrator then lists the ready nodes, so callers and balancers stop using a crashed node after `discovery`, even without health checks.',
     },
     price: {
       ...section(priceFields),

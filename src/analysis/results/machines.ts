@@ -52,11 +52,15 @@ export const moving = worded(
   },
 );
 
-export const noReceiver = worded('no receiver', 'No message that an operation pushed had a session to go to.', {
-  group: text('The node group that pushes.'),
-  operation: text('The operation.'),
-  sessions: text('The client group.'),
-});
+export const noReceiver = worded(
+  'no receiver',
+  'No message that an operation pushed had a session to go to.',
+  {
+    group: text('The node group that pushes.'),
+    operation: text('The operation.'),
+    sessions: text('The client group.'),
+  },
+);
 
 export type Misfit = TypeOf<
   typeof pending | typeof overcommitted | typeof resizing | typeof dormant | typeof moving | typeof noReceiver

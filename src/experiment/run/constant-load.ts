@@ -65,12 +65,10 @@ const refersTo = ({ params }: NodeGroup, group: string): boolean =>
   );
 
 /** A pool keeps its size unless a model refers to it. The speed of its nodes still depends on their neighbours. */
-function changeOfDeployment(
-  { name, lifecycle }: NodeGroup,
-  { nodes }: Scenario,
-): PlannedChange {
+function changeOfDeployment({ name, lifecycle }: NodeGroup, { nodes }: Scenario): PlannedChange {
   const pool = lifecycle?.machines ?? name;
-  return nodes.some((each) => each.lifecycle?.machines === pool) && !nodes.some((each) => refersTo(each, pool))
+  return nodes.some((each) => each.lifecycle?.machines === pool) &&
+    !nodes.some((each) => refersTo(each, pool))
     ? { kind: 'shared machines', group: pool }
     : { kind: 'group size', group: pool };
 }

@@ -116,7 +116,12 @@ export class Pushes {
     const name = `${sender.group.name} ${f} ${group.name}`;
     const origin =
       this.origins.get(name) ??
-      put(this.origins, name, { group: sender.group.name, operation: f, sessions: group.name, hasAudience: false });
+      put(this.origins, name, {
+        group: sender.group.name,
+        operation: f,
+        sessions: group.name,
+        hasAudience: false,
+      });
     for (let session = first; session < end && !origin.hasAudience; session++)
       origin.hasAudience = table.route[session] !== ABSENT;
     return {
@@ -308,8 +313,7 @@ function deliveriesOf({ group: { table, routes }, first, end }: Push) {
 
 function countOn({ group: { table }, first, end }: Push, { id }: Route): number {
   let count = 0;
-  for (let session = first; session < end; session++)
-    if (table.route[session] === id) count++;
+  for (let session = first; session < end; session++) if (table.route[session] === id) count++;
   return count;
 }
 

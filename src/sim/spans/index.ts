@@ -158,7 +158,16 @@ export class Spans implements Observer {
     };
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
     const sessions = measures.filter(({ group }) => scenario.clients.some(({ name }) => name === group));
-    const records = { edges, groups, clients, meters, pods, sessions, awaited, step: windowStep(scenario.duration) };
+    const records = {
+      edges,
+      groups,
+      clients,
+      meters,
+      pods,
+      sessions,
+      awaited,
+      step: windowStep(scenario.duration),
+    };
     const triggers = triggersOf(scenario.clients, faults, end);
     const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
     const windowed = { duration: scenario.duration, step: records.step };

@@ -75,7 +75,8 @@ export function timelineOf(
   }
   symptoms.push(...meterSymptoms(records, symptoms, triggers, period));
   symptoms.push(...clients.flatMap((client) => clientSymptoms(client, detector)));
-  if (triggers.length > 0) symptoms.push(...sessionSymptoms(records.sessions, records.step, triggers[0]!.from));
+  if (triggers.length > 0)
+    symptoms.push(...sessionSymptoms(records.sessions, records.step, triggers[0]!.from));
   const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
   const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
   const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];

@@ -14,7 +14,7 @@ import type { Editable } from './candidate.js';
 import { type Observation, observationOf } from './observation.js';
 
 export interface Bench {
-  /** The scenario with these changes, or `undefined` if the parser rejects them. */
+  /** The scenario with these changes, or `undefined` if the parser rejects them or they contradict each other. */
   load(changes: readonly Setting[]): LoadedScenario | undefined;
   /**
    * Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail.
@@ -35,6 +35,13 @@ export interface Bench {
 /** A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed. */
 const EVENTS = { factor: 10, extra: 200_000 };
 
+/** Whether a preStop has been raised to the end of the grace period, as happens if another change sets that period too. */
+const outlastsGracePeriod = (variant: LoadedScenario, base: LoadedScenario): boolean =>
+  variant.scenario.nodes.some(({ name, lifecycle }) => {
+    const before = base.scenario.nodes.find((each) => each.name === name)?.lifecycle;
+    return before && lifecycle && lifecycle.preStop > before.preStop && lifecycle.preStop >= lifecycle.gracePeriod;
+  });
+
 /** `label` starts the progress line. */
 export function createBench({ source, settings }: Editable, label: string, runner: Runner): Bench {
   const loaded = new Map<string, LoadedScenario | undefined>();
@@ -42,9 +49,10 @@ export function createBench({ source, settings }: Editable, label: string, runne
   const load: Bench['load'] = (changes) => {
     const key = JSON.stringify(changes);
     try {
-      return loaded.has(key)
-        ? loaded.get(key)
-        : put(loaded, key, source.loadAgain([...settings, ...changes]));
+      if (loaded.has(key)) return loaded.get(key);
+      const variant = source.loadAgain([...settings, ...changes]);
+      const isVoid = changes.length > 0 && outlastsGracePeriod(variant, load([])!);
+      return put(loaded, key, isVoid ? undefined : variant);
     } catch (error) {
       return put(loaded, key, ifMistake(undefined)(error));
     }

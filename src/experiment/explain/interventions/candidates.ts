@@ -2,6 +2,7 @@
 
 import type { Factor } from '../../../analysis/results/advice.js';
 import { groupedBy } from '../../../kernel/collect.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { type Change, type ChangeRole, change, type Proposal } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
@@ -23,7 +24,14 @@ import { isListener } from '../../../sim/workload/client-group.js';
 import { loadOf } from '../../run/load.js';
 import type { Candidate, Editable, Intervention } from './candidate.js';
 import { LONGER_DRAIN, SERVER_CHANGES } from './connection-changes.js';
-import { type Changes, changesByKind, LIFECYCLE_CHANGES, MORE_NODES, policyChanges } from './core-changes.js';
+import {
+  type Changes,
+  changesByKind,
+  LIFECYCLE_CHANGES,
+  LONGER_PRE_STOP,
+  MORE_NODES,
+  policyChanges,
+} from './core-changes.js';
 import { ladderOf, type Rung, totalDuration } from './ladder.js';
 import { podCandidates } from './pod-changes.js';
 
@@ -124,12 +132,8 @@ function ofBatches(site: Site, stated: Stated): Candidate[] {
   });
 }
 
-function ofGroup(
-  { name, model, count, lifecycle }: NodeGroup,
-  { nodes }: Scenario,
-  models: Models,
-  stated: Stated,
-): Candidate[] {
+function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: Stated): Candidate[] {
+  const { name, model, count, lifecycle } = group;
   const site = { section: `nodes.${name}`, group: name, byDefault: undefined };
   // Further nodes of a replicated store add less capacity than they add work.
   const isReplicated =
@@ -163,10 +167,40 @@ function ofGroup(
       : ofSite(size, { ...MORE_NODES, ...(givesUp && { givesUp }) }, stated)),
     ...ofSite(disk, change.work(), stated),
     ...(lifecycle ? ofSection(LIFECYCLE_CHANGES, ofLifecycle, stated) : []),
+    ...(lifecycle ? ofSite(ofLifecycle('preStop'), LONGER_PRE_STOP, stated) : []).map((each) =>
+      withGracePeriod(each, group, stated, (preStop) => {
+        const { gracePeriod, preStop: before } = lifecycle!;
+        const drain = group.connections?.drain ?? 0;
+        // A node keeps the time that it had after preStop, unless the old grace period is still enough.
+        return preStop + drain < gracePeriod ? 0 : preStop + Math.max(gracePeriod - before, SECOND);
+      }),
+    ),
   ];
 }
 
-function ofConnections({ name, lifecycle }: NodeGroup, scenario: Scenario, stated: Stated): Candidate[] {
+/** The end of the grace period would cut a longer preStop or drain short, so it is raised to what each step needs. */
+function withGracePeriod(
+  candidate: Candidate,
+  { name, lifecycle }: NodeGroup,
+  stated: Stated,
+  neededFor: (time: Duration) => Duration,
+): Candidate {
+  const path = stated.pathOf(`nodes.${name}.lifecycle.gracePeriod`);
+  const steps = candidate.steps.map((step): Intervention => {
+    const needed = neededFor(totalDuration(step.settings[0]!.value));
+    if (needed <= lifecycle!.gracePeriod) return step;
+    const value = durationNotation(needed);
+    return {
+      ...step,
+      label: `${step.label}, with gracePeriod: ${value}`,
+      settings: [...step.settings, { path, value }],
+    };
+  });
+  return { ...candidate, steps, isOneChange: true };
+}
+
+function ofConnections(group: NodeGroup, scenario: Scenario, stated: Stated): Candidate[] {
+  const { name, lifecycle } = group;
   const siteOf = (key: string): Site => ({
     section: `nodes.${name}`,
     key: `connections.${key}`,
@@ -175,24 +209,10 @@ function ofConnections({ name, lifecycle }: NodeGroup, scenario: Scenario, state
     byDefault: undefined,
   });
   const drains = lifecycle && scenario.clients.some((each) => holdersOf(scenario, each).includes(name));
-  // The end of the grace period would cut a longer drain short.
-  const withGrace = (step: Intervention): Intervention => {
-    const needed = lifecycle!.preStop + totalDuration(step.settings[0]!.value);
-    if (needed <= lifecycle!.gracePeriod) return step;
-    const grace = {
-      path: stated.pathOf(`nodes.${name}.lifecycle.gracePeriod`),
-      value: durationNotation(needed),
-    };
-    return {
-      ...step,
-      label: `${step.label}, with gracePeriod: ${grace.value}`,
-      settings: [...step.settings, grace],
-    };
-  };
   return [
     ...ofSection(SERVER_CHANGES, siteOf, stated),
-    ...(drains ? ofSite(siteOf('drain'), LONGER_DRAIN, stated) : []).map(
-      (each): Candidate => ({ ...each, steps: each.steps.map(withGrace), isStated: true, isOneChange: true }),
+    ...(drains ? ofSite(siteOf('drain'), LONGER_DRAIN, stated) : []).map((each) =>
+      withGracePeriod({ ...each, isStated: true }, group, stated, (drain) => lifecycle!.preStop + drain),
     ),
   ];
 }

@@ -142,9 +142,10 @@ export const LIFECYCLE_CHANGES: Changes = {
   startCpu: [change.work('cost')],
   warmUpCpu: [change.work('cost')],
   discovery: [change.less('errors', { start: '1s' })],
-  preStop: [change.more('errors', { start: '5s' })],
   gracePeriod: [change.more('errors', { start: '30s' })],
 };
+
+export const LONGER_PRE_STOP = change.more('errors', { start: '5s' });
 
 /** The changes of a parameter whose model declares none at all, such as a user's own model. */
 export function changesByKind(spec: ParamSpec): readonly Change[] {

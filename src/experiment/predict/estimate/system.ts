@@ -318,7 +318,11 @@ export class System implements Surroundings {
     const pools = from.nodes * nodes;
     const rate = this.callRates.get(`${from.name} ${group.name}`) ?? 0;
     const server = positionAt(at, group, { times, spread, busiest });
-    return walkPool({ spec: withCostsAt(group.model, spec), pools, nodes, rate, roundTrip, outcome }, at, server);
+    return walkPool(
+      { spec: withCostsAt(group.model, spec), pools, nodes, rate, roundTrip, outcome },
+      at,
+      server,
+    );
   }
 
   replicate({ bytes, responseBytes }: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void {

@@ -52,7 +52,8 @@ export function withChangingSize(
     capacity: each * deployment.windows[i]!.up || 0,
   }));
   const { hasChanged, meanUp, usage } = deployment;
-  if (!hasChanged && usage === undefined && Math.round(meanUp) === opened.length) return { ...station, windows };
+  if (!hasChanged && usage === undefined && Math.round(meanUp) === opened.length)
+    return { ...station, windows };
   // A group that never had a node has no load, so any positive capacity gives the right utilisation.
   const nodes = meanUp || 1;
   return {

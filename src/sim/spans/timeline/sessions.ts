@@ -8,7 +8,11 @@ import { SHARE_MIN } from './detector.js';
 import type { Symptom } from './symptoms.js';
 
 /** `measures` are those of the client groups. Periods that end before `from`, as during a ramp-up, are left out. */
-export function sessionSymptoms(measures: readonly MeasureRecord[], step: Duration, from: Instant): Symptom[] {
+export function sessionSymptoms(
+  measures: readonly MeasureRecord[],
+  step: Duration,
+  from: Instant,
+): Symptom[] {
   return measures.flatMap(({ group, key, windows = [] }) => {
     if (key !== 'connected' && key !== 'missed') return [];
     // Messages can be rarer than windows, and a window without any is no sign of recovery.
@@ -18,7 +22,9 @@ export function sessionSymptoms(measures: readonly MeasureRecord[], step: Durati
       return key === 'connected' ? 1 - mean : mean;
     };
     const loss =
-      key === 'connected' ? `the sessions of ${group} are disconnected` : `the messages to ${group} are missed`;
+      key === 'connected'
+        ? `the sessions of ${group} are disconnected`
+        : `the messages to ${group} are missed`;
     const shares = known.map((each) => lostIn([each]));
     return rangesAbove(shares, SHARE_MIN)
       .map(
