@@ -86,3 +86,13 @@ test('sessions may fill 70 % of the memory that an idle process leaves', () => {
   const memory = estimated(LISTENERS, settings).resources.find(({ resource }) => resource === 'memory');
   expect(memory?.nodesNeeded).toBe(4);
 });
+
+test('the minimum of a pool is divided among the nodes that it calls', () => {
+  const open = (count: string) =>
+    estimated(POOLS, {
+      'nodes.db': `{ model: service, count: ${count}, connections: { max: 100 }, params: { operations: [wait 1ms] } }`,
+      [POOL]: 'postgres(min=10)',
+    }).resources.find(({ resource }) => resource === 'open connections')!.used;
+  // Each of the two callers keeps 10 connections, but at least one to each node.
+  expect(['1', '2', '20'].map((count) => Math.round(open(count)))).toEqual([20, 20, 40]);
+});

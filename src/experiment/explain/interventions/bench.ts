@@ -39,7 +39,9 @@ const EVENTS = { factor: 10, extra: 200_000 };
 const outlastsGracePeriod = (variant: LoadedScenario, base: LoadedScenario): boolean =>
   variant.scenario.nodes.some(({ name, lifecycle }) => {
     const before = base.scenario.nodes.find((each) => each.name === name)?.lifecycle;
-    return before && lifecycle && lifecycle.preStop > before.preStop && lifecycle.preStop >= lifecycle.gracePeriod;
+    return (
+      before && lifecycle && lifecycle.preStop > before.preStop && lifecycle.preStop >= lifecycle.gracePeriod
+    );
   });
 
 /** `label` starts the progress line. */

@@ -53,7 +53,7 @@ export function withChangingSize(
   }));
   const { hasChanged, meanUp, usage } = deployment;
   if (!hasChanged && usage === undefined && Math.round(meanUp) === opened.length)
-    return { ...station, windows };
+    return { ...station, nodes: opened.length, windows };
   // A group that never had a node has no load, so any positive capacity gives the right utilisation.
   const nodes = meanUp || 1;
   return {

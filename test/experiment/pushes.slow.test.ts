@@ -1,0 +1,148 @@
+/** What runs, estimates and searches report about pushed messages that do not arrive, and about those of scheduled jobs. */
+import { describe, expect, test } from 'vitest';
+import { stepText } from '../../reports/charts/step-text.js';
+import { createExperiment } from '../../src/experiment/experiment.js';
+import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { createSizeEvaluator } from '../../src/experiment/search/size/evaluate.js';
+import { estimated } from '../generator/estimated.js';
+import { measured } from '../sim/sessions/measured.js';
+import { evaluated } from '../support/evaluated.js';
+import { models, type Settings } from '../support/small-scenario.js';
+
+/** A job publishes a message every second, and its consumer pushes it to 100 sessions in 5 rooms. */
+const TICKER = `
+duration: 20.5s
+warmUp: 0s
+nodes:
+  lb: { model: traffic/load-balancer, params: { upstream: gateways, balance: least-connections } }
+  gateways: { model: service, count: 2, params: { cores: 1 } }
+  ticker: { model: service, params: { schedule: { tick: 1s }, operations: { tick: [ publish ticks ] } } }
+  ticks: { model: messaging/queue, params: { consumers: workers } }
+  workers: { model: service, params: { operations: [ push viewers via redis ] } }
+  redis: { model: caching/cache }
+clients:
+  viewers: { target: lb, sessions: 100, keys: uniform(5), connection: websocket(message=1ms) }
+expect: [ mean(viewers.missed) < 10% ]
+`;
+
+const SEEDS = ['1', '2'];
+
+function experimentOf(settings: Settings) {
+  const { scenario } = evaluated(TICKER, settings);
+  const experiment = createExperiment(scenario, models, { seeds: SEEDS, version: 'test', file: 'test.yaml' });
+  for (const seed of SEEDS) experiment.add(runOne(scenario, models, seed));
+  return experiment;
+}
+
+const fault = (action: string) => ({ faults: `[ { at: 10.5s, ${action} } ]` });
+const feed = (keys: string) => ({
+  'nodes.ticker.params': '{ operations: { tick: [ publish ticks ] } }',
+  'clients.feed': `{ target: ticker, arrivals: constant(1/s), operations: { tick: 100% }, keys: ${keys} }`,
+});
+
+describe('a scheduled job', () => {
+  test('pushes to all sessions, and a client only to those of its key', () => {
+    expect(measured(TICKER).measure('delivery').count).toBe(20 * 100);
+    const { operations, measure } = measured(TICKER, feed('uniform(5)'));
+    expect(measure('delivery').count).toBe(operations.length * 20);
+  });
+
+  test('has the same receivers in the estimate', () => {
+    const used = (settings: Settings) =>
+      estimated(TICKER, settings).resources.find(({ group }) => group === 'gateways')!.used;
+    // Each of the two nodes also spends 1 ms to read the message.
+    expect(used({})).toBeCloseTo(0.102, 3);
+    expect(used(feed('uniform(5)'))).toBeCloseTo(0.022, 3);
+  });
+});
+
+test('pushes that never have a receiver make the result inconclusive', () => {
+  const resultWith = (keys: string) =>
+    experimentOf({ ...feed(keys), expect: '[ max(ticks.end-to-end) < 1s ]' }).result();
+  expect(resultWith('own')).toMatchObject({
+    verdict: 'inconclusive',
+    reasons: [{ kind: 'no receiver', group: 'workers', sessions: 'viewers' }],
+  });
+  expect(resultWith('uniform(10)').verdict).toBe('pass');
+});
+
+describe('a message to a node that hangs', () => {
+  const lostIn = (settings: Settings) => {
+    const { measure } = measured(TICKER, settings);
+    const [missed, delivery] = [measure('missed'), measure('delivery')];
+    return [Math.round(missed.mean * missed.count), missed.count, delivery.unfinished, delivery.count];
+  };
+
+  test.each(['websocket', 'websocket(heartbeat=2s, heartbeatTimeout=1s)'])(
+    'is missed in both measures, with %s',
+    (connection) =>
+      expect(lostIn({ ...fault('pause: gateways'), 'clients.viewers.connection': connection })).toEqual([
+        1000, 2000, 1000, 2000,
+      ]),
+  );
+
+  test('is only late if the node resumes, even after the duration', () =>
+    expect(lostIn(fault('for: 15s, pause: gateways'))).toEqual([0, 2000, 0, 2000]));
+});
+
+test('messages that a broker still holds at the end leave a bound on missed messages open', () => {
+  const patient = { 'nodes.workers.calls.redis.timeout': '1h' };
+  const late = { faults: '[ { at: 15.5s, pause: redis } ]', expect: '[ mean(viewers.missed) < 1% ]' };
+  expect(evaluated(TICKER, { ...patient, ...late }).verdicts).toEqual(['inconclusive']);
+  expect(evaluated(TICKER, { ...patient, ...late, faults: '[]' }).verdicts).toEqual(['pass']);
+});
+
+describe('the timeline', () => {
+  const timelineOf = (settings: Settings) =>
+    simulateAndFollow(evaluated(TICKER, settings).scenario, models, { seed: '1' }, 'spans')
+      .system!.timeline.map(({ text }) => text)
+      .join(' ');
+
+  test('counts disconnected sessions and missed messages as effects on clients', () => {
+    const crashed = timelineOf(fault('crash: gateways/1'));
+    expect(crashed).toContain('of the sessions of viewers are disconnected');
+    expect(crashed).not.toContain('The clients are not affected');
+    expect(timelineOf(fault('crash: redis'))).toContain('100 % of the messages to viewers are missed');
+    expect(timelineOf(fault('crash: ticker'))).not.toContain('viewers');
+  });
+
+  test('does not call refused attempts to connect requests', () =>
+    expect(timelineOf({ 'nodes.gateways.connections.max': '20' })).toContain(
+      'of the attempts to connect are rejected',
+    ));
+});
+
+test('with a lifecycle, a balancer stops sending sessions to a crashed node', () => {
+  const pod = { ...fault('crash: gateways/1'), 'nodes.gateways.runtime': '{ memory: { base: 100Mi } }' };
+  const held = (settings: Settings) => measured(TICKER, { ...pod, ...settings }).connections('gateways', 20);
+  expect(held({})).toEqual([0, 50]);
+  expect(held({ 'nodes.gateways.lifecycle': '{ gracePeriod: 30s }' })).toEqual([0, 100]);
+});
+
+describe('a search', () => {
+  function judged(settings: Settings) {
+    const idle = {
+      'nodes.ticker.params.operations.tick': '[ wait 1ms ]',
+      'nodes.gateways.resources': '{ limits: { cpu: 500m } }',
+    };
+    const bound = { expect: '[ utilisation(gateways.cpu-limit) < 70% ]' };
+    const { scenario } = evaluated(TICKER, { ...idle, ...bound, ...settings });
+    const search = createSizeEvaluator(scenario, { seeds: SEEDS, confidence: 0.95, tolerance: 0.05 });
+    for (const seed of SEEDS) search.add(runOne(scenario, models, seed));
+    return search.evaluation();
+  }
+
+  test('does not wait for operations of sessions that only listen', () =>
+    expect(judged({}).verdict).toBe('pass'));
+
+  test('says so if no operation of a client arrived', () => {
+    const { verdict, reasons, bounds } = judged({
+      'clients.rare': '{ target: ticker, arrivals: poisson(0.0001/s), operations: { tick: 100% } }',
+    });
+    expect(verdict).toBe('inconclusive');
+    expect(stepText({ reasons, expectations: bounds, observed: '' })).toBe(
+      'no operation arrived in the measured time',
+    );
+  });
+});
