@@ -100,6 +100,7 @@ describe('over all runs', () => {
     const late = {
       kind: 'fault' as const,
       what: 'the last fault ended',
+      began: of.duration,
       over: of.duration,
       without: () => run!,
     };

@@ -110,15 +110,6 @@ export function busiestOf<S extends MetricSubject>(metrics: Metrics, what: S): S
   return { ...what, station: { resource, statistic } };
 }
 
-/** The p99 latency of all operations of a client group. */
-export const p99Of = (of: string): MetricSubject => ({
-  metric: { kind: 'quantile', quantile: 0.99 },
-  of,
-  operation: undefined,
-  during: 'always',
-  station: undefined,
-});
-
 export function measure(metrics: Metrics, what: MetricSubject): Measure {
   if (what.station !== undefined)
     return ifItExists(

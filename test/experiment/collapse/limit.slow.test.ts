@@ -50,7 +50,7 @@ describe('limit', () => {
     expect(runCommand('run', saved(high!.replay!), '--no-advice').status).toBe(1);
     const { files } = await renderLimit(result);
     for (const region of ['stable', 'vulnerable', 'overloaded'])
-      expect(files.get('charts/margin.svg')!.toLowerCase()).toContain(region);
+      expect(files.get('charts/margin.svg')).toContain(`>${region}<`);
   });
 });
 

@@ -1,10 +1,9 @@
 /** `limit`, `size` and the advice on systems with pools and with sessions. */
 import { describe, expect, test } from 'vitest';
 import { limitFinding } from '../../../reports/charts/limit-text.js';
+import { withTrial } from '../../../src/experiment/collapse/trial.js';
 import { candidatesOf } from '../../../src/experiment/explain/interventions/candidates.js';
 import { hasConstantLoad } from '../../../src/experiment/run/constant-load.js';
-import { loadOf } from '../../../src/experiment/run/load.js';
-import { withPeak } from '../../../src/experiment/search/limit/peak.js';
 import { runLimit } from '../../../src/experiment/search/limit/run.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import { read } from '../../campaigns/agreement/cases.js';
@@ -29,9 +28,13 @@ describe('limit', () => {
     expect(result.bottleneck).toMatchObject([{ group: 'gateways', resource: 'open connections' }]);
   });
 
-  test('an overload keeps all sessions, and adds none', () => {
+  test('a spike keeps all sessions, and adds none', () => {
     const { scenario } = read(CHAT, { 'clients.users.arrivals': 'constant(100/s)' });
-    const { clients, duration } = withPeak(scenario, scenario, loadOf(scenario)!, SECOND);
+    const { clients, duration } = withTrial(scenario, {
+      trigger: { kind: 'spike' },
+      size: SECOND,
+      after: 4 * SECOND,
+    });
     expect(clients).toMatchObject([
       { name: 'users', sessions: { count: 300 }, until: duration },
       { name: 'readers', sessions: { count: 600 }, until: duration, maxOperations: 0 },
