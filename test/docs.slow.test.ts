@@ -210,7 +210,7 @@ function errorIn(line: string): string | undefined {
 function valuesOf(text: string): readonly Settings[] {
   const [path, values] = [text.replace(/=.*/, ''), /=(.*)/.exec(text)?.[1]];
   if (values === undefined) return [{ [path]: '2' }];
-  const steps = parseValues(values.replace(/^(\d+\.\.\d+)$/, '$1:2'));
+  const steps = parseValues(values.replace(/^(\w+\.\.\w+)$/, '$1:2'));
   return steps.ok ? steps.value.map((value) => ({ [path]: value })) : [{ [path]: values }];
 }
 
