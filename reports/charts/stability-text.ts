@@ -90,14 +90,18 @@ export function marginText(result: LimitResult): string | undefined {
   const down = margin.filter((each) => each.load === load && each.size_s !== null);
   const weakest = greatest(down, ({ size_s }) => -size_s!);
   if (weakest !== undefined) return `${at} ${triggerText(weakest)} is enough for a collapse`;
-  const open = margin.filter((each) => each.load >= load && each.size_s === null && each.survived_s === null);
-  const longest = Math.max(
-    0,
-    ...margin.flatMap((each) => (each.size_s === null ? (each.survived_s ?? []) : [])),
+  // A trigger that is survived at a higher load is not tried again. Any other lacks a result, as after an interrupt.
+  const survived = margin.filter(
+    (each) => each.load >= load && each.size_s === null && each.survived_s !== null,
   );
-  const undecided =
-    open.length === 0 ? '' : `; recovery from ${listed(open.map(triggerText), 3, 'or')} is not shown`;
-  return `${at} no trigger${longest > 0 ? ` of up to ${roughTime(longest)}` : ''} led to a collapse${undecided}`;
+  const names = new Set(survived.map(triggerText));
+  const open = [...new Set(margin.map((each) => triggerText({ ...each, size_s: null })))].filter(
+    (name) => !names.has(name),
+  );
+  if (open.length > 0) return `${at} recovery from ${listed(open, 3, 'or')} is not shown`;
+  if (result.stability!.untested > 0) return `${at} not every trigger was tested`;
+  const sizes = survived.flatMap(({ survived_s }) => survived_s || []);
+  return `${at} no trigger${sizes.length > 0 ? ` of up to ${roughTime(Math.min(...sizes))}` : ''} led to a collapse`;
 }
 
 export const triggerName = (trigger: Trigger): string =>

@@ -5,7 +5,7 @@ import type { Setting } from '../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
 import { examine } from './collapse/examine.js';
 import { type Trial, withTrial } from './collapse/trial.js';
-import { shortestSizeOf } from './collapse/triggers.js';
+import { allTrialsOf, shortestSizeOf } from './collapse/triggers.js';
 import { withAdvice } from './explain/interventions/advise.js';
 import { breaksLoop } from './explain/interventions/candidate.js';
 import { runScenario } from './run-scenario.js';
@@ -19,14 +19,9 @@ function outlasting(trial: Trial, { scenario }: Pick<LoadedScenario, 'scenario'>
 
 /**
  * Searches among the changes that break a loop. More capacity would only move the load at which the design is vulnerable.
- *
- * @param others further trials that a remedy must survive
+ * No trigger may make the changed design collapse.
  */
-export async function loopOf(
-  lab: Laboratory,
-  trial: Trial,
-  others: readonly Trial[],
-): Promise<Advised | undefined> {
+export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | undefined> {
   const { runner, load } = lab;
   const settings = lab.settingsAt(load);
   const loadAgain = (all: readonly Setting[]): LoadedScenario => {
@@ -45,8 +40,8 @@ export async function loopOf(
       load,
       Object.entries(set).map(([path, value]) => ({ path, value })),
     );
-    for (const each of others) {
-      const found = await lab.run(design, examine(design, outlasting(each, design), 0));
+    for (const each of allTrialsOf(design)) {
+      const found = await lab.run(design, examine(design, each));
       if (found === undefined || found.outcome === 'collapses') return false;
     }
     return true;

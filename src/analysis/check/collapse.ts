@@ -11,6 +11,7 @@ import { formatCount, formatDuration, formatRatio, trimZeros } from '../format.j
 import { countOf, finiteCountOf } from '../metrics/histogram.js';
 import { type Metrics, windowsOf } from '../metrics/metrics.js';
 import { queueLengthsOf, type ResourceMetrics, resourcesIn } from '../metrics/resource.js';
+import type { MeasureRecord } from '../run-record.js';
 import { mean } from '../stats/interval.js';
 import { type Evaluation, evaluation } from './evaluation.js';
 
@@ -37,6 +38,12 @@ export interface Disturbed {
   readonly over: Instant;
 }
 
+/** What the classification reads of a run. */
+export interface Observed {
+  readonly metrics: Metrics;
+  readonly measures: readonly MeasureRecord[];
+}
+
 /** The fewest time windows after the trigger that show a trend, and the fewest operations in their last third. */
 const [WINDOWS_MIN, OPERATIONS_MIN] = [9, 30];
 /** The number of standard errors from which a trend counts. */
@@ -56,7 +63,8 @@ const AMPLIFIED = 1.3;
 type Split = <T>(windows: readonly T[]) => Record<'before' | 'after' | 'tail' | 'end', readonly T[]>;
 
 /** Classifies one run. If no window precedes the trigger, the system is compared with one without failures and queues. */
-export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): Aftermath {
+export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermath {
+  const { metrics } = run;
   const { step, warmUp, duration } = metrics;
   const [first, last] = [Math.ceil(over / step), Math.floor(duration / step)];
   const undecided = (why: string): Aftermath => ({ outcome: 'unknown', within: duration - over, why });
@@ -70,7 +78,7 @@ export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): After
       end: after.slice(-Math.ceil(after.length / 3)),
     };
   };
-  const { groups, problem, wasDown, sent } = clientsIn(metrics, split);
+  const { groups, problem, wasDown, sent } = clientsIn(run, split);
   if (problem !== undefined) return { ...undecided(problem), wasDown };
   const queues = resourcesIn(metrics).flatMap((each) => (each.isMemory ? [] : queueOf(each, metrics, split)));
   const timeOf = (windows: number) => Math.round((first + windows) * step - over);
@@ -88,12 +96,15 @@ export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): After
       why: undefined,
     };
   const worst = greatest(failing, ({ excess }) => excess);
-  const overloaded = standing.filter(({ trend }) => trend === 'grows' || trend === 'overflows');
+  const overloaded = queues.filter(
+    ({ trend, endsNormal }) =>
+      trend === 'overflows' || (!endsNormal && (trend === 'grows' || trend === 'held')),
+  );
   const slowest = greatest(
     standing.filter(({ trend }) => trend === 'drains'),
     ({ remaining }) => remaining,
   );
-  if (slowest !== undefined && overloaded.length === 0 && !slowest.isEasing)
+  if (slowest !== undefined && overloaded.every(({ endsNormal }) => endsNormal) && !slowest.isEasing)
     return {
       ...signs,
       outcome: 'drains',
@@ -105,13 +116,21 @@ export function aftermathOf(metrics: Metrics, { began, over }: Disturbed): After
   const isDown = (worst?.excess ?? 0) >= DOWN;
   // A long queue that neither grows nor overflows may be draining too slowly to show.
   const isSustained =
-    standing.length === 0
-      ? isDown
-      : overloaded.some(({ trend }) => trend === 'grows' || isDown || groups.length === 0);
+    (isDown && standing.length === 0) ||
+    overloaded.some(
+      ({ trend, lost, endsNormal }) => isDown || (!endsNormal && (trend === 'grows' || lost >= DOWN)),
+    );
   const isImproving = slowest !== undefined || [...overloaded, ...failing].some(({ isEasing }) => isEasing);
   const isRunaway = overloaded.some(({ length, usual }) => length > RUNAWAY * Math.max(sent, usual * last));
   return isRunaway || (isSustained && !isImproving)
-    ? { outcome: 'collapses', within: duration - over, why, isOverloaded: overloaded.length > 0, isRunaway }
+    ? {
+        ...signs,
+        outcome: 'collapses',
+        within: duration - over,
+        why,
+        isOverloaded: overloaded.length > 0,
+        isRunaway,
+      }
     : undecided(why);
 }
 
@@ -120,14 +139,17 @@ interface Signal {
   readonly endsNormal: boolean;
   /** Whether it is normal in this window after the trigger. */
   isNormalAt(window: number): boolean;
+  /** The last window in which most operations failed. */
+  readonly lastOutage?: number;
   /** Whether the failures, or the speed at which the queue changes, are significantly lower late in the run. */
   readonly isEasing: boolean;
   readonly text: string;
 }
 
-/** The recovery is complete in the first window in which everything is normal. Later excursions are not due to the trigger. */
+/** The recovery is complete when everything is first normal after the last outage. Lesser excursions are not due to the trigger. */
 function windowsToRecover(signals: readonly Signal[], windows: number): number {
-  const first = numbersFrom(0, windows).find((i) => signals.every((each) => each.isNormalAt(i)));
+  const from = Math.max(0, ...signals.map(({ lastOutage = 0 }) => lastOutage));
+  const first = numbersFrom(0, windows).find((i) => i >= from && signals.every((each) => each.isNormalAt(i)));
   return Math.max(1, first ?? windows);
 }
 
@@ -141,21 +163,13 @@ const shareOf = (windows: readonly Outcomes[]): number =>
 const operationsIn = (windows: readonly Outcomes[]): number => sumOf(windows, ({ operations }) => operations);
 
 /** `excess` is the share of a group's operations that fail at the end, beyond the share before the trigger. */
-function clientsIn(metrics: Metrics, split: Split) {
-  const outcomesOf = (client: string, operation?: string) => ({
-    name: `the ${operation === undefined ? '' : `${operation} `}operations of ${client}`,
-    ...split(
-      windowsOf(metrics, client, operation).map(({ latency, degraded }) => ({
-        operations: countOf(latency),
-        failed: Math.min(countOf(latency), countOf(latency) - finiteCountOf(latency) + degraded),
-        degraded,
-      })),
-    ),
-  });
-  const all = Array.from(metrics.clients.keys(), (client) => outcomesOf(client));
+function clientsIn({ metrics, measures }: Observed, split: Split) {
+  const all = Array.from(metrics.clients.keys(), (client) => operationsOf(metrics, split, client));
   // A rare operation can be down although nearly all others succeed.
   const parts = [...metrics.clients].flatMap(([client, operations]) =>
-    operations.size > 1 ? Array.from(operations.keys(), (operation) => outcomesOf(client, operation)) : [],
+    operations.size > 1
+      ? Array.from(operations.keys(), (operation) => operationsOf(metrics, split, client, operation))
+      : [],
   );
   // A system may begin to collapse by chance before the trigger, so the better half of that time is the reference.
   const usualOf = (before: readonly Outcomes[]) => Math.min(...halvesOf(before).map(shareOf));
@@ -163,7 +177,8 @@ function clientsIn(metrics: Metrics, split: Split) {
   const groups = [
     ...all.filter(({ end }) => operationsIn(end) > 0),
     ...parts.filter(({ end }) => operationsIn(end) >= OPERATIONS_MIN),
-  ].map(({ name, before, after, tail, end }): Signal & { readonly excess: number } => {
+    ...measures.flatMap((each) => (each.key === 'connected' ? sessionsOf(each, metrics, split) : [])),
+  ].map(({ loss, before, after, tail, end }): Signal & { readonly excess: number } => {
     const usual = operationsIn(before) > 0 ? usualOf(before) : pooled;
     const isNormal = (windows: readonly Outcomes[]) => {
       const noise = SIGNIFICANT * Math.sqrt(Math.max(usual, NOTICEABLE) / operationsIn(windows));
@@ -172,9 +187,10 @@ function clientsIn(metrics: Metrics, split: Split) {
     return {
       endsNormal: isNormal(end),
       isNormalAt: (i) => isNormal(after.slice(i, i + 1)) && isNormal(after.slice(i, i + 3)),
+      lastOutage: after.findLastIndex((window) => !isNormal([window]) && shareOf([window]) > 1 / 2),
       excess: shareOf(end) - usual,
       isEasing: isFalling(tail.map((window) => shareOf([window]))),
-      text: `${formatRatio(shareOf(end))} of ${name} fail${end.some(({ degraded }) => degraded > 0) ? ' or are degraded' : ''}`,
+      text: `${formatRatio(shareOf(end))} of ${loss}`,
     };
   });
   const operations = (part: 'before' | 'end') => sumOf(all, (each) => operationsIn(each[part]));
@@ -192,8 +208,39 @@ function clientsIn(metrics: Metrics, split: Split) {
   };
 }
 
+function operationsOf(metrics: Metrics, split: Split, client: string, operation?: string) {
+  const parts = split(
+    windowsOf(metrics, client, operation).map(({ latency, degraded }) => ({
+      operations: countOf(latency),
+      failed: Math.min(countOf(latency), countOf(latency) - finiteCountOf(latency) + degraded),
+      degraded,
+    })),
+  );
+  const fail = parts.end.some(({ degraded }) => degraded > 0) ? 'fail or are degraded' : 'fail';
+  return {
+    ...parts,
+    loss: `the ${operation === undefined ? '' : `${operation} `}operations of ${client} ${fail}`,
+  };
+}
+
+/** The connected share of a window is exact, so it is weighted like this many operations. */
+const SESSION_WEIGHT = 1000;
+
+function sessionsOf({ group, windows = [] }: MeasureRecord, { step, duration }: Metrics, split: Split) {
+  const outcomes = numbersFrom(0, Math.floor(duration / step)).map((i): Outcomes => {
+    const { count = 0, sum = 0 } = windows[i] ?? {};
+    return count === 0
+      ? { operations: 0, failed: 0 }
+      : { operations: SESSION_WEIGHT, failed: SESSION_WEIGHT * (1 - sum / count) };
+  });
+  return { ...split(outcomes), loss: `the sessions of ${group} are disconnected` };
+}
+
 interface Queue extends Signal {
-  readonly trend: 'grows' | 'overflows' | 'drains' | 'flat';
+  /** A queue is `held` if extra work keeps it at a length that something limits. */
+  readonly trend: 'grows' | 'overflows' | 'held' | 'drains' | 'flat';
+  /** The share of its work that it drops at the end, beyond that before the trigger. */
+  readonly lost: number;
   /** The length in the last window. */
   readonly length: number;
   /** The mean number of arrivals in a window before the trigger. */
@@ -222,28 +269,16 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
     end.some((window) => window.length <= normal) ||
     (back >= 0 && length <= normal + 2 * Math.sqrt(operationsIn(tail)));
   const changes = tail.slice(1).map(({ change }) => change);
-  const least = (NOTICEABLE * operationsIn(tail)) / tail.length;
-  const earlier = before.slice(1).map(({ change }) => change);
-  const isGrowing = isPositive(changes) && mean(changes) > least;
-  const isOld = isGrowing && isPositive(earlier) && mean(earlier) > mean(changes) / 2;
-  const isOverflowing = halvesOf(tail).every((half) => shareOf(half) > 2 * shareOf(before) + NOTICEABLE);
-  const isDraining = isPositive(changes.map((change) => -change));
-  const trend = isOld
-    ? 'flat'
-    : isGrowing
-      ? 'grows'
-      : isDraining
-        ? 'drains'
-        : isOverflowing
-          ? 'overflows'
-          : 'flat';
   const usual = operationsIn(before) / Math.max(1, before.length);
-  const jobs = formatCount(Math.round(length));
+  const { trend, isOld } = trendOf(before, tail, usual);
+  const isDraining = trend === 'drains';
+  const [name, jobs] = [`${resource.group} (${resource.name})`, formatCount(Math.round(length))];
   const state = {
     grows: `has grown to ${jobs}`,
     overflows: `stays at ${jobs} and drops ${formatRatio(shareOf(end))} of its work`,
+    held: `stays near ${jobs}`,
     drains: `has fallen from ${formatCount(Math.round(after[peak]!.length))} to ${jobs}`,
-    flat: isOld ? 'grew even before the disturbance' : `stays near ${jobs}`,
+    flat: isOld ? 'grew even before the disturbance' : `is at ${jobs}, without a clear trend`,
   }[trend];
   return {
     endsNormal,
@@ -251,20 +286,50 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
     trend,
     length,
     usual,
-    isAmplified: isAmplifiedIn(
-      after.slice(1).filter((window) => window.length > normal),
-      usual,
-    ),
+    lost: shareOf(end) - shareOf(before),
+    isAmplified: after
+      .slice(1)
+      .some((window) => (window.length > normal || dropsMore([window], before)) && exceeds(window, usual)),
     remaining: isDraining ? length / -mean(changes) : 0,
     isEasing: isFalling(tail.slice(1).map(({ change, failed }) => (isDraining ? -change : change + failed))),
-    text: `the backlog of ${resource.group} (${resource.name}) ${state}`,
+    text: endsNormal
+      ? `${name} rejects ${formatRatio(shareOf(end))} of its work`
+      : `the backlog of ${name} ${state}`,
   };
 }
 
-function isAmplifiedIn(windows: readonly Outcomes[], usual: number): boolean {
-  const most = AMPLIFIED * usual;
-  return windows.some(({ operations }) => operations > most + SIGNIFICANT * Math.sqrt(most));
+interface QueueWindow extends Outcomes {
+  readonly length: number;
+  readonly change: number;
 }
+
+/** `isOld` says that the queue grew as fast before the trigger. */
+function trendOf(
+  before: readonly QueueWindow[],
+  tail: readonly QueueWindow[],
+  usual: number,
+): { trend: Queue['trend']; isOld?: true } {
+  const [earlier, changes] = [before, tail].map((windows) =>
+    windows.slice(1).map(({ change }) => change),
+  ) as [number[], number[]];
+  if (isPositive(changes) && mean(changes) > (NOTICEABLE * operationsIn(tail)) / tail.length)
+    return isPositive(earlier) && mean(earlier) > mean(changes) / 2
+      ? { trend: 'flat', isOld: true }
+      : { trend: 'grows' };
+  if (isPositive(changes.map((change) => -change))) return { trend: 'drains' };
+  if (halvesOf(tail).every((half) => dropsMore(half, before))) return { trend: 'overflows' };
+  // Without a limit, the length would wander by more than the square root of the arrivals.
+  const lengths = tail.map(({ length }) => length);
+  const isLimited = Math.max(...lengths) - Math.min(...lengths) < Math.sqrt(operationsIn(tail)) / 2;
+  return { trend: isLimited && operationsIn(tail) > AMPLIFIED * usual * tail.length ? 'held' : 'flat' };
+}
+
+const dropsMore = (windows: readonly Outcomes[], before: readonly Outcomes[]): boolean =>
+  shareOf(windows) > 2 * shareOf(before) + NOTICEABLE;
+
+/** Whether a window has significantly more than the amplified usual arrivals. */
+const exceeds = ({ operations }: Outcomes, usual: number): boolean =>
+  operations > AMPLIFIED * usual + SIGNIFICANT * Math.sqrt(AMPLIFIED * usual);
 
 function halvesOf<T>(values: readonly T[]): readonly (readonly T[])[] {
   const middle = Math.floor(values.length / 2);

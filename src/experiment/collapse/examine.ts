@@ -3,7 +3,7 @@
  * because an open breaker, a cold cache or an autoscaler makes a slow recovery look like a collapse at first.
  */
 
-import { type Aftermath, aftermathOf } from '../../analysis/check/collapse.js';
+import { type Aftermath, aftermathOf, type Observed } from '../../analysis/check/collapse.js';
 import { formatDuration, formatRatio, trimZeros } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { roundedUp } from '../../kernel/samples.js';
@@ -16,8 +16,7 @@ import { periodOf, type Trial, withTrial } from './trial.js';
 import { type Design, isResized, maximaOf, slowestTimerOf } from './triggers.js';
 
 /** What the examination needs from a run. */
-export interface TrialRun {
-  readonly metrics: Metrics;
+export interface TrialRun extends Observed {
   readonly stopped: string | undefined;
 }
 
@@ -44,10 +43,10 @@ const OPERATIONS_MAX = { usual: 200_000, withAutoscaler: 600_000 };
 /** Runs one trial. */
 export function* observe(design: Design, trial: Trial): Examination {
   const scenario = withTrial(design.scenario, trial);
-  const { metrics, stopped } = yield scenario;
+  const { metrics, measures, stopped } = yield scenario;
   const aftermath: Aftermath =
     stopped === undefined
-      ? aftermathOf(metrics, periodOf(design.scenario, trial))
+      ? aftermathOf({ metrics, measures }, periodOf(design.scenario, trial))
       : { outcome: 'unknown', within: trial.after, why: stopped };
   return { ...aftermath, trial, scenario, metrics };
 }
@@ -147,12 +146,16 @@ function pendingTimer(design: Design, { within, isOverloaded }: Examined): strin
     : `a timer of ${trimZeros(formatDuration(timer, 2))} may still end that`;
 }
 
-/** A restart can destroy state that the system cannot do without. That outage needs no load, so it is not metastable. */
-function* lostState(design: Design, { trial, isRunaway }: Examined): Examination<string | undefined> {
-  if (trial.trigger.kind !== 'restart' || isRunaway || loadOf(design.scenario) === undefined)
-    return undefined;
+/** A trigger can destroy state that the system cannot do without. That outage needs no work, so it is not metastable. */
+function* lostState(
+  design: Design,
+  { trial, isRunaway, isOverloaded }: Examined,
+): Examination<string | undefined> {
+  const isPlausible = !isRunaway && (trial.trigger.kind === 'restart' || !isOverloaded);
+  if (!isPlausible || loadOf(design.scenario) === undefined) return undefined;
   const control = yield* observe(design, { ...trial, shedTo: IDLE });
-  return hasSurvived(control) || control.isRunaway
+  // Sessions and redeliveries keep a loop going without any new operations.
+  return hasSurvived(control) || (control.isOverloaded && control.isAmplified)
     ? undefined
     : `it also stays down at ${formatRatio(IDLE)} of the load, so the cause may be lost state and not a feedback loop`;
 }
@@ -160,6 +163,3 @@ function* lostState(design: Design, { trial, isRunaway }: Examined): Examination
 /** The rate of all client operations in these runs, per second. */
 export const rateIn = (metrics: Metrics): number =>
   totalOf(goodputOf(metrics, []), 'offered') / metrics.runs / ((metrics.duration - metrics.warmUp) / SECOND);
-
-/** The operations that a trigger covers, unless a budget says otherwise. */
-export const TRIGGER_OPERATIONS = 2000;

@@ -64,7 +64,10 @@ export function processOf(design: Design, horizon: Duration, pause: () => Promis
         return hasReturned || state !== undefined;
       });
       if (state !== undefined || hasReturned) return { isEvent: false, highest, ...(state && { state }) };
-      const { outcome } = aftermathOf(metricsOfRun(ran.scenario, ran.record), { began: 0, over: from.at });
+      const { outcome } = aftermathOf(
+        { metrics: metricsOfRun(ran.scenario, ran.record), measures: ran.record.measures },
+        { began: 0, over: from.at },
+      );
       return { isEvent: outcome === 'collapses', highest };
     },
   };

@@ -11,15 +11,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { loadOf } from '../run/load.js';
 import { type SimulateOptions, simulate } from '../run/simulate.js';
 import { metricsOfRun } from '../run/summary.js';
-import {
-  type Examination,
-  type Examined,
-  examine,
-  hasSurvived,
-  rateIn,
-  TRIGGER_OPERATIONS,
-} from './examine.js';
-import { type Design, trialOf, triggersOf } from './triggers.js';
+import { type Examination, type Examined, examine, hasSurvived, rateIn } from './examine.js';
+import { allTrialsOf, type Design } from './triggers.js';
 
 interface Tested {
   readonly evaluation: Evaluation;
@@ -51,7 +44,11 @@ function simulateAll(design: Design, options: SimulateOptions): Tested {
     const { seed } = step.value;
     const { record } = simulate(step.value, design.models, { ...options, seed, isShown: false });
     events += record.events;
-    step = examination.next({ metrics: metricsOfRun(step.value, record), stopped: record.stopped });
+    step = examination.next({
+      metrics: metricsOfRun(step.value, record),
+      measures: record.measures,
+      stopped: record.stopped,
+    });
   }
   return { evaluation: step.value, events };
 }
@@ -60,8 +57,8 @@ function simulateAll(design: Design, options: SimulateOptions): Tested {
 function* examineAll(design: Design): Examination<Evaluation> {
   const all: Examined[] = [];
   const nameOf = ({ trial }: Examined) => triggerText({ ...trial.trigger, size_s: trial.size / SECOND });
-  for (const trigger of triggersOf(design)) {
-    const found = yield* examine(design, trialOf(design, trigger, TRIGGER_OPERATIONS));
+  for (const trial of allTrialsOf(design)) {
+    const found = yield* examine(design, trial);
     if (found.outcome === 'collapses')
       return evaluateAftermath(
         found,

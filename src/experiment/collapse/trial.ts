@@ -18,6 +18,8 @@ export interface Trial {
   readonly after: Duration;
   /** If it is set, the load falls to this share some time after the trigger, and `after` counts from then. */
   readonly shedTo?: number;
+  /** The instant in the file whose load is kept. By default it is that of the highest load. */
+  readonly loadAt?: Instant;
   /** The number of a further seed. */
   readonly repeat?: number;
   /** Node counts to begin with, in place of those in the file. */
@@ -41,7 +43,7 @@ export function periodOf({ warmUp }: Scenario, { size, after, shedTo }: Trial): 
 export function withTrial(design: Scenario, trial: Trial): Scenario {
   const { trigger, size, after, shedTo, repeat = 0, counts } = trial;
   const { began, over } = periodOf(design, trial);
-  const steady = withSteadyLoad(design, over + after);
+  const steady = withSteadyLoad(design, over + after, trial.loadAt);
   const scaled = loadOf(steady)?.groups ?? [];
   const changes = [
     ...(trigger.kind === 'spike' ? [{ name: 'spike', from: began, until: began + size, factor: SPIKE }] : []),
@@ -60,13 +62,17 @@ export function withTrial(design: Scenario, trial: Trial): Scenario {
 }
 
 /** Keeps the highest load of the file for the whole duration, and removes expectations and temporary faults. */
-export function withSteadyLoad(design: Scenario, duration: Instant): Scenario {
-  const peakAt = loadOf(design)?.peakAt ?? design.warmUp;
+export function withSteadyLoad(
+  design: Scenario,
+  duration: Instant,
+  peakAt = loadOf(design)?.peakAt ?? design.warmUp,
+): Scenario {
   const clients = design.clients.map((group): ClientGroup => {
     const { arrivals, sessions } = group;
     const rate = rateOf(arrivals, peakAt);
     // Groups that send nothing stay in the scenario, because links and faults may name them.
-    if (!isActive(group, peakAt) || arrivals.kind === 'trace' || rate === 0 || group.script || group.schedule)
+    const isSilent = arrivals.kind === 'trace' || rate === 0 || group.script || group.schedule;
+    if (!isActive(group, peakAt) || (isSilent && !isListener(group)))
       return { ...group, from: duration, until: duration, history: false };
     const throughout = { ...group, from: 0, until: duration, history: false };
     return {

@@ -13,7 +13,7 @@ import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { LoadedScenario } from '../../scenario/source.js';
 import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
 import { longestOf } from '../../sim/calls/longest.js';
-import { loadOf } from '../run/load.js';
+import { isActive, loadOf } from '../run/load.js';
 import type { Trial } from './trial.js';
 
 /** A scenario, with the rate of its client operations per second. */
@@ -83,6 +83,22 @@ export function trialOf(
     size: trigger.kind === 'empty' ? 0 : (size ?? usual),
     after: roundedUp(Math.ceil(Math.max(after, scenario.warmUp)), 2),
   };
+}
+
+/** The operations that a trigger covers, unless a budget says otherwise. */
+export const TRIGGER_OPERATIONS = 2000;
+
+/** Plans every trigger at the highest load, and again at the peak of each client group that is inactive then. */
+export function allTrialsOf(design: Design): readonly Trial[] {
+  const { scenario } = design;
+  const load = loadOf(scenario);
+  const peaks = [load?.peakAt ?? scenario.warmUp];
+  for (const group of load?.groups ?? []) {
+    const own = loadOf({ ...scenario, clients: [group] });
+    if (own !== undefined && !peaks.some((at) => isActive(group, at))) peaks.push(own.peakAt);
+  }
+  const trials = triggersOf(design).map((trigger) => trialOf(design, trigger, TRIGGER_OPERATIONS));
+  return peaks.flatMap((loadAt) => trials.map((trial) => ({ ...trial, loadAt })));
 }
 
 const startOf = ({ lifecycle }: NodeGroup): Duration =>

@@ -24,7 +24,7 @@ const expectation = (
       : fail(call, `${name} without an argument`, text, 'it applies to the whole system'),
   groupOf: () => WHOLE_SYSTEM,
   evaluate,
-  summary: 'the longest',
+  summary: name === 'stable' ? 'all runs alike' : 'the longest',
   needs: [],
   isPerformance: true,
   allowsBulkCalls: true,
@@ -38,7 +38,7 @@ export const noCollapse = expectation('no-collapse', {
   evaluate(_, { record, metrics, disturbance }) {
     if (disturbance === undefined) return undecided('the run has no fault or load spike to recover from');
     if (record.stopped !== undefined) return undecided(record.stopped);
-    return evaluateAftermath(aftermathOf(metrics, disturbance));
+    return evaluateAftermath(aftermathOf({ metrics, measures: record.measures }, disturbance));
   },
 });
 

@@ -107,13 +107,14 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   metric?(expectation: C): BoundedMetric;
   /**
    * What to show if all runs pass: the total of operations or checks, the text of one run, the longest duration, or a text
-   * such as `no page` that is true of every run. The mean of the runs has a confidence interval, and is also shown if
+   * such as `no page` that is true of every run. With `all runs alike`, the runs share one evaluation. The mean of the runs has a confidence interval, and is also shown if
    * a run fails.
    */
   readonly summary:
     | 'operations'
     | 'checks'
     | 'one run'
+    | 'all runs alike'
     | 'the longest'
     | 'the longest and the mean'
     | 'an absence';

@@ -1,5 +1,6 @@
 /** What the commands say about a design whose retries sustain a collapse. */
 import { describe, expect, test, vi } from 'vitest';
+import { marginText } from '../../../reports/charts/stability-text.js';
 import { renderLimit } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
@@ -48,6 +49,9 @@ describe('limit', () => {
     expect(low!.size_s).toBeGreaterThan(high!.size_s!);
     expect(high!.size_s! / high!.survived_s!).toBeLessThanOrEqual(1.25);
     expect(runCommand('run', saved(high!.replay!), '--no-advice').status).toBe(1);
+    // An interrupt leaves the lower loads out.
+    const partial = { ...result, load: { ...result.load!, stated: 1 } };
+    expect(marginText(partial)).toMatch(/^At 1\/s, the load in the file, recovery from .* is not shown$/);
     const { files } = await renderLimit(result);
     for (const region of ['stable', 'vulnerable', 'overloaded'])
       expect(files.get('charts/margin.svg')).toContain(`>${region}<`);

@@ -85,11 +85,56 @@ clients:
   users: { target: api, arrivals: poisson(50/s), operations: { browse: 94%, pay: 6% }, timeout: 10s }
 `;
 
+/** The sessions only listen. They reconnect at about 50 a second, and the service that admits them serves 20. */
+const RECONNECTS = `
+duration: 20s
+nodes:
+  gw: { model: service, params: { operations: { connect: [ call auth ], bid: [ push viewers ] } } }
+  auth: { model: service, params: { threads: 1, queueLimit: 100, operations: [ wait exponential(50ms) ] } }
+clients:
+  viewers: { target: gw, sessions: 150, keys: uniform(150), timeout: 2s, reconnect: constant(2s) }
+  bidders: { target: gw, arrivals: poisson(20/s), operations: { bid: 100% }, keys: uniform(150) }
+`;
+
+/** Refused requests count towards the limit of 50 a second, and the attempts come to 60. Nothing waits. */
+const RATE_LIMIT = `
+duration: 60s
+nodes:
+  gate: { model: traffic/gateway, params: { upstream: api, like: haproxy@2.6, limit: 500, period: 10s } }
+  api: { model: service, params: { operations: [ wait 5ms ] } }
+clients:
+  users: { target: gate, arrivals: poisson(20/s), operations: { read: 100% }, attempts: 3, backoff: constant(500ms) }
+`;
+
+/** The connections limit the queue for the cores, which neither grows nor drops anything. */
+const DATABASE = `
+duration: 20s
+nodes:
+  api: { model: service, params: { operations: [ call db.read ] }, calls: { db: { timeout: 1s, attempts: 3 } } }
+  db: { model: database, params: { cores: 1, service: exponential(25ms), maxConnections: 100 } }
+clients:
+  users: { target: api, arrivals: poisson(20/s), operations: { read: 100% }, timeout: 5s }
+`;
+
+const TWO_SHIFTS = `
+duration: 20s
+nodes:
+  web: { model: service, params: { operations: [ wait 1ms ] } }
+  api: { model: service, params: { threads: 1, operations: [ wait exponential(25ms) ] } }
+clients:
+  day: { target: web, arrivals: poisson(40/s), operations: { read: 100% }, until: 10s }
+  night: { target: api, arrivals: poisson(22/s), operations: { read: 100% }, timeout: 1s, attempts: 3, from: 10s }
+`;
+
 const LONG_TIMEOUT = { 'clients.c.timeout': '90s', 'nodes.s.params.queueLimit': '3000' };
 
 test.each([
   ['that only some seeds show', OUT_OF_MEMORY, {}, 'of the operations of users fail'],
   ['that a new node could end', AUTOSCALED, {}, 'of the operations of users fail'],
+  ['of sessions that only listen', RECONNECTS, {}, 'of the sessions of viewers are disconnected'],
+  ['at a rate limit', RATE_LIMIT, {}, 'gate (rate limit) rejects'],
+  ['behind a limit on connections', DATABASE, {}, 'the backlog of db (cores) stays near'],
+  ['of clients that are inactive at the peak', TWO_SHIFTS, {}, 'of the operations of night fail'],
   ['of 6 in 100 operations', RARE_OPERATION, {}, 'of the pay operations of users fail'],
   ['that needs a trigger of over a minute', RARE_COLLAPSE, LONG_TIMEOUT, 'for 140 s'],
 ])('a collapse %s is found', (_, text, settings, evidence) => {
@@ -105,7 +150,13 @@ test.each([
     OUT_OF_MEMORY,
     { 'nodes.api.params.threads': '1', 'nodes.api.params.queueLimit': '20' },
   ],
-  ['the autoscaler has room for every attempt', AUTOSCALED, { 'nodes.hpa.params.max': '8' }],
+  ...effort(
+    [],
+    [['the autoscaler has room for every attempt', AUTOSCALED, { 'nodes.hpa.params.max': '8' }] as const],
+  ),
+  ['the reconnects back off', RECONNECTS, { 'clients.viewers.reconnect': 'full-jitter(5s, 60s)' }],
+  ['the rate limit admits every attempt', RATE_LIMIT, { 'nodes.gate.params.limit': '900' }],
+  ['calls to the database are not retried', DATABASE, { 'nodes.api.calls.db.attempts': '1' }],
   ['the rare operation is not retried', RARE_OPERATION, { 'nodes.api.calls.psp.attempts': '1' }],
 ])('control: the design is stable if %s', (_, text, settings) => {
   expect(stable(text, settings)).toMatchObject({ verdict: 'pass' });
@@ -189,7 +240,7 @@ describe('no-collapse', () => {
   test('is inconclusive if a backlog neither grows nor drains', () => {
     expect(stalled({ ...regular, 'clients.c.arrivals': 'constant(10/s)' })).toMatchObject({
       verdict: 'inconclusive',
-      observed: expect.stringContaining('stays near'),
+      observed: expect.stringContaining('without a clear trend'),
     });
   });
 

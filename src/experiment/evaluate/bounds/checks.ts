@@ -93,7 +93,10 @@ function describePass(
         : summary === 'the longest' || summary === 'the longest and the mean'
           ? 'the worst of '
           : '';
-  const runs = evaluations.length === 1 ? '' : ` in ${which}${formatCount(evaluations.length, 'run')}`;
+  const runs =
+    evaluations.length === 1 || summary === 'all runs alike'
+      ? ''
+      : ` in ${which}${formatCount(evaluations.length, 'run')}`;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const ofOneRun = longest.opensWith && (longest.checked === checked ? longest.opensWith : 'count');
   const [brief, notes] = [seen + runs, meanNote(expectation, evaluations) + untestedNote];

@@ -3,15 +3,8 @@
 import type { Threshold, Trigger } from '../../../analysis/results/stability.js';
 import { roundedDown } from '../../../kernel/samples.js';
 import { SECOND } from '../../../kernel/time.js';
-import {
-  type Examination,
-  type Examined,
-  examine,
-  hasSurvived,
-  observe,
-  TRIGGER_OPERATIONS,
-} from '../../collapse/examine.js';
-import { type Design, trialOf } from '../../collapse/triggers.js';
+import { type Examination, type Examined, examine, hasSurvived, observe } from '../../collapse/examine.js';
+import { type Design, TRIGGER_OPERATIONS, trialOf } from '../../collapse/triggers.js';
 import type { Laboratory } from './laboratory.js';
 
 /** The range of sizes, relative to the usual size of a trigger, and the ratio to which a threshold is bracketed. */

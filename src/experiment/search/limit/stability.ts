@@ -21,8 +21,8 @@ import { marginOf } from './margin.js';
 import { meanTimesOf } from './mean-time.js';
 
 export interface StabilityRequest {
-  /** Searches for the loop that sustains a collapse, and for its remedies, which must also survive the other trials. */
-  readonly loopOf?: (lab: Laboratory, trial: Trial, others: readonly Trial[]) => Promise<Advised | undefined>;
+  /** Searches for the loop that sustains a collapse, and for its remedies. */
+  readonly loopOf?: (lab: Laboratory, trial: Trial) => Promise<Advised | undefined>;
   readonly margin?: boolean;
   readonly meanTime?: boolean;
 }
@@ -64,11 +64,11 @@ export async function stabilityOf(
   const lower =
     first && collapse && (await marginOf(lab, first.vulnerable, lowerLoads(lab, shed?.load ?? 0)));
   const meanTimes = request.meanTime && (await meanTimesOf(lab, trial));
-  const loop = trial && (await request.loopOf?.(lab, trial, planned));
+  const loop = trial && (await request.loopOf?.(lab, trial));
   return {
     load: lab.load,
     trials: tested.map((each) => resultOf(each, design.scenario.expect, lab)),
-    untested: request.margin ? 0 : triggers.length - tested.length,
+    untested: triggers.length - (first?.thresholds ?? tested).length,
     ...(shed && { shed }),
     ...loop,
     ...(first && { margin: [...(lower?.thresholds ?? []), ...first.thresholds] }),
