@@ -75,7 +75,7 @@ export function shedText(result: LimitResult): string | undefined {
   const { shed, load: tested = 1 } = result.stability ?? {};
   if (shed === undefined) return undefined;
   if (shed.load === null)
-    return `The collapse does not always end even if the load falls to ${loadText(result, shed.persists)}`;
+    return `The collapse does not always end even if the load falls to ${loadText(result, shed.persists)}, so shedding operations is no remedy`;
   const share = Math.round(100 * (1 - shed.load / tested));
   return `The collapse ends by itself if the load falls to ${loadText(result, shed.load)} (${share} % less), but not always at ${loadText(result, shed.persists)}`;
 }

@@ -27,9 +27,8 @@ export interface Aftermath {
   readonly wasDown?: boolean;
   /** Whether a backlog is many times all the work that entered the system, so that a longer run could exhaust the memory. */
   readonly isRunaway?: boolean;
-  /** Whether a long queue received more than its usual work, and whether operations failed, well after the trigger. */
+  /** Whether a saturated resource received more than its usual work well after the trigger. */
   readonly isAmplified?: boolean;
-  readonly lingers?: boolean;
 }
 
 /** When the first disturbance of a run began, and when the last one was over. */
@@ -84,13 +83,10 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
   const timeOf = (windows: number) => Math.round((first + windows) * step - over);
   const standing = queues.filter(({ endsNormal }) => !endsNormal);
   const failing = groups.filter(({ endsNormal }) => !endsNormal);
-  const signs = {
-    isAmplified: queues.some(({ isAmplified }) => isAmplified),
-    lingers: groups.some((each) => !each.isNormalAt(1)),
-  };
+  const isAmplified = queues.some((each) => each.isAmplified);
   if (standing.length + failing.length === 0)
     return {
-      ...signs,
+      isAmplified,
       outcome: 'recovers',
       within: timeOf(windowsToRecover([...queues, ...groups], last - first)),
       why: undefined,
@@ -106,7 +102,7 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
   );
   if (slowest !== undefined && overloaded.every(({ endsNormal }) => endsNormal) && !slowest.isEasing)
     return {
-      ...signs,
+      isAmplified,
       outcome: 'drains',
       within: timeOf(last - first + slowest.remaining),
       why: slowest.text,
@@ -124,7 +120,7 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
   const isRunaway = overloaded.some(({ length, usual }) => length > RUNAWAY * Math.max(sent, usual * last));
   return isRunaway || (isSustained && !isImproving)
     ? {
-        ...signs,
+        isAmplified,
         outcome: 'collapses',
         within: duration - over,
         why,
@@ -159,7 +155,7 @@ interface Outcomes {
 }
 
 const shareOf = (windows: readonly Outcomes[]): number =>
-  sumOf(windows, ({ failed }) => failed) / Math.max(1, operationsIn(windows));
+  Math.min(1, sumOf(windows, ({ failed }) => failed) / Math.max(1, operationsIn(windows)));
 const operationsIn = (windows: readonly Outcomes[]): number => sumOf(windows, ({ operations }) => operations);
 
 /** `excess` is the share of a group's operations that fail at the end, beyond the share before the trigger. */
@@ -265,13 +261,14 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
   const back = after.findIndex(({ length }, i) => i >= peak && length <= normal);
   const { length } = after.at(-1)!;
   // A busy queue that has once been short again wanders about as far as the square root of its arrivals.
-  const endsNormal =
+  const isShort =
     end.some((window) => window.length <= normal) ||
     (back >= 0 && length <= normal + 2 * Math.sqrt(operationsIn(tail)));
   const changes = tail.slice(1).map(({ change }) => change);
   const usual = operationsIn(before) / Math.max(1, before.length);
   const { trend, isOld } = trendOf(before, tail, usual);
   const isDraining = trend === 'drains';
+  const lost = shareOf(end) - shareOf(before);
   const [name, jobs] = [`${resource.group} (${resource.name})`, formatCount(Math.round(length))];
   const state = {
     grows: `has grown to ${jobs}`,
@@ -281,18 +278,18 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
     flat: isOld ? 'grew even before the disturbance' : `is at ${jobs}, without a clear trend`,
   }[trend];
   return {
-    endsNormal,
+    endsNormal: isShort && !(trend === 'overflows' && lost >= DOWN),
     isNormalAt: (i) => after[i]!.length <= normal,
     trend,
     length,
     usual,
-    lost: shareOf(end) - shareOf(before),
+    lost,
     isAmplified: after
       .slice(1)
       .some((window) => (window.length > normal || dropsMore([window], before)) && exceeds(window, usual)),
     remaining: isDraining ? length / -mean(changes) : 0,
     isEasing: isFalling(tail.slice(1).map(({ change, failed }) => (isDraining ? -change : change + failed))),
-    text: endsNormal
+    text: isShort
       ? `${name} rejects ${formatRatio(shareOf(end))} of its work`
       : `the backlog of ${name} ${state}`,
   };

@@ -17,8 +17,8 @@ import {
 
 const trigger = record('A short disturbance that may start a collapse.', {
   kind: oneOf(
-    'A spike doubles the load. A stall pauses all nodes of a group, a restart kills them, and empty restarts a cache at once.',
-    ['spike', 'stall', 'restart', 'empty'],
+    'A spike doubles the load. A stall pauses all nodes of a group, a restart kills them, a crash kills only one, and empty restarts a cache at once.',
+    ['spike', 'stall', 'restart', 'crash', 'empty'],
   ),
   group: text('The node group. Absent for a spike.').exactOptional(),
 });
@@ -105,5 +105,6 @@ export type Stability = TypeOf<typeof stability>;
 export function triggerText({ kind, group, size_s }: Trigger & { readonly size_s?: number | null }): string {
   const lasts = size_s ? ` for ${trimZeros(formatDuration(size_s * SECOND, 2))}` : '';
   if (kind === 'spike') return `a spike to twice the load${lasts}`;
+  if (kind === 'crash') return `a crash of one node of ${group}${lasts}`;
   return kind === 'empty' ? `the emptying of ${group}` : `a ${kind} of ${group}${lasts}`;
 }

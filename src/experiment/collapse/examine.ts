@@ -6,6 +6,7 @@
 import { type Aftermath, aftermathOf, type Observed } from '../../analysis/check/collapse.js';
 import { formatDuration, formatRatio, trimZeros } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { PodUse } from '../../analysis/results/pods.js';
 import { roundedUp } from '../../kernel/samples.js';
 import { listed } from '../../kernel/text.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
@@ -18,6 +19,7 @@ import { type Design, isResized, maximaOf, slowestTimerOf } from './triggers.js'
 /** What the examination needs from a run. */
 export interface TrialRun extends Observed {
   readonly stopped: string | undefined;
+  readonly pods?: readonly PodUse[] | undefined;
 }
 
 export interface Examined extends Aftermath {
@@ -25,6 +27,8 @@ export interface Examined extends Aftermath {
   readonly trial: Trial;
   readonly scenario: Scenario;
   readonly metrics: Metrics;
+  /** Whether a process ran out of memory. */
+  readonly hasKills: boolean;
   /** The number of seeds that were tried, if there were several. */
   readonly runs?: number;
 }
@@ -43,12 +47,12 @@ const OPERATIONS_MAX = { usual: 200_000, withAutoscaler: 600_000 };
 /** Runs one trial. */
 export function* observe(design: Design, trial: Trial): Examination {
   const scenario = withTrial(design.scenario, trial);
-  const { metrics, measures, stopped } = yield scenario;
+  const { metrics, measures, stopped, pods = [] } = yield scenario;
   const aftermath: Aftermath =
     stopped === undefined
       ? aftermathOf({ metrics, measures }, periodOf(design.scenario, trial))
       : { outcome: 'unknown', within: trial.after, why: stopped };
-  return { ...aftermath, trial, scenario, metrics };
+  return { ...aftermath, trial, scenario, metrics, hasKills: pods.some(({ killCount }) => killCount > 0) };
 }
 
 export const hasSurvived = ({ outcome }: Pick<Aftermath, 'outcome'>): boolean =>
@@ -67,7 +71,7 @@ export function patienceOf(design: Design): Duration {
  */
 export function* examine(design: Design, first: Trial, affordable = OPERATIONS_MAX.usual): Examination {
   const found = yield* settle(design, first, affordable);
-  if (!hasSurvived(found) || !isNarrow(design, found)) return found;
+  if (!hasSurvived(found) || !isNarrow(found)) return found;
   const repeats = repeatsOf(design, first);
   let { stayedDown } = found;
   for (const [i, trial] of repeats.entries()) {
@@ -86,10 +90,8 @@ export function* examine(design: Design, first: Trial, affordable = OPERATIONS_M
 }
 
 /** Whether a loop was at work after the trigger. Kills for lack of memory form a loop that adds no work. */
-const isNarrow = ({ scenario }: Design, { stayedDown, isAmplified, lingers }: Settled): boolean =>
-  stayedDown !== undefined ||
-  isAmplified === true ||
-  (lingers === true && scenario.nodes.some(({ runtime }) => runtime?.memory !== undefined));
+const isNarrow = ({ stayedDown, isAmplified = false, hasKills }: Settled): boolean =>
+  stayedDown !== undefined || isAmplified || hasKills;
 
 /** New nodes have empty queues, which can end a collapse. So some repeats leave the autoscalers no room. */
 function repeatsOf(design: Design, first: Trial): readonly Trial[] {

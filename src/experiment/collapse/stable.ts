@@ -9,6 +9,7 @@ import { greatest, put } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { loadOf } from '../run/load.js';
+import { clockListener, withClockListener } from '../run/simulate/clock-listener.js';
 import { type SimulateOptions, simulate } from '../run/simulate.js';
 import { metricsOfRun } from '../run/summary.js';
 import { type Examination, type Examined, examine, hasSurvived, rateIn } from './examine.js';
@@ -39,16 +40,17 @@ export function runTrials(
 
 function simulateAll(design: Design, options: SimulateOptions): Tested {
   const examination = examineAll(design);
+  const [outer, { duration }] = [clockListener(), design.scenario];
   let [step, events] = [examination.next(), 0];
   while (!step.done) {
-    const { seed } = step.value;
-    const { record } = simulate(step.value, design.models, { ...options, seed, isShown: false });
+    const trial = step.value;
+    const { record } = withClockListener(
+      // The scenario's own run is over. The listener may still abandon a trial.
+      () => outer?.({ now: duration, duration }),
+      () => simulate(trial, design.models, { ...options, seed: trial.seed, isShown: false }),
+    );
     events += record.events;
-    step = examination.next({
-      metrics: metricsOfRun(step.value, record),
-      measures: record.measures,
-      stopped: record.stopped,
-    });
+    step = examination.next({ ...record, metrics: metricsOfRun(trial, record) });
   }
   return { evaluation: step.value, events };
 }

@@ -142,7 +142,8 @@ const scaledRate = (rate: number, factor: number): number => Number((rate * fact
 
 function faultsOf({ kind, group }: Trigger, at: Instant, duration: Duration): readonly Fault[] {
   if (group === undefined) return [];
-  const nodes = { kind: 'group', group } as const;
+  const nodes =
+    kind === 'crash' ? ({ kind: 'node', group, index: 1 } as const) : ({ kind: 'group', group } as const);
   const action =
     kind === 'stall'
       ? ({ kind: 'pause', nodes } as const)

@@ -22,7 +22,8 @@ export interface Design extends Pick<LoadedScenario, 'scenario' | 'models'> {
 }
 
 /**
- * Lists the triggers that apply, with the most promising first: a spike, each cache emptied, and a stall and a restart of
+ * Lists the triggers that apply, with the most promising first: a spike, each cache emptied, a crash of one node behind
+ * sessions, and a stall and a restart of
  * each group that serves clients or consumes their messages.
  *
  * @param busiest groups to put first
@@ -41,9 +42,16 @@ export function triggersOf(
     nodes.filter((each) => each.name === name && reached.has(name)),
   );
   const isCache = ({ model }: NodeGroup) => models.get(model)?.kind === 'cache';
+  // The sessions of a node that crashes move to the others, and stay there.
+  const holdsSessions = ({ name, count }: NodeGroup) =>
+    count > 1 &&
+    clients.some(
+      ({ sessions, target }) => sessions && (target === name || reachedFrom(nodes, target).has(name)),
+    );
   return [
     ...(loadOf(scenario) ? [{ kind: 'spike' } as const] : []),
     ...groups.filter(isCache).map(({ name }) => ({ kind: 'empty', group: name }) as const),
+    ...groups.filter(holdsSessions).map(({ name }) => ({ kind: 'crash', group: name }) as const),
     ...groups.flatMap((each) =>
       (isCache(each) ? (['stall'] as const) : (['stall', 'restart'] as const)).map((kind) => ({
         kind,

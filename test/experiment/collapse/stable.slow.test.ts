@@ -126,12 +126,23 @@ clients:
   night: { target: api, arrivals: poisson(22/s), operations: { read: 100% }, timeout: 1s, attempts: 3, from: 10s }
 `;
 
+/** One node cannot serve the operations of all sessions. */
+const TWO_GATEWAYS = `
+duration: 20s
+nodes:
+  lb: { model: traffic/load-balancer, params: { upstream: gw } }
+  gw: { model: service, count: 2, lifecycle: { discovery: 1s }, params: { cores: 1, operations: { bid: [ compute 60ms ] } } }
+clients:
+  users: { target: lb, sessions: 100, keys: uniform(100), arrivals: poisson(20/s), operations: { bid: 100% }, like: socket.io, timeout: 3s }
+`;
+
 const LONG_TIMEOUT = { 'clients.c.timeout': '90s', 'nodes.s.params.queueLimit': '3000' };
 
 test.each([
   ['that only some seeds show', OUT_OF_MEMORY, {}, 'of the operations of users fail'],
   ['that a new node could end', AUTOSCALED, {}, 'of the operations of users fail'],
   ['of sessions that only listen', RECONNECTS, {}, 'of the sessions of viewers are disconnected'],
+  ['of the node that has received all sessions', TWO_GATEWAYS, {}, 'a crash of one node of gw'],
   ['at a rate limit', RATE_LIMIT, {}, 'gate (rate limit) rejects'],
   ['behind a limit on connections', DATABASE, {}, 'the backlog of db (cores) stays near'],
   ['of clients that are inactive at the peak', TWO_SHIFTS, {}, 'of the operations of night fail'],

@@ -48,8 +48,8 @@ test('size says that a value is inconclusive because its runs reach no steady st
 });
 
 test('limit says that it was stopped after it had found the answer', async () => {
-  const { result } = (await runLimit(...(await searchOf('constant(2/s)', 'times the limit'))))!;
+  const { result } = (await runLimit(...(await searchOf('constant(2/s)', 'recovery from a trigger'))))!;
   expect(result.answer).not.toBeNull();
-  expect(result.notes?.join()).toContain('stopped the tests of overload');
+  expect(result.notes?.join()).toContain('stopped the tests for a collapse');
   expect(result.notes?.join()).not.toContain('is inconclusive');
 });

@@ -19,6 +19,7 @@ export const charts = all
       ![
         'backlog',
         'burst-credits',
+        'connections-over-time',
         'deliveries',
         'autoscaling',
         'memory',
