@@ -131,7 +131,7 @@ const TWO_GATEWAYS = `
 duration: 20s
 nodes:
   lb: { model: traffic/load-balancer, params: { upstream: gw } }
-  gw: { model: service, count: 2, lifecycle: { discovery: 1s }, params: { cores: 1, operations: { bid: [ compute 60ms ] } } }
+  gw: { model: service, count: 2, lifecycle: { discovery: 1s }, runtime: { memory: { base: 1Mi } }, resources: { limits: { memory: 1Gi } }, params: { cores: 1, operations: { bid: [ compute 60ms ] } } }
 clients:
   users: { target: lb, sessions: 100, keys: uniform(100), arrivals: poisson(20/s), operations: { bid: 100% }, like: socket.io, timeout: 3s }
 `;
