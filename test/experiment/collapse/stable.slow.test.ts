@@ -161,9 +161,9 @@ test.each([
     OUT_OF_MEMORY,
     { 'nodes.api.params.threads': '1', 'nodes.api.params.queueLimit': '20' },
   ],
-  ...effort(
+  ...effort<(readonly [string, string, Settings])[]>(
     [],
-    [['the autoscaler has room for every attempt', AUTOSCALED, { 'nodes.hpa.params.max': '8' }] as const],
+    [['the autoscaler has room for every attempt', AUTOSCALED, { 'nodes.hpa.params.max': '8' }]],
   ),
   ['the reconnects back off', RECONNECTS, { 'clients.viewers.reconnect': 'full-jitter(5s, 60s)' }],
   ['the rate limit admits every attempt', RATE_LIMIT, { 'nodes.gate.params.limit': '900' }],
