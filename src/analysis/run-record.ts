@@ -78,6 +78,8 @@ export interface RunRecord extends Observed {
   readonly costs?: readonly CostRecord[];
   /** The scheduled operations, if there are any. */
   readonly schedules?: readonly ScheduleRecord[];
+  /** The messages that ended or stalled before they could be pushed to sessions, if there are any. */
+  readonly unpushed?: readonly UnpushedRecord[];
   /** The time slices for each bound that applies to every window, keyed by the text of the expectation. */
   readonly slices?: ReadonlyMap<string, Slices>;
   /** The per-key values for each bound on the worst key, keyed by the text of the expectation. */
@@ -115,6 +117,8 @@ export interface DeploymentRecord {
   readonly meanUp: number;
   /** The number of instances that were created during the run. */
   readonly created: number;
+  /** Whether the group has one version, and no node was added or removed. */
+  readonly keepsNodes: boolean;
   /** Whether any of the sizes changed after the warm-up. */
   readonly hasChanged: boolean;
   /** Present if the group has versions. */
@@ -230,6 +234,16 @@ export interface MeasureRecord extends Sample {
   readonly theory?: number;
   /** The time since a reference event, in ns, for a measure that is plotted against that time. */
   readonly after?: Duration;
+}
+
+/** The messages of one stage that could have led to a push to one client group, but were lost or are unfinished. */
+export interface UnpushedRecord {
+  readonly sessions: string;
+  readonly stage: string;
+  /** An estimate of the pushes that one such message would have caused, as a multiple of all pushes that took place. */
+  readonly weight: number;
+  /** `since` is the start of the action that caused the message. A lost message has the age `Infinity`. */
+  readonly messages: readonly { readonly since: Instant; readonly age: Duration }[];
 }
 
 /** The runs of one scheduled operation at all nodes of a group. */

@@ -93,6 +93,47 @@ test('messages that a broker still holds at the end leave a bound on missed mess
   expect(evaluated(TICKER, { ...patient, ...late, faults: '[]' }).verdicts).toEqual(['pass']);
 });
 
+describe('work that does not reach its push', () => {
+  const resultsOf = (settings: Settings) =>
+    experimentOf({
+      'nodes.ticker.params.schedule.tick': '100ms',
+      'nodes.ticks.params.ack': 'auto',
+      'clients.viewers.connection': 'websocket',
+      expect: '[ p90(viewers.delivery) < 1s, mean(viewers.missed) < 10% ]',
+      ...settings,
+    }).result().expectations;
+  const verdictsOf = (settings: Settings) => resultsOf(settings).map(({ verdict }) => verdict);
+  const steps = (text: string) => ({ 'nodes.workers.params.operations': `[ ${text} ]` });
+  const HALF_LOST = steps('fail 50%, push viewers');
+
+  test('leaves the bounds open if it is lost, and names the measure that counts it', () => {
+    const open = {
+      verdict: 'inconclusive',
+      reason: { explanation: expect.stringContaining('bound ticks.end-to-end') },
+    };
+    expect(resultsOf(HALF_LOST)).toMatchObject([open, open]);
+  });
+
+  test('leaves them open if it stalls', () =>
+    expect(
+      verdictsOf({ ...fault('crash: workers'), 'nodes.ticks.params': '{ consumers: workers }' }),
+    ).toEqual(['inconclusive', 'inconclusive']));
+
+  test('leaves a bound on every window open, however little is lost', () =>
+    expect(
+      verdictsOf({ ...steps('fail 2%, push viewers'), expect: '[ mean(viewers.missed) < 10% in every 1s ]' }),
+    ).toEqual(['inconclusive']));
+
+  test.each([
+    ['too little is lost', steps('fail 2%, push viewers')],
+    ['it fails after the push', steps('push viewers, fail 50%')],
+    [
+      'it is repeated',
+      { ...steps('fail 20%, push viewers'), 'nodes.ticks.params': '{ consumers: workers }' },
+    ],
+  ])('does not matter if %s', (_, settings) => expect(verdictsOf(settings)).toEqual(['pass', 'pass']));
+});
+
 describe('the timeline', () => {
   const timelineOf = (settings: Settings) =>
     simulateAndFollow(evaluated(TICKER, settings).scenario, models, { seed: '1' }, 'spans')

@@ -2,11 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { steadinessText } from '../../reports/steadiness-text.js';
 import { imbalanceOf } from '../../src/analysis/metrics/station.js';
+import { throttlingNotes } from '../../src/experiment/evaluate/throttling.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { createBench } from '../../src/experiment/explain/interventions/bench.js';
 import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
 import { changeOf } from '../../src/experiment/run/constant-load.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { THROTTLED } from '../../src/sim/pods/resources.js';
 import { sourceOfText } from '../support/advice.js';
 import { evaluated } from '../support/evaluated.js';
 import { runnerOf } from '../support/runner.js';
@@ -66,6 +68,45 @@ test('a lifecycle does not hide the busiest node', () => {
     );
   };
   expect([imbalance('sticky'), imbalance('round-robin')]).toEqual([2, 1]);
+});
+
+describe('a bound on the utilisation of a deployment', () => {
+  // One node would use 30/s × 12 ms = 0.36 cores, or 72 % of its limit.
+  const run = (settings: Settings) =>
+    evaluated(BUSY, {
+      ...LIFECYCLE,
+      'nodes.web.resources': '{ limits: { cpu: 500m } }',
+      'nodes.web.params.operations': '[ compute 12ms ]',
+      expect: '[ utilisation(web) < 55%, utilisation(web.cores) < 27% ]',
+      ...settings,
+    });
+  const EVEN = { 'clients.users.balance': 'round-robin' };
+  const CRASH = { faults: '[ { at: 3s, for: 1s, crash: web/1 } ]' };
+
+  test.each([
+    ['without a fault', {}],
+    ['after a restart', CRASH],
+  ])('applies to the busiest node %s', (_, fault) => {
+    expect(run(fault).verdicts).toEqual(['fail', 'fail']);
+    expect(run({ ...fault, ...EVEN }).verdicts).toEqual(['pass', 'pass']);
+  });
+
+  test('says so if it applies to the mean', () => {
+    const saysMean = (settings: Settings) =>
+      run(settings).evaluations.map(({ observed }) => observed.includes('mean of the changing nodes'));
+    const growing = { 'nodes.scaler': scaler('1%')['nodes.scaler'] };
+    expect(
+      saysMean({ ...growing, 'nodes.web.resources': '{ requests: { cpu: 500m }, limits: { cpu: 500m } }' }),
+    ).toEqual([true, true]);
+    expect(saysMean(CRASH)).toEqual([false, false]);
+  });
+
+  test('agrees with the note on throttling', () => {
+    const rows = [{ measured: THROTTLED, of: 'web', value: 0.5 }] as never;
+    const noteOf = (settings: Settings) => throttlingNotes(rows, run(settings).metrics)[0]!.text;
+    expect(noteOf({})).toContain('on its busiest node');
+    expect(noteOf(EVEN)).toContain('on average');
+  });
 });
 
 describe('a CPU limit', () => {

@@ -50,6 +50,8 @@ export interface ResourceMetrics {
   readonly keyClass?: string | undefined;
   /** Set if the nodes are loaded unevenly: the name of the busiest node, or a description if it differs between runs. */
   readonly busiestNode?: string | undefined;
+  /** See `StationMetrics.isAveraged`. */
+  isAveraged?: true;
   /** Set if the nodes of one version are markedly busier than their group. */
   readonly busiestVersion?: VersionUsage | undefined;
   /** Measured time, summed over runs but not over nodes. */
@@ -102,6 +104,7 @@ export function emptyResource(
 /** Adds `source` to `target`. */
 export function mergeResource(target: ResourceMetrics, source: ResourceMetrics): void {
   for (const name of SUMS) target[name] += source[name];
+  if (source.isAveraged) target.isAveraged = true;
   if (source.spare !== undefined) target.spare = (target.spare ?? 0) + source.spare;
   if (source.busiestByClass !== undefined) {
     const sums = new Map(target.busiestByClass);
@@ -154,10 +157,14 @@ export const queueLengthsOf = ({ windows }: ResourceMetrics, step: Duration): re
   windows.map(({ waiting, busy, present }) => (present === undefined ? waiting : present - busy) / step);
 
 /** The busy share of the capacity, from 0 to 1; `undefined` for a plain queue. */
-export function utilisationOf({ capacity, time, busy, busiest }: ResourceMetrics): number | undefined {
+export function utilisationOf(resource: ResourceMetrics): number | undefined {
+  const { capacity, time, busy, busiest } = resource;
   if (capacity === Infinity || time === 0) return undefined;
-  return Math.min(1, (busiest > IMBALANCE_FACTOR * busy ? busiest : busy) / time);
+  return Math.min(1, (isUneven(resource) ? busiest : busy) / time);
 }
+
+/** Whether the busiest node or key is reported in place of the mean. */
+export const isUneven = ({ busy, busiest }: ResourceMetrics): boolean => busiest > IMBALANCE_FACTOR * busy;
 
 /** Estimates the utilisation of the busiest node in each time window, from that of the whole run. */
 export function utilisationsOf(

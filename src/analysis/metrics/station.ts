@@ -61,6 +61,8 @@ export interface StationMetrics {
   nodes: number;
   /** Set if the group changes size. `servers` and `nodes` are then means over the measured time. */
   changesSize?: true;
+  /** Set if nodes were added or removed, or have versions. The totals of single nodes are then not comparable. */
+  isAveraged?: true;
   /** Set if the group has versions. */
   versions?: readonly VersionUsage[];
   readonly moments: Moments;
@@ -155,7 +157,7 @@ const CHANCE = 6;
  * is small or may be due to chance. If some nodes receive no jobs at all, a small difference counts too.
  */
 export function imbalanceOf({ busiestBusy, busiestNodes, areas, nodes, ...counts }: StationMetrics): number {
-  if (areas.busy === 0 || counts.changesSize) return 1;
+  if (areas.busy === 0 || counts.isAveraged) return 1;
   const factor = (busiestBusy * nodes) / areas.busy;
   const runs = sumOf([...busiestNodes.values()], (count) => count);
   const byChance = 1 + CHANCE / Math.sqrt(counts.arrivals / (runs * nodes));
@@ -243,6 +245,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
     target.nodes += share * (source.nodes - target.nodes);
     target.changesSize = true;
   }
+  if (source.isAveraged) target.isAveraged = true;
   if (source.versions) target.versions = pooled([...(target.versions ?? []), ...source.versions]);
   for (const name of SUMS) target[name] += source[name];
   addCounts(target.dropped, source.dropped);

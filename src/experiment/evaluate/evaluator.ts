@@ -33,6 +33,7 @@ import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { withRareEvents } from './bounds/rare-events.js';
 import { expectationResultOf } from './bounds/result.js';
+import { withUnpushed } from './bounds/unpushed.js';
 import { isNamedBy } from './reasons.js';
 import { overWholePeriods } from './schedules.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -211,7 +212,8 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           test: undefined,
         };
       const whole = overWholePeriods(expectation, found, scenario, runs);
-      return withRareEvents(expectation, behindBacklog(expectation, whole, all, scenario), runs, scenario);
+      const complete = withUnpushed(expectation, behindBacklog(expectation, whole, all, scenario), runs);
+      return withRareEvents(expectation, complete, runs, scenario);
     },
   };
 }

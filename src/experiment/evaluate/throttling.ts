@@ -1,7 +1,7 @@
 /** States how often a CPU limit stops its nodes, because a low mean utilisation hides that. */
 import { formatRatio } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { isUneven, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { FamilyNote } from '../../analysis/results/notes.js';
 import type { Row } from '../../analysis/results/result.js';
 import { greatest } from '../../kernel/collect.js';
@@ -25,7 +25,8 @@ export function throttlingNotes(rows: readonly Row[], metrics: Metrics): readonl
   const { limit, share } = most;
   const others = all.flatMap((each) => (each === most ? [] : each.limit.group));
   const also = others.length === 0 ? '' : ` Also throttled: ${firstFew(others, GROUPS_NAMED_MAX)}.`;
-  const text = `${limit.group} uses ${formatRatio(utilisationOf(limit) ?? 0, 2)} of its CPU limit of ${printCpu(limit.capacity)} on average, and is stopped in ${formatRatio(share, 2)} of the 100 ms periods in which it has work.${also}`;
+  const where = isUneven(limit) ? 'on its busiest node' : 'on average';
+  const text = `${limit.group} uses ${formatRatio(utilisationOf(limit) ?? 0, 2)} of its CPU limit of ${printCpu(limit.capacity)} ${where}, and is stopped in ${formatRatio(share, 2)} of the 100 ms periods in which it has work.${also}`;
   return [{ label: 'Throttled', text }];
 }
 

@@ -38,6 +38,7 @@ export interface RunSummary
     | 'aborted'
     | 'costs'
     | 'schedules'
+    | 'unpushed'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -102,6 +103,7 @@ export function summarise(
     ...(record.pods && { pods: record.pods }),
     ...(record.costs && { costs: record.costs }),
     ...(record.schedules && { schedules: record.schedules }),
+    ...(record.unpushed && { unpushed: record.unpushed }),
     metrics,
     outages,
     collected,

@@ -14,6 +14,7 @@ import {
 } from '../../analysis/format.js';
 import { busiestOf, type Measure, measure, withSuccessRate } from '../../analysis/metrics/measure.js';
 import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
+import { isUneven } from '../../analysis/metrics/resource.js';
 import { busiestNodeOf, imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -105,12 +106,17 @@ export function evaluateBound(
   return evaluation('fail', observed, checked, { value, reason: `observed ${observed}` });
 }
 
-/** Names the busiest node, as a suffix for its utilisation: ` on db/1 (mean of 3 nodes: 31 %)`. */
-function unevenText({ metric, of, station }: Bound, value: number, { stations }: Metrics): string {
-  const measured = metric.kind === 'utilisation' && stations.get(stationKey(of, station!.resource));
+/** Says which nodes a utilisation is of, as a suffix: ` on db/1 (mean of 3 nodes: 31 %)`. */
+function unevenText({ metric, of, station }: Bound, value: number, { stations, meters }: Metrics): string {
+  if (metric.kind !== 'utilisation') return '';
+  const key = stationKey(of, station!.resource);
+  const measured = stations.get(key);
+  const meter = meters.get(key);
+  if (measured ? measured.isAveraged : meter?.isAveraged && !isUneven(meter))
+    return ' (mean of the changing nodes)';
   if (!measured || imbalanceOf(measured) === 1) return '';
   const mean = formatRatio(value / imbalanceOf(measured), 2);
-  return ` on ${busiestNodeOf(measured) ?? 'the busiest node'} (mean of ${measured.nodes} nodes: ${mean})`;
+  return ` on ${busiestNodeOf(measured) ?? 'the busiest node'} (mean of ${Math.ceil(measured.nodes)} nodes: ${mean})`;
 }
 
 /** Explains a missing quantile: `no p99, as more than 1 % failed`. */

@@ -86,7 +86,9 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   records(): readonly DeploymentRecord[] {
-    return Array.from(this.deployments, ([name, { sizes, created }]) => sizes.record(name, created));
+    return Array.from(this.deployments, ([name, each]) =>
+      each.sizes.record(name, each.created, each.keepsNodes()),
+    );
   }
 
   misfits(): readonly Misfit[] {

@@ -149,8 +149,8 @@ export class GroupDeployment implements Deployment, GroupChanges {
     return this.sizes.meanUp();
   }
 
-  isFixedPool(): boolean {
-    return this.allocatable !== undefined && this.created === 0 && this.pods.size === this.initial.length;
+  keepsNodes(): boolean {
+    return this.sizes.usage === undefined && this.created === 0 && this.pods.size === this.initial.length;
   }
 
   machinesNeeded(): number {

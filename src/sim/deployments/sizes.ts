@@ -76,7 +76,7 @@ export class SizeRecorder {
     return time > 0 ? this.measured.up / time : this.sizes.up;
   }
 
-  record(group: string, created: number): DeploymentRecord {
+  record(group: string, created: number, keepsNodes: boolean): DeploymentRecord {
     const meanUp = this.meanUp();
     const { measured, windows, changes, readiness, readyMax, peak, hasChanged } = this;
     const readyMin = Math.min(this.readyMin, readyMax);
@@ -91,6 +91,7 @@ export class SizeRecorder {
       readyMax,
       peak,
       created,
+      keepsNodes,
       hasChanged,
       meanUp,
       ...usage,

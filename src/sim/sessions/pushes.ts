@@ -129,7 +129,7 @@ export class Pushes {
       group,
       first,
       end,
-      since: lineage?.sinceOf(id) ?? kernel.now,
+      since: lineage?.pushed(id, group.name) ?? kernel.now,
       sender,
       sentAt: kernel.now,
       isGivenUp: false,

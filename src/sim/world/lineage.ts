@@ -6,6 +6,7 @@
  * of each request that delivers it. Models therefore pass nothing on. Only a run that bounds the measure, or pushes
  * messages to sessions, has a lineage.
  */
+import type { UnpushedRecord } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { isSuccess } from '../../model/control-plane.js';
@@ -41,6 +42,18 @@ interface Tally {
   readonly descendants: Map<string, number>;
 }
 
+/** The pushes to one client group. */
+interface Pushed {
+  /** The number of those in the measured period. */
+  measured: number;
+  /** Whether the cause of any push is unknown. */
+  hasUntraced: boolean;
+  /** The attempts at messages that have pushed. */
+  readonly causes: Set<Cause>;
+  /** How many pushes descend from the work of each `Cause.source`. */
+  readonly bySource: Map<string, number>;
+}
+
 /** A run with more messages is stopped, and is inconclusive. A message takes about 300 bytes. */
 const MESSAGES_MAX = 4_000_000;
 
@@ -61,6 +74,8 @@ export class Lineage implements LineageHooks {
   private readonly runners = new Map<number, Node>();
   /** By `Cause.source`. */
   private readonly tallies = new Map<string, Tally>();
+  /** By client group. */
+  private readonly pushes = new Map<string, Pushed>();
   private readonly stages: ReadonlyMap<string, Stage>;
   private readonly stores: ReadonlySet<string>;
   private isOver = false;
@@ -176,9 +191,55 @@ export class Lineage implements LineageHooks {
     spans?.journeys.reached(node, id, cause, stored?.publishedBy.since === cause.since ? stored : undefined);
   }
 
-  /** When the action began that has caused a request in progress, if that is known. */
-  sinceOf(request: number): Instant | undefined {
-    return this.open.get(request)?.since;
+  /** A request in progress pushes a message to sessions. Returns when the action that caused it began, if that is known. */
+  pushed(request: number, sessions: string): Instant | undefined {
+    const cause = this.open.get(request);
+    const all =
+      this.pushes.get(sessions) ??
+      put(this.pushes, sessions, { measured: 0, hasUntraced: false, causes: new Set(), bySource: new Map() });
+    if (this.isMeasured(cause?.since ?? this.world.kernel.now)) all.measured++;
+    all.hasUntraced ||= cause === undefined;
+    if (cause?.message !== undefined) all.causes.add(cause);
+    for (let by = cause; by?.message !== undefined; by = by.message.publishedBy)
+      all.bySource.set(by.source, (all.bySource.get(by.source) ?? 0) + 1);
+    return cause?.since;
+  }
+
+  /**
+   * Lists the messages that are lost or stuck on the way to a push. Their receivers are unknown, so the measures of the
+   * sessions cannot count them. A failed action is left out, because its client or its schedule reports the failure.
+   *
+   * @param upstream the groups that push to these sessions, and those from which work can reach them
+   */
+  unpushed(sessions: string, upstream: ReadonlySet<string>): UnpushedRecord[] {
+    const all = this.pushes.get(sessions);
+    if (all === undefined || all.measured === 0) return [];
+    const { now } = this.world.kernel;
+    const hasLedOn = (cause: Cause) =>
+      all.causes.has(cause) || cause.published.some((store) => upstream.has(store));
+    const hasTried = ({ awaited }: Cause) => awaited.some((store) => upstream.has(store));
+    return [...this.stages.keys()].flatMap((stage) => {
+      const tally = this.tallies.get(stage);
+      if (tally === undefined || !upstream.has(stage)) return [];
+      const stuck = tally.unfinished.filter(
+        ({ state, causes }) => !causes.some(hasLedOn) && (state !== 'finished' || causes.some(hasTried)),
+      );
+      const passed = tally.finished + tally.unfinished.length - stuck.length;
+      const pushes = all.bySource.get(stage) ?? 0;
+      // The messages that got through show that this stage does not lead to a push.
+      if (passed > 0 && pushes === 0 && !all.hasUntraced) return [];
+      const messages = stuck.flatMap(({ since, state }) =>
+        this.isMeasured(since) ? { since, age: state === 'pending' ? now - since : Infinity } : [],
+      );
+      // The stuck messages may be just those that push, so each counts at least once.
+      const weight = Math.max(1, pushes / Math.max(1, passed)) / all.measured;
+      return messages.length === 0 ? [] : { sessions, stage, weight, messages };
+    });
+  }
+
+  private isMeasured(since: Instant): boolean {
+    const { warmUp, duration } = this.world.measures.timing!;
+    return since >= warmUp && since < duration;
   }
 
   /** A batch stands for the member whose action is oldest. */

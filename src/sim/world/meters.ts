@@ -17,7 +17,7 @@ interface MeteredNode {
   readonly group: {
     readonly name: string;
     readonly members: readonly NodeId[];
-    readonly changes?: { meanSize(): number; isFixedPool(): boolean } | undefined;
+    readonly changes?: { meanSize(): number; keepsNodes(): boolean } | undefined;
   };
 }
 
@@ -170,9 +170,11 @@ class Total {
     const mean =
       all.reduce((sum, each) => sum + each, 0) / (size || Math.max(this.group.members.length, nodes.length));
     // In a group that changes size, the node with the largest total is merely the one that has existed longest.
-    const areas = size === undefined || this.group.changes!.isFixedPool() ? all : [mean];
+    const isAveraged = this.group.changes?.keepsNodes() === false;
+    const areas = size === undefined ? all : isAveraged ? [mean] : [mean, ...all];
     return {
       ...metrics,
+      ...(isAveraged && busiestKey === 0 && { isAveraged }),
       ...(this.batchSize !== undefined && { filling: this.batchSize * nodes.length }),
       ...(metrics.spare !== undefined && { spare: metrics.spare / nodes.length / metrics.capacity }),
       time: Math.max(0, Math.min(clock.now, duration) - warmUp),

@@ -79,8 +79,8 @@ export interface GroupChanges {
   restart(node: Node, backOff: Duration): void;
   /** The mean number of nodes that have existed since the warm-up. */
   meanSize(): number;
-  /** Whether the nodes are machines, and none has been added or removed. */
-  isFixedPool(): boolean;
+  /** Whether the group has one version, and no node has been added or removed. A restart keeps the node. */
+  keepsNodes(): boolean;
 }
 
 /** Implemented in `sim/pods/restarts.ts`. */

@@ -35,7 +35,10 @@ export const deployedIn = ({ nodes }: Scenario, models: Models, world: World): r
     };
   });
 
-/** If the nodes have changed, replaces their number and that of the servers by means over time, and none is the busiest. */
+/**
+ * If the number of running nodes has changed, replaces it and that of the servers by means over time. If nodes were
+ * added or removed, none is the busiest.
+ */
 export function withChangingSize(
   station: StationMetrics,
   audits: readonly StationAudit[],
@@ -51,16 +54,16 @@ export function withChangingSize(
     ...window,
     capacity: each * deployment.windows[i]!.up || 0,
   }));
-  const { hasChanged, meanUp, usage } = deployment;
+  const { hasChanged, meanUp, usage, keepsNodes } = deployment;
   if (!hasChanged && usage === undefined && Math.round(meanUp) === opened.length)
     return { ...station, nodes: opened.length, windows };
   // A group that never had a node has no load, so any positive capacity gives the right utilisation.
   const nodes = meanUp || 1;
+  const resized = { ...station, changesSize: true as const, nodes, servers: each * nodes, windows };
+  if (keepsNodes && station.busiestBusy * nodes > station.areas.busy) return resized;
   return {
-    ...station,
-    changesSize: true,
-    nodes,
-    servers: each * nodes,
+    ...resized,
+    ...(!keepsNodes && { isAveraged: true }),
     busiest: station.areas.present / nodes,
     busiestBusy: station.areas.busy / nodes,
     hottest: station.arrivals / nodes,
@@ -69,6 +72,5 @@ export function withChangingSize(
     }),
     busiestNodes: new Map(),
     idleNodes: 0,
-    windows,
   };
 }

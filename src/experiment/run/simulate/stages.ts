@@ -1,4 +1,5 @@
 /** Sets up the lineage of a run that bounds the measure `end-to-end`, or pushes messages to sessions. */
+import type { RunRecord } from '../../../analysis/run-record.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
 import { pulledBy, upstreamOf } from '../../../scenario/called-groups.js';
 import { pushesOf } from '../../../scenario/node-group.js';
@@ -30,4 +31,16 @@ export function lineageOf(scenario: Scenario, world: World, { measures }: Needs)
     stages,
     (client, id) => calls.attemptOf(client, id)?.operation.outgoing.operationSeed,
   );
+}
+
+/** The messages that never reached a push. Call it after the stages have reported the messages that remain. */
+export function unpushedIn(scenario: Scenario, { lineage }: World): Pick<RunRecord, 'unpushed'> {
+  if (lineage === undefined) return {};
+  const unpushed = scenario.clients.flatMap(({ name }) => {
+    const pushers = scenario.nodes.filter((group) =>
+      pushesOf(group).some(({ sessions }) => sessions === name),
+    );
+    return lineage.unpushed(name, new Set(pushers.flatMap((group) => [...upstreamOf(scenario, group.name)])));
+  });
+  return unpushed.length === 0 ? {} : { unpushed };
 }
