@@ -91,6 +91,7 @@ const FEWER: Readonly<Record<string, Settings>> = {
 const OVERLOADED = ['queueing/priority.yaml'];
 /** The first points of these sweeps are the designs that the scenarios warn against, so they must fail. */
 const BEGIN_BADLY = [
+  'overload/vulnerable.yaml',
   'databases/functions-and-pooler.yaml',
   'databases/pooler-restart.yaml',
   'caching/cold-restart.yaml',

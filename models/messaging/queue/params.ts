@@ -254,7 +254,10 @@ export const params = withChanges(definitions, {
     from: ['single-active'],
     givesUp: 'the order of messages',
   }),
-  prefetch: [change.limit('prefetch slots'), change.less(['latency', 'errors', 'safety', 'collapse'], { start: 20 })],
+  prefetch: [
+    change.limit('prefetch slots'),
+    change.less(['latency', 'errors', 'safety', 'collapse'], { start: 20 }),
+  ],
   maxUnacked: change.limit('prefetch slots'),
   maxUnackedPerKey: [change.limit('per-key limit'), change.less('latency', { start: 8 })],
   ack: change.to('manual', 'safety'),

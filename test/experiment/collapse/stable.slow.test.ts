@@ -155,13 +155,15 @@ test.each([
   });
 });
 
-test.each([
+type Control = [string, string, Settings];
+
+test.each<Control>([
   [
     'a bounded queue protects the memory',
     OUT_OF_MEMORY,
     { 'nodes.api.params.threads': '1', 'nodes.api.params.queueLimit': '20' },
   ],
-  ...effort<(readonly [string, string, Settings])[]>(
+  ...effort<Control[]>(
     [],
     [['the autoscaler has room for every attempt', AUTOSCALED, { 'nodes.hpa.params.max': '8' }]],
   ),
