@@ -207,7 +207,7 @@ export type AdaptiveLimit = { readonly initial: number; readonly min: number; re
     >)
 );
 
-/** What connections cost, and when they close. `src/sim/calls/connection.ts` describes the arguments. */
+/** The cost and the lifetime of a caller's connections. The reference of call policies describes the arguments. */
 export type Connection = { readonly kind: 'none' } | PooledConnection | SessionConnection;
 
 interface AnyConnection {
