@@ -24,7 +24,7 @@ import {
   unchecked,
   warningsOf,
 } from './hunt-text.js';
-import { lostMemoryRemarks, untestedRemarks } from './hunt-untested.js';
+import { furtherRemarks, lostMemoryRemarks, untestedRemarks } from './hunt-untested.js';
 import { command, type Overview, remark, sentence, stopped } from './overview.js';
 import type { Check, Remark } from './page.js';
 import { questionText } from './page.js';
@@ -67,7 +67,11 @@ export function huntOverview(result: HuntResult): Overview {
     chain: first?.minimal?.chain,
     // The chart of the coverage says nothing about a failure, so the steps take its place.
     ...(first?.minimal?.chain.length ? { charts: [] } : {}),
-    steps: [...(first?.minimal ? [command('Replay', first.minimal.replay)] : []), ...advice],
+    steps: [
+      ...(first?.minimal ? [command('Replay', first.minimal.replay)] : []),
+      ...advice,
+      ...furtherRemarks(result),
+    ],
     basis: `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
     rerun,
     files,

@@ -48,6 +48,22 @@ export function untestedRemarks({ unexercised = [], expectations, seeds }: HuntR
   );
 }
 
+/** By the rule of three, no failure in n seeds bounds the share of failing seeds by 3/n, with 95 % confidence. */
+export function furtherRemarks({ verdict, seeds }: HuntResult): Remark[] {
+  const oneIn = Math.floor(seeds.done / 3);
+  if (verdict !== 'pass' || oneIn < 2) return [];
+  const rate = formatCount(Number(oneIn.toPrecision(2)));
+  const fact = `A flaw that fails fewer than 1 in ${rate} seeds can be missed, and one that needs three or four faults can be that rare.`;
+  return [
+    {
+      label: 'Further',
+      text: `${fact} Before a release, search for longer.`,
+      fact,
+      options: `--runs ${10 * seeds.done}`,
+    },
+  ];
+}
+
 /** Names the groups that lack the same kinds together, as in `crash or pause fault hit web or db`. */
 function faultsText(parts: readonly Unexercised[]): string {
   const either = (names: readonly string[]) => listed(names, NAMES_MAX, 'or');

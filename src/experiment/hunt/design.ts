@@ -6,7 +6,8 @@
  * the case still fails in the same way.
  */
 
-import type { Scenario } from '../../scenario/scenario.js';
+import { reachedFrom } from '../../scenario/called-groups.js';
+import type { ParamSetting, Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
 import { shapeOf } from '../explain/chain/leaves.js';
@@ -129,9 +130,17 @@ const isAlike = (simpler: Evidence, original: Evidence): boolean =>
   keyOf([simpler.hits, simpler.lost]) === keyOf([original.hits, original.lost]) &&
   simpler.forgotten.every((field) => original.forgotten.includes(field));
 
-/** Whether a group has another value for a parameter. Steps, callees and structures do not count. */
-const resetsParams = (before: Scenario, after: Scenario): boolean =>
-  after.nodes.some((group) => {
+/**
+ * Whether a group has another value for a parameter. Steps and structures do not count. A list of node groups counts if
+ * requests still reach one of them, because the group then runs without a peer that exists.
+ */
+function resetsParams(before: Scenario, after: Scenario): boolean {
+  const isUsed = (name: string) =>
+    after.clients.some(({ target }) => reachedFrom(after.nodes, target).has(name));
+  const counts = (setting: ParamSetting) =>
+    typeof setting !== 'object' || ('nodes' in setting && setting.nodes.some(isUsed));
+  return after.nodes.some((group) => {
     const { params } = before.nodes.find(({ name }) => name === group.name)!;
-    return changedParams(group, params).some((name) => typeof params[name] !== 'object');
+    return changedParams(group, params).some((name) => counts(params[name]!));
   });
+}

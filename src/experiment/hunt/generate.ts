@@ -33,6 +33,7 @@ import {
   forPrograms,
   generateWorkload,
   mayFallSilent,
+  observing,
   sparse,
   withBursts,
   withMoreLoad,
@@ -151,7 +152,8 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     const own = choose(`workload/${client.name}`);
     const drawn = generateWorkload(own, runsPrograms ? withMoreLoad(client, cluster) : client, cluster);
     const paced = isSparse ? sparse(own, drawn, observed ?? assumed) : isDense ? dense(own, drawn) : drawn;
-    const shaped = hasBursts ? withBursts(own, paced, client) : paced;
+    const reading = scheduled?.pace ? observing(own, drawn, client, scheduled.pace) : undefined;
+    const shaped = reading ?? (hasBursts ? withBursts(own, paced, client) : paced);
     const ending = mayFallSilent(base, cluster) ? fallingSilent(own, shaped, others) : shaped;
     const workload = runsPrograms ? forPrograms(own, ending, client, cluster) : ending;
     // Keep the file's keys if it has key classes, because generated keys could leave a class empty.

@@ -11,11 +11,14 @@ import type { Context } from '../../model/context.js';
 import type { Message } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps } from '../../scenario/called-groups.js';
+import { stepsOf } from '../../scenario/node-group.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SentKind } from '../../sim/faults/generate/cluster.js';
 import type { World } from '../../sim/world/world.js';
 import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
+import { ownTimes } from './own-times.js';
 import { sentKindsOf } from './probe-messages.js';
+import { reactionTimeOf } from './probe-reaction.js';
 
 /** Observed behaviour of one node group. */
 export interface ProbedBehaviour {
@@ -27,6 +30,8 @@ export interface ProbedBehaviour {
   readonly sends: readonly SentKind[];
   /** The longest delay of each kind of timer. These delays reveal timeouts that are not parameters. */
   readonly timers: readonly Duration[];
+  /** For replicas without time parameters: how long the system took to react to the loss of one, if it did. */
+  readonly reaction?: Duration;
 }
 
 /** Observed behaviour of all groups. Plain data. */
@@ -51,8 +56,11 @@ type AnyContext = Context<any>;
 export function probeResultsOf(variants: readonly Scenario[], models: Models): ProbeResults {
   const seen = new Map<string, Set<Act>>(variants[0]?.nodes.map(({ name }) => [name, new Set()]) ?? []);
   const timers = new Map([...seen.keys()].map((name) => [name, new Map<string, Duration>()]));
-  const watched = new Map([...models].map(([name, model]) => [name, spiedOn(model, seen, timers)]));
-  const sent = sentKindsOf(variants, models);
+  const spied = (own: Timers) =>
+    new Map([...models].map(([name, model]) => [name, spiedOn(model, seen, own)]));
+  const watched = spied(timers);
+  // Some groups sync or send only after a fault. Timers are not taken from those runs, in which back-offs stretch them.
+  const sent = sentKindsOf(variants, spied(new Map()));
   let [busy, idle] = [0, 0];
   for (const variant of variants.slice(0, VARIANTS_MAX)) {
     // Steps make their calls without the context, so their callees are read from the scenario.
@@ -79,10 +87,20 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
       sendsTo: [...seen.keys()].filter((other) => acts.has(`to ${other}`)),
       sends: sent.get(group) ?? [],
       timers: [...timers.get(group)!.values()],
+      ...reactionOf(variants[0]!, models, group),
     })),
     events: Math.round((busy * (variants[0]?.duration ?? 0)) / Math.min(variants.length, VARIANTS_MAX)),
     idleShare: busy === 0 ? 1 : Math.min(1, idle / busy),
   };
+}
+
+function reactionOf(scenario: Scenario, models: Models, name: string): Pick<ProbedBehaviour, 'reaction'> {
+  const group = scenario.nodes.find((each) => each.name === name);
+  if (group === undefined || group.count < 2 || group.env !== undefined || stepsOf(group).length > 0)
+    return {};
+  if (ownTimes({ nodes: [group], clients: [] }, models).length > 0) return {};
+  const reaction = reactionTimeOf(scenario, models, group);
+  return reaction === undefined ? {} : { reaction };
 }
 
 function eventsPerNs(scenario: Scenario, models: Models, steer: SimulateOptions['steer'] = () => {}): number {
@@ -112,7 +130,7 @@ function spiedOn(model: AnyModel, seen: ReadonlyMap<string, Set<Act>>, timers: T
     ...model,
     ...(before && { before: (state: unknown, ctx: AnyContext) => before(state, spyOn(ctx)) }),
     ...(after && { after: (state: unknown, ctx: AnyContext) => after(state, spyOn(ctx)) }),
-    init: (saved: unknown, ctx: AnyContext) => model.init(saved, spyOn(ctx)),
+    init: (saved: unknown, ctx: AnyContext, prepared: unknown) => model.init(saved, spyOn(ctx), prepared),
     on: Object.fromEntries(on),
   } as AnyModel;
 }

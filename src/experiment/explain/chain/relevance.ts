@@ -4,6 +4,7 @@
  * Nearly every step happens before the violation in Lamport's sense, including all heartbeats. So relevance starts at
  * the witnesses and at unusual steps, and flows backwards along the dependencies of data, weakening at each of them.
  */
+import { IN_CHARGE } from '../../../analysis/results/roles.js';
 import type { NodeId, Reply } from '../../../model/message.js';
 import { isObject } from '../../../sim/journal/mirror.js';
 import { type Change, type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
@@ -21,7 +22,7 @@ export interface Relevance {
   readonly scores: ReadonlyMap<Merged, number>;
   /** The steps that are shown whenever the witnesses are; see `decisiveIn`. */
   readonly decisive: ReadonlySet<Merged>;
-  /** For the steps of an expiry, the changes of the entry. They are shown even if they look like bookkeeping. */
+  /** The changes that an expiry or a held message makes. They are shown even if they look like bookkeeping. */
   readonly pivotal: ReadonlyMap<Merged, readonly Change[]>;
   /** Orders the relevant steps for an output with little room. */
   importanceOf(step: Merged): number;
@@ -95,8 +96,11 @@ export function relevanceOf(
   const expiries = expiriesIn(past, relevant, (step) => !isOffTopic(step, witnesses, facts), facts);
   const acknowledgements = past.filter(({ sent }) => sent.some((flight) => early.has(flight)));
   const { aftermath = new Set(), origins = new Map() } = witnesses;
+  const held = heldIn(past, facts);
   const causes = new Set<Merged>([
     ...expiries.keys(),
+    ...held.keys(),
+    ...takeoverIn(past, witnesses),
     ...acknowledgements.slice(-DECISIVE_MAX),
     ...idle,
     ...aftermath,
@@ -126,7 +130,26 @@ export function relevanceOf(
     const score = (factor * (relevant.get(step)! + (own.get(step) ?? 0))) / 2;
     return witnesses.steps.includes(step) ? score : score * OWN.decisive;
   };
-  return { scores: relevant, decisive, pivotal: expiries, importanceOf };
+  return { scores: relevant, decisive, pivotal: new Map([...held, ...expiries]), importanceOf };
+}
+
+/**
+ * The arrivals of the messages that a fault held, if there are few. Such a message may only move a deadline, as a late
+ * lease does. A step that changes nothing else is then shown with that change.
+ */
+function heldIn(past: readonly Merged[], facts: Facts): ReadonlyMap<Merged, readonly Change[]> {
+  const held = past.filter(
+    ({ event, changes }) => event.kind === 'receive' && event.flight.wasHeld && changes.length > 0,
+  );
+  const hidden = held.filter((step) => facts.changesOf(step).length === 0);
+  return new Map(held.length > DECISIVE_MAX ? [] : hidden.map((step) => [step, step.changes]));
+}
+
+/** The last step in which a node takes charge, if the last disputed response comes from another node. */
+function takeoverIn(past: readonly Merged[], { origins, steps }: Witnesses): Merged[] {
+  const last = past.findLast(({ marks }) => marks.some((mark) => IN_CHARGE.includes(mark)));
+  const answering = steps.at(-1) && (origins?.get(steps.at(-1)!) ?? steps.at(-1)!.source);
+  return last === undefined || answering === undefined || answering.node === last.node ? [] : [last];
 }
 
 /** The steps that caused these steps, or changed their state because of them. Clients are left out. */

@@ -44,9 +44,20 @@ export function ofOperations(operations: readonly Owned[], all: readonly Merged[
   return {
     steps,
     origins,
-    related: found.flatMap(({ request }) => request),
+    related: found.flatMap(({ request }) => request).map((step) => destinationOf(step, all)),
     values: new Set(leaves.map(([, value]) => value)),
   };
+}
+
+/** Follows a request through the nodes that only pass it on, such as balancers. */
+function destinationOf(arrival: Merged, all: readonly Merged[]): Merged {
+  const { f, key, value } = messageOf(arrival) as Request;
+  const [flight, ...others] = arrival.sent;
+  const passed = flight?.message.kind === 'request' ? (flight.message as Request) : undefined;
+  if (others.length > 0 || !passed || !isEqual([passed.f, passed.key, passed.value], [f, key, value]))
+    return arrival;
+  const next = all.find(({ event }) => event.kind === 'receive' && event.flight === flight);
+  return next === undefined ? arrival : destinationOf(next, all);
 }
 
 /** Follows the response to a read back through the nodes that only passed on the same result for the same key. */

@@ -67,7 +67,9 @@ export function clusterOf(
   );
   const timersOf = (ofPrograms: boolean) =>
     (probeResults ?? [])
-      .flatMap(({ group, timers }) => (programs.includes(group) === ofPrograms ? timers : []))
+      .flatMap(({ group, timers, reaction = [] }) =>
+        programs.includes(group) === ofPrograms ? timers.concat(reaction) : [],
+      )
       .filter((length) => length <= duration * OUTLASTED);
   // A program has no parameters, so its observed timers are used as its timeouts and leases.
   const times = [...timesWithin(scenario, models), ...timersOf(true)].sort((a, b) => b - a);
@@ -136,6 +138,8 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
   const downMax = downMaxOf(assumed, count);
   const works = syncsDisk || resources !== undefined;
   const talksTo = nodes.map((other) => other.name).filter((other) => communicate(probeResults, name, other));
+  const reaches = reachedFrom(name, probeResults ?? []);
+  const timed = reaches.includes(name) ? reaches : [name, ...talksTo];
   const near = clients.filter(({ target }) => !system || target === name).map((each) => each.name);
   return {
     name,
@@ -152,10 +156,12 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
     syncsDisk,
     works,
     talksTo,
+    reaches,
     clients: near,
     downMax,
     sends,
-    timeouts: timeoutsOf(talksTo.includes(name) ? [name] : [name, ...talksTo], scenario, known),
+    timeouts: timeoutsOf(timed, scenario, known),
+    hasKnownTimeouts: timed.some((each) => timesOfGroup(each, known).length > 0),
     calls: talksTo.flatMap((to) => {
       const timeout = known.own.find((each) => each.name === `${name}.${to}.timeout`)?.length;
       return timeout === undefined ? [] : { to, timeout };
@@ -167,14 +173,20 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
   };
 }
 
+/** The time parameters of a group, or else the time in which the system reacted to the loss of one of its nodes. */
+const timesOfGroup = (group: string, { own, probeResults = [] }: Known): readonly Duration[] => [
+  ...own.filter(({ name }) => name.startsWith(`${group}.`)).map(({ length }) => length),
+  ...probeResults.flatMap((each) => (each.group === group ? (each.reaction ?? []) : [])),
+];
+
 /** Two times count as one if they differ by less than this factor. */
 const DISTINCT = 1.4;
 
 /** Lists the time parameters and observed timers of these groups that a fault can outlast, longest first. */
 function timeoutsOf(groups: readonly string[], scenario: Scenario, known: Known): readonly Duration[] {
-  const { own, probeResults = [] } = known;
+  const { probeResults = [] } = known;
   const all = groups.flatMap((group) => [
-    ...own.filter(({ name }) => name.startsWith(`${group}.`)).map(({ length }) => length),
+    ...timesOfGroup(group, known),
     ...(probeResults.find((each) => each.group === group)?.timers ?? []),
   ]);
   const distinct: Duration[] = [];
@@ -182,6 +194,13 @@ function timeoutsOf(groups: readonly string[], scenario: Scenario, known: Known)
     if (isOutlasted(length, scenario) && length * DISTINCT < (distinct.at(-1) ?? Infinity))
       distinct.push(length);
   return distinct.length === 0 ? [scenario.duration / 20] : distinct;
+}
+
+function reachedFrom(group: string, probeResults: readonly ProbedBehaviour[]): readonly string[] {
+  const sendsTo = (from: string) => probeResults.find((each) => each.group === from)?.sendsTo ?? [];
+  const reached = new Set(sendsTo(group));
+  for (const each of reached) for (const next of sendsTo(each)) reached.add(next);
+  return [...reached];
 }
 
 /** Whether messages were observed between two groups, in either direction. */

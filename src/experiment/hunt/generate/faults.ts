@@ -39,7 +39,7 @@ import { restart } from '../../../sim/faults/restart.js';
 import { slow } from '../../../sim/faults/slow.js';
 import type { Drawn } from './drawn.js';
 import { generateGroup, isJump, victimsOf } from './groups.js';
-import { generateSchedules } from './schedules.js';
+import { generateSchedules, type Scheduled } from './schedules.js';
 
 export { clusterOf } from './cluster.js';
 
@@ -83,14 +83,16 @@ export function generateScheduledFaults(
   choose: Choose,
   cluster: HuntedCluster,
   { min, max }: Hunting['faults'],
-): { readonly faults: readonly Fault[]; readonly isAimed: boolean } | undefined {
-  const { faults, isAimed } = generateSchedules(choose, cluster);
+): Scheduled<Fault> | undefined {
+  const { faults, ...needs } = generateSchedules(choose, cluster);
   const scheduled = mapped(randomSubset(choose, faults, max), withText);
   if (scheduled.length === 0) return undefined;
   const room = { min: Math.max(0, min - scheduled.length), max: max - scheduled.length };
   const timed =
-    room.min > 0 || chance(choose, isAimed ? MIXED / 2 : MIXED) ? generateFaults(choose, cluster, room) : [];
-  return { faults: [...scheduled, ...timed].sort((a, b) => a.at - b.at), isAimed };
+    room.min > 0 || chance(choose, needs.isAimed ? MIXED / 2 : MIXED)
+      ? generateFaults(choose, cluster, room)
+      : [];
+  return { faults: [...scheduled, ...timed].sort((a, b) => a.at - b.at), ...needs };
 }
 
 export const withText = (fault: Drawn): Fault => ({

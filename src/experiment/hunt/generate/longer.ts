@@ -50,7 +50,9 @@ function lengthened(scenario: Scenario, factor: number): Scenario {
   };
 }
 
-const isSteady = (arrivals: Arrivals): arrivals is Extract<SingleArrivals, { readonly rate: number }> =>
+export const isSteady = (
+  arrivals: Arrivals,
+): arrivals is Extract<SingleArrivals, { readonly rate: number }> =>
   arrivals.kind === 'poisson' || arrivals.kind === 'constant';
 
 /** The time between the last operation and the end of the run stays the same. */

@@ -8,6 +8,7 @@
 import { chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
 import { numbersFrom } from '../../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../../kernel/time.js';
+import type { Distribution } from '../../../language/distributions/index.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import { crash, limitOf } from '../../../sim/faults/crash.js';
 import { disk } from '../../../sim/faults/disk.js';
@@ -54,12 +55,56 @@ function inRounds({ end }: Setting, length: Duration, size: number, draw: () => 
   );
 }
 
+export const mayCrash = (cluster: HuntedCluster, group: Target): boolean =>
+  cluster.kinds.includes(crash) && crash.canDraw(cluster, group);
+
+export const maySlowDisks = (cluster: HuntedCluster, group: Target): boolean =>
+  cluster.kinds.includes(disk) && group.syncsDisk && disk.canDraw(cluster, group);
+
+const slowDisk = (nodes: Selector, at: number, duration: Duration, sync: Distribution): Drawn => ({
+  at: toStep(at),
+  duration,
+  action: { kind: 'disk', nodes, sync, full: false, corrupt: 0 },
+});
+
 /** Keeps writes unsynced for longer, which also reveals early replies on a disk that syncs instantly. */
 function slowDisks({ choose, cluster, group, end }: Setting, timeout: Duration): readonly Drawn[] {
-  if (!cluster.kinds.includes(disk) || !group.syncsDisk || !disk.canDraw(cluster, group)) return [];
+  if (!maySlowDisks(cluster, group)) return [];
   const sync = { kind: 'uniform', low: 0, high: rounded(timeout * spread(choose, 0.02, 0.3)) } as const;
-  const action = { kind: 'disk', nodes: groupOf(group), sync, full: false, corrupt: 0 } as const;
-  return chance(choose, 0.4) ? [{ at: 0, duration: lengthOf(end), action }] : [];
+  return chance(choose, 0.4) ? [slowDisk(groupOf(group), 0, lengthOf(end), sync)] : [];
+}
+
+/** A crash that is too short for other nodes to detect. */
+export const briefCrash = ({ choose, group }: Setting, nodes: Selector, at: number): Drawn => ({
+  at: toStep(at),
+  duration: rounded(spread(choose, MILLISECOND, 10 * MILLISECOND)),
+  action: { kind: 'crash', nodes, disk: undefined, ...limitOf(group) },
+});
+
+/**
+ * No sync completes from `from` until the nodes crash at `to`. A correct node falls silent. Any other node goes on making
+ * promises, and the crash breaks all of them, so the plan need not know which message is sent too early.
+ */
+export function stalledUntilCrash(
+  setting: Setting,
+  nodes: Selector,
+  from: number,
+  to: number,
+): readonly Drawn[] {
+  const length = rounded(to - from);
+  const stall = slowDisk(nodes, from, length, { kind: 'constant', value: length });
+  return [stall, briefCrash(setting, nodes, stall.at + length - length / 1000)];
+}
+
+/** The disk of one node after another stalls until that node crashes. */
+export function stalls(setting: Setting, timeout: Duration): readonly Drawn[] {
+  const { choose, group, end } = setting;
+  const length = Math.min(end / 4, timeout * spread(choose, 0.3, 3));
+  const rounds = Math.max(1, Math.min(RESTARTS_MAX / 2, Math.floor(end / (length + 2 * timeout))));
+  return numbersFrom(0, rounds).flatMap((round) => {
+    const from = (round * end) / rounds + choose.share() * length;
+    return stalledUntilCrash(setting, generateNode(choose, group), from, from + length);
+  });
 }
 
 /** A node restarts, and then forms the only quorum with nodes that have missed what it acknowledged. */

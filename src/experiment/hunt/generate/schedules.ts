@@ -11,24 +11,28 @@ import { numbersFrom } from '../../../kernel/collect.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Distribution } from '../../../language/distributions/index.js';
 import type { Link } from '../../../language/links/link.js';
-import type { Degrade } from '../../../sim/faults/degrade.js';
+import { type Degrade, degrade } from '../../../sim/faults/degrade.js';
 import type { Target } from '../../../sim/faults/generate/cluster.js';
 import { generateShare } from '../../../sim/faults/generate/links.js';
-import { generateNode, groupOf } from '../../../sim/faults/generate/nodes.js';
+import { generateNode, groupOf, union } from '../../../sim/faults/generate/nodes.js';
 import { generateTimeout, rounded } from '../../../sim/faults/generate/times.js';
 import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { interrupt, mayInterrupt } from '../../../sim/faults/interrupt.js';
-import { allows, type Drawn, lengthOf, type Setting } from './drawn.js';
+import { allows, type Drawn, lengthOf, mayDelay, peersOf, type Setting } from './drawn.js';
+import { failovers, replaceableIn } from './failovers.js';
 import { held, overtaking } from './late.js';
 import { generateLeaseFaults } from './leases.js';
 import { generateProgramFaults } from './programs.js';
 import {
   dependence,
   echoes,
+  mayCrash,
   mayForgetRequests,
   mayReincarnate,
+  maySlowDisks,
   reincarnation,
   repeatedRequests,
+  stalls,
 } from './restarts.js';
 import { cutsOf, succession } from './succession.js';
 
@@ -50,14 +54,15 @@ const upTo = (high: Duration): Distribution => ({ kind: 'uniform', low: 0, high 
 
 /** Degrades links from the start. The fault ends early enough for its slowest message to arrive in time. */
 function throughout(
-  { choose, group, end }: Setting,
+  { choose, cluster, group, end }: Setting,
   link: Partial<Link>,
   slowest: Duration,
   message?: string,
 ): Drawn {
-  const isInternal = message === undefined && group.talksTo.includes(group.name) && chance(choose, 0.85);
+  const isInternal = message === undefined && hasPeers(group) && chance(choose, 0.85);
   const nodes = message !== undefined && chance(choose, 0.1) ? generateNode(choose, group) : groupOf(group);
-  const only = { ...(isInternal && { to: groupOf(group) }), ...(message !== undefined && { message }) };
+  const peers = union(peersOf(cluster, group, degrade).map(groupOf));
+  const only = { ...(isInternal && { nodes: peers, to: peers }), ...(message !== undefined && { message }) };
   return { at: 0, duration: lengthOf(end - slowest), action: { kind: 'degrade', nodes, link, ...only } };
 }
 
@@ -126,7 +131,7 @@ function flapping(
 /** Single messages are held for up to a few timeouts, and the others overtake them. */
 const stragglers: Schedule = {
   share: 0.2,
-  canDraw: (cluster) => allows(cluster, 'latency') && !cluster.inOrder,
+  canDraw: mayDelay,
   draw(setting) {
     const { choose } = setting;
     const [share, high] = [generateShare(choose, 0.03, 0.5), delayOf(setting, 0.3, 3)];
@@ -144,14 +149,14 @@ const badKinds: Schedule = {
   canDraw: (cluster, group) => group.sends.length > 0 && badNetwork.canDraw(cluster, group),
   draw(setting) {
     const { choose, cluster, group } = setting;
-    const [mayLose, mayDelay] = [Number(allows(cluster, 'loss')), Number(allows(cluster, 'latency'))];
+    const [losing, delaying] = [Number(allows(cluster, 'loss')), Number(allows(cluster, 'latency'))];
     const affected = spread(choose, 0.4, 0.9);
     const kinds = randomSubset(choose, group.sends, KINDS_MAX).filter(() => chance(choose, affected));
     return kinds.map(({ name: message }) => {
       const fate = weighted(choose, [
-        [2 * mayLose, 'often'],
-        [mayLose, 'mostly'],
-        [2 * mayDelay, 'late'],
+        [2 * losing, 'often'],
+        [losing, 'mostly'],
+        [2 * delaying, 'late'],
       ] as const);
       const high = delayOf(setting, 0.1, 2);
       return fate === 'late'
@@ -238,18 +243,32 @@ interface Aimed {
   readonly longest: number;
   /** The probability that single timeouts are made to expire as well. */
   readonly provoked: number;
+  /** The probability that the workload is made of reads between rare writes. The default is 0. */
+  readonly observed?: number;
   draw(setting: Setting, timeout: Duration): readonly Drawn[];
 }
 
-const hasPeers = ({ name, count, talksTo }: Target): boolean => count > 1 && talksTo.includes(name);
+const hasPeers = ({ name, count, reaches }: Target): boolean =>
+  reaches.includes(name) && (count > 1 || reaches.length > 1);
 
 const ifLate = (cluster: HuntedCluster, group: Target, weight: number): number =>
-  group.sends.length > 0 && stragglers.canDraw(cluster, group) ? weight : 0;
+  group.sends.length > 0 && mayDelay(cluster) ? weight : 0;
 
 const ifRestarts = (cluster: HuntedCluster, group: Target, weight: number): number =>
   mayInterrupt(cluster, group, 'crash') ? weight : 0;
 
 const AIMED: readonly Aimed[] = [
+  {
+    weight(cluster, group) {
+      if (replaceableIn(cluster, group).length === 0) return 0;
+      // In a quorum of one group, `succession` and `dependence` already force failovers.
+      return !hasPeers(group) ? 1 : group.count > 2 && group.reaches.length === 1 ? 3 : 25;
+    },
+    longest: 0.8,
+    provoked: 0,
+    observed: 0.85,
+    draw: failovers,
+  },
   {
     weight: (cluster, group) => ifLate(cluster, group, hasPeers(group) ? 1.5 : 5),
     longest: 0,
@@ -286,6 +305,14 @@ const AIMED: readonly Aimed[] = [
     draw: echoes,
   },
   {
+    weight: (cluster, group) =>
+      mayCrash(cluster, group) && maySlowDisks(cluster, group) && !group.changesSize ? 1.5 : 0,
+    longest: 0.5,
+    provoked: 0.5,
+    observed: 0.3,
+    draw: stalls,
+  },
+  {
     weight: (cluster, group) => (mayReincarnate(cluster, group) ? 1.2 : 0),
     longest: 0.5,
     provoked: 0,
@@ -305,10 +332,12 @@ const AIMED_SHARE = { withPeers: 0.55, others: 0.8 };
 /** The share of the schedules that give way to faults at random times if the hunt may not degrade links. */
 const UNSCHEDULED = 0.6;
 
-export interface Scheduled {
-  readonly faults: readonly Drawn[];
+export interface Scheduled<F extends Drawn = Drawn> {
+  readonly faults: readonly F[];
   /** Whether the faults need a network and a workload that work as usual. */
   readonly isAimed: boolean;
+  /** Set if their effect shows only in reads between rare writes: the timeout to which the writes are paced. */
+  readonly pace?: Duration;
 }
 
 /** Generates the faults of one aimed schedule, or of a random subset of the others. There are none if the cluster tolerates none. */
@@ -318,8 +347,9 @@ export function generateSchedules(choose: Choose, cluster: HuntedCluster): Sched
   if (end < cluster.duration / 20) return { faults: [], isAimed: false };
   if (cluster.groups.some(({ runsProgram }) => runsProgram) && chance(choose, OF_PROGRAMS))
     return { faults: generateProgramFaults(choose, cluster, end), isAimed: false };
-  if (cluster.leases.length > 0 && chance(choose, OF_LEASES))
-    return { faults: generateLeaseFaults(choose, cluster, end), isAimed: true };
+  const ofLeases =
+    cluster.leases.length > 0 && chance(choose, OF_LEASES) ? generateLeaseFaults(choose, cluster, end) : [];
+  if (ofLeases.length > 0) return { faults: ofLeases, isAimed: true };
   // Without faults of messages only restarts and cuts remain, and these must not crowd out the faults at random times.
   const isLimited = !allows(cluster, 'latency') && !allows(cluster, 'loss');
   if (groups.length === 0 || (isLimited && chance(choose, UNSCHEDULED)))
@@ -329,22 +359,46 @@ export function generateSchedules(choose: Choose, cluster: HuntedCluster): Sched
     choose,
     groups.map((each) => [(hasPeers(each) ? 2 : 1) * each.sends.length || each.count / 10, each] as const),
   );
-  const setting = { choose, cluster, group, end };
+  const setting = withGuessedTimeout({ choose, cluster, group, end });
   const aimed = AIMED.filter((each) => each.weight(cluster, group) > 0);
   return aimed.length > 0 && chance(choose, hasPeers(group) ? AIMED_SHARE.withPeers : AIMED_SHARE.others)
-    ? { faults: drawAimed(setting, aimed), isAimed: true }
+    ? drawAimed(setting, aimed)
     : { faults: drawMixed(setting), isAimed: false };
 }
 
-function drawAimed(setting: Setting, possible: readonly Aimed[]): readonly Drawn[] {
+/** The share of the schedules that guess a timeout, and the range of the guess in periods of the longest timer. */
+const GUESSED = { share: 0.5, least: 3, most: 16 };
+
+/**
+ * Short timers are often the ticks of a longer timeout, such as the deadline of a request. It is guessed if neither a
+ * parameter nor a trial run has revealed one.
+ */
+function withGuessedTimeout(setting: Setting): Setting {
+  const { choose, cluster, group, end } = setting;
+  const [least, most] = [
+    GUESSED.least * group.timeouts[0]!,
+    Math.min(GUESSED.most * group.timeouts[0]!, end / 8),
+  ];
+  if (group.hasKnownTimeouts || least >= most || !chance(choose, GUESSED.share)) return setting;
+  const timeouts = [rounded(spread(choose, least, most))];
+  return { ...setting, cluster: { ...cluster, timeouts }, group: { ...group, timeouts } };
+}
+
+function drawAimed(setting: Setting, possible: readonly Aimed[]): Scheduled {
   const { choose, cluster, group } = setting;
-  const { draw, longest, provoked } = weighted(
+  const {
+    draw,
+    longest,
+    provoked,
+    observed = 0,
+  } = weighted(
     choose,
     possible.map((each) => [each.weight(cluster, group), each] as const),
   );
   const timeout = chance(choose, longest) ? group.timeouts[0]! : oneOf(choose, group.timeouts);
   const ofGroup = { ...setting, cluster: { ...cluster, timeouts: [timeout] } };
-  return [...(chance(choose, provoked) ? provocation(ofGroup) : []), ...draw(setting, timeout)];
+  const faults = [...(chance(choose, provoked) ? provocation(ofGroup) : []), ...draw(setting, timeout)];
+  return { faults, isAimed: true, ...(chance(choose, observed) && { pace: timeout }) };
 }
 
 function drawMixed(setting: Setting): readonly Drawn[] {

@@ -7,9 +7,10 @@
 
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
 import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
 import type { Arrivals, SingleArrivals } from '../../../language/arrivals/index.js';
 import type { Keys } from '../../../language/keys/index.js';
+import { READS } from '../../../model/operations.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { longestOf } from '../../../sim/calls/longest.js';
 import { usesPrimary } from '../../../sim/calls/primary.js';
@@ -17,6 +18,7 @@ import type { Cluster } from '../../../sim/faults/generate/cluster.js';
 import { rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { isSteady } from './longer.js';
 
 /** The share of retrying clients that wait for one attempt until their deadline, and so receive late responses. */
 const WAITING = 0.25;
@@ -135,6 +137,32 @@ export function dense(choose: Choose, drawn: ClientGroup): ClientGroup {
   return drawn.maxOperations === Infinity
     ? drawn
     : withRate(drawn, (rate) => Math.round(10 * rate * factor) / 10);
+}
+
+/**
+ * Makes writes rare, and reads from all nodes in between. A stale or lost value shows only until the next write, and a node
+ * that has been replaced often learns so from a write. Returns `undefined` unless the group reads and writes at a steady rate.
+ */
+export function observing(
+  choose: Choose,
+  drawn: ClientGroup,
+  stated: ClientGroup,
+  timeout: Duration,
+): ClientGroup | undefined {
+  const { arrivals, operations } = stated;
+  const isRead = ({ f }: ClientGroup['operations'][number]) => READS.includes(f);
+  const reads = operations.filter(isRead).length;
+  const writes = operations.length - reads;
+  if (!isSteady(arrivals) || reads === 0 || writes === 0) return undefined;
+  const share = Math.min(0.5, (spread(choose, 1.5, 10) * SECOND) / timeout / arrivals.rate);
+  const ofWrite = Math.max(1, Math.round((100 * share) / writes));
+  const ofRead = (100 - ofWrite * writes) / reads;
+  return {
+    ...drawn,
+    arrivals,
+    operations: operations.map((each) => ({ f: each.f, weight: (isRead(each) ? ofRead : ofWrite) / 100 })),
+    ...(!isPartOfProtocol(stated) && { balance: { kind: 'random' } }),
+  };
 }
 
 function withRate(client: ClientGroup, change: (rate: number) => number): ClientGroup {

@@ -45,8 +45,10 @@ export interface Target {
   readonly showsRecovery: boolean;
   /** The kinds of message that the group was seen to send. */
   readonly sends: readonly SentKind[];
-  /** The group's timeouts and periods, longest first. Unless its nodes talk to each other, those of its neighbours count too. */
+  /** The timeouts and periods of the groups in its protocol, or else of the group and its neighbours. Longest first. */
   readonly timeouts: readonly Duration[];
+  /** Whether any of these groups has a time parameter or a measured reaction time. Otherwise only their timers are known. */
+  readonly hasKnownTimeouts: boolean;
   /** The groups that it calls, with the timeout of each call. */
   readonly calls: readonly { readonly to: string; readonly timeout: Duration }[];
   /** Whether a fault may last until the end of the run on any node of the group. */
@@ -58,6 +60,11 @@ export interface Target {
   readonly works: boolean;
   /** Node groups that it exchanges messages with, possibly including itself. */
   readonly talksTo: readonly string[];
+  /**
+   * Node groups that its messages lead to, directly or through others. If it is among them, its nodes run a protocol with
+   * each other or with those groups, as replicas do with their coordinator.
+   */
+  readonly reaches: readonly string[];
   /**
    * The client groups that a partition of this group may include. In a system of services, they are the group's
    * callers.
