@@ -8,6 +8,7 @@ import { formatRatio } from '../src/kernel/format.js';
 import { listed, quoted } from '../src/kernel/text.js';
 import { capital } from './charts/text.js';
 import { formatterOf } from './expectation-reason.js';
+import { conditionText } from './measured-inputs-text.js';
 
 /** Whether a cause is that resources are too small. */
 export const isBottleneck = (cause: readonly Factor[]): boolean =>
@@ -43,7 +44,15 @@ export function remedyText(
     cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
   ].filter((text) => typeof text === 'string');
   const loss = givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`;
-  return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
+  return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}${inputsText(remedy)}`;
+}
+
+function inputsText({ uncertainty }: Remedy): string {
+  if (uncertainty === undefined) return '';
+  if (uncertainty.holds) return ' This also holds at the unfavourable end of the measured inputs.';
+  const { instead } = uncertainty;
+  const other = instead ? `; in that case, ${instead.label}` : ', and no larger change was confirmed there';
+  return ` This is not confirmed ${conditionText(uncertainty)}${other}.`;
 }
 
 const INSTEAD: Partial<Record<NoValue, string>> = {

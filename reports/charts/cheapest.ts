@@ -1,6 +1,8 @@
 /** Draws the chart of `foretell size` with several `--vary`: the SLO's metric against the cost of each tested design. */
+
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { CheapestResult, TestedDesign } from '../../src/analysis/results/cheapest.js';
+import { otherAnswerText } from '../measured-inputs-text.js';
 import { highest, metricsUpTo } from './axes.js';
 import { byName, frame, sentences } from './frame.js';
 import { type Box, freePlace } from './free-place.js';
@@ -40,7 +42,11 @@ export function cheapestFinding(result: CheapestResult): string {
   if (answer === null && interrupted) return stoppedText(counted(designs.length, 'design'), result);
   if (answer === null)
     return `None of the ${counted(designs.length, 'design')} tested is shown to meet ${sloText(result)}`;
-  return `The cheapest design ${interrupted ? 'so far ' : ''}that meets ${sloText(result)} is ${answer.text}, at ${quantity(answer.cost, costUnit)}`;
+  const other = otherAnswerText(
+    result.uncertainty,
+    (end) => `${end.text}, at ${quantity(end.number, costUnit)},`,
+  );
+  return `The cheapest design ${interrupted ? 'so far ' : ''}that meets ${sloText(result)} is ${answer.text}, at ${quantity(answer.cost, costUnit)}${other}`;
 }
 
 const headline = (result: CheapestResult): string =>

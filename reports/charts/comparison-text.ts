@@ -5,6 +5,7 @@ import type { ExpectationResult, MetricResult } from '../../src/analysis/results
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
+import { allInputsText, conditionText, decisiveInputText } from '../measured-inputs-text.js';
 import { brief, counted, joinedRange, listed, namesGroup, quantileName, quantity } from './text.js';
 
 /** Extracts the values of design A or B from a compared row, in the form of an ordinary result row. */
@@ -227,8 +228,23 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
   const difference = `${signed(row.difference, row.unit)} (95 % interval ${interval})`;
   if (row.verdict === 'lower' || row.verdict === 'higher')
-    return `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}`;
+    return `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}${exceptionText(result)}`;
   return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
+}
+
+/** The clause that follows the main difference if the measured inputs put it in doubt. */
+function exceptionText({ uncertainty }: ComparisonResult): string {
+  if (uncertainty === undefined || uncertainty.holds) return '';
+  const outcome = isShown(uncertainty.row) ? 'the order is reversed' : 'no difference is shown';
+  return `, but ${outcome} ${conditionText(uncertainty)}`;
+}
+
+/** The main metric at the end of the measured inputs that is least favourable to its difference. */
+export function comparedInputsText({ uncertainty }: ComparisonResult): string | undefined {
+  if (uncertainty === undefined) return undefined;
+  const { row, holds } = uncertainty;
+  const values = `At the least favourable end of ${allInputsText(uncertainty)}, the ${comparedName(row)} is ${sideText(row, 'a')} in A and ${sideText(row, 'b')} in B`;
+  return holds ? `${values}, so the order holds` : `${values}. ${decisiveInputText(uncertainty)}`;
 }
 
 /** Writes the finding for a percentile that could not be measured because too many operations failed. */
@@ -243,7 +259,7 @@ function noResponseFinding(result: ComparisonResult, row: ComparedRow, what: str
       : `${sideText(row, side)} (${quantity(share, 'ratio')} succeeded)`;
   };
   if (row.verdict === 'lower' || row.verdict === 'higher')
-    return `${subjectB(result)} has the ${row.verdict} ${what}: ${text('b')} versus ${text('a')}`;
+    return `${subjectB(result)} has the ${row.verdict} ${what}: ${text('b')} versus ${text('a')}${exceptionText(result)}`;
   const few = row.verdict === 'too few' ? ', with too few runs to determine whether they differ' : '';
   return `The ${what}: ${text('a')} in A, ${text('b')} in B${few}`;
 }

@@ -5,6 +5,7 @@ import type { LimitResult, Resource } from '../../src/analysis/results/limit.js'
 import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import { isBracketed } from '../../src/analysis/results/sweep.js';
 import { isBottleneck } from '../advice-text.js';
+import { otherAnswerText, searchInputsText } from '../measured-inputs-text.js';
 import {
   bottleneckTexts,
   distantFailureOf,
@@ -72,12 +73,15 @@ export function limitFinding(
     failure === undefined
       ? ''
       : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
-  return `The design ${claim} ${terms}${upper}`;
+  const range = otherAnswerText(result.uncertainty, (end) => loadText(result, end.number));
+  const atPeak = daily && result.uncertainty?.unfavourable ? ' (loads at the peak)' : '';
+  // The failure above the limit holds only for the inputs as written.
+  return `The design ${claim} ${terms}${range === '' ? upper : range + atPeak}`;
 }
 
 /** The sentences that follow the finding. */
 export const detailTexts = (result: LimitResult): readonly string[] =>
-  [bottleneckTexts, busiestText, beyondText, needsText].flatMap((of) => of(result) ?? []);
+  [bottleneckTexts, searchInputsText, busiestText, beyondText, needsText].flatMap((of) => of(result) ?? []);
 
 /** The lowest tested load above the limit that fails the SLO. */
 export function failureAbove(result: LimitResult): SizingStep | undefined {

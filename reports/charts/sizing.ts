@@ -5,6 +5,7 @@ import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
+import { otherAnswerText } from '../measured-inputs-text.js';
 import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { searchPanels } from './search-panel.js';
 import { briefReason, isOverBudget, stepText } from './step-text.js';
@@ -118,7 +119,7 @@ export function sizingFinding(result: Search): string {
   if (answer !== null && result.identicalTo !== undefined)
     return `${noEffectText(result)}. Both values meet ${slo}`;
   if (answer !== null)
-    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${otherValueText(result)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
   const unsafe = steps.findLast(({ reasons }) => reasons.some(isOfSafety));
@@ -138,6 +139,9 @@ export function sizingFinding(result: Search): string {
     : `None of the ${counted(steps.length, 'value')} tested is shown to meet ${slo}`;
   return `${none}${violated === undefined ? near : `; ${violated}`}`;
 }
+
+const otherValueText = ({ uncertainty, parameter }: Search): string =>
+  otherAnswerText(uncertainty, ({ number }) => quantity(number, parameter.unit ?? 'count'));
 
 /** The finding of a search that was stopped before it had an answer. `tested` is a text such as `2 values`. */
 export const stoppedText = (tested: string, result: Slo): string =>
@@ -199,7 +203,7 @@ function spec(result: Search): Spec {
     {
       title: sizingHeadline(result),
       subtitle: [
-        answer !== null && `It meets the SLO with ${requiredConfidence(result)}.`,
+        answer !== null && `It meets the SLO with ${requiredConfidence(result)}${otherValueText(result)}.`,
         ...bottleneckTexts(result).map((text) => `${text}.`),
       ],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],

@@ -15,6 +15,7 @@ import {
   verdictNote,
 } from '../charts/step-text.js';
 import { capital, counted, listed, quantity } from '../charts/text.js';
+import { searchInputsText } from '../measured-inputs-text.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { aside, basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
 import {
@@ -61,6 +62,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   // The overview shows only the first findings, and without an answer the reason matters most.
   const findings = [
     ...(answer === null ? ofMargin : []),
+    ...(result.uncertainty ? [remark('Inputs', searchInputsText(result)!)] : []),
     ...(result.requirements ? [remark('SLO', result.requirements.join('; '))] : []),
     ...(pods?.memory ? [remark('Memory', capital(pods.memory))] : []),
     ...(pods?.prices ? [remark('Prices', capital(pods.prices))] : []),

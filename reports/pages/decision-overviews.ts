@@ -12,6 +12,7 @@ import type {
 import { worst } from '../../src/analysis/verdict.js';
 import { sizeText } from '../charts/autoscaling.js';
 import {
+  comparedInputsText,
   comparedName,
   comparisonHeadline,
   isBusy,
@@ -37,6 +38,7 @@ import {
 import { collapseOf, stabilityFinding } from '../charts/stability-text.js';
 import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/step-text.js';
 import { quantity } from '../charts/text.js';
+import { searchInputsText } from '../measured-inputs-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
@@ -99,6 +101,7 @@ export function comparisonOverview(result: ComparisonResult): Overview {
     checks: comparedChecks(result, [headline.row, ...listed]),
     numbers: body.length === 0 ? undefined : { table: table(columns, body), noun: 'metric' },
     findings: [
+      ...ifAny('Inputs', comparedInputsText(result)),
       ...contrasts,
       aside('Designs', `A: ${a.name}; B: ${b.name}`),
       ...comparedCostRemarks(rows),
@@ -280,6 +283,7 @@ const ifAny = (label: string, text: string | undefined): Remark[] =>
 const searchFindings = (result: SizingResult | LimitResult): Remark[] => [
   ...ifAny('SLO', result.requirements?.join('; ')),
   ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
+  ...ifAny('Inputs', searchInputsText(result)),
 ];
 
 /** More runs cannot help if no value passes for a confirmed reason. */

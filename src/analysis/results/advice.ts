@@ -15,6 +15,7 @@ import {
   verdict,
 } from './definition.js';
 import { circumstances } from './statistic.js';
+import { movedInputs } from './uncertainty.js';
 
 export const factor = record('A part of the scenario that an experiment has changed.', {
   subject: text('What was changed, such as "the cores of db".'),
@@ -34,9 +35,13 @@ const beforeAndAfter = {
   after: number('The value with the change.'),
 };
 
-export const remedy = record('A change to the scenario, and its simulated effect.', {
+const change = {
   set: z.record(z.string(), z.string()).describe('The new values by path, as for --set.'),
   label: text('The change in words.'),
+};
+
+export const remedy = record('A change to the scenario, and its simulated effect.', {
+  ...change,
   verdict: verdict.describe(
     'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before.',
   ),
@@ -58,6 +63,14 @@ export const remedy = record('A change to the scenario, and its simulated effect
   givesUp: texts('What the design loses, such as durability.'),
   seeds: texts('The seeds of the runs behind these values. For a remedy, the search did not use them.'),
   huntRuns: count('For a safety property, the length of the hunt that found no violation.').exactOptional(),
+  uncertainty: record(
+    'The confirmation repeated at the unfavourable end of the measured inputs. Present in the advice if inputs have sample sizes.',
+    {
+      inputs: movedInputs,
+      holds: flag('Whether the remedy is confirmed there too.'),
+      instead: record('If it is not, a larger size of it that is.', change).exactOptional(),
+    },
+  ).exactOptional(),
 });
 
 export const diagnosis = record('What the search for a remedy has found and tried.', {

@@ -9,6 +9,7 @@ import { bottleneckFields } from './advice.js';
 import {
   count,
   digest,
+  flag,
   list,
   mark,
   number,
@@ -32,6 +33,7 @@ import { sizeCourse, sizeFields } from './sizes.js';
 import { circumstances, statistic } from './statistic.js';
 import { steadiness } from './steadiness.js';
 import { system } from './system.js';
+import { movedInputs, searchUncertainty } from './uncertainty.js';
 
 const traffic = text('The time of day that was simulated. Present only with daily traffic.').exactOptional();
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
@@ -202,6 +204,14 @@ export const comparisonResult = record('Output of foretell compare.', {
   a: side,
   b: side,
   rows: list('All measurements of both designs.', comparedRow),
+  uncertainty: record(
+    'The comparison repeated at the end of the measured inputs that is least favourable to the main difference. Present if inputs have sample sizes, and that difference is significant.',
+    {
+      inputs: movedInputs,
+      holds: flag('Whether the difference is significant there too, with the same sign.'),
+      row: comparedRow,
+    },
+  ).exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   interrupted: interruption.exactOptional(),
   traffic,
@@ -271,6 +281,7 @@ export const sizingResult = record('Output of foretell size.', {
     ),
   steps: list('All values tried, in the order of the search.', sizingStep),
   ...bottleneckFields,
+  uncertainty: searchUncertainty.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   notes,
   traffic,

@@ -9,6 +9,7 @@ import type { ResourceResult, Result, Row } from '../../analysis/results/result.
 import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isRowOf } from '../../analysis/results/subject.js';
 import type { ComparedRow } from '../../analysis/results/sweep.js';
+import { mean } from '../../analysis/stats/interval.js';
 import { pairedComparison } from '../../analysis/stats/paired.js';
 import { invariant } from '../../kernel/invariant.js';
 import { withoutBound } from '../../scenario/expectations/keyword.js';
@@ -17,6 +18,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Precision, trackPrecision } from '../evaluate/precision.js';
 import { ANY_LENGTH } from '../evaluate/steadiness.js';
 import { createAggregate } from '../explain/aggregate.js';
+import type { InputEffects } from '../explain/uncertainty/effects.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { RunOutcome } from '../run/job.js';
 import type { RunSummary } from '../run/summary.js';
@@ -43,8 +45,14 @@ export interface Comparison {
   readonly seeds: readonly string[];
   /** Precision of both sides' means, if `untilCi` is set. */
   readonly precision: { readonly met: boolean; readonly statistics: readonly Precision[] } | undefined;
-  /** Results of both sides; at least one pair must be complete. */
-  result(): {
+  /** The mean of a row over the runs of each side. It is infinite if a run has no value, as when operations fail. */
+  meansOf(row: ComparedRow): ScenarioPair<number>;
+  /**
+   * Results of both sides; at least one pair must be complete.
+   *
+   * @param inputs the effects of each side's measured inputs. They apply to `results`, but not to the differences.
+   */
+  result(inputs?: readonly (InputEffects | 'incomplete' | undefined)[]): {
     readonly results: ScenarioPair<Result>;
     readonly rows: readonly ComparedRow[];
     /** The group sizes over time for each scenario, if either scenario has a group that changes size. */
@@ -98,17 +106,22 @@ export function createComparison(
       );
       return { met: trackers.every((tracker) => tracker?.met ?? false), statistics: metrics };
     },
-    result() {
+    meansOf(row) {
+      const of = (side: PerRun) => mean(paired.map((seed) => side.get(keyOf(row))?.get(seed) ?? Infinity));
+      return [of(perRun[0]), of(perRun[1])];
+    },
+    result(inputs = []) {
       invariant(paired.length > 0, 'a comparison has at least one pair');
-      const results = aggregates.map((own, side) => withBorrowed(own.result(), extended[side]?.result())) as [
-        Result,
-        Result,
-      ];
+      const resultOf = (side: number, effects?: (typeof inputs)[number]) =>
+        withBorrowed(aggregates[side]!.result(effects), extended[side]?.result());
+      const exact = [resultOf(0), resultOf(1)] as const;
+      const widened = (side: 0 | 1) => (inputs[side] ? resultOf(side, inputs[side]) : exact[side]);
+      const results = [widened(0), widened(1)] as const;
       const names = new Set(results.flatMap(({ sizes = [] }) => sizes.map(({ group }) => group)));
       const courses = (names.size === 0 ? [] : aggregates).map((own, side) =>
         withFixedGroups(own.sizeCourse(results[side]!), scenarios[side]!, names),
       );
-      return { results, rows: comparedRows(results, perRun, paired), courses };
+      return { results, rows: comparedRows(exact, perRun, paired), courses };
     },
   };
 }
@@ -142,7 +155,7 @@ function note(perRun: PerRun, seed: string, rows: readonly Row[]): void {
   }
 }
 
-const keyOf = ({ metric, of, operation, quantile, unit }: Row): string =>
+const keyOf = ({ metric, of, operation, quantile, unit }: Row | ComparedRow): string =>
   JSON.stringify([metric, of, operation, quantile ?? null, unit]);
 
 /** Lists the rows of the first scenario in their order, followed by the rows that only the second scenario has. */

@@ -2,6 +2,7 @@
 import { cheapestCsv, cheapestSummary } from '../../../reports/pages/cheapest-page.js';
 import { withInputNotes } from '../../experiment/explain/uncertainty/notes.js';
 import { type GridAxis, numbersIn } from '../../experiment/search/cheapest/grid.js';
+import { cheapestAtEnd } from '../../experiment/search/cheapest/measured-inputs.js';
 import { planPods } from '../../experiment/search/cheapest/pods.js';
 import { type CheapestSearch, findCheapest } from '../../experiment/search/cheapest/run.js';
 import { axisOf } from '../../experiment/search/size/axis.js';
@@ -42,9 +43,11 @@ export async function sizeSeveral(
   const axes = plan?.axes ?? axesOf(search, varied);
   const home = homeOf(options.out, source.file);
   tryFolder(home);
-  const found = await withRunner(options, (runner) =>
-    findCheapest({ ...search, axes, varied, plan }, runner),
-  );
+  const found = await withRunner(options, async (runner) => {
+    const whole = { ...search, axes, varied, plan };
+    const cheapest = await findCheapest(whole, runner);
+    return cheapest && { ...cheapest, ...(await cheapestAtEnd(whole, cheapest, runner)) };
+  });
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
   const result = withInputNotes(found, loaded.scenario, varied);
   const assumptions = assumptionsOf(

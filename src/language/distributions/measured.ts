@@ -12,7 +12,7 @@ import type { Context, Distribution } from './types.js';
 export const measured: Keyword = {
   name: 'measured',
   about:
-    'A distribution that was estimated from n observations. Runs use the distribution as it is, and the intervals of `foretell run` include the sampling error of its mean.',
+    'A distribution that was estimated from n observations. Runs use the distribution as it is, and `run`, `compare`, `size`, `limit` and the advice include the sampling error of its mean.',
   example: 'measured(lognormal(p50=30ms, p99=145ms), n=1270)',
 };
 

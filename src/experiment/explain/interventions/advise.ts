@@ -16,6 +16,7 @@ import { seedsOf } from '../../run/simulate.js';
 import { type Bench, createBench } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
+import { remedyAtEnd } from './measured-inputs.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { type Confirmation, type Effect, searchRemedies, type Trials } from './remedies.js';
@@ -62,7 +63,7 @@ export async function withAdvice(
   const advised = await searchRemedies(
     candidatesOf(design).filter(isWanted),
     clues,
-    trialsOf({ bench, clues, screen, result, runner, hunt }),
+    trialsOf({ design, bench, clues, screen, result, runner, hunt }),
   );
   const [cause] = advised.diagnosis.causes;
   return {
@@ -127,6 +128,7 @@ const isMeasurable = (bound: Expectation, { metric, checked }: ExpectationResult
   !(isMetric(bound) && bound.metric.kind === 'quantile' && checked < valuesNeeded(bound.metric.quantile));
 
 interface Setup {
+  readonly design: Editable;
   readonly bench: Bench;
   readonly clues: Clues;
   readonly screen: Screen;
@@ -136,7 +138,7 @@ interface Setup {
 }
 
 function trialsOf(setup: Setup): Trials {
-  const { bench, clues, screen, result, runner, hunt } = setup;
+  const { design, bench, clues, screen, result, runner, hunt } = setup;
   const { events, seeds } = screen.base.observation;
   const { runsMin, runsMax } = SEARCH_BUDGET;
   const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
@@ -147,7 +149,7 @@ function trialsOf(setup: Setup): Trials {
     cost: cost && { unit: cost.unit, value: cost.value! },
   };
   let [huntRuns, relapses] = [0, 0];
-  return {
+  const trials: Trials = {
     ...screen,
     effectOf: (after) => effectOf(before, after, clues),
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
@@ -166,10 +168,23 @@ function trialsOf(setup: Setup): Trials {
       if (runner.stopped) return undefined;
       return passes ? { effect: { ...effect, huntRuns: runs } } : { effect, shortfall: 'hunt' };
     },
+    uncertaintyOf: (moves) =>
+      remedyAtEnd(moves, {
+        design,
+        seeds: seedsOf(result.seeds[0]!, SCREEN_SEEDS_MAX),
+        runner,
+        trials,
+        async passes(changes, moved) {
+          const there = { ...setup, bench: moved };
+          const after = await observeFresh(changes, false, false, there);
+          return after !== undefined && (await shortfallOf(after, there)) === undefined;
+        },
+      }),
     runs: () => bench.runs + huntRuns,
     spent: () => bench.runs / budget,
     isStopped: () => runner.stopped,
   };
+  return trials;
 }
 
 /**

@@ -33,6 +33,8 @@ export interface Trials extends Screen {
    * @param hasLarger whether a larger change can be tested instead of deciding a narrow pass
    */
   confirm(changes: readonly Setting[], hasLarger?: boolean): Promise<Confirmation | undefined>;
+  /** Tests a remedy at the unfavourable end of the measured inputs, if there are any. */
+  uncertaintyOf?(moves: readonly Move[]): Promise<Remedy['uncertainty']>;
   /** Describes the effect of a change on the failure. */
   effectOf(observation: Observation): Effect;
   /** The number of runs so far. */
@@ -103,8 +105,13 @@ export async function searchRemedies(
     (each) => isOutside(each) && (each.factor.group !== undefined || !proofs.some(isDirect)),
   );
   const [fact] = await outsideCauses(outside, clues, trials);
+  const advice: Remedy[] = [];
+  for (const each of remedies) {
+    const uncertainty = await trials.uncertaintyOf?.(each.moves);
+    advice.push({ ...remedyOf(each), ...(uncertainty && { uncertainty }) });
+  }
   return {
-    advice: remedies.map(remedyOf),
+    advice,
     diagnosis: {
       causes: causesIn(proofs, fact),
       ...(closest && {
@@ -262,7 +269,7 @@ async function strengthen(
   return [];
 }
 
-const enlarged = (moves: readonly Move[], by: number, trials: Trials): readonly Move[] =>
+export const enlarged = (moves: readonly Move[], by: number, trials: Trials): readonly Move[] =>
   moves.reduce((all, { candidate }) => extended(all, candidate, trials, by) ?? all, moves);
 
 const RANK = { setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environment: 4 };
@@ -388,9 +395,13 @@ function remainingIn({ expectations, reasons }: Observation): Remaining {
   };
 }
 
-export const remedyOf = ({ moves, effect }: Pick<Tested, 'moves' | 'effect'>): Remedy => ({
+export const namesOf = (moves: readonly Move[]): Pick<Remedy, 'set' | 'label'> => ({
   set: Object.fromEntries(settingsOf(moves).map(({ path, value }) => [path, value])),
   label: moves.map(({ candidate, step }) => candidate.steps[step]!.label).join(', and '),
+});
+
+export const remedyOf = ({ moves, effect }: Pick<Tested, 'moves' | 'effect'>): Remedy => ({
+  ...namesOf(moves),
   ...effect,
   givesUp: [...new Set(moves.flatMap(({ candidate }) => candidate.givesUp ?? []))],
 });

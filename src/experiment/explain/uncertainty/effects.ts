@@ -68,7 +68,7 @@ export const END_SEEDS_MAX = 4;
 const DIRECTIONS_MAX = 3;
 /** Two gradients share their runs if the cosine of their angle is at least this. */
 const ALIGNED = 0.9;
-const Z = 1.96;
+export const Z = 1.96;
 
 /**
  * Returns `undefined` if a run is lost or interrupted.
@@ -161,7 +161,7 @@ const dot = (a: readonly number[], b: readonly number[]): number =>
   sumOf([...a.keys()], (i) => a[i]! * b[i]!);
 
 /** The vector of length 1 in this direction, or zeros. Infinite components outweigh all others. */
-function unitOf(vector: readonly number[]): readonly number[] {
+export function unitOf(vector: readonly number[]): readonly number[] {
   const finite = vector.every(Number.isFinite)
     ? vector
     : vector.map((x) => (Number.isFinite(x) ? 0 : Math.sign(x)));

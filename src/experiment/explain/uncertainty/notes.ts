@@ -51,7 +51,7 @@ function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): read
 }
 
 const EXACT =
-  'This answer treats the measured inputs as exact; only foretell run includes their sampling error in its intervals';
+  'This answer treats the measured inputs as exact; foretell run includes their sampling error in its intervals';
 
 /** The warnings of a command that uses only the nominal inputs. */
 export const inputNotes = (scenario: Scenario, varied: readonly string[] = []): readonly string[] => [
@@ -60,12 +60,10 @@ export const inputNotes = (scenario: Scenario, varied: readonly string[] = []): 
 ];
 
 /** Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes. */
-export function withInputNotes<R extends { readonly notes?: readonly string[] }>(
-  result: R,
-  scenario: Scenario,
-  vary: readonly string[],
-): R {
+export function withInputNotes<
+  R extends { readonly notes?: readonly string[]; readonly uncertainty?: object },
+>(result: R, scenario: Scenario, vary: readonly string[]): R {
   const varied = vary.map((text) => text.split('=')[0]!.trim());
-  const notes = inputNotes(scenario, varied);
+  const notes = (result.uncertainty ? unknownNotes : inputNotes)(scenario, varied);
   return notes.length === 0 ? result : { ...result, notes: [...notes, ...(result.notes ?? [])] };
 }

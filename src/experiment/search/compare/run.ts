@@ -10,10 +10,13 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { RUNS_MIN } from '../../evaluate/precision.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../evaluate/until-ci.js';
+import { END_SEEDS_MAX, type InputEffects, inputEffects } from '../../explain/uncertainty/effects.js';
+import { measuredInputs } from '../../explain/uncertainty/inputs.js';
 import { type ScenarioTheory, theoryOf } from '../../predict/theory.js';
 import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
+import type { RunSummary } from '../../run/summary.js';
 import { type Collector, type Plan, runVariants } from '../../run/variants.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
 
@@ -36,7 +39,7 @@ export async function compareScenarios(
   const variants = sides.map(
     ({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` }),
   );
-  const { comparison, systems, done } = await runPairs(
+  const { comparison, systems, done, firstRuns } = await runPairs(
     { label: sides[0].file, variants, seeds },
     untilCi,
     runner,
@@ -51,7 +54,7 @@ export async function compareScenarios(
   const { precision, seeds: counted } = comparison;
   if (!runner.stopped && precision !== undefined && untilCi !== undefined)
     runner.report(precisionNote(name, counted.length, untilCi, precision));
-  const { results, rows, courses } = comparison.result();
+  const { results, rows, courses } = comparison.result(await effectsOf(firstRuns, runner));
   const short = runner.stopped && done < all;
   const resultOf = (
     { loaded, ...side }: Side,
@@ -87,7 +90,7 @@ export async function compareScenarios(
 }
 
 /** Runs both variants seed by seed. There is no comparison before the first pair of runs. */
-async function runPairs(
+export async function runPairs(
   plan: Omit<Plan<Point, Collector>, 'collect'>,
   untilCi: number | undefined,
   runner: Runner,
@@ -95,12 +98,16 @@ async function runPairs(
   const scenarios: Scenario[] = [];
   const theories: ScenarioTheory[] = [];
   const systems: Pick<ComparedSide, 'system'>[] = [];
+  const firstRuns: FirstRuns[] = [];
   let comparison: Comparison | undefined;
   let first: RunOutcome | undefined;
   let done = 0;
   const pairs: Collector = {
     add(outcome) {
       if (outcome.kind === 'finished' && outcome.system) systems[done % 2] = { system: outcome.system };
+      const { nominal } = firstRuns[done % 2]!;
+      const isWhole = outcome.kind === 'finished' && outcome.summary.stopped === undefined;
+      if (isWhole && nominal.length < END_SEEDS_MAX) nominal.push(outcome.summary);
       if (done++ % 2 === 0) first = outcome;
       else {
         comparison ??= createComparison([scenarios[0]!, scenarios[1]!], {
@@ -117,14 +124,31 @@ async function runPairs(
       return done % 2 === 1 ? Infinity : (comparison?.wanted ?? RUNS_MIN);
     },
   };
-  const collect = ({ scenario, models }: Point) => {
+  const collect = ({ followed: _, ...point }: Point) => {
+    const { scenario, models } = point;
+    firstRuns.push({ point, nominal: [] });
     scenarios.push(scenario);
     theories.push(theoryOf(scenario, models, []));
     return pairs;
   };
   for await (const { isComplete } of runVariants({ ...plan, collect, isInterleaved: true }, runner))
     if (isComplete && done % 2 === 0) break;
-  return { comparison, systems, done };
+  return { comparison, systems, done, firstRuns };
+}
+
+interface FirstRuns {
+  readonly point: Point;
+  readonly nominal: RunSummary[];
+}
+
+/** The effects of each design's measured inputs. With them, its verdict follows the same rule as in `foretell run`. */
+async function effectsOf(sides: readonly FirstRuns[], runner: Runner) {
+  const all: (InputEffects | 'incomplete' | undefined)[] = [];
+  for (const { point, nominal } of sides) {
+    const isExact = runner.stopped || nominal.length === 0 || measuredInputs(point.scenario).length === 0;
+    all.push(isExact ? undefined : ((await inputEffects(point, nominal, runner)) ?? 'incomplete'));
+  }
+  return all;
 }
 
 /** The command that repeats the comparison. */

@@ -4,10 +4,12 @@
  * Takes two files, or one file with settings for the second design.
  */
 
+import { mainRow } from '../../../../reports/charts/comparison-text.js';
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
 import { comparisonSummary } from '../../../../reports/pages/decision-pages.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
 import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
+import { differenceAtEnd } from '../../../experiment/search/compare/measured-inputs.js';
 import { compareScenarios } from '../../../experiment/search/compare/run.js';
 import type { ScenarioPair } from '../../../experiment/search/compare.js';
 import { labelsOf } from '../../../experiment/search/sweep.js';
@@ -61,8 +63,12 @@ export async function compare(a: string, b: string | undefined, options: Compare
   ] as const;
   let interrupted = false;
   const result = await withRunner(options, async (runner) => {
-    const compared = await compareScenarios(sides, options, runner);
-    if (compared === undefined || !options.sensitivity) return compared;
+    const found = await compareScenarios(sides, options, runner);
+    if (found === undefined) return undefined;
+    const wasStopped = runner.stopped;
+    const compared = { ...found, ...(await differenceAtEnd(sides, found, mainRow(found), runner)) };
+    interrupted = runner.stopped && !wasStopped;
+    if (!options.sensitivity) return compared;
     const { sensitivityOfComparison } = await import('../../../experiment/search/sensitivity/compare.js');
     const sensitivity = await sensitivityOfComparison(designs, compared, runner);
     interrupted = runner.stopped;

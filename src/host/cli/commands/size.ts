@@ -4,6 +4,7 @@ import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
+import { searchAtEnds } from '../../../experiment/search/size/measured-inputs.js';
 import { runSizing } from '../../../experiment/search/size/run.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
@@ -40,14 +41,17 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
   const home = homeOf(options.out, file);
   tryFolder(home);
   const sized = await withRunner(options, async (runner) => {
-    const found = await worstOf(losses, async (each) => {
+    const worst = await worstOf(losses, async (each) => {
       const sizing = { source, fixed: each, axis, request };
       const one = await runSizing(sizing, runner);
       return (
         one && { ...one, sizing, result: { ...one.result, ...(await bottleneckOf(sizing, one, runner)) } }
       );
     });
-    if (found === undefined || !options.sensitivity) return found;
+    if (worst === undefined) return undefined;
+    const atEnd = await searchAtEnds(worst.sizing, worst, false, runner);
+    const found = { ...worst, result: { ...worst.result, ...atEnd } };
+    if (!options.sensitivity) return found;
     const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
     const sensitivity = await sensitivityOfSize(found.sizing, found, runner);
     const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };

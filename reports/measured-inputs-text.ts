@@ -1,0 +1,53 @@
+/** Puts into words what the experiments at the ends of the measured inputs have shown. */
+
+import { formatCount, formatRatio } from '../src/analysis/format.js';
+import type { MovedInput, SearchUncertainty } from '../src/analysis/results/uncertainty.js';
+
+interface Tested {
+  readonly inputs: readonly MovedInput[];
+}
+
+/** An input is named alone if it has this share of the variance. */
+const DOMINANT = 0.8;
+
+/** For example, `if db wait is at the high end of what was measured`. */
+export function conditionText({ inputs: [first] }: Tested): string {
+  const { label, share, end } = first!;
+  return share >= DOMINANT
+    ? `if ${label} is at the ${end} end of what was measured`
+    : `if ${label} and other inputs are at the unfavourable end of what was measured`;
+}
+
+export const allInputsText = ({ inputs: { length } }: Tested): string =>
+  length === 1 ? 'the measured input' : `the ${formatCount(length, 'measured input')}`;
+
+/** Names the input to measure better, and how far it has moved. */
+export function decisiveInputText({ inputs: [first] }: Tested): string {
+  const { label, samples, end, factor } = first!;
+  const change = factor === undefined ? '' : ` ${formatRatio(Math.abs(factor - 1))}`;
+  return `The input that matters most is ${label}: with only ${formatCount(samples, 'sample')}, its ${factor === undefined ? 'share' : 'mean'} may be${change} ${end === 'high' ? 'higher' : 'lower'}`;
+}
+
+/** The clause that follows the answer of a search, or an empty text if the answer holds. */
+export function otherAnswerText(
+  uncertainty: SearchUncertainty | undefined,
+  format: (value: NonNullable<SearchUncertainty['unfavourable']>) => string,
+): string {
+  if (uncertainty === undefined || uncertainty.holds) return '';
+  const { unfavourable, favourable } = uncertainty;
+  if (unfavourable === null) return `; no tested value passes ${conditionText(uncertainty)}`;
+  if (favourable === undefined) return `; ${format(unfavourable)} ${conditionText(uncertainty)}`;
+  const ends = [unfavourable, favourable].sort((a, b) => a.number - b.number);
+  return `; with the uncertainty of the measured inputs, the limit is ${ends.map(format).join(' to ')}`;
+}
+
+/** The finding of a search about its measured inputs. */
+export const searchInputsText = ({
+  uncertainty,
+}: {
+  readonly uncertainty?: SearchUncertainty;
+}): string | undefined =>
+  uncertainty &&
+  (uncertainty.holds
+    ? `The answer is the same, within the precision of the search, at the unfavourable end of ${allInputsText(uncertainty)}`
+    : decisiveInputText(uncertainty));

@@ -1,0 +1,145 @@
+/**
+ * Finds the unfavourable end of the measured inputs. `size`, `limit`, `compare` and the advice repeat their experiments there.
+ *
+ * The ends are those of `effects.ts`: all inputs move together by 1.96 standard errors, along the gradient of a metric.
+ * Each metric has its own gradient, and a gradient misleads if two inputs saturate different resources. So every
+ * gradient is simulated, and competes with the runs in which one input has moved alone.
+ */
+import type { MovedInput } from '../../../analysis/results/uncertainty.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
+import { exp, log1p } from '../../../kernel/math.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { createEvaluator } from '../../evaluate/evaluator.js';
+import { theoryOf } from '../../predict/theory.js';
+import type { FinishedRun, Point } from '../../run/job.js';
+import type { Runner } from '../../run/runs.js';
+import { collectFinished, runVariants } from '../../run/variants.js';
+import { observationOf } from '../interventions/observation.js';
+import { usedBy } from '../interventions/score.js';
+import { unitOf, Z } from './effects.js';
+import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
+
+/** By how many standard errors each input moves, by its `id`. */
+export type Shift = ReadonlyMap<string, number>;
+
+export interface End {
+  readonly shift: Shift;
+  /** The input that moves most comes first. */
+  readonly inputs: readonly MovedInput[];
+}
+
+export interface Simulated extends Point {
+  readonly runs: readonly FinishedRun[];
+}
+
+export interface Question {
+  /** The designs move together in the inputs that they share. */
+  readonly designs: readonly Point[];
+  readonly seeds: readonly string[];
+  /** The inputs to move. By default, these are all inputs of the designs. */
+  readonly inputs?: readonly MeasuredInput[];
+  /** For each claim, a number that is above 1 if the runs contradict it, and `NaN` if they are too few. */
+  strainsOf(designs: readonly Simulated[]): readonly number[];
+}
+
+/** Maximum number of seeds for each position. More than one is used only if a metric needs a larger sample. */
+const SEEDS_MAX = 8;
+
+/** Returns `undefined` if there are no measured inputs, or if a run is lost or interrupted. */
+export async function unfavourableEnd(question: Question, runner: Runner): Promise<End | undefined> {
+  const { designs, strainsOf, inputs = inputsOfAll(designs) } = question;
+  if (inputs.length === 0) return undefined;
+  const base = await baseOf(question, runner);
+  if (base === undefined) return undefined;
+  const seeds = base[0]!.runs.map(({ seed }) => seed);
+  // These scenarios have their warm-up, so that all positions share it.
+  const warm = designs.map((design, i) => ({ ...design, scenario: base[i]!.scenario }));
+  const shiftOf = (z: readonly number[]): Shift => new Map(inputs.map(({ id }, i) => [id, z[i]!]));
+  const observe = async (positions: readonly (readonly number[])[]) => {
+    const moved = positions.flatMap((z) => warm.map((design) => movedBy(shiftOf(z), design)));
+    const all = await simulated(moved, seeds, runner);
+    const { length } = designs;
+    return (
+      all && positions.map((z, i) => ({ z, strains: strainsOf(all.slice(i * length, (i + 1) * length)) }))
+    );
+  };
+
+  const steps = inputs.map(({ isFull }) => (isFull ? -Z : Z));
+  const alone = await observe(steps.map((step, i) => steps.map((_, k) => (k === i ? step : 0))));
+  if (alone === undefined) return undefined;
+  const gradients = strainsOf(base).map((before, claim) =>
+    alone.map(({ strains }, i) => {
+      const slope = (log1p(strains[claim]!) - log1p(before)) / steps[i]! || 0;
+      return inputs[i]!.isFull ? Math.min(0, slope) : slope;
+    }),
+  );
+  const together = await observe(
+    gradients.filter((each) => each.some((x) => x !== 0)).map((each) => unitOf(each).map((x) => Z * x)),
+  );
+  if (together === undefined) return undefined;
+  const { z } = greatest([...together, ...alone], ({ strains }) => sumOf(strains, weightOf))!;
+  return {
+    shift: shiftOf(z),
+    inputs: inputs.map((input, i) => movedInput(input, z[i]!)).sort((a, b) => b.share - a.share),
+  };
+}
+
+/** A copy of a loaded scenario whose inputs have moved. */
+export function movedBy<L extends { readonly scenario: Scenario }>(shift: Shift, loaded: L): L {
+  const z = measuredInputs(loaded.scenario).map(({ id }) => shift.get(id) ?? 0);
+  return { ...loaded, scenario: withInputsAt(loaded.scenario, z) };
+}
+
+/** The claims of a design that passes: each expectation holds, and no resource has more work than capacity. */
+export function strainsOfPass([design]: readonly Simulated[]): readonly number[] {
+  const { scenario, models, runs } = design!;
+  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
+  for (const run of runs) evaluator.add(run);
+  const { expectations, pressures, unfinished } = observationOf(scenario, evaluator, []);
+  const used = expectations.map((each) =>
+    each.metric?.missing === 'too few' || each.reason?.kind === 'too few'
+      ? Number.NaN
+      : Math.max(0, usedBy(each)),
+  );
+  // Utilisation ends at 100 %. Beyond that, the excess shows as unfinished work.
+  return [...used, Math.max(0, ...pressures.map(({ utilisation }) => utilisation)) + unfinished];
+}
+
+/** The tightest claims decide. A maximum would let a tight claim that no input affects hide all others. */
+const weightOf = (strain: number): number => strain * strain * strain * strain || 0;
+
+const inputsOfAll = (designs: readonly Point[]): readonly MeasuredInput[] => [
+  ...new Map(designs.flatMap(({ scenario }) => measuredInputs(scenario)).map((x) => [x.id, x])).values(),
+];
+
+const movedInput = ({ label, samples, error }: MeasuredInput, z: number): MovedInput => ({
+  label,
+  samples,
+  share: (z * z) / (Z * Z),
+  end: z < 0 ? 'low' : 'high',
+  ...(error !== undefined && { factor: exp(z * error) }),
+});
+
+/** The runs with the inputs as written, on the fewest seeds that measure every claim. */
+async function baseOf({ designs, seeds, strainsOf }: Question, runner: Runner) {
+  for (let count = 1; ; count *= 2) {
+    const base = await simulated(designs, seeds.slice(0, count), runner);
+    const isLast = count >= Math.min(SEEDS_MAX, seeds.length);
+    if (base === undefined || isLast || !strainsOf(base).some(Number.isNaN)) return base;
+  }
+}
+
+async function simulated(
+  points: readonly Point[],
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<readonly Simulated[] | undefined> {
+  const variants = points.map((point, index) => ({ ...point, index }));
+  const collect = () => collectFinished((run) => run);
+  const plan = { label: `${points[0]?.name}: input uncertainty`, variants, seeds, collect, isPart: true };
+  const found: (Simulated | undefined)[] = points.map(() => undefined);
+  for await (const { variant, collector } of runVariants(plan, runner))
+    if (collector.values.length === seeds.length)
+      found[variant.index] = { ...variant, runs: collector.values };
+  return found.every((each) => each !== undefined) ? found : undefined;
+}
