@@ -1,6 +1,7 @@
 /** Puts into words what the experiments at the ends of the measured inputs have shown. */
 
 import { formatCount, formatRatio } from '../src/analysis/format.js';
+import type { Search } from '../src/analysis/results/sweep.js';
 import type { MovedInput, SearchUncertainty } from '../src/analysis/results/uncertainty.js';
 
 interface Tested {
@@ -41,13 +42,14 @@ export function otherAnswerText(
   return `; with the uncertainty of the measured inputs, the limit is ${ends.map(format).join(' to ')}`;
 }
 
+const AT_END = { pass: 'also passes', fail: 'fails', inconclusive: 'is not shown to pass' } as const;
+
 /** The finding of a search about its measured inputs. */
-export const searchInputsText = ({
-  uncertainty,
-}: {
-  readonly uncertainty?: SearchUncertainty;
-}): string | undefined =>
-  uncertainty &&
-  (uncertainty.holds
-    ? `The answer is the same, within the precision of the search, at the unfavourable end of ${allInputsText(uncertainty)}`
-    : decisiveInputText(uncertainty));
+export function searchInputsText({ uncertainty }: Pick<Search, 'uncertainty'>): string | undefined {
+  if (uncertainty === undefined) return undefined;
+  const { holds, verdict } = uncertainty;
+  const lead = `At the unfavourable end of ${allInputsText(uncertainty)}, the answer`;
+  if (holds)
+    return `${lead} ${verdict === 'pass' ? AT_END.pass : 'is the same within the precision of the search'}`;
+  return `${verdict ? `${lead} ${AT_END[verdict]}. ` : ''}${decisiveInputText(uncertainty)}`;
+}

@@ -1,5 +1,5 @@
 /** The parts of results that show how the sampling error of measured inputs affects intervals and answers. */
-import { count, flag, list, number, oneOf, record, type TypeOf, text } from './definition.js';
+import { count, flag, list, number, oneOf, record, type TypeOf, text, verdict } from './definition.js';
 
 const input = {
   label: text('The group and the step or parameter.'),
@@ -41,6 +41,7 @@ export const searchUncertainty = record(
   {
     inputs: movedInputs,
     holds: flag('Whether the answer is the same at the tested ends, within the precision of the search.'),
+    verdict: verdict.describe('The verdict of the original answer at the unfavourable end.').exactOptional(),
     unfavourable: answer
       .nullable()
       .describe('The answer at the unfavourable end; null if no tested value passes.'),

@@ -1,4 +1,5 @@
 /** Repeats the search of `size` or `limit` at the ends of the measured inputs, starting at its answer. */
+import type { SizingStep } from '../../../analysis/results/sweep.js';
 import type { SearchUncertainty } from '../../../analysis/results/uncertainty.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { movedBy, type Shift, strainsOfPass, unfavourableEnd } from '../../explain/uncertainty/ends.js';
@@ -13,6 +14,8 @@ const PRECISION_MIN = 0.03;
 /** The search ends at this factor from the answer, because no value may help if the inputs alone violate a bound. */
 const REACH = 8;
 const STRIDE = 1.1;
+/** At the favourable end, the search ends at this factor beyond twice the change at the unfavourable end. */
+const MIRROR_MARGIN = 1.15;
 
 export const movedFile = (shift: Shift, source: ScenarioFile): ScenarioFile => ({
   ...source,
@@ -38,30 +41,48 @@ export async function searchAtEnds(
   const { number } = chosen;
   const { from, to, whole } = axis.range;
   const precision = Math.max(whole ? 0 : PRECISION_MIN, request.precision ?? 0);
-  const search = (shift: Shift, isAbove: boolean) => {
-    const range = isAbove
-      ? { from: number, to: Math.min(to, REACH * number || to) }
-      : { from: Math.max(from, whole ? Math.floor(number / REACH) : number / REACH), to: number };
+  const round = (value: number) => (whole ? Math.round(value) : Number(value.toPrecision(3)));
+  /** Searches from `start`, between the answer and `last`. */
+  const search = (shift: Shift, start: number, last: number, stride: number) => {
+    const within = (value: number) => Math.min(to, Math.max(from, round(value)));
+    const range = { from: Math.min(number, within(last)), to: Math.max(number, within(last)) };
     const again = {
       source: movedFile(shift, sizing.source),
-      axis: axisNear({ ...axis, range: { ...axis.range, ...range } }, number, STRIDE),
+      axis: axisNear(
+        { ...axis, range: { ...axis.range, ...range } },
+        start === number ? start : within(start),
+        stride,
+      ),
       request: { ...request, goal: result.goal, precision },
     };
     return runSizing({ ...sizing, ...again, isFollowUp: true }, runner);
   };
-  const isSmallest = result.goal === 'smallest';
-  const worst = await search(end.shift, isSmallest);
-  const opposite = new Map(Array.from(end.shift, ([id, z]) => [id, -z]));
-  const best = hasBothEnds && result.nextCheaper ? await search(opposite, !isSmallest) : undefined;
+  const worst = await search(
+    end.shift,
+    number,
+    result.goal === 'smallest' ? REACH * number || to : number / REACH,
+    STRIDE,
+  );
+  let best: Sized | undefined;
+  if (hasBothEnds && result.nextCheaper && worst?.chosen?.number) {
+    // The opposite end usually changes the answer by about the same factor.
+    const factor = number / worst.chosen.number;
+    const beyond = result.goal === 'smallest' ? 1 / MIRROR_MARGIN : MIRROR_MARGIN;
+    const opposite = new Map(Array.from(end.shift, ([id, z]) => [id, -z]));
+    best = await search(opposite, factor * number, beyond * factor * factor * number, 1 + PRECISION_MIN);
+  }
   if (worst === undefined || runner.stopped) return {};
-  const answerOf = (step: { text: string; number: number }) => ({ text: step.text, number: step.number });
+  const answerOf = (step: SizingStep) => ({ text: step.text, number: step.number });
   const isSame = (other: Sized) =>
     other.chosen !== undefined && Math.abs(other.chosen.number - number) <= precision * number;
-  const favourable = best?.result.answer;
+  // Without a value beyond it that does not pass, the favourable end is not known.
+  const favourable = best?.result.nextCheaper && best.result.answer;
+  const verdict = worst.tried.find((each) => each.number === number)?.evaluation.verdict;
   return {
     uncertainty: {
       inputs: end.inputs,
-      holds: isSame(worst) && (!favourable || isSame(best)),
+      holds: isSame(worst) && (!favourable || isSame(best!)),
+      ...(verdict && { verdict }),
       unfavourable: worst.result.answer && answerOf(worst.result.answer),
       ...(favourable && { favourable: answerOf(favourable) }),
     },
