@@ -189,9 +189,9 @@ export function sizingHeadline(result: Search): string {
     answer === null
       ? `No tested value of ${parameter.label} is shown to meet`
       : `${setting(parameter, answer.number)} is the ${goal} value that meets`;
-  const whole = `${lead} ${sloText(result)}`;
+  const whole = `${lead} ${sloText(result)}${otherValueText(result)}`;
   return fitTitle(whole).rest
-    ? `${lead} the SLO${survivingText(result.surviving, result.worstPlace)}`
+    ? `${lead} the SLO${survivingText(result.surviving, result.worstPlace)}${otherValueText(result)}`
     : whole;
 }
 
@@ -203,7 +203,7 @@ function spec(result: Search): Spec {
     {
       title: sizingHeadline(result),
       subtitle: [
-        answer !== null && `It meets the SLO with ${requiredConfidence(result)}${otherValueText(result)}.`,
+        answer !== null && `It meets the SLO with ${requiredConfidence(result)}.`,
         ...bottleneckTexts(result).map((text) => `${text}.`),
       ],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],

@@ -136,6 +136,13 @@ describe('compare', () => {
     expect(result.b.verdict).toBe('pass');
   });
 
+  test('a design that saturates at the slow end of its own input loses there', async () => {
+    const result = await compare(queue('exponential(30ms)'), queue(time(10, 25)));
+    expect(comparisonFinding(result)).toContain(
+      'but the order is reversed if db wait time in B is at the high end',
+    );
+  });
+
   test('separate measurements that differ by 10 % show a winner only with many samples', async () => {
     const withSamples = (n: number) => compare(queue(time(n), 8), queue(time(n, 27), 8));
     expect(comparisonFinding(await withSamples(FEW))).toMatch(

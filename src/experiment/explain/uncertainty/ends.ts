@@ -36,7 +36,7 @@ export interface Question {
   /** The designs move together in the inputs that they share. */
   readonly designs: readonly Point[];
   readonly seeds: readonly string[];
-  /** The inputs to move. By default, these are all inputs of the designs. */
+  /** The inputs to move. By default, these are the inputs of the first design. */
   readonly inputs?: readonly MeasuredInput[];
   /** For each claim, a number that is above 1 if the runs contradict it, and `NaN` if they are too few. */
   strainsOf(designs: readonly Simulated[]): readonly number[];
@@ -47,7 +47,7 @@ const SEEDS_MAX = 8;
 
 /** Returns `undefined` if there are no measured inputs, or if a run is lost or interrupted. */
 export async function unfavourableEnd(question: Question, runner: Runner): Promise<End | undefined> {
-  const { designs, strainsOf, inputs = inputsOfAll(designs) } = question;
+  const { designs, strainsOf, inputs = measuredInputs(designs[0]!.scenario) } = question;
   if (inputs.length === 0) return undefined;
   const base = await baseOf(question, runner);
   if (base === undefined) return undefined;
@@ -107,10 +107,6 @@ export function strainsOfPass([design]: readonly Simulated[]): readonly number[]
 
 /** The tightest claims decide. A maximum would let a tight claim that no input affects hide all others. */
 const weightOf = (strain: number): number => strain * strain * strain * strain || 0;
-
-const inputsOfAll = (designs: readonly Point[]): readonly MeasuredInput[] => [
-  ...new Map(designs.flatMap(({ scenario }) => measuredInputs(scenario)).map((x) => [x.id, x])).values(),
-];
 
 const movedInput = ({ label, samples, error }: MeasuredInput, z: number): MovedInput => ({
   label,

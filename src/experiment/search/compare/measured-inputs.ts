@@ -2,6 +2,8 @@
 import { isRowOf } from '../../../analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../../analysis/results/sweep.js';
 import { movedBy, type Simulated, unfavourableEnd } from '../../explain/uncertainty/ends.js';
+import { type MeasuredInput, measuredInputs } from '../../explain/uncertainty/inputs.js';
+import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
 import { runPairs, type Side } from './run.js';
@@ -31,7 +33,7 @@ export async function differenceAtEnd(
     for (const [i, run] of a!.runs.entries()) comparison.take([run, b!.runs[i]!]);
     return [strainOf(comparison)];
   };
-  const end = await unfavourableEnd({ designs, seeds, strainsOf }, runner);
+  const end = await unfavourableEnd({ designs, seeds, inputs: inputsOfBoth(designs), strainsOf }, runner);
   if (end === undefined) return {};
   const variants = designs.map((design) => movedBy(end.shift, design));
   const label = `${sides[0].file}: input uncertainty`;
@@ -39,9 +41,27 @@ export async function differenceAtEnd(
   if (runner.stopped || !comparison?.seeds.length) return {};
   const found = comparison.result().rows.find((each) => isRowOf({ row }, each));
   if (found === undefined) return {};
-  // A finite value has no interval of its difference from one that grows without bound, but it is still the lower one.
-  const [low, high] = row.verdict === 'lower' ? (['b', 'a'] as const) : (['a', 'b'] as const);
-  const holds =
-    found.verdict === row.verdict || (found[low] !== null && found[`${high}_missing`] === 'growing');
-  return { uncertainty: { inputs: end.inputs, holds, row: { ...found, pairs: [] } } };
+  const verdict = orderOf(found);
+  return {
+    uncertainty: {
+      inputs: end.inputs,
+      holds: verdict === row.verdict,
+      row: { ...found, verdict, pairs: [] },
+    },
+  };
+}
+
+/** A value that grows without bound has no interval of its difference from a finite one, but it is still the higher one. */
+function orderOf({ a, b, a_missing, b_missing, verdict }: ComparedRow): ComparedRow['verdict'] {
+  if (a !== null && b_missing === 'growing') return 'higher';
+  return b !== null && a_missing === 'growing' ? 'lower' : verdict;
+}
+
+/** The shared inputs occur once. The label of any other input names its design. */
+function inputsOfBoth(designs: readonly Point[]): readonly MeasuredInput[] {
+  const [a = [], b = []] = designs.map(({ scenario }) => measuredInputs(scenario));
+  const isShared = ({ id }: MeasuredInput) => [a, b].every((own) => own.some((each) => each.id === id));
+  const only = (letter: string, own: readonly MeasuredInput[]) =>
+    own.filter((each) => !isShared(each)).map((each) => ({ ...each, label: `${each.label} in ${letter}` }));
+  return [...a.filter(isShared), ...only('A', a), ...only('B', b)];
 }
