@@ -34,16 +34,28 @@ export function remedyText(
   shown: readonly string[] = [],
   passes = 'the scenario passes',
 ): string {
-  const { label, metric, cost, success, givesUp, huntRuns, verdict } = remedy;
+  const { label, metric, cost, success, givesUp, huntRuns, verdict, breaks } = remedy;
   const effects = [
     metric && metricChangeText(metric, shown),
-    huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes`,
+    huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes${evidenceText(remedy)}`,
     !metric && huntRuns === undefined && verdict === 'pass' && passes,
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
     cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
   ].filter((text) => typeof text === 'string');
   const loss = givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`;
-  return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
+  const effect = effects.join('; ');
+  if (breaks === undefined) return `${capital(label)}${effect && `: ${effect}`}.${loss}`;
+  // A screen may omit the last sentences, so the price comes first.
+  const price = `but ${breaks.expectation} then fails: ${breaks.explanation.split(/: |\.$/)[0]}`;
+  return `${capital(label)}, ${price}.${effect && ` Otherwise, ${effect}.`}${loss}`;
+}
+
+function evidenceText({ evidence }: Remedy): string {
+  if (evidence === undefined) return '';
+  const { runsPerFailure, variations, failing } = evidence;
+  const often =
+    runsPerFailure === null ? 'none fails' : `1 in ${formatCount(Math.round(runsPerFailure))} fails`;
+  return ` (before: ${often}), as do ${variations} variations of the failing run (before: ${failing} fail)`;
 }
 
 const INSTEAD: Partial<Record<NoValue, string>> = {
@@ -54,15 +66,16 @@ const INSTEAD: Partial<Record<NoValue, string>> = {
 };
 
 export function metricChangeText(
-  { name, unit, before, missing, after }: NonNullable<Remedy['metric']>,
+  { name, unit, before, missing, after, runs }: NonNullable<Remedy['metric']>,
   shown: readonly string[] = [],
 ): string | false {
   if (after === null) return false;
   const format = formatterOf({ unit });
+  const basis = runs === undefined ? '' : ` (${formatCount(runs, 'run')} each)`;
   if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
-  if (format(before) === format(after)) return `${name} stays at ${format(after)}`;
+  if (format(before) === format(after)) return `${name} stays at ${format(after)}${basis}`;
   const from = shown.includes(name) ? '' : ` from ${format(before)}`;
-  return `${name} ${after > before ? 'rises' : 'falls'}${from} to ${format(after)}`;
+  return `${name} ${after > before ? 'rises' : 'falls'}${from} to ${format(after)}${basis}`;
 }
 
 export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>, same: string): string {

@@ -109,6 +109,18 @@ export function caveatText({ reason, metric, isUnconfirmed }: ExpectationResult)
   return metric?.isRough ? ' (rough: run too short for a precise value)' : '';
 }
 
+/** A bound that is violated in a larger share of the runs does not hold in nearly every run. */
+const VIOLATING_USUAL = 0.1;
+
+/** Warns of each bound on a worst case that only the mean over the runs meets. */
+export const violatingRunsTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
+  expectations.flatMap(({ text, verdict, metric }) => {
+    const { runs = 0, of = 0 } = metric?.violating ?? {};
+    return verdict === 'pass' && runs > VIOLATING_USUAL * of
+      ? `${text} is violated in ${formatCount(runs)} of ${formatCount(of, 'run')}. It passes only because the bound applies to the mean of the runs’ worst values`
+      : [];
+  });
+
 /** Warns of each bound that the quiet part of the run dilutes. */
 export const dilutionTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
   expectations.flatMap(({ text, metric, dilution }) => {

@@ -11,6 +11,7 @@ import {
   dilutionTexts,
   earlierBacklogTexts,
   expectationReasonText,
+  violatingRunsTexts,
 } from './expectation-reason.js';
 import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
@@ -162,6 +163,7 @@ export const warningTexts = ({
   steadiness,
   expectations,
 }: Pick<SweepPoint, 'notes' | 'steadiness' | 'expectations'>): string[] => [
+  ...violatingRunsTexts(expectations),
   ...dilutionTexts(expectations),
   ...earlierBacklogTexts(expectations),
   ...warningsIn(notes),

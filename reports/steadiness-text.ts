@@ -11,6 +11,7 @@ import type {
 import { SECOND } from '../src/kernel/time.js';
 
 const IF_BOUNDED = 'If this queue has a limit or waits for a failover, a longer run shows what happens then.';
+const IF_HELD = 'The work is held back, and a longer run shows whether it is released.';
 const ONCE_FULL = 'A longer run shows what happens once the queue is full.';
 const AFTER_PEAK =
   'To see how large it gets and whether it drains after the peak, simulate a whole day (see day= in daily).';
@@ -39,7 +40,8 @@ export function steadinessFact(found: SteadinessResult): string {
 }
 
 /** Says how a backlog grows, as the predicate of a sentence. */
-export function growthText({ isAtPeak, queueLimit }: GrowingBacklog): string {
+export function growthText({ isAtPeak, queueLimit, idleAt }: GrowingBacklog): string {
+  if (idleAt !== undefined) return 'is held back, and still grows at the end of the run';
   if (isAtPeak) return 'keeps growing during the daily peak';
   return queueLimit === undefined
     ? 'grows without bound'
@@ -47,7 +49,7 @@ export function growthText({ isAtPeak, queueLimit }: GrowingBacklog): string {
 }
 
 export const growingReasonText = ({ backlog, explanation }: ReasonOf<'growing backlog'>): string =>
-  `${explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`}: ${ratesOf(backlog)}`;
+  `${explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`}${backlog.idleAt === undefined ? `: ${ratesOf(backlog)}` : ''}`;
 
 export const unclearTrendFact = ({ backlog, duration_s, day_s }: UnclearTrend): string =>
   day_s === undefined
@@ -79,7 +81,7 @@ function tooShortText(found: Extract<SteadinessResult, { slowest: object }>): st
 }
 
 function overloadText(backlog: GrowingBacklog): string {
-  const { from, to, growth_per_s, allBusy, shortMachines } = backlog;
+  const { from, to, growth_per_s, allBusy, shortMachines, idleAt, group } = backlog;
   const state = shortMachines
     ? `it runs on ${shortMachines}, where threads wait for the CPU of a machine`
     : allBusy && busy(backlog);
@@ -87,11 +89,14 @@ function overloadText(backlog: GrowingBacklog): string {
     growth_per_s > 0
       ? `, from ${formatNumber(from)} to ${formatNumber(to)} within ${formatDuration(((to - from) / growth_per_s) * SECOND, 2)}`
       : '';
+  if (idleAt !== undefined)
+    return `The backlog of ${nameOf(backlog)} grows${seen}, although no resource of ${group} is more than ${Math.max(1, Math.ceil(100 * idleAt))} % busy.`;
   return `The backlog of ${nameOf(backlog)} ${growthText(backlog)}${seen}: ${state ? `${state}, and ` : ''}requests arrive faster than it can serve them.`;
 }
 
 /** What a growing backlog means for the metrics, and how to learn more. */
 function consequenceText({ backlog, change, runs }: Extract<SteadinessResult, { kind: 'growing' }>): string {
+  if (backlog.idleAt !== undefined) return IF_HELD;
   if (backlog.isAtPeak) return AFTER_PEAK;
   // This queue is not a station, so its backlog does not necessarily affect client latencies.
   if (backlog.servers === undefined) return IF_BOUNDED;

@@ -23,7 +23,7 @@ export { queuesBefore } from './experiment/evaluate/steadiness/clients.js';
 export { changeOf } from './experiment/run/constant-load.js';
 export { cached } from './kernel/cached.js';
 export { oneOf as pickOne } from './kernel/choose.js';
-export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
+export { greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';
 export { createStreams, type Stream } from './kernel/random.js';
 export { andThen, quantityOf } from './language/arguments.js';

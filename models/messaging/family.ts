@@ -8,6 +8,7 @@ import { unconsumedQueues } from './plugin/notes.js';
 import { deliveries } from './plugin/observer.js';
 import { products } from './plugin/products.js';
 import { publish } from './plugin/publish.js';
+import { deliveryGuarantees } from './plugin/safeguards.js';
 import { queue } from './queue.js';
 import { readModel } from './read-model.js';
 
@@ -18,6 +19,7 @@ export const messaging = defineFamily({
   expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
   notes: [unconsumedQueues],
+  safeguards: [deliveryGuarantees],
   charts: [backlog, deliveriesChart],
   products,
 });

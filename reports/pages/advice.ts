@@ -19,6 +19,8 @@ const SHORTFALLS: Readonly<Record<Closest['shortfall'], string>> = {
   unconfirmed: 'However, other seeds did not confirm a pass.',
   postpones: 'However, a longer run fails again.',
   hunt: 'However, a hunt with random faults still finds a violation.',
+  rare: 'However, hunts find the failure too rarely to confirm this change.',
+  needless: 'However, these seeds do about as well without it.',
 };
 
 /** @param evidence what was observed at the cause, as a sentence */
@@ -38,24 +40,20 @@ export function causeRemarks(
   ];
 }
 
-/** @param shown see {@link remedyText} */
-export function adviceRemarks(
-  { advice = [], diagnosis }: Partial<Advised>,
-  shown?: readonly string[],
-): Remark[] {
+export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Remark[] {
   if (diagnosis === undefined) return [];
   const { closest, tried, runs, complete } = diagnosis;
   const partial = closest
     ? [
         {
-          ...remark('Partial', `${remedyText(closest, shown)} ${shortfallText(closest)}`),
+          ...remark('Partial', `${remedyText(closest)} ${shortfallText(closest)}`),
           ...(closest.shortfall !== 'harms' && { options: setOptions(closest) }),
         },
       ]
     : [];
   const remedies = advice.map((each, i) => {
     const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';
-    return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each, shown) + open), options: setOptions(each) };
+    return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each) + open), options: setOptions(each) };
   });
   if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete

@@ -105,10 +105,9 @@ const withoutEmptyHeadings = (blocks: readonly Block[]): Block[] =>
 
 function textBlocks(overview: Overview): Block[] {
   const { question, verdict, answer, warnings, checks, numbers, findings, chain = [], steps } = overview;
+  const isExplained = findings.some(({ isEssential }) => isEssential);
   const ranked = (list: List, blocks: readonly Block[]) =>
-    blocks.map((block, i): Block => ({ ...block, priority: priorityOf(list, i) }));
-  // The checks after the fourth give way to an explanation, which would otherwise lengthen the output.
-  const rankOfCheck = (i: number) => (i >= 4 && findings.some(({ isEssential }) => isEssential) ? 2 * i : i);
+    blocks.map((block, i): Block => ({ ...block, priority: priorityOf(list, i, isExplained) }));
   const numbered = chain.map((step, i) => ({
     ...step,
     number: i + 1,
@@ -117,8 +116,9 @@ function textBlocks(overview: Overview): Block[] {
   return [
     ...ranked('question', question === '' ? [] : [{ kind: 'question', text: question }]),
     always({ kind: 'answer', verdict, text: answer }),
-    ...checks.map(
-      (check, i): Block => ({ kind: 'check', ...check, priority: priorityOf('checks', rankOfCheck(i)) }),
+    ...ranked(
+      'checks',
+      checks.map((check) => ({ kind: 'check', ...check })),
     ),
     ...(numbers === undefined ? [] : [always(rankedRows(numbers))]),
     ...ranked(

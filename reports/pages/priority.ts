@@ -8,12 +8,15 @@ import type { Block } from './page.js';
  */
 export type List = 'question' | 'warnings' | 'checks' | 'rows' | 'findings' | 'chain' | 'decisive' | 'steps';
 
-/** The order in which lists are shortened, each to the given number of items. */
-const CUTS: readonly (readonly [list: List, least: number])[] = [
+/**
+ * The order in which lists are shortened, each to the given number of items.
+ * The second number applies beside an essential explanation, which would otherwise lengthen the output.
+ */
+const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: number])[] = [
   ['chain', 8],
   ['findings', 3],
   ['rows', 12],
-  ['checks', 8],
+  ['checks', 8, 4],
   ['findings', 2],
   ['chain', 0],
   ['steps', 2],
@@ -34,8 +37,11 @@ const CUTS: readonly (readonly [list: List, least: number])[] = [
 ];
 
 /** The priority of the item with this index. An item with a larger number is omitted earlier. */
-export function priorityOf(list: List, index: number): number {
-  const cut = CUTS.findIndex(([name, least]) => name === list && index >= least);
+export function priorityOf(list: List, index: number, isExplained = false): number {
+  const cut = CUTS.findIndex(
+    ([name, least, leastIfExplained = least]) =>
+      name === list && index >= (isExplained ? leastIfExplained : least),
+  );
   return cut < 0 ? 0 : CUTS.length - cut + index / (index + 1);
 }
 

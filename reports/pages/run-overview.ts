@@ -36,7 +36,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const replay = verdict === 'fail' && failure?.replay ? [command('Replay', failure.replay)] : [];
   const shown = result.expectations.flatMap(({ metric }) => (metric?.value == null ? [] : metric.name));
-  const next = isAdvice ? [aside('Next', rest)] : adviceRemarks(result, shown);
+  const next = isAdvice ? [aside('Next', rest)] : adviceRemarks(result);
   const diagram = system.find(({ name }) => name === 'system-graph');
   // Without faults, the critical path is the best explanation of a latency.
   const isOfLatency = result.faults.length === 0 && leadBound(data)?.metric?.unit === 'ms';
@@ -123,7 +123,9 @@ function precisionText(expectation: ExpectationResult, { uncertainty }: Judged['
     low && high && low !== high
       ? `95 % interval${uncertainty ? ' over seeds and inputs' : ''}: ${joinedRange(low, high)}`
       : '';
-  return (interval + caveatText(expectation)).replace(/^,? /, '');
+  const { violating } = metric ?? {};
+  const often = violating ? `; violated in ${violating.runs} of ${violating.of} runs` : '';
+  return (interval + caveatText(expectation) + often).replace(/^[,;]? /, '');
 }
 
 type Observation = Pick<ExpectationResult, 'verdict' | 'observed' | 'opensWith'>;

@@ -31,9 +31,8 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const source: ScenarioFile = { ...lab.source, loadAgain };
   const ran = await runScenario(source, loadAgain(settings), { settings, runs: 1 }, runner);
   if (runner.stopped || ran?.result.expectations[0]?.verdict !== 'fail') return undefined;
-  const noHunt = async () => ({ runs: 0, passes: true });
   const { advice = [], diagnosis } = (
-    await withAdvice(ran.report, { source, settings }, runner, noHunt, breaksLoop)
+    await withAdvice(ran.report, { source, settings }, runner, undefined, breaksLoop)
   ).result;
   const survives = async (set: Readonly<Record<string, string>>) => {
     const design = lab.designAt(

@@ -1,6 +1,6 @@
 /** The API for models: everything that a model may import. */
 
-export { objectList } from '../kernel/collect.js';
+export { countHolding, objectList } from '../kernel/collect.js';
 export { Fifo } from '../kernel/fifo.js';
 export { formatDuration, formatRatio } from '../kernel/format.js';
 export { invariant } from '../kernel/invariant.js';

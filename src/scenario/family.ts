@@ -55,6 +55,7 @@ const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
   charts: [],
   sweepCharts: [],
   proposals: [],
+  safeguards: [],
 };
 
 /**

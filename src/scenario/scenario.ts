@@ -84,6 +84,8 @@ export interface Family extends OwnKeyword {
   readonly notes: readonly NoteWriter[];
 
   readonly proposals: readonly Proposer[];
+  /** Lists safety expectations as text. A remedy that breaks one of them says so, although the file does not state it. */
+  readonly safeguards: readonly ((scenario: Scenario) => readonly string[])[];
   readonly charts: readonly FamilyChart[];
   readonly sweepCharts: readonly FamilyChart<SweepResult>[];
   readonly products: readonly Product[];

@@ -10,6 +10,10 @@ test.each([...registered])('the family %s has parts, or says why it has none', (
 });
 
 const systems = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => systemOf(number, 0.8));
+// Only some consumers use transactions, so the sample may have no such bottleneck.
+const consumer = bottlenecks.findIndex(({ name }) => name === 'consumer');
+const consumers = Array.from({ length: 10 }, (_, i) => systemOf(consumer + i * bottlenecks.length, 0.8));
+systems.push(consumers.find(({ scenario }) => JSON.stringify(scenario).includes('in-transaction'))!);
 
 test.each(systems.map((system) => [system.title, system] as const))(
   'at 80 percent of the capacity, the bottleneck is that busy and the rest at most half as busy: %s',

@@ -2,9 +2,9 @@
 
 import { overAt, waitsOf } from '../../../src/analysis/toolkit.js';
 import type { Instant } from '../../../src/model/index.js';
-import { SECOND } from '../../../src/model/index.js';
+import { countHolding, SECOND } from '../../../src/model/index.js';
 import type { DatasetRun } from '../../../src/plugin.js';
-import { classifier, countHolding, defineDataset, resultOf } from '../../../src/plugin.js';
+import { classifier, defineDataset, resultOf } from '../../../src/plugin.js';
 import { calmSince } from './check-delivery.js';
 import { lagBoundOf } from './expectations.js';
 import { fluidOf } from './fluid-model.js';

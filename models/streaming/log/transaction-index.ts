@@ -1,4 +1,5 @@
 /** Which transactions are open and which were aborted in one partition, according to its committed records (KIP-98). */
+import { countHolding } from '../../../src/model/index.js';
 import { type Isolation, type LogRecord, nameOf } from '../protocol.js';
 
 export class TransactionIndex {
@@ -56,12 +57,5 @@ export class TransactionIndex {
 }
 
 /** The number of the sorted offsets that are below `limit`. */
-function below(offsets: readonly number[], limit: number): number {
-  let [low, high] = [0, offsets.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (offsets[middle]! < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const below = (offsets: readonly number[], limit: number): number =>
+  countHolding(offsets.length, (i) => offsets[i]! < limit);

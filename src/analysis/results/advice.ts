@@ -46,6 +46,7 @@ export const remedy = record('A change to the scenario, and its simulated effect
     before: numberOrNull('The value without the change, or null if it is missing or infinite.'),
     missing: circumstances.missing,
     after: numberOrNull('The value with the change.'),
+    runs: count('For advice, the number of seeds. Both values are from the same seeds.').exactOptional(),
   }).exactOptional(),
   cost: record('The cost of the system, if the scenario has prices.', {
     unit: text('The unit, such as $/month.'),
@@ -55,9 +56,18 @@ export const remedy = record('A change to the scenario, and its simulated effect
     'The share of successful operations. Present only if it falls, which only the repair of a safety property may cause.',
     beforeAndAfter,
   ).exactOptional(),
+  breaks: record(
+    'A guarantee that the file does not expect. It holds in the failing run without the change, but not with it.',
+    { expectation: text('The guarantee as an expectation.'), explanation: text('How it is violated.') },
+  ).exactOptional(),
   givesUp: texts('What the design loses, such as durability.'),
   seeds: texts('The seeds of the runs behind these values. For a remedy, the search did not use them.'),
   huntRuns: count('For a safety property, the length of the hunt that found no violation.').exactOptional(),
+  evidence: record('For a safety property, how often it is violated without the change.', {
+    runsPerFailure: numberOrNull('The runs of a hunt for one failure, or null if the hunt found none.'),
+    variations: count('The number of variations of the failing run. All pass with the change.'),
+    failing: count('The number of those that fail without the change.'),
+  }).exactOptional(),
 });
 
 export const diagnosis = record('What the search for a remedy has found and tried.', {
@@ -70,8 +80,8 @@ export const diagnosis = record('What the search for a remedy has found and trie
     {
       ...remedy.shape,
       shortfall: oneOf(
-        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation.',
-        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt'],
+        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation. "rare": the failure is too rare for a hunt to confirm the change. "needless": fresh seeds do about as well without it.',
+        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt', 'rare', 'needless'],
       ),
       unmet: texts('With "misses": the expectations that still fail.').exactOptional(),
       backlog: record('With "misses": a backlog that still grows.', {

@@ -27,6 +27,13 @@ export const metric = record('The metric that an expectation bounds, over all ru
   maximum: flag(
     'Whether the metric is the worst case within a run. If so, the value is the mean over the runs. For a safety property such as staleness, it is the worst value of all runs.',
   ),
+  violating: record(
+    'For the mean of several worst cases, the runs whose own value violates the bound, if any.',
+    {
+      runs: count('Their number.'),
+      of: count('The number of all runs.'),
+    },
+  ).exactOptional(),
   resource: text(
     'The busiest resource, if a bound on utilisation names none and could mean several.',
   ).exactOptional(),

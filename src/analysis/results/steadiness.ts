@@ -35,6 +35,9 @@ const backlog = record('The work that waits for a resource, on all nodes of a gr
 export const growingBacklog = record('A backlog that grows.', {
   ...backlog.shape,
   allBusy: flag('Whether all servers are busy.'),
+  idleAt: number(
+    'Set if the work waits although its group has spare capacity. It is the utilisation of the busiest resource of the group.',
+  ).exactOptional(),
   isThrottled: flag('Set for cores if a CPU limit allows less than they could do.').exactOptional(),
   shortMachines: text(
     'For cores, the machines on which they run, if threads wait for the CPU of these.',

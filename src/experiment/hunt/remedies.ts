@@ -2,114 +2,133 @@
 
 import type { Advised } from '../../analysis/results/advice.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
-import { numbersFrom } from '../../kernel/collect.js';
+import { greatest } from '../../kernel/collect.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../scenario/source.js';
-import { effectOf, type ShortHunt } from '../explain/interventions/advise.js';
-import { createBench } from '../explain/interventions/bench.js';
+import { effectOf, isSafety, type ShortHunt } from '../explain/interventions/advise.js';
+import { type Bench, createBench } from '../explain/interventions/bench.js';
 import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
 import { searchRemedies } from '../explain/interventions/remedies.js';
 import { type Score, scorerOf } from '../explain/interventions/score.js';
 import { hasRealServer } from '../run/determinism/unrepeatable.js';
-import { type Runner, runAll } from '../run/runs.js';
-import { seedAt } from '../run/seeds.js';
-import { type Cases, createCases } from './generate.js';
+import type { Runner } from '../run/runs.js';
+import { type Cases, createCases, generateScenario } from './generate.js';
+import { type Case, caseOf, type Hunter, runSeries, seedsFrom } from './remedies/cases.js';
+import { type Baseline, evidenceOf, HUNT_RUNS } from './remedies/evidence.js';
+import { safeguardsOf } from './remedies/safeguards.js';
+import { variationsOf } from './remedies/variations.js';
 import { casesOf, type HuntRequest } from './run.js';
 
-/** The length of a confirming hunt. It is `factor` times the number of runs that the failure took to find. */
-const HUNT_RUNS = { screen: 20, min: 50, factor: 5, max: 1000 };
+/** The runs of the hunt by which variants are compared. */
+const SCREEN_RUNS = 20;
 /** After an ordinary run, a hunt with large cases ends early. */
-const SHORT_HUNT = { events: 5_000_000, runsMin: 10 };
+const SHORT_HUNT_EVENTS = 5_000_000;
+/** This many failures show how rare they are. */
+const FAILURES_COUNTED = 10;
 const VARIANTS_MAX = 12;
 
-/** Runs cases until one fails. A hunt that checks nothing does not pass. */
-async function huntSeeds(
-  { source, settings }: Editable,
-  cases: Cases,
-  seeds: readonly string[],
-  runner: Runner,
-  eventsMax = Infinity,
-): ReturnType<ShortHunt> {
-  const point = { ...source.loadAgain(settings), name: source.file, cases };
-  const jobs = seeds.map((seed) => ({ point, seed }));
-  const work = {
-    label: `${source.file}: hunting with a change`,
-    jobs,
-    runs: seeds.length,
-    atMost: true,
-    isPart: true,
-  };
-  let [runs, checked, events] = [0, 0, 0];
-  for await (const { outcome } of runAll('case', work, runner)) {
-    runs += 1;
-    if (outcome.kind === 'lost' || outcome.isHung || outcome.failures.length > 0)
-      return { runs, passes: false };
-    if (outcome.unknown === undefined && outcome.expectations.some((each) => each.checked > 0)) checked += 1;
-    events += outcome.events;
-    if (events > eventsMax && runs >= SHORT_HUNT.runsMin) break;
-  }
-  return { runs, passes: !runner.stopped && 2 * checked >= runs };
-}
+const withSeeds = (cases: Cases, seeds: readonly string[]): Case[] => seeds.map((seed) => ({ cases, seed }));
 
-const seedsFrom = (first: string, count: number): string[] =>
-  numbersFrom(0, count).map((i) => seedAt(first, i));
+const variedCases = (failing: Scenario, hunter: Hunter): Case[] =>
+  variationsOf(failing).map((each) => caseOf(each, hunter));
 
-/** The hunt that the remedy for a violation in an ordinary run must survive. It varies no values. */
+/** A change can alter the faults that a seed generates, so those of the original case are kept. */
+const withFaultsOf = ({ faults, network, duration }: Scenario, changed: Scenario): Scenario => ({
+  ...changed,
+  faults,
+  network,
+  duration,
+});
+
+/** The tests that the remedy for a failure in an ordinary run must survive. Their hunts vary no values. */
 export const shortHuntOf =
   (design: Editable, runner: Runner): ShortHunt =>
-  (changes, violated) => {
-    const { scenario, hunting, models } = design.source.loadAgain([...design.settings, ...changes]);
-    // The file's faults have been tested, and together with random ones they could exceed what the models tolerate.
-    const variant = { ...scenario, faults: [], expect: violated.map((i) => scenario.expect[i]!) };
-    const cases = createCases([variant], { ...hunting, vary: [], progress: undefined }, models);
-    return huntSeeds(design, cases, seedsFrom('confirm', HUNT_RUNS.min), runner, SHORT_HUNT.events);
+  (bench, { scenario, failed }, seed) => {
+    const loaded = bench.load([])!;
+    const hunter = { file: design.source.file, loaded, runner, eventsMax: SHORT_HUNT_EVENTS, runs: 0 };
+    const expect = scenario.expect.filter(isSafety);
+    const failingWith = (changes: readonly Setting[]) => ({ ...bench.load(changes)!.scenario, seed, expect });
+    // The file's faults are tested by the variations. Together with random ones, they could exceed what the models tolerate.
+    const calmWith = (changes: readonly Setting[]) => [{ ...failingWith(changes), faults: [] }];
+    const randomWith = (changes: readonly Setting[], count: number) => {
+      const { hunting, models } = bench.load(changes)!;
+      const cases = createCases(calmWith(changes), { ...hunting, vary: [], progress: undefined }, models);
+      return withSeeds(cases, seedsFrom('confirm', count));
+    };
+    const others = expect.filter((each) => !failed.includes(scenario.expect.indexOf(each)));
+    const isOwn = (signature: string) => !others.some(({ text }) => text === signature);
+    const measure = async () => {
+      const variations = await runSeries(hunter, variedCases(failingWith([]), hunter), Infinity, isOwn);
+      const random = await runSeries(hunter, randomWith([], HUNT_RUNS.min), FAILURES_COUNTED, isOwn);
+      const seen = [...variations.outcomes, ...random.outcomes].flatMap(({ failures }) => failures);
+      // A change is not to blame for another expectation that random faults break without it too.
+      const counts = (text: string) => isOwn(text) || !seen.some(({ signature }) => signature === text);
+      return { variations, runsPerFailure: random.runs / random.failed.length, counts };
+    };
+    let measured: ReturnType<typeof measure> | undefined;
+    const counterexamples: Case[] = [];
+    const costsOf = safeguardsOf(hunter, bench, failingWith([]));
+    return {
+      costsOf: (changes) => costsOf(failingWith(changes)),
+      async test(changes) {
+        measured ??= measure();
+        const { counts, ...baseline } = await measured;
+        const variations = variedCases(failingWith(changes), hunter);
+        const random = (count: number) => randomWith(changes, count);
+        const found = await evidenceOf(hunter, baseline, { changes, variations, random, counts });
+        if (found.counterexample) counterexamples.push(found.counterexample);
+        return found;
+      },
+      async mayPass(changes) {
+        const again = counterexamples.map(({ cases, seed: own }) => {
+          const generated = (variants: Cases['variants']) =>
+            generateScenario({ ...cases, variants }, loaded.models, own);
+          return caseOf(withFaultsOf(generated(cases.variants), generated(calmWith(changes))), hunter);
+        });
+        return (await runSeries(hunter, again, 1, (await measured)?.counts)).failed.length === 0;
+      },
+      runs: () => hunter.runs,
+    };
   };
 
 /** Searches for the changes with which a failed hunt passes. Returns `undefined` if it is interrupted at once. */
 export async function adviseHunt(
   source: ScenarioFile,
   request: HuntRequest,
-  { failures, seeds }: HuntResult,
+  result: Pick<HuntResult, 'failures' | 'seeds'>,
   runner: Runner,
 ): Promise<Advised | undefined> {
   const design = { source, settings: request.settings };
   const inTime = runner.within(request.for ?? Infinity);
   const bench = createBench(design, 'searching for a remedy', runner);
-  const clues = { scenario: bench.load([])!.scenario, failed: [], isOfSafety: true };
+  const loaded = bench.load([])!;
+  const clues = { scenario: loaded.scenario, failed: [], isOfSafety: true };
   // A failure that occurs without a group is not that group's fault. A change there could only make the failure rarer.
-  const innocent = failures.flatMap(({ minimal }) => minimal?.removed ?? []);
+  const innocent = result.failures.flatMap(({ minimal }) => minimal?.removed ?? []);
   const guarantees = candidatesOf(design).filter(
     ({ against, factor: { group } }) => against.includes('safety') && !innocent.includes(group ?? ''),
   );
   // Each variant costs minutes with a real server, unless shrinking has ruled out most of them.
   const isTooCostly =
-    hasRealServer(clues.scenario, bench.load([])!.models) &&
-    failures.some(({ minimal }) => !minimal?.finished);
+    hasRealServer(clues.scenario, loaded.models) && result.failures.some(({ minimal }) => !minimal?.finished);
   if (guarantees.length === 0 || isTooCostly)
     return { advice: [], diagnosis: { causes: [], tried: [], runs: 0, complete: true } };
   const ordinary = [clues.scenario.seed];
   const [before] = await bench.observe([[]], ordinary);
   if (before === undefined) return undefined;
-  const runsPerFailure = seeds.done / Math.min(...failures.map((each) => each.seeds.length));
-  const length = Math.min(
-    HUNT_RUNS.max,
-    Math.max(HUNT_RUNS.min, Math.ceil(HUNT_RUNS.factor * runsPerFailure)),
-  );
+  const hunter = { file: source.file, loaded, runner, eventsMax: Infinity, runs: 0 };
+  let variants = 0;
+  const casesWith = (changes: readonly Setting[]) =>
+    casesOf(source, bench.load(changes)!, { ...request, settings: [...request.settings, ...changes] });
   const known = [
-    ...new Set([...failures.map((each) => each.seeds[0]!), ...seedsFrom(seeds.first, HUNT_RUNS.screen)]),
+    ...new Set([
+      ...result.failures.map(({ seeds }) => seeds[0]!),
+      ...seedsFrom(result.seeds.first, SCREEN_RUNS),
+    ]),
   ];
-  let [runs, variants] = [0, 0];
-  const survives = async (changes: readonly Setting[], own: readonly string[]) => {
-    const settings = [...request.settings, ...changes];
-    const cases = await casesOf(source, bench.load(changes)!, { ...request, settings }).catch(
-      ifMistake(undefined),
-    );
-    const hunted = cases && (await huntSeeds(design, cases, own, runner));
-    runs += hunted?.runs ?? 0;
-    variants += 1;
-    return hunted?.passes === true;
-  };
+  const test = testOf(hunter, bench, await casesWith([]), result);
   const scoreOf = (isMet: boolean): Score => ({
     isMet,
     tightness: isMet ? 0 : Infinity,
@@ -118,26 +137,71 @@ export async function adviseHunt(
     observation: before,
   });
   return searchRemedies(guarantees, clues, {
+    isOfProperty: true,
     base: scoreOf(false),
     accepts: (changes) => bench.load(changes) !== undefined,
     async score(all) {
       const scores = [];
-      for (const changes of all) scores.push(scoreOf(await survives(changes, known)));
+      for (const changes of all) {
+        const cases = await casesWith(changes).catch(ifMistake(undefined));
+        const hunted = cases && (await runSeries(hunter, withSeeds(cases, known), 1));
+        variants += 1;
+        scores.push(
+          scoreOf(!runner.stopped && hunted?.failed.length === 0 && 2 * hunted.checked >= hunted.runs),
+        );
+      }
       return scores;
     },
     async confirm(changes) {
-      const fresh = bench.freshSeeds(length);
-      const passes = await survives(changes, fresh);
+      const cases = await casesWith(changes).catch(ifMistake(undefined));
+      const found = cases && (await test(changes, cases));
+      variants += 1;
       const [after] = await bench.observe([changes], ordinary);
-      if (after === undefined || runner.stopped) return undefined;
-      const effect = { ...effectOf(before, after, clues), seeds: fresh };
-      if (!passes) return { effect: { ...effect, verdict: 'fail' }, shortfall: 'unconfirmed' };
+      if (found === undefined || after === undefined || runner.stopped) return undefined;
+      const effect = { ...effectOf(before, after, clues), ...found.effect };
+      if (found.shortfall === 'hunt')
+        return { effect: { ...effect, verdict: 'fail' }, shortfall: 'unconfirmed' };
       if (scorerOf(before, [], true)(after).isHarmful) return { effect, shortfall: 'harms' };
-      return { effect: { ...effect, verdict: 'pass', huntRuns: length } };
+      return {
+        effect: { ...effect, verdict: found.shortfall ? 'inconclusive' : 'pass' },
+        shortfall: found.shortfall,
+      };
     },
     effectOf: () => ({ verdict: 'inconclusive', seeds: known }),
-    runs: () => runs + bench.runs,
+    runs: () => hunter.runs + bench.runs,
     spent: () => variants / VARIANTS_MAX,
     isStopped: () => runner.stopped || !inTime(),
   });
+}
+
+/** Tests changes against the rarest failure of a hunt with these cases. */
+function testOf(
+  hunter: Hunter,
+  bench: Bench,
+  original: Cases,
+  { failures, seeds }: Pick<HuntResult, 'failures' | 'seeds'>,
+) {
+  const rarest = greatest(failures, (each) => -each.seeds.length)!.seeds;
+  const generated = (cases: Cases) => generateScenario(cases, hunter.loaded.models, rarest[0]!);
+  const failing = generated(original);
+  const { probeResults } = original;
+  const costsOf = safeguardsOf(hunter, bench, failing);
+  let baseline: Baseline | undefined;
+  return async (changes: readonly Setting[], cases: Cases) => {
+    baseline ??= {
+      runsPerFailure: seeds.done / rarest.length,
+      variations: await runSeries(hunter, variedCases(failing, hunter), Infinity),
+    };
+    const changed = withFaultsOf(failing, generated(probeResults ? { ...cases, probeResults } : cases));
+    let fresh: readonly string[] = [];
+    const { effect, shortfall } = await evidenceOf(hunter, baseline, {
+      changes,
+      variations: variedCases(changed, hunter),
+      random(count) {
+        fresh = bench.freshSeeds(count);
+        return withSeeds(cases, fresh);
+      },
+    });
+    return { shortfall, effect: { ...effect, seeds: fresh, ...(await costsOf(changed)) } };
+  };
 }

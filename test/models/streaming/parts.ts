@@ -1,5 +1,33 @@
 /** The building blocks that this family contributes to randomly generated systems; see `test/generator/`. */
-import { type Parts, serviceOf, time } from '../../generator/part.js';
+import { type Built, type Parts, type Site, serviceOf, time } from '../../generator/part.js';
+
+/** A transaction needs one round trip to publish, and two to commit. */
+const ROUND_TRIPS = 3;
+
+/** A consumer that publishes each record again in a transaction, and a reader of the committed records. */
+function transactional({ name, capacity, roundTrip }: Site): Built {
+  const [group, reader] = [`${name}-consumer`, `${name}-reader`];
+  const operations = [`wait ${time(1 / capacity - ROUND_TRIPS * roundTrip)}`, `call ${name}.results`];
+  const consumer = (params: object) => ({ model: 'streaming/consumer', params: { log: name, ...params } });
+  return {
+    nodes: {
+      [name]: {
+        model: 'streaming/log',
+        count: 1,
+        params: { topics: { events: 1, results: 1 }, linger: '0ms' },
+      },
+      [group]: consumer({ operations, handlers: 4, commitOffsets: 'in-transaction', commitBy: 'record' }),
+      [reader]: consumer({
+        subscribe: 'results',
+        isolationLevel: 'read-committed',
+        operations: ['wait 1ms'],
+      }),
+    },
+    latency: 0,
+    resource: { group, resource: 'partition events/0' },
+    delays: [`${group}.done`, `${reader}.done`],
+  };
+}
 
 export const parts: Parts = [
   {
@@ -18,7 +46,10 @@ export const parts: Parts = [
     // The records of a partition are processed one at a time, however many handlers there are.
     name: 'consumer',
     place: 'end',
-    build({ name, capacity }) {
+    build(site) {
+      const { name, capacity, roundTrip } = site;
+      // A random draw would change the other parts of the system.
+      if (name !== 'part2' && 1 / capacity > 2 * ROUND_TRIPS * roundTrip) return transactional(site);
       const group = `${name}-consumer`;
       const params = { ...serviceOf(1 / capacity).params, log: name, handlers: 4 };
       return {

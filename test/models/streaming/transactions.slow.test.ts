@@ -1,6 +1,7 @@
 /** Consume-transform-produce in transactions: what is exactly once, what is not, and what an open transaction costs. */
 import { expect, test } from 'vitest';
 import { ineffectiveTransactions, useTransactions } from '../../../models/streaming/plugin/transactions.js';
+import { steadinessText } from '../../../reports/steadiness-text.js';
 import { advised, remedyPaths } from '../../support/advice.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
@@ -93,6 +94,19 @@ test.each([60, 10])(
     expect(count('transactions timed out')).toBe(1);
   },
 );
+
+test('a reader that is held back is not called overloaded, but a slow one is', async () => {
+  const textFor = async (settings: Record<string, string>) => {
+    const short = { duration: '30s', expect: '[ p50(ledger.done) < 1s ]', ...settings };
+    return steadinessText((await advised(textOf(OPEN), short, { advice: false, runs: 2 })).result.steadiness);
+  };
+  expect(await textFor({})).toMatch(
+    /although no resource of ledger is more than \d % busy. The work is held back/,
+  );
+  expect(await textFor({ faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' })).toContain(
+    'arrive faster than it can serve them',
+  );
+});
 
 test('a reader of uncommitted records is not held back', () => {
   const settings = {

@@ -2,7 +2,7 @@
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
-import type { Row } from '../../../analysis/results/result.js';
+import type { MetricResult, Row } from '../../../analysis/results/result.js';
 import type { Interval } from '../../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../../analysis/stats/share-interval.js';
 import type { Verdict } from '../../../analysis/verdict.js';
@@ -43,6 +43,8 @@ export interface Finding {
   readonly doubt?: ExpectationReason;
   /** The resource that has decided a bound on the busiest of several. */
   readonly resource?: string;
+  /** For a mean of the runs' worst values, the runs that violate the bound, if any. */
+  readonly violating?: MetricResult['violating'];
   /** The counts behind a share. */
   readonly sample?: ShareSample | undefined;
   readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;

@@ -101,6 +101,7 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
         ),
     value,
     interval,
+    ...(metric.isMaximum && violating > 0 && { violating: { runs: violating, of: bySeed.length } }),
     test: isFinal ? undefined : test,
   };
 }

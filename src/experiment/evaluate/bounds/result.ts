@@ -152,6 +152,7 @@ function metricResultOf(
     better: isLowerBetter(metric) ? 'lower' : 'higher',
     bound: bound / scale,
     maximum: isMaximum,
+    ...(found.violating && { violating: found.violating }),
     ...(found.resource && { resource: found.resource }),
     ...(chart && { chart }),
     ...estimateIn(metric, found, finiteValuesOf(bySeed)),

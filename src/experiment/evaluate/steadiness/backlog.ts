@@ -6,6 +6,7 @@ import {
   type ResourceMetrics,
   resourcesIn,
   utilisationOf,
+  utilisationsOf,
 } from '../../../analysis/metrics/resource.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
 import {
@@ -16,6 +17,7 @@ import {
   type Trend,
   trendOf,
 } from '../../../analysis/stats/growth.js';
+import { mean } from '../../../analysis/stats/interval.js';
 import { put } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import type { Period } from '../../run/constant-load.js';
@@ -30,6 +32,8 @@ export interface BacklogSums
   readonly servers: number;
   /** The time integral of their utilisation. */
   busy: number;
+  /** The sum over the runs of their mean utilisation in `period`. */
+  lateUtilisation: number;
   /** The period in which the trend is examined. */
   readonly period: Period;
   readonly series: QueueSeries;
@@ -60,6 +64,8 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     const sums = all.get(key) ?? put(all, key, createBacklog(resource, period, queues));
     for (const name of ['time', 'offered', 'completed', 'rejected'] as const) sums[name] += resource[name];
     sums.busy += (utilisationOf(resource) ?? 0) * resource.time;
+    const late = utilisationsOf(resource, metrics).slice(...windowsIn(period, step));
+    sums.lateUtilisation += late.length > 0 ? mean(late) : (utilisationOf(resource) ?? 0);
     if (resource.isRate) sums.beyondRate += ((resource.busiest - resource.time) * resource.capacity) / SECOND;
     const lengths = queueLengthsOf(resource, step);
     addWindows(sums.lengths, lengths);
@@ -104,7 +110,15 @@ function addWindows(totals: number[], lengths: readonly number[]): void {
 function createBacklog(resource: ResourceMetrics, period: Period, queues = 1): BacklogSums {
   const { group, name, keyClass, capacity, isMemory } = resource;
   const servers = isMemory || capacity === 0 ? Infinity : capacity;
-  const counts = { time: 0, busy: 0, offered: 0, completed: 0, rejected: 0, beyondRate: 0 };
+  const counts = {
+    time: 0,
+    busy: 0,
+    lateUtilisation: 0,
+    offered: 0,
+    completed: 0,
+    rejected: 0,
+    beyondRate: 0,
+  };
   const [series, together] = [emptySeries(queues), emptySeries()];
   return {
     group,

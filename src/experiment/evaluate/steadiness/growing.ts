@@ -160,9 +160,19 @@ function shortMachinesOf({ scenario, examined }: Observed, { group, name }: Back
   return series && series.last > WAITING_THREADS_MIN * series.runs ? { shortMachines: pool } : undefined;
 }
 
+/** A group whose resources are all less busy is not short of capacity. */
+const IDLE_UTILISATION_MAX = 0.5;
+
+/** The input of a group also grows if the group cannot read it. */
+function idlenessOf({ examined }: Observed, { group, together, series }: BacklogSums) {
+  const own = [...examined.backlogs.values()].filter((each) => each.group === group);
+  const idleAt = Math.max(...own.map(({ lateUtilisation }) => lateUtilisation)) / series.runs;
+  return together.runs > 0 && idleAt < IDLE_UTILISATION_MAX ? { idleAt } : undefined;
+}
+
 function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Backlog {
   const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
-  if (station === undefined) return backlog;
+  if (station === undefined) return { ...backlog, ...(!certain && idlenessOf(observed, sums)) };
   const { servers, isHeld, isThrottled, queueLimit } = station;
   const isAwaited = observed.scenario.clients.some(({ name }) =>
     awaitedStations(observed, name).includes(station),

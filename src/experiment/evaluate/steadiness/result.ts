@@ -44,6 +44,7 @@ export const noteOnBacklog = (found: Steadiness, notes: readonly FamilyNote[]): 
 export const growingBacklogOf = (found: Extract<Steadiness, { kind: 'growing' }>): GrowingBacklog => ({
   ...backlogResultOf(found),
   allBusy: found.allBusy,
+  ...(found.idleAt !== undefined && { idleAt: found.idleAt }),
   ...(found.isThrottled && { isThrottled: true }),
   ...(found.shortMachines && { shortMachines: found.shortMachines }),
   isAtPeak: found.isAtPeak,

@@ -49,6 +49,8 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly keyClass?: string | undefined;
   /** Whether all servers of all nodes are busy. */
   readonly allBusy: boolean;
+  /** For the input of a group that has spare capacity, the utilisation of its busiest resource. */
+  readonly idleAt?: number;
   /** For cores, whether a CPU limit allows less than they could do. */
   readonly isThrottled?: true;
   /** For cores, the machines on which they run, if threads wait for the CPU of these. */

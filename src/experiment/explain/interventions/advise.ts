@@ -1,6 +1,5 @@
 /** Explains a failed experiment, and finds the changes that make it pass. */
 
-import { currencyOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
@@ -20,13 +19,19 @@ import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { type Confirmation, type Effect, searchRemedies, type Trials } from './remedies.js';
 import { failsMore, losesTooMany, scorerOf, usedBy } from './score.js';
-import type { Screen } from './search.js';
+import { GAIN_MIN, type Screen } from './search.js';
 
-/** Hunts for violations of the invariants and of the expectations with these indexes. */
-export type ShortHunt = (
-  changes: readonly Setting[],
-  violated: readonly number[],
-) => Promise<{ readonly runs: number; readonly passes: boolean }>;
+/** Prepares the checks of safety for the failure of the run with this seed. */
+export type ShortHunt = (bench: Bench, clues: Clues, seed: string) => SafetyChecks;
+
+interface SafetyChecks {
+  /** Checks the guarantees that the file does not state. */
+  costsOf(changes: readonly Setting[]): Promise<Pick<Effect, 'breaks'>>;
+  /** Hunts for violations of the invariants and of the file's safety properties. */
+  test(changes: readonly Setting[]): Promise<Pick<Confirmation, 'shortfall'> & { effect?: Partial<Effect> }>;
+  mayPass: NonNullable<Trials['mayPass']>;
+  runs(): number;
+}
 
 /** The budget counts simulated work, so that it is the same on every machine. */
 const SEARCH_BUDGET = { events: 20_000_000, runsMin: 28, runsMax: 120 };
@@ -48,7 +53,7 @@ export async function withAdvice(
   report: ReportData,
   design: Editable,
   runner: Runner,
-  hunt: ShortHunt,
+  hunt: ShortHunt | undefined,
   isWanted: (candidate: Candidate) => boolean = () => true,
 ): Promise<ReportData> {
   const { result, detail, diagram } = report;
@@ -62,7 +67,7 @@ export async function withAdvice(
   const advised = await searchRemedies(
     candidatesOf(design).filter(isWanted),
     clues,
-    trialsOf({ bench, clues, screen, result, runner, hunt }),
+    trialsOf({ bench, clues, screen, result, runner, safety: hunt?.(bench, clues, detail.seed) }),
   );
   const [cause] = advised.diagnosis.causes;
   return {
@@ -91,7 +96,9 @@ export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }
     scenario,
     failed,
     isOfSafety:
-      reasons.some(({ kind }) => kind === 'violation') || failed.some((i) => isSafety(scenario.expect[i]!)),
+      reasons.some(({ kind }) => kind === 'violation') ||
+      // A property that had nothing to check shows a lack of progress, and no violation.
+      failed.some((i) => isSafety(scenario.expect[i]!) && expectations[i]!.checked > 0),
     faulted: needed.length > 0 ? hit : undefined,
     // Other scenarios are traced only on request, which must not change the advice.
     system: isSystem(scenario, models) ? system : undefined,
@@ -132,41 +139,41 @@ interface Setup {
   readonly screen: Screen;
   readonly result: Result;
   readonly runner: Runner;
-  readonly hunt: ShortHunt;
+  readonly safety: SafetyChecks | undefined;
 }
 
 function trialsOf(setup: Setup): Trials {
-  const { bench, clues, screen, result, runner, hunt } = setup;
+  const { bench, clues, screen, result, runner, safety } = setup;
   const { events, seeds } = screen.base.observation;
   const { runsMin, runsMax } = SEARCH_BUDGET;
   const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
-  const cost = result.rows.find(({ of, unit }) => of === WHOLE_SYSTEM && currencyOf(unit) !== undefined);
-  const before = {
-    ...screen.base.observation,
-    expectations: result.expectations,
-    cost: cost && { unit: cost.unit, value: cost.value! },
+  const subject = { ...clues, failed: [subjectOf(result.expectations, clues.failed)].filter((i) => i >= 0) };
+  const compared = (before: Observation, after: Observation): Effect => {
+    const { metric, ...effect } = effectOf(before, after, subject);
+    return { ...effect, ...(metric && { metric: { ...metric, runs: after.seeds.length } }) };
   };
-  let [huntRuns, relapses] = [0, 0];
+  let relapses = 0;
   return {
     ...screen,
-    effectOf: (after) => effectOf(before, after, clues),
+    isOfProperty: clues.isOfSafety || clues.failed.some((i) => isSafety(clues.scenario.expect[i]!)),
+    effectOf: (after) => compared(screen.base.observation, after),
+    ...(safety && { mayPass: safety.mayPass }),
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
       const after = await observeFresh(changes, relapses > 0, hasLarger, setup);
-      if (after === undefined) return undefined;
-      const effect = effectOf(before, after, clues);
-      const shortfall = (await shortfallOf(after, setup)) ?? (await laterShortfallOf(changes, after, setup));
+      // The new seeds may be easier or harder, so they are also run without the change.
+      const [before] = after ? await bench.observe([[]], after.seeds) : [];
+      if (after === undefined || before === undefined) return undefined;
+      const effect = compared(before, after);
+      const shortfall = shortfallOf(before, after, setup) ?? (await laterShortfallOf(changes, after, setup));
       const { tightness } = scorerOf(before, clues.failed, clues.isOfSafety)(after);
       relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
-      if (shortfall !== undefined || !clues.isOfSafety) return { effect, shortfall, tightness };
-      const { runs, passes } = await hunt(
-        changes,
-        clues.failed.filter((i) => isSafety(clues.scenario.expect[i]!)),
-      );
-      huntRuns += runs;
-      if (runner.stopped) return undefined;
-      return passes ? { effect: { ...effect, huntRuns: runs } } : { effect, shortfall: 'hunt' };
+      if (shortfall !== undefined || safety === undefined) return { effect, shortfall, tightness };
+      const found = clues.isOfSafety ? await safety.test(changes) : undefined;
+      const checked = { ...effect, ...found?.effect, ...(await safety.costsOf(changes)) };
+      if (found === undefined) return { effect: checked, tightness };
+      return runner.stopped ? undefined : { effect: checked, shortfall: found.shortfall };
     },
-    runs: () => bench.runs + huntRuns,
+    runs: () => bench.runs + (safety?.runs() ?? 0),
     spent: () => bench.runs / budget,
     isStopped: () => runner.stopped,
   };
@@ -207,11 +214,12 @@ async function observeFresh(
   return (await bench.observe([changes], bench.freshSeeds(max), wanted))[0];
 }
 
-async function shortfallOf(
+function shortfallOf(
+  before: Observation,
   after: Observation,
-  { bench, clues, screen, result }: Setup,
-): Promise<Confirmation['shortfall']> {
-  const { expectations, reasons, verdict, seeds } = after;
+  { clues, screen, result }: Setup,
+): Confirmation['shortfall'] {
+  const { expectations, reasons, verdict } = after;
   if (
     reasons.some(({ kind }) => kind !== 'expectation') ||
     clues.failed.some((i) => expectations[i]!.verdict !== 'pass')
@@ -220,10 +228,21 @@ async function shortfallOf(
   if (verdict === 'fail') return 'harms';
   if (expectations.some((each, i) => each.verdict !== 'pass' && result.expectations[i]!.verdict === 'pass'))
     return 'unconfirmed';
-  if (!losesTooMany(screen.base.observation, after, clues.isOfSafety)) return undefined;
-  // The new seeds may simply be harder.
-  const [before] = await bench.observe([[]], seeds);
-  return before && !losesTooMany(before, after, clues.isOfSafety) ? undefined : 'harms';
+  if ([screen.base.observation, before].every((each) => losesTooMany(each, after, clues.isOfSafety)))
+    return 'harms';
+  return isNeedless(before, after, clues) ? 'needless' : undefined;
+}
+
+/** Whether the same seeds meet the bounds without the change too, and it brings no clear gain. */
+export function isNeedless(before: Observation, after: Observation, { failed, isOfSafety }: Clues): boolean {
+  if (isOfSafety || failed.length === 0 || before.reasons.some(({ kind }) => kind !== 'expectation'))
+    return false;
+  return failed.every((i) => {
+    const [old, now] = [before.expectations[i]!, after.expectations[i]!];
+    if (old.metric === undefined || usedBy(old) > 1) return false;
+    if (now.metric?.violating) return true;
+    return !old.metric.violating && usedBy(now) > (1 - GAIN_MIN) * usedBy(old);
+  });
 }
 
 /** A resource that is this busy may be using up a buffer. One run that is this many times as long shows whether it is. */
@@ -254,10 +273,7 @@ export function effectOf(
   after: Observation,
   { failed, isOfSafety }: Pick<Clues, 'failed' | 'isOfSafety'>,
 ): Effect {
-  const bounds = failed.filter((i) => before.expectations[i]!.metric !== undefined);
-  const clearly = bounds.filter((i) => before.expectations[i]!.verdict === 'fail');
-  const index =
-    clearly.find((i) => before.expectations[i]!.metric!.value !== null) ?? clearly[0] ?? bounds[0] ?? -1;
+  const index = subjectOf(before.expectations, failed);
   const [old, now] = [before, after].map(({ expectations }) => expectations[index]?.metric);
   return {
     verdict: after.verdict,
@@ -279,6 +295,13 @@ export function effectOf(
   };
 }
 
+/** The index of the failed expectation whose metric shows the effect of a change, or -1. */
+function subjectOf(expectations: readonly ExpectationResult[], failed: readonly number[]): number {
+  const bounds = failed.filter((i) => expectations[i]!.metric !== undefined);
+  const clearly = bounds.filter((i) => expectations[i]!.verdict === 'fail');
+  return clearly.find((i) => expectations[i]!.metric!.value !== null) ?? clearly[0] ?? bounds[0] ?? -1;
+}
+
 /** A recovery or an outage that takes too long is no violation of safety, although hunts check it. */
-const isSafety = (expectation: Expectation): boolean =>
+export const isSafety = (expectation: Expectation): boolean =>
   isCorrectness(expectation) && expectation.kind !== 'recovers' && expectation.kind !== 'progress';

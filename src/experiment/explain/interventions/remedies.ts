@@ -5,6 +5,7 @@ import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advic
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
+import { changesDuration } from './ladder.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { compareCosts, usedBy } from './score.js';
@@ -27,12 +28,16 @@ import { cheapest, smallest, withoutNeedless } from './shrink.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
 export interface Trials extends Screen {
+  /** Whether the failure is of a property that holds or not, so that no metric shows a margin. */
+  readonly isOfProperty: boolean;
   /**
    * Tests changes on seeds that the search has not used. Returns `undefined` if the runs do not finish.
    *
    * @param hasLarger whether a larger change can be tested instead of deciding a narrow pass
    */
   confirm(changes: readonly Setting[], hasLarger?: boolean): Promise<Confirmation | undefined>;
+  /** Whether changes pass the cases in which hunts have refuted others. This is much cheaper than `confirm`. */
+  mayPass?(changes: readonly Setting[]): Promise<boolean>;
   /** Describes the effect of a change on the failure. */
   effectOf(observation: Observation): Effect;
   /** The number of runs so far. */
@@ -49,7 +54,7 @@ export interface Confirmation {
   readonly effect: Effect;
   /** As in `Score`. */
   readonly tightness?: number;
-  /** Absent if the change is a remedy. With `hunt` and `harms`, it still removes the failure, and so proves a cause. */
+  /** Absent if the change is a remedy. With `hunt`, `rare` and `harms`, it still removes the failure, and so proves a cause. */
   readonly shortfall?: Shortfall | undefined;
 }
 
@@ -85,7 +90,7 @@ export async function searchRemedies(
     runsToFirst ??= trials.runs();
   });
   if (!tested.some(isRemedy))
-    tested.push(...(await strengthen(tested.filter(failsOnlyHunt), candidates, trials)));
+    tested.push(...(await strengthen(tested.filter(failsOnlyHunt), search, trials)));
   const remedies = withoutNarrow(tested.filter(isRemedy)).sort(betterFirst);
   const closest =
     remedies.length === 0 ? await closestOf(tested, search, trials) : tested.find(failsOnlyHunt);
@@ -209,7 +214,7 @@ function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
 /** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
 async function test(generous: Attempt, search: Search, trials: Trials): Promise<Tested[]> {
   const shrunk = await smallest(generous, search);
-  const { moves: least } = shrunk;
+  const least = trials.isOfProperty ? withMargin(shrunk.moves, trials) : shrunk.moves;
   // If the generous size passes just as narrowly, a larger one would only get another chance with luckier seeds.
   const factors = isClear(shrunk) || shrunk === generous ? [1.3, 3] : [];
   const sizes = new Map(
@@ -227,37 +232,47 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   return last;
 }
 
+/** Without a metric, nothing shows how narrowly a duration wins its race. It is therefore changed by this factor more. */
+const DURATION_MARGIN = 1.5;
+
+const withMargin = (moves: readonly Move[], trials: Trials): readonly Move[] =>
+  moves
+    .filter((move) => changesDuration(settingsOf([move])))
+    .reduce((all, { candidate }) => extended(all, candidate, trials, DURATION_MARGIN) ?? all, moves);
+
 /**
  * Repairs changes that remove a violation from these runs, but not from a hunt. Other faults may need a much larger
- * value, or one more guarantee in the same group.
+ * value, or one more guarantee. That guarantee may also be enough alone.
  */
-async function strengthen(
-  hunted: readonly Tested[],
-  candidates: readonly Candidate[],
-  trials: Trials,
-): Promise<Tested[]> {
+async function strengthen(hunted: readonly Tested[], search: Search, trials: Trials): Promise<Tested[]> {
   const variants = hunted.flatMap(({ moves }) => {
     const larger = moves.every(({ candidate }) => candidate.direction === 'more')
       ? enlarged(moves, STRENGTHENING.factor, trials)
       : moves;
     const isNear = ({ factor }: Candidate) =>
       moves.some(({ candidate }) => candidate.factor.group === factor.group);
-    const guarantees = candidates.filter(
-      (each) => each.against.includes('safety') && isNear(each) && canJoin(moves, each),
-    );
+    const guarantees = search.candidates
+      .filter((each) => each.against.includes('safety') && canJoin(moves, each))
+      .sort((a, b) => Number(isNear(b)) - Number(isNear(a)))
+      .map((candidate) => ({ candidate, step: candidate.steps.findIndex(({ factor }) => factor >= 1) }));
     return [
-      ...(larger === moves ? [] : [larger]),
-      ...guarantees.map((candidate) => [
-        ...larger,
-        { candidate, step: candidate.steps.findIndex(({ factor }) => factor >= 1) },
-      ]),
+      ...(larger === moves ? [] : [{ joined: larger, added: undefined }]),
+      ...guarantees.map((added) => ({ joined: [...larger, added], added })),
     ];
   });
-  for (const moves of variants
-    .filter((each) => trials.accepts(settingsOf(each)))
-    .slice(0, STRENGTHENING.variantsMax)) {
-    const confirmation = trials.spent() < OVERDRAFT.first && (await trials.confirm(settingsOf(moves)));
-    if (confirmation && confirmation.shortfall === undefined) return [{ ...confirmation, moves }];
+  const mayPass = async (moves: readonly Move[]) =>
+    trials.accepts(settingsOf(moves)) && (await trials.mayPass?.(settingsOf(moves))) !== false;
+  let confirmations = 0;
+  for (const { joined, added } of variants) {
+    if (confirmations >= STRENGTHENING.variantsMax || trials.spent() >= OVERDRAFT.first || trials.isStopped())
+      break;
+    if (!(await mayPass(joined))) continue;
+    const isEnough = added && (await search.attempt([added]))?.isMet;
+    for (const moves of isEnough ? [[added], joined] : [joined]) {
+      confirmations += 1;
+      const confirmation = (await mayPass(moves)) && (await trials.confirm(settingsOf(moves)));
+      if (confirmation && isRemedy(confirmation)) return [{ ...confirmation, moves }];
+    }
   }
   return [];
 }
@@ -303,10 +318,11 @@ const simplerFirst = (a: readonly Move[], b: readonly Move[], extraCost: number)
   Number(isDirect(b)) - Number(isDirect(a));
 
 const betterFirst = (a: Tested, b: Tested): number =>
+  Number(a.effect.breaks !== undefined) - Number(b.effect.breaks !== undefined) ||
   simplerFirst(a.moves, b.moves, costDifference(a.effect.cost?.after, b.effect.cost?.after));
 
 const provesCause = ({ shortfall }: Confirmation): boolean =>
-  shortfall === undefined || shortfall === 'hunt' || shortfall === 'harms';
+  shortfall === undefined || shortfall === 'hunt' || shortfall === 'rare' || shortfall === 'harms';
 
 /** The most direct cause. A setting is wrong only for some work or `fact`, which is named too if it was confirmed. */
 function causesIn(

@@ -1,0 +1,177 @@
+/** What a change must survive before it is called a remedy, and what its line says about the evidence. */
+import { describe, expect, test } from 'vitest';
+import { remedyText } from '../../../reports/advice-text.js';
+import { warningTexts } from '../../../reports/reason-text.js';
+import type { HuntResult } from '../../../src/analysis/results/hunt.js';
+import { isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
+import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
+import { caseOf, runSeries, seedsFrom } from '../../../src/experiment/hunt/remedies/cases.js';
+import { evidenceOf } from '../../../src/experiment/hunt/remedies/evidence.js';
+import { adviseHunt, shortHuntOf } from '../../../src/experiment/hunt/remedies.js';
+import { advised, remedyPaths, sourceOfText } from '../../support/advice.js';
+import { runnerOf } from '../../support/runner.js';
+
+/** The worker pauses after its write, and the message is delivered again. */
+const PAUSED = `
+duration: 2s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: workers, visibilityTimeout: 200ms } }
+  workers: { model: service, count: 2, params: { operations: [ call db.write, wait 100ms ] } }
+  db: { model: database }
+clients:
+  app: { target: jobs, arrivals: constant(10/s), until: 600ms, operations: { publish: 100% } }
+faults: [ { at: 350ms, for: 400ms, pause: workers } ]
+expect: [ no-duplicates(workers) ]`;
+const INBOX = [{ path: 'nodes.db.params.inbox', value: 'true' }];
+const LONGER = [{ path: 'nodes.jobs.params.visibilityTimeout', value: '700ms' }];
+
+/** billing crashes while its transaction is open. */
+const pipeline = (steps: string, isolation: string, expected: string) => `
+duration: 2s
+nodes:
+  kafka: { model: streaming/log, params: { topics: { orders: 1, invoices: 1 }, linger: 0ms, flushInterval: 0s } }
+  billing:
+    model: streaming/consumer
+    params: { log: kafka, commitOffsets: in-transaction, sessionTimeout: 300ms, heartbeat: 100ms, operations: [ ${steps}, wait 50ms ] }
+  ledger:
+    model: streaming/consumer
+    params: { log: kafka, subscribe: invoices, isolationLevel: ${isolation}, operations: [ call books.write ] }
+  db: { model: database }
+  books: { model: database }
+clients:
+  shop: { target: kafka, arrivals: constant(10/s), until: 1s, operations: { orders: 100% } }
+faults: [ { at: 530ms, for: 200ms, crash: billing } ]
+expect: [ ${expected} ]`;
+
+async function checksOf(text: string) {
+  const [design, runner] = [{ source: sourceOfText(text), settings: [] }, runnerOf()];
+  await design.source.load();
+  const bench = createBench(design, 'test', runner);
+  const clues = { scenario: bench.load([])!.scenario, failed: [0], isOfSafety: true };
+  return { design, clues, bench, runner, ...shortHuntOf(design, runner)(bench, clues, '1') };
+}
+
+describe('a guarantee that the file does not expect', () => {
+  test('is named if the remedy breaks it', async () => {
+    const text = pipeline('call db.write, call kafka.invoices', 'read-committed', 'no-duplicates(billing)');
+    const remedy = (await advised(text)).result.advice!.find(({ set }) => INBOX[0]!.path in set)!;
+    expect(remedyText(remedy)).toContain(
+      'to true, but at-least-once(ledger) from kafka then fails: 1 of 9 messages lost.',
+    );
+  });
+
+  test('is not named if the change keeps it', async () => {
+    const text = pipeline('call kafka.invoices', 'read-uncommitted', 'no-duplicates(ledger)');
+    expect(
+      await (await checksOf(text)).costsOf([{ path: 'nodes.books.params.inbox', value: 'true' }]),
+    ).toEqual({});
+  });
+});
+
+test('a change that a hunt refutes leads to a guarantee of another group', async () => {
+  const report = await advised(pipeline('call kafka.invoices', 'read-uncommitted', 'no-duplicates(ledger)'));
+  expect(remedyPaths(report)[0]).toEqual(['nodes.books.params.inbox']);
+  expect(remedyText(report.result.advice![0]!)).toMatch(
+    /a hunt of \d+ runs passes \(before: 1 in \d+ fails\), as do 21 variations of the failing run \(before: \d+ fail\)/,
+  );
+});
+
+test('a timeout that outlasts only the fault in the file fails a variation of it', async () => {
+  const { bench, test: hunt } = await checksOf(PAUSED);
+  const [before, after] = await bench.observe([[], LONGER], ['1']);
+  expect([before!.verdict, after!.verdict]).toEqual(['fail', 'pass']);
+  expect(await hunt(LONGER)).toMatchObject({ shortfall: 'hunt', counterexample: { seed: '1' } });
+});
+
+test.each([
+  ['a duration', 8, 0, 80, undefined, LONGER],
+  ['a duration', 200, 21, undefined, 'rare', LONGER],
+  ['a switch', 12, 0, 60, undefined, INBOX],
+  ['a switch', Infinity, 3, 50, undefined, INBOX],
+  ['a switch', Infinity, 1, 50, 'rare', INBOX],
+])(
+  'for %s, if 1 of %d random runs and %i variations failed, %s runs leave the shortfall %s',
+  async (_, runsPerFailure, failing, huntRuns, shortfall, changes) => {
+    const { bench, runner } = await checksOf(PAUSED);
+    const hunter = { file: 'test', loaded: bench.load([])!, runner, eventsMax: Infinity, runs: 0 };
+    const passing = caseOf({ ...hunter.loaded.scenario, faults: [] }, hunter);
+    const variations = { ...(await runSeries(hunter, [passing], 1)), failed: Array(failing).fill(passing) };
+    const random = (count: number) => seedsFrom('1', count).map((seed) => ({ ...passing, seed }));
+    const found = await evidenceOf(
+      hunter,
+      { runsPerFailure, variations },
+      { changes, variations: [passing], random },
+    );
+    expect([found.effect?.huntRuns, found.shortfall]).toEqual([huntRuns, shortfall]);
+  },
+);
+
+test('the advice of a hunt changes no group that shrinking has removed', async () => {
+  const { design, runner } = await checksOf(PAUSED);
+  const triedWithout = async (removed: readonly string[]) => {
+    const failures = [{ seeds: ['1'], minimal: { removed, finished: true } }];
+    const result = { failures, seeds: { first: '1', done: 1 } } as unknown as HuntResult;
+    const request = { settings: [], asIs: true };
+    return (await adviseHunt(design.source, request, result, runner))!.diagnosis.tried.join();
+  };
+  expect(await triedWithout(['jobs'])).toContain('the inbox of db');
+  expect(await triedWithout(['jobs', 'db'])).not.toContain('of db');
+});
+
+test('transactions that always time out get a timeout with a margin, because no hunt has to pass', async () => {
+  const { result } = await advised(
+    pipeline('call kafka.invoices', 'read-committed', 'at-least-once(billing)'),
+    {
+      duration: '12s',
+      faults: '[]',
+      'clients.shop.arrivals': 'constant(2/s)',
+      'clients.shop.until': '6s',
+      'nodes.kafka.params.heartbeat': '50ms',
+      'nodes.billing.params.operations.1': 'wait 400ms',
+      'nodes.billing.params.transactionTimeout': '100ms',
+    },
+  );
+  expect(result.advice![0]!.set).toEqual({ 'nodes.billing.params.transactionTimeout': '600ms' });
+});
+
+describe('a lag that is long in only some runs', () => {
+  /** The one message takes 3 s in about 40 % of the runs. */
+  const SOMETIMES = `
+duration: 6s
+warmUp: 0s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: workers } }
+  workers: { model: service, params: { operations: [ by chance: { 40%: [ wait 3s ] } ] } }
+clients:
+  app: { target: jobs, arrivals: constant(2/s), maxOperations: 1, operations: { publish: 100% } }
+expect: [ lag(workers) < 2500ms ]`;
+
+  test('passes on the mean, with a warning that counts the runs', async () => {
+    const { result } = await advised(SOMETIMES, {}, { runs: 30 });
+    const { runs } = result.expectations[0]!.metric!.violating!;
+    expect(runs).toBeGreaterThan(5);
+    expect(warningTexts(result).join()).toContain(`lag(workers) < 2500ms is violated in ${runs} of 30 runs`);
+    const loose = await advised(SOMETIMES, { expect: '[ lag(workers) < 4s ]' }, { runs: 30 });
+    expect(warningTexts(loose.result).join()).not.toContain('is violated');
+  });
+
+  test('is not repaired by a change that leaves it long in some runs', async () => {
+    const { bench, clues } = await checksOf(SOMETIMES);
+    const changed = (path: string, value: string) => [{ path: `nodes.workers.${path}`, value }];
+    const variants = [[], changed('count', '2'), changed('params.operations', '[ wait 2s ]')];
+    const [before, ...others] = await bench.observe(variants, seedsFrom('1', 12));
+    const needless = others.map((after) => isNeedless(before!, after!, { ...clues, isOfSafety: false }));
+    expect(needless).toEqual([true, false]);
+  });
+
+  test('is compared on the same seeds with and without a remedy', async () => {
+    const { bench } = await checksOf(SOMETIMES);
+    const single = await Promise.all(seedsFrom('1', 8).map((seed) => bench.observe([[]], [seed])));
+    const [seed] = single.flat().find((each) => each!.verdict === 'fail')!.seeds;
+    const { result } = await advised(SOMETIMES, {}, { runs: 1, seed: seed! });
+    const { metric, seeds } = result.advice![0] ?? result.diagnosis!.closest!;
+    const [before] = await bench.observe([[]], seeds);
+    expect(metric).toMatchObject({ before: before!.expectations[0]!.metric!.value, runs: seeds.length });
+    expect(metric!.before).toBeLessThan(0.9 * result.expectations[0]!.metric!.value!);
+  });
+});
