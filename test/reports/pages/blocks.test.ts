@@ -77,28 +77,21 @@ expect: [ p99(users) < ${bound} ]`;
   expect(countIn(true)).toBeGreaterThan(1); // negative control
 });
 
-const timesIn = (text: string, part: string): number => text.split(part).length - 1;
 const SCREEN = { width: 200, color: false, verbose: false };
 
-test('a remedy omits the value that the answer states, and keeps any other', async () => {
+test('a remedy states its own value without the change, because its seeds are not those of the answer', async () => {
   const file = `duration: 10s
 runs: 2
 nodes: { api: { model: service, params: { operations: [ wait 20ms ] } } }
 clients: { users: { target: api, arrivals: poisson(40/s), operations: { get: 100% } } }
 expect: [ p50(users) < 10ms ]`;
   const report = await advised(file, {}, { advice: false });
-  const { name, unit, value } = report.result.expectations[0]!.metric!;
-  const timesWithRemedyFor = (name: string) => {
-    const metric = { name, unit, before: value, after: 5 };
-    const advice = [
-      { set: {}, label: 'change it', verdict: 'pass', metric, givesUp: [], seeds: [] } as const,
-    ];
-    const diagnosis = { causes: [], tried: [], runs: 1, complete: true };
-    const text = summary({ ...report, result: { ...report.result, advice, diagnosis } }, SCREEN);
-    expect(text).toContain('to 5.00 ms');
-    return timesIn(text, `${value!.toFixed(1)} ms`);
-  };
-  expect(timesWithRemedyFor('another metric')).toBe(timesWithRemedyFor(name) + 1);
+  const { name, unit } = report.result.expectations[0]!.metric!;
+  const metric = { name, unit, before: 30, after: 5, runs: 3 };
+  const advice = [{ set: {}, label: 'change it', verdict: 'pass', metric, givesUp: [], seeds: [] } as const];
+  const diagnosis = { causes: [], tried: [], runs: 1, complete: true };
+  const text = summary({ ...report, result: { ...report.result, advice, diagnosis } }, SCREEN);
+  expect(text).toContain('falls from 30.0 ms to 5.00 ms (3 runs each)');
 });
 
 test('the table of clients omits the values that have a bound, and only those', async () => {
