@@ -30,17 +30,15 @@ export function createInProcess(options: RunOptions): InProcess {
       return running;
     },
     async run(job, isOver, advanced) {
-      // A Ctrl-C during the preparation of the work would be lost when the first run suspends the handlers. It takes two
-      // turns of the event loop to be sure that signals have been polled.
-      for (let turn = 0; lastPoint === undefined && turn < 2; turn++) await setImmediate();
+      areRunsShort &&= job.point === lastPoint;
+      lastPoint = job.point;
+      if (!areRunsShort) await readyToInterrupt();
       const [began, cpuBefore] = [performance.now(), process.cpuUsage()];
       const listener = throttled((clock) => {
         advanced?.(clock);
         if (isOver?.()) throw ABANDONED;
       });
       const run = () => runJob(job.point, job.seed, options);
-      areRunsShort &&= job.point === lastPoint;
-      lastPoint = job.point;
       running = job;
       try {
         const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
@@ -64,12 +62,22 @@ export function createInProcess(options: RunOptions): InProcess {
 
 let context: Context | undefined;
 
+/**
+ * An interruptible run suspends the signal handlers, and Node.js then discards a signal that has arrived since its event
+ * loop last polled. Nothing that takes time may therefore come between this function and the run.
+ */
+async function readyToInterrupt(): Promise<void> {
+  context ??= createContext();
+  // The first turn may end without a poll, if it began during one.
+  await setImmediate();
+  await setImmediate();
+}
+
 /** Abandons the work on Ctrl-C. An ordinary signal handler would not be called until the work returns. */
 function interruptible<T>(work: () => T): T {
-  context ??= createContext();
-  context.work = work;
+  context!.work = work;
   try {
-    return runInContext('work()', context, { breakOnSigint: true, displayErrors: false });
+    return runInContext('work()', context!, { breakOnSigint: true, displayErrors: false });
   } catch (error) {
     if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED')
       throw error;

@@ -96,9 +96,6 @@ test.each(['SIGINT', 'SIGKILL'] as const)(
     expect([statSync(inCluster()).mode & 0o777, addresses]).toEqual([0o700, '']);
     // A terminal sends Ctrl-C to the whole process group.
     process.kill(-child.pid!, signal);
-    // A Ctrl-C can be lost in the moment in which a run begins. This test is about the cluster, so it presses again.
-    const again = setInterval(() => child.kill(signal), 10_000);
-    child.on('exit', () => clearInterval(again));
     await vi.waitFor(() => expect(clusters()).toEqual([]), PATIENT);
     expect(() => process.kill(Number(pid), 0)).toThrow('ESRCH');
   },
