@@ -48,9 +48,11 @@ export function saturationsOf(result: Result): readonly TimelineEvent[] {
   );
 }
 
-/** The worst effect on clients. */
-export const impactOf = ({ system }: Result): TimelineEvent | undefined =>
-  OF_CLIENTS.flatMap((kind) => system?.timeline.find((event) => event.kind === kind) ?? [])[0];
+/** The worst effect on clients. It is dated by the intended arrival of the operations, as their latency is. */
+export function impactOf({ system }: Result): TimelineEvent | undefined {
+  const [worst] = OF_CLIENTS.flatMap((kind) => system?.timeline.find((event) => event.kind === kind) ?? []);
+  return worst && { ...worst, ...worst.arrivals };
+}
 
 /**
  * The focus is the reported saturation, or else the effect on clients, or else the window that violates a bound, or else

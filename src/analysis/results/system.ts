@@ -160,6 +160,13 @@ const event = record('An event.', {
     'Start of the event. If the event is a lasting state, such as saturation, its start is accurate to about 1/240 of the run’s duration.',
   ),
   until_s: number('End of the state, if it ended before the run did.').exactOptional(),
+  arrivals: record(
+    'For events of client operations, the period in which the affected operations arrived. The times of the event itself are those at which they ended.',
+    {
+      time_s: number('Start of the period.'),
+      until_s: number('End of the period, if the event ended before the run did.').exactOptional(),
+    },
+  ).exactOptional(),
   kind: oneOf(
     'The kind of event. "killed" means that processes run out of memory or crash by themselves. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
     [

@@ -26,7 +26,7 @@ import { edgeMetrics, nodeMetrics } from './metrics.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
 import { Sample } from './sample.js';
 import { triggersOf } from './timeline/triggers.js';
-import { timelineOf } from './timeline.js';
+import { type Control, type Records, timelineOf } from './timeline.js';
 import { prune, traceOf } from './trace.js';
 import { Visits } from './visits.js';
 
@@ -52,6 +52,8 @@ interface FollowedScenario {
   readonly nodes: readonly { readonly name: string }[];
   readonly clients: readonly ClientGroup[];
 }
+
+type Ended = Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'stopped' | 'meters' | 'measures' | 'pods'>;
 
 export class Spans implements Observer {
   readonly calls: CallSpans;
@@ -105,20 +107,22 @@ export class Spans implements Observer {
     return this.ledger.groups.get(group.name)?.resources.filter(({ node }) => node === name) ?? [];
   }
 
-  /** Called once, after the run. */
-  conclude({
-    seed,
-    faults,
-    endedAt,
-    meters,
-    measures,
-    pods = [],
-  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters' | 'measures' | 'pods'>): Followed {
-    const { scenario, ledger, world, sample } = this;
+  /** Ends a run that serves only as the control of another. */
+  asControl(run: Ended, until: Instant, clients: readonly ClientGroup[]): Control {
+    const end = Math.min(run.endedAt, until);
+    const records = { ...this.close(run, end), step: windowStep(until), awaited: new Set<string>() };
+    return {
+      records,
+      end,
+      triggers: triggersOf(clients, [], this.scenario.duration),
+      isCutShort: run.stopped !== undefined,
+    };
+  }
+
+  private close({ meters, measures, pods = [] }: Ended, end: Instant): Omit<Records, 'step' | 'awaited'> {
+    const { scenario, ledger } = this;
     this.calls.close();
     this.requests.close();
-    const end = Math.min(endedAt, scenario.duration);
-    const time = Math.max(0, end - scenario.warmUp);
     const { edges } = ledger;
     const groups = scenario.nodes
       .flatMap(({ name }) => ledger.groups.get(name) ?? [])
@@ -128,6 +132,18 @@ export class Spans implements Observer {
     const clients = scenario.clients.flatMap(({ name }) => this.operations.clients.get(name) ?? []);
     for (const { resources } of groups) for (const gauge of resources) gauge.close(end);
     for (const { pools, breakers } of edges) for (const gauge of [...pools, ...breakers]) gauge.close(end);
+    const sessions = measures.filter(({ group }) => scenario.clients.some(({ name }) => name === group));
+    return { edges, groups, clients, meters, pods, sessions };
+  }
+
+  /** Called once, after the run. `controlUntil` is that of {@link timelineOf}. */
+  conclude(run: Ended, controlUntil?: (at: Instant) => Control | undefined): Followed {
+    const { scenario, world, sample } = this;
+    const { seed, faults, endedAt } = run;
+    const end = Math.min(endedAt, scenario.duration);
+    const time = Math.max(0, end - scenario.warmUp);
+    const closed = this.close(run, end);
+    const { edges, groups, clients } = closed;
     const stages = [...this.journeys.operations.clients.values()];
     const chosen = new Map([...stages, ...clients].flatMap((client) => [...chosenOf(client)]));
     const stageOf = new Map(
@@ -157,19 +173,9 @@ export class Spans implements Observer {
       })),
     };
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
-    const sessions = measures.filter(({ group }) => scenario.clients.some(({ name }) => name === group));
-    const records = {
-      edges,
-      groups,
-      clients,
-      meters,
-      pods,
-      sessions,
-      awaited,
-      step: windowStep(scenario.duration),
-    };
+    const records = { ...closed, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
-    const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
+    const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, controlUntil);
     const windowed = { duration: scenario.duration, step: records.step };
     const loads = edges.map((edge) => loadOf(edge, windowed));
     const named = new Set(timeline.flatMap(({ usage }) => usage?.node ?? []));

@@ -7,8 +7,8 @@ import type { Sample } from './sample.js';
 import { Sampler } from './sampler.js';
 import {
   addCause,
+  addOutcome,
   addTo,
-  addValue,
   createSeries,
   isMeasured,
   type Period,
@@ -70,12 +70,12 @@ export class Operations {
     // A stuck operation counts in the last window, unless later ones have ended and so show how the run ends.
     const isOvertaken = isUnanswered && span.from < record.lastBegan;
     const at = isOvertaken ? span.from : isStuck ? Math.min(span.to, period.duration - 1) : span.to;
-    if (isUnanswered && !isOvertaken) addValue(record.failing, span.from, 1, causeOf(span));
+    if (isUnanswered && !isOvertaken) addOutcome(record.failing, span.from, span.from, 1, causeOf(span));
     // Ignore unfinished operations that are not stuck, because the end of a run also cuts off healthy operations.
     if (isStuck || span.outcome !== 'unfinished')
-      addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
-    addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
-    addValue(record.latency, at, took);
+      addOutcome(record.failing, span.from, at, Number(failed), failed ? causeOf(span) : undefined);
+    addOutcome(record.degraded, span.from, at, Number(degraded), degraded ? causeOf(span) : undefined);
+    addOutcome(record.latency, span.from, at, took);
     const ranking = measured ? (failed ? record.unsuccessful : record.succeeded) : undefined;
     const isExample = ranking?.enter(span) === true;
     // Examples are always analysed, so that every bucket has a sample.
@@ -89,14 +89,15 @@ export class Operations {
   }
 
   private record(operation: string): OperationRecord {
+    const outcomes = () => createSeries(this.period, createSeries(this.period));
     return {
       operation,
       succeeded: new Ranking(),
       unsuccessful: new Ranking(),
       samplers: [new Sampler(this.period), new Sampler(this.period)],
-      failing: createSeries(this.period),
-      degraded: createSeries(this.period),
-      latency: createSeries(this.period),
+      failing: outcomes(),
+      degraded: outcomes(),
+      latency: outcomes(),
       lastBegan: 0,
     };
   }

@@ -23,6 +23,8 @@ export interface Window {
   peak: number;
   /** The time of the first value that is at least twice the mean so far. It orders events within one window. */
   onset: Instant | undefined;
+  /** The earliest start of the operations that have added to the sum. */
+  began: Instant;
   /** A breakdown of the sum by error or by hop, in order of first appearance. */
   causes: Map<string, number> | undefined;
 }
@@ -34,22 +36,25 @@ export interface Series {
   readonly windows: (Window | undefined)[];
   weight: number;
   sum: number;
+  /** For the outcomes of client operations, the same values by the intended arrival of their operations. */
+  readonly byArrival: Series | undefined;
 }
 
 export const widthOf = ({ duration }: Period): number => Math.ceil(duration / WINDOWS);
 
-export const createSeries = (period: Period): Series => ({
+export const createSeries = (period: Period, byArrival?: Series): Series => ({
   width: widthOf(period),
   windows: [],
   weight: 0,
   sum: 0,
+  byArrival,
 });
 
 /** Returns the window that contains `at`, or `undefined` if `at` is after the end of the run. */
 export function windowAt({ width, windows }: Series, at: Instant): Window | undefined {
   const index = Math.floor(at / width);
   if (index >= WINDOWS) return undefined;
-  windows[index] ??= { weight: 0, sum: 0, peak: 0, onset: undefined, causes: undefined };
+  windows[index] ??= { weight: 0, sum: 0, peak: 0, onset: undefined, began: Infinity, causes: undefined };
   return windows[index];
 }
 
@@ -63,6 +68,15 @@ export function addValue(series: Series, at: Instant, value: number, cause?: str
   series.weight += weight;
   series.sum += value * weight;
   if (cause !== undefined) addCause(window, cause, value * weight);
+}
+
+/** Adds the outcome of an operation that arrived at `began`, and is known at `at`. */
+export function addOutcome(series: Series, began: Instant, at: Instant, value: number, cause?: string): void {
+  const window = windowAt(series, at);
+  if (window === undefined) return;
+  if (value > 0) window.began = Math.min(window.began, began);
+  addValue(series, at, value, cause);
+  addValue(series.byArrival!, began, value);
 }
 
 export function addCause(window: Window | undefined, cause: string, amount: number): void {

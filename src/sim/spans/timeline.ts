@@ -6,8 +6,9 @@ import { OF_CLIENTS } from '../../analysis/results/event-kinds.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { TimelineEvent } from '../../analysis/results/system.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
-import { greatest, sumOf } from '../../kernel/collect.js';
+import { greatest, groupedBy, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { Gauge } from './gauge.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
 import type { ClientRecord } from './operations.js';
 import { type Period, type Series, WINDOWS } from './series.js';
@@ -33,7 +34,7 @@ const UNNOTICED = {
 /** Traffic has ended if no operation ends for this many times the mean gap between operations. */
 const SILENT_GAPS = 10;
 
-interface Records {
+export interface Records {
   readonly groups: readonly GroupRecord[];
   readonly edges: readonly EdgeRecord[];
   readonly clients: readonly ClientRecord[];
@@ -47,51 +48,49 @@ interface Records {
   readonly awaited: ReadonlySet<string>;
 }
 
+/** The run of the same seed without faults and load peaks. */
+export interface Control {
+  readonly records: Records;
+  /** The triggers that it still has, such as a load that rises and stays. */
+  readonly triggers: readonly Trigger[];
+  readonly end: Instant;
+  /** Whether it reached a limit before the time that was asked for. */
+  readonly isCutShort: boolean;
+}
+
 /**
  * Builds the timeline in chronological order. Simultaneous events are listed in this order: triggers, nodes,
  * edges (deepest first), clients.
+ *
+ * @param controlUntil simulates the control up to a time. It returns `undefined` if no trigger can be removed.
  */
 export function timelineOf(
   records: Records,
   triggers: readonly Trigger[],
   period: Period,
+  controlUntil?: (at: Instant) => Control | undefined,
 ): readonly TimelineEvent[] {
-  const { groups, edges, clients } = records;
   const { warmUp, duration: end } = period;
-  const latencies = clients.flatMap(({ operations }) =>
-    [...operations.values()].map(({ latency }) => latency),
-  );
-  const { horizon, silentFrom } = trafficOf(latencies, end);
-  const detector = new Detector(triggers, warmUp, horizon);
-  const symptoms = [
-    ...records.pods.flatMap(killSymptoms),
-    ...groups.flatMap((group) => groupSymptoms(group, detector)),
-  ];
-  const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
-  for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
-    // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
-    const repeats = edge.retrying.sum === 0 && isOfClients(edge);
-    symptoms.push(...edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats));
-  }
-  symptoms.push(...meterSymptoms(records, symptoms, triggers, period));
-  symptoms.push(...clients.flatMap((client) => clientSymptoms(client, detector)));
-  if (triggers.length > 0)
-    symptoms.push(...sessionSymptoms(records.sessions, records.step, triggers[0]!.from));
-  const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
-  const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
-  const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
+  const alone = eventsOf(records, triggers, period);
+  const back = alone.find(({ kind }) => kind === 'recovered' || kind === 'not recovered')?.from;
+  // The control costs a run, which is needless if the symptoms end together with a trigger.
+  const isPlain =
+    back === undefined || triggers.some(({ to }) => to < end && Math.abs(back - to) < end / WINDOWS);
+  const control = isPlain ? undefined : controlUntil?.(Math.min(end, Math.max(back, warmUp) + lagIn(end)));
+  const events = control === undefined ? alone : eventsOf(records, triggers, period, control);
   // Symptoms that began in the warm-up are dated to the end of the warm-up, or to the first trigger if that is earlier.
   const start = Math.min(warmUp, triggers[0]?.from ?? Infinity);
-  const inUse = triggers.filter((trigger) => isInUse(trigger, records));
-  // Background work may keep a resource busy at any time, so recovery does not wait for it.
-  const lasting = symptoms.filter(({ kind, at }) => kind !== 'full' || records.awaited.has(at));
-  const last = ending(lasting, inUse, triggers.length > 1, { end, silentFrom, clients });
-  const events: Symptom[] = [...triggers, ...symptoms, ...unnoticed, ...last];
+  // Operations that a trigger finds in progress are affected only from then on.
+  const triggeredAt = (at: Instant) => triggers.findLast(({ from }) => from <= at)?.from ?? start;
+  const times = (from: Instant, to: Instant) => ({
+    time_s: Math.max(from, start) / SECOND,
+    ...(to < end && { until_s: to / SECOND }),
+  });
   return events
     .sort((a, b) => a.from - b.from)
-    .map(({ kind, at, text, from, to, nodes, resource, usage }) => ({
-      time_s: Math.max(from, start) / SECOND,
-      ...(to < end && { until_s: to / SECOND }),
+    .map(({ kind, at, text, from, to, arrived, nodes, resource, usage }) => ({
+      ...times(from, to),
+      ...(arrived && { arrivals: times(Math.max(arrived.from, triggeredAt(from)), arrived.to) }),
       kind,
       at,
       text,
@@ -100,6 +99,129 @@ export function timelineOf(
       ...(usage && { usage }),
     }));
 }
+
+function eventsOf(
+  records: Records,
+  triggers: readonly Trigger[],
+  period: Period,
+  control?: Control,
+): Symptom[] {
+  const { clients } = records;
+  const { warmUp, duration: end } = period;
+  const latencies = clients.flatMap(({ operations }) =>
+    [...operations.values()].map(({ latency }) => latency),
+  );
+  const { horizon, silentFrom } = trafficOf(latencies, end);
+  const detector = new Detector(
+    triggers,
+    warmUp,
+    horizon,
+    control && counterpartsOf(records, control.records),
+  );
+  const all = symptomsOf(records, triggers, period, detector, control);
+  const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
+  const isNoticed = all.some(({ kind }) => OF_CLIENTS.includes(kind));
+  const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
+  const removed = triggers.filter((own) => !control?.triggers.some(({ text }) => text === own.text));
+  const isUsual = ({ isUsual, from }: Symptom) => isUsual === true && from >= (removed[0]?.from ?? end);
+  const without = `without ${namesOf(removed)}`;
+  const symptoms = all.map((each) =>
+    isUsual(each) ? { ...each, text: `${each.text} This also occurs ${without}.` } : each,
+  );
+  const inUse = removed.filter((trigger) => isInUse(trigger, records));
+  // Background work may keep a resource busy at any time, so recovery does not wait for it.
+  const lasting = all.filter(({ kind, at }) => kind !== 'full' || records.awaited.has(at));
+  const own = lasting.filter((each) => !isUsual(each));
+  const last = ending(own, inUse, triggers.length > 1, { end, silentFrom, clients }).map((event) => {
+    if (control?.isCutShort)
+      return {
+        ...event,
+        text: `The time of recovery is not known, because the run ${without} stopped early.`,
+      };
+    const recurs = lasting.some((each) => isUsual(each) && each.to > event.from);
+    return recurs ? { ...event, text: `${event.text} Later symptoms also occur ${without}.` } : event;
+  });
+  return [...triggers, ...symptoms, ...unnoticed, ...last];
+}
+
+function symptomsOf(
+  records: Records,
+  triggers: readonly Trigger[],
+  period: Period,
+  detector: Detector,
+  control: Control | undefined,
+): Symptom[] {
+  const { groups, edges, clients } = records;
+  const sessionsOf = ({ sessions, step }: Records) =>
+    triggers.length > 0 ? sessionSymptoms(sessions, step, triggers[0]!.from) : [];
+  const ofControl = control && [
+    ...control.records.pods.flatMap(killSymptoms),
+    ...meterSymptoms(control.records, [], triggers, { ...period, duration: control.end }),
+    ...sessionsOf(control.records),
+  ];
+  const compared = (some: Symptom[]) =>
+    ofControl ? some.map((each) => attributed(each, ofControl, lagIn(period.duration))) : some;
+  const symptoms = [
+    ...compared(records.pods.flatMap(killSymptoms)),
+    ...groups.flatMap((group) => groupSymptoms(group, detector)),
+  ];
+  const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
+  for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
+    // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
+    const repeats = edge.retrying.sum === 0 && isOfClients(edge);
+    symptoms.push(...edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats));
+  }
+  return [
+    ...symptoms,
+    ...compared(meterSymptoms(records, symptoms, triggers, period)),
+    ...clients.flatMap((client) => clientSymptoms(client, detector)),
+    ...compared(sessionsOf(records)),
+  ];
+}
+
+/** Marks a symptom that has no series, if the control has it throughout the same period. */
+function attributed(symptom: Symptom, ofControl: readonly Symptom[], tolerance: Duration): Symptom {
+  const isUsual = ofControl.some(
+    ({ kind, at, resource, from, to }) =>
+      kind === symptom.kind &&
+      at === symptom.at &&
+      resource === symptom.resource &&
+      Math.max(from, symptom.from) < Math.min(to, symptom.to) &&
+      from <= symptom.from + tolerance &&
+      to >= symptom.to - tolerance,
+  );
+  return { ...symptom, isUsual };
+}
+
+/** Pairs each series of a run with the same series of the control. */
+function counterpartsOf(records: Records, control: Records): ReadonlyMap<Series, Series | undefined> {
+  const others = new Map(seriesIn(control));
+  return new Map(seriesIn(records).map(([key, series]) => [series, others.get(key)]));
+}
+
+function seriesIn({ groups, edges, clients }: Records): (readonly [key: string, Series])[] {
+  const named = (of: string, series: Readonly<Record<string, Series>>, gauges: readonly Gauge[] = []) => [
+    ...Object.entries(series).map(([name, each]) => [`${of} ${name}`, each] as const),
+    ...gauges.map(({ node, name, full }) => [`${of} ${node} ${name}`, full] as const),
+  ];
+  return [
+    ...groups.flatMap(({ name, working, resources }) => named(name, { working }, resources)),
+    ...edges.flatMap(({ name, failing, retrying, pools, breakers }) =>
+      named(name, { failing, retrying }, [...pools, ...breakers]),
+    ),
+    ...clients.flatMap(({ client, operations }) =>
+      [...operations.values()].flatMap(({ operation, failing, degraded, latency }) =>
+        named(`${client}.${operation}`, { failing, degraded, latency }),
+      ),
+    ),
+  ];
+}
+
+const namesOf = (triggers: readonly Trigger[]): string =>
+  Array.from(
+    groupedBy(triggers, ({ kind }) => kind),
+    ([kind, { length }]) => `the ${kind === 'fault' ? 'fault' : 'load peak'}${length > 1 ? 's' : ''}`,
+  ).join(' and ');
 
 /** Returns when traffic ends (`silentFrom`), and the last window in which symptoms can be observed (`horizon`). */
 function trafficOf(latencies: readonly Series[], end: Instant) {

@@ -5,7 +5,16 @@ import { groupedBy } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
 import { ratio, type Series } from '../series.js';
-import { type Episode, episodesOf, largestExcess, type Range, spanning, summaryOf } from './episodes.js';
+import { Comparison } from './attribution.js';
+import {
+  type Episode,
+  episodesOf,
+  largestExcess,
+  type Range,
+  spanning,
+  summaryOf,
+  withArrivals,
+} from './episodes.js';
 import type { Trigger } from './triggers.js';
 
 /** Minimum number of values for a baseline. */
@@ -18,17 +27,24 @@ const FULL_WINDOWS = 20;
 const BLOCKING_MIN = 0.1;
 
 export class Detector {
-  /** @param horizon the last window in which an operation ended */
+  /**
+   * @param horizon the last window in which an operation ended
+   * @param controls the counterpart of each series in the run without faults and load peaks, if that run was made
+   */
   constructor(
     private readonly triggers: readonly Trigger[],
     private readonly warmUp: Instant,
     private readonly horizon: number,
+    private readonly controls?: ReadonlyMap<Series, Series | undefined>,
   ) {}
 
   /** Returns the episodes above the threshold, except warm-up episodes that precede every trigger. */
   above(series: Series, threshold: number, evidence: number): readonly Episode[] {
     const start = Math.min(this.warmUp, this.triggers[0]?.from ?? Infinity);
-    return episodesOf(series, threshold, evidence, this.horizon).filter(({ to }) => to > start);
+    const all = episodesOf(series, threshold, evidence, this.horizon);
+    return (this.comparison(series, threshold, evidence)?.attribute(all, this.horizon) ?? all)
+      .filter(({ to }) => to > start)
+      .map((episode) => withArrivals(episode, series, threshold));
   }
 
   /** The baseline of a series; `undefined` without a trigger, or with too few values. */
@@ -72,14 +88,21 @@ export class Detector {
       // Move the start back if the resource already saturated near the end of the previous window.
       const onset = full.windows[episode.first - 1]?.onset ?? Infinity;
       const triggeredAt = this.triggers.findLast(({ from }) => from <= episode.from)?.from ?? 0;
-      return onset >= triggeredAt && onset < episode.from ? { ...episode, from: onset } : episode;
+      const isEarlier = !episode.isUsual && onset >= triggeredAt && onset < episode.from;
+      return isEarlier ? { ...episode, from: onset } : episode;
     });
   }
 
-  /** Joins episodes that begin after the same trigger. */
+  /** Joins episodes that begin after the same trigger. Those that also occur without it are joined separately. */
   merged(episodes: readonly Episode[]): readonly Episode[] {
     const after = (at: Instant) => this.triggers.findLastIndex(({ from }) => from <= at);
-    return [...groupedBy(episodes, ({ from }) => after(from)).values()].map(spanning);
+    const keyOf = ({ from, isUsual = false }: Episode) => `${after(from)} ${isUsual}`;
+    return [...groupedBy(episodes, keyOf).values()].map(spanning);
+  }
+
+  private comparison(series: Series, threshold: number, evidence: number): Comparison | undefined {
+    const control = this.controls?.get(series);
+    return control && new Comparison(series, control, threshold, evidence);
   }
 
   /** The windows before the first trigger. */
@@ -99,11 +122,17 @@ export class Detector {
     // Queues have random bursts, so an episode must clearly exceed the largest burst in the baseline.
     const halfway = (threshold + this.usual(series)!.mean) / 2;
     const evidence = least + 2 * largestExcess(series, this.baselineRange(series), halfway);
-    const strong = this.above(series, threshold, 10 * evidence);
+    const strong = episodesOf(series, threshold, 10 * evidence, this.horizon);
+    const comparison = this.comparison(series, threshold, evidence);
     const episodes = this.above(series, threshold, evidence).flatMap((episode) => {
       const cause = this.triggers.find(({ from, to }) => episode.to > from && episode.from < to + 10 * width);
-      if (cause !== undefined) return [{ ...episode, from: Math.max(episode.from, cause.from) }];
-      return strong.some(({ first }) => first === episode.first) ? [episode] : [];
+      if (cause === undefined && !strong.some(({ first }) => first === episode.first)) return [];
+      // A trigger that never ends overlaps every later episode, so the overlap is no evidence.
+      const isApart =
+        cause === undefined ||
+        (cause.to > this.horizon * width && episode.from > cause.from + 10 * width && episode.to < Infinity);
+      const isUsual = episode.isUsual || (isApart && comparison?.hasSimilar(episode) === true);
+      return [{ ...episode, from: Math.max(episode.from, cause?.from ?? 0), isUsual }];
     });
     return this.merged(episodes);
   }

@@ -6,7 +6,7 @@
  */
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
-import { addTo, ratio, type Series } from '../series.js';
+import { addTo, ratio, type Series, type Window } from '../series.js';
 
 /** An episode ends after this many non-empty windows that do not increase its total excess. */
 const QUIET = 12;
@@ -23,6 +23,10 @@ export interface Episode extends Range {
   readonly from: Instant;
   /** The end of the episode, or `Infinity` if it lasts until the end of the run. */
   readonly to: Instant;
+  /** Whether the run without faults and load peaks has it too. */
+  readonly isUsual?: boolean;
+  /** For client operations, the period in which the affected ones arrived. `from` and `to` are times at which they end. */
+  readonly arrived?: Pick<Episode, 'from' | 'to'>;
 }
 
 /**
@@ -68,14 +72,32 @@ export function largestExcess({ windows }: Series, { first, last }: Range, thres
   return best;
 }
 
+/** Adds the period in which the operations of an episode arrived, if the series is one of client operations. */
+export function withArrivals(episode: Episode, series: Series, threshold: number): Episode {
+  const { windows, width, byArrival } = series;
+  if (byArrival === undefined) return episode;
+  const isAbove = (window: Window | undefined) =>
+    window !== undefined && window.sum > threshold * window.weight;
+  const within = windows.slice(episode.first, episode.last + 1).filter(isAbove);
+  const from = Math.min(episode.from, ...within.map((window) => window!.began));
+  const end = (byArrival.windows.slice(0, episode.last + 1).findLastIndex(isAbove) + 1) * width;
+  return { ...episode, arrived: { from, to: episode.to === Infinity || end <= from ? episode.to : end } };
+}
+
 /** Merges episodes into one that lasts from the start of the first episode to the end of the last. */
 export const spanning = (episodes: readonly Episode[]): Episode =>
   episodes.reduce((a, b) => ({
     first: Math.min(a.first, b.first),
     last: Math.max(a.last, b.last),
-    from: Math.min(a.from, b.from),
-    to: Math.max(a.to, b.to),
+    ...hull(a, b),
+    isUsual: a.isUsual === true && b.isUsual === true,
+    ...(a.arrived && b.arrived && { arrived: hull(a.arrived, b.arrived) }),
   }));
+
+const hull = (a: Pick<Episode, 'from' | 'to'>, b: Pick<Episode, 'from' | 'to'>) => ({
+  from: Math.min(a.from, b.from),
+  to: Math.max(a.to, b.to),
+});
 
 /** Summarises a range of a series: the number of values, their mean, their rate per ns, and the largest cause. */
 export function summaryOf({ windows, width }: Series, { first, last }: Range) {

@@ -12,11 +12,11 @@ import type { EdgeRecord, GroupRecord } from '../ledger.js';
 import type { ClientRecord } from '../operations.js';
 import { ratio, type Series } from '../series.js';
 import type { Detector } from './detector.js';
-import { type Episode, summaryOf } from './episodes.js';
+import { type Episode, type Range, summaryOf } from './episodes.js';
 
 export interface Symptom
   extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'resource' | 'nodes' | 'usage'>,
-    Pick<Episode, 'from' | 'to'> {}
+    Omit<Episode, keyof Range> {}
 
 /** A resource that is full for less than this share of an episode is saturated only intermittently. */
 const MOSTLY = 0.5;
@@ -30,8 +30,7 @@ const symptomsOf = (
   at: string,
   episodes: readonly Episode[],
   text: (episode: Episode) => string,
-): Symptom[] =>
-  episodes.map((episode) => ({ kind, at, text: text(episode), from: episode.from, to: episode.to }));
+): Symptom[] => episodes.map((episode) => ({ ...episode, kind, at, text: text(episode) }));
 
 export function groupSymptoms({ name, working, resources }: GroupRecord, detector: Detector): Symptom[] {
   return [
@@ -104,8 +103,7 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
         .filter(({ of }) => of.operation === operation)
         .map(({ episode }): Symptom => {
           const text = share(failing, episode, `the ${subject} fail`) + others(operation, episode);
-          const { from, to } = episode;
-          return { kind: 'failed', at: client, text, from, to };
+          return { ...episode, kind: 'failed', at: client, text };
         }),
       ...symptomsOf('degraded', client, detector.frequent(degraded), (episode) =>
         share(degraded, episode, `the ${subject} receive a fallback response`),
@@ -124,14 +122,13 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector) {
   const fullIn = (episode: Episode) =>
     each.filter(({ episodes }) => episodes.some(({ from, to }) => from < episode.to && to > episode.from));
   return detector.merged(each.flatMap(({ episodes }) => episodes)).map((episode): Symptom => {
-    const { from, to } = episode;
     const hit = fullIn(episode);
     const { gauge } = greatest(hit, (one) => summaryOf(one.gauge.full, episode).mean)!;
     const where = gauges.length === 1 ? '' : nodesText(gauge.node, hit, episode, gauges.length);
     const { resource } = gauge;
     const { text, usage } = saturationOf(gauge, episode, at, where);
     const node = hit.length < gauges.length && { node: gauge.node };
-    return { kind: 'full', at, from, to, nodes: hit.length, resource, text, usage: { ...node, ...usage } };
+    return { ...episode, kind: 'full', at, nodes: hit.length, resource, text, usage: { ...node, ...usage } };
   });
 }
 
