@@ -4,6 +4,7 @@ import { migration } from './migration.js';
 import { monitoring } from './monitoring.js';
 import { dashboardChart } from './plugin/dashboard-chart.js';
 import { noPages, pages } from './plugin/expectations.js';
+import { gentlerBackfill } from './plugin/gentler-backfill.js';
 import { overwrittenRows } from './plugin/overwrites.js';
 import { pageNotes } from './plugin/page-notes.js';
 import { products } from './plugin/products.js';
@@ -21,7 +22,7 @@ export const releases = defineFamily({
   explanations: [overwrittenRows],
   doubts: [unfinishedMove],
   notes: [moveWarnings, releaseNotes, pageNotes, warnings],
-  proposals: [soundVersions, gatedCanary, oneNodeAtATime],
+  proposals: [soundVersions, gatedCanary, oneNodeAtATime, gentlerBackfill],
   charts: [rolloutChart, dashboardChart],
   products,
 });

@@ -54,10 +54,8 @@ const definitions = {
 export const params = withChanges(definitions, {
   versioned: change.to(true, 'safety'),
   backfillRows: change.more('safety'),
-  backfillRate: [
-    change.less(['latency', 'overload'], { givesUp: 'a short backfill' }),
-    change.more('latency'),
-  ],
+  // The family proposes a lower rate, because that also needs smaller batches and a longer run.
+  backfillRate: change.more('latency'),
   shadowReads: change.less(['latency', 'overload'], { givesUp: 'the comparison of some reads' }),
 });
 

@@ -76,7 +76,7 @@ function stageText(move: NodeGroup, left: number, { duration }: Evidence['scenar
 }
 
 /** The time at which the old store is retired if nothing delays the move. */
-const plannedEnd = ({ params }: NodeGroup): number =>
+export const plannedEnd = ({ params }: NodeGroup): number =>
   Number(params.startAt) +
   (Number(params.backfillRows) / Number(params.backfillRate)) * SECOND +
   (Number(params.cutOverSteps) + 1) * Number(params.stepTime);

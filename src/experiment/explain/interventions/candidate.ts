@@ -29,6 +29,8 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
   readonly isStated: boolean;
   /** Set if the settings of a step are one change, as a request and its limit are. */
   readonly isOneChange?: true;
+  /** Set if a change can be too large as well as too small, even where it helps. */
+  readonly hasOptimum?: true;
   /** A factor on its priority. For example, a short step of a service has a low weight. */
   readonly weight: number;
 }

@@ -10,9 +10,10 @@ import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
-import { groupsCalledBy, groupsInSteps, holdersOf } from '../../../scenario/called-groups.js';
+import { groupsCalledBy, groupsInSteps, holdersOf, reachedFrom } from '../../../scenario/called-groups.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 import { paramTree } from '../../../scenario/print.js';
+import { visible } from '../../../scenario/read/params.js';
 import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { withInherited } from '../../../scenario/settings.js';
@@ -43,7 +44,7 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
   );
   return [
     ...scenario.nodes.flatMap((group) => [
-      ...ofParams(group, models.get(group.model)!, stated),
+      ...ofParams(group, models.get(group.model)!, stated, feedsContention(group.name, scenario, models)),
       ...ofGroup(group, scenario, models, stated),
       ...ofConnections(group, scenario, stated),
       ...podCandidates(group, (key) => stated.pathOf(`nodes.${group.name}.${key}`)),
@@ -57,7 +58,14 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
   ];
 }
 
-function ofParams(group: NodeGroup, model: AnyModel, stated: Stated): Candidate[] {
+/** Whether work at this group, or at one behind it, slows down as more of it runs at once. */
+const feedsContention = (name: string, { nodes }: Scenario, models: Models): boolean =>
+  nodes
+    .filter((group) => reachedFrom(nodes, name).has(group.name))
+    .flatMap(({ model, params }) => Object.values(models.get(model)?.resources?.(visible(params)) ?? {}))
+    .some(({ pace }) => pace !== undefined);
+
+function ofParams(group: NodeGroup, model: AnyModel, stated: Stated, isContended: boolean): Candidate[] {
   const specs = Object.entries<ParamSpec>(model.params);
   const declaresChanges = specs.some(([, { changes }]) => changes !== undefined);
   const unused = unusedParams(model, group.params).map(({ param }) => param);
@@ -73,6 +81,7 @@ function ofParams(group: NodeGroup, model: AnyModel, stated: Stated): Candidate[
         subject: `the ${key === 'service' ? 'service time' : key} of ${group.name}`,
         byDefault: each.within === undefined ? paramTree(group.params[name]!, spec) : undefined,
         isDistribution: spec.kind === 'delay' || spec.kind === 'delays' || spec.kind === 'steps',
+        isContended,
       };
       return spec.kind === 'steps' || spec.kind === 'delays'
         ? [...ofWork(site, each, spec, stated), ...ofBatches(site, stated)]
@@ -217,7 +226,8 @@ function ofConnections(group: NodeGroup, scenario: Scenario, stated: Stated): Ca
   ];
 }
 
-function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated): Candidate[] {
+function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candidate[] {
+  const { nodes, clients } = scenario;
   const modelOf = (name: string) => models.get(nodes.find((group) => group.name === name)?.model ?? '');
   const ofEdge = (group: string, callee: string, policy: Policy, isClient: boolean) => {
     const printed = printPolicy({ ...policy, like: 'none' });
@@ -229,6 +239,7 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
       subject: `the ${POLICY_NOUNS[key] ?? key} of ${group} → ${callee}`,
       byDefault: printed[key],
       isDistribution: ['backoff', 'breaker', 'reconnect'].includes(key),
+      isContended: feedsContention(callee, scenario, models),
     });
     const all = ofSection(
       policyChanges({
@@ -344,6 +355,8 @@ interface Site extends Pick<Factor, 'subject' | 'group' | 'callee'> {
   readonly factorMax?: number;
   /** What less of this hardware gives up, besides capacity. */
   readonly lossIfLess?: string;
+  /** Whether the work that passes here slows down as more of it runs at once, so that a limit can be too high. */
+  readonly isContended?: boolean;
   /** Returns the whole value at the path, if the site is only a part of it. */
   embed?(text: string): string;
 }
@@ -367,7 +380,7 @@ function statedIn({ source, settings }: Editable): Stated {
   };
 }
 
-/** Applies a declared change to a value. Hardware also gets the opposite change, which saves money. */
+/** Applies a declared change to a value. Some also get the opposite change. */
 function ofSite(site: Site, declared: Change, stated: Stated): Candidate[] {
   const { section, key, subject, group, callee, byDefault, weight = 1 } = site;
   const { role, to, against, givesUp, from, resource } = declared;
@@ -405,15 +418,17 @@ function ofSite(site: Site, declared: Change, stated: Stated): Candidate[] {
     // One of the other values may be enough, so that is tried first.
     weight: others.length > 0 ? 0.4 * weight : weight,
   };
-  const opposite =
-    role === 'hardware' && to === 'more'
-      ? ofSite(
-          site,
-          { role, to: 'less', against: ['cost'], ...(site.lossIfLess && { givesUp: site.lossIfLess }) },
-          stated,
-        )
-      : [];
+  const opposite = to === 'more' ? oppositesOf(site, role, stated) : [];
   return steps.length === 0 ? opposite : [candidate, ...opposite];
+}
+
+/** Less hardware saves money. A lower limit raises the throughput of work that contends. */
+function oppositesOf(site: Site, role: ChangeRole, stated: Stated): Candidate[] {
+  const { lossIfLess: givesUp, isContended } = site;
+  if (role === 'hardware')
+    return ofSite(site, { role, to: 'less', against: ['cost'], ...(givesUp && { givesUp }) }, stated);
+  if (role !== 'limit' || !isContended) return [];
+  return ofSite(site, change.less('overload'), stated).map((each) => ({ ...each, hasOptimum: true }));
 }
 
 function rungsOf(

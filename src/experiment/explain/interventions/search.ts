@@ -240,18 +240,22 @@ function otherSizes(
   attempts: readonly Attempt[],
   clues: Clues,
 ): Start[] {
+  const halfway = (): Start => {
+    const { factor } = last.steps[found.moves.at(-1)!.step]!;
+    return { ...startAt(parent, 1 / DECAY.useless, [last], clues), by: Math.sqrt(factor) };
+  };
   // Giving up too much capacity overloads the design, so the next try gives up less.
   if (
     last.factor.role === 'hardware' &&
     last.direction === 'less' &&
     (found.isHarmful || (!found.isMet && gainOf(found, parent) < 0))
-  ) {
-    const { factor } = last.steps[found.moves.at(-1)!.step]!;
-    return [{ ...startAt(parent, 1 / DECAY.useless, [last], clues), by: Math.sqrt(factor) }];
-  }
+  )
+    return [halfway()];
   const isInert = found.observation.digest === parent.observation.digest;
   // The runs never reached this limit, so they will not reach a higher one either.
   if (isInert && last.direction === 'more') return [];
+  // The best size may lie on either side of this one.
+  if (last.hasOptimum && !isInert) return [halfway(), startAt(found, 0.4, [last], clues)];
   const isPromising = found.moves.length > parent.moves.length && gainOf(found, parent) > -GAIN_NOTICEABLE;
   // A threshold, such as a timeout or a TTL, may not help at all until it is much larger.
   const isThreshold = last.factor.role === 'setting' && last.direction === 'more' && last.isStated;
