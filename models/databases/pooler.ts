@@ -32,8 +32,8 @@ const LOGIN_TIMEOUT = 15 * SECOND;
 interface Waiter {
   readonly request: Request;
   readonly since: Duration;
-  /** False for a request that expects no response. */
-  readonly wasAwaited: boolean;
+  /** False for a request that expects no response, or that has not had to wait. */
+  wasAwaited: boolean;
 }
 
 interface State {
@@ -177,8 +177,11 @@ function enqueue(state: State, request: Request, ctx: Ctx): void {
     return;
   }
   ctx.waiting(request.id, 'a server connection');
-  state.waiting.push({ request, since: ctx.monotonicClock(), wasAwaited: ctx.isAwaited(request) });
+  const waiter = { request, since: ctx.monotonicClock(), wasAwaited: false };
+  state.waiting.push(waiter);
   dispatch(state, ctx);
+  // Most requests get a connection at once, and their clients have no time to leave.
+  if (state.waiting.length > 0) waiter.wasAwaited = ctx.isAwaited(request);
 }
 
 /** Gives idle connections to the oldest requests. If requests are left, opens one more connection. */

@@ -144,9 +144,10 @@ export class Listener implements NodeListener {
 
   private changed(bytes: number): void {
     this.bytes += bytes;
-    this.peak = Math.max(this.peak, this.count);
-    this.meter?.inUse(this.count);
-    if (bytes !== 0) this.node.memory?.setConnections(this.count, this.bytes);
+    const { count } = this;
+    this.peak = Math.max(this.peak, count);
+    this.meter?.inUse(count);
+    if (bytes !== 0) this.node.memory?.setConnections(count, this.bytes);
   }
 }
 
