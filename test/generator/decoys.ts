@@ -1,7 +1,7 @@
 /** Random systems that fail for a planted cause, and contain a decoy that a diagnosis could name instead. */
 import type { Factor } from '../../src/analysis/results/advice.js';
 import { patient, time } from './part.js';
-import { drawsOf, harmlessFaultsOf, type System, systemOf } from './systems.js';
+import { drawsOf, harmlessFaultsOf, type System, systemOf, withFaults } from './systems.js';
 
 /** The capacity of a part, whose groups are `site` and `site-…`, or the policy of its calls. */
 export interface Suspect {
@@ -129,7 +129,7 @@ function irrelevantFault(number: number, isControl: boolean): Planted {
   const system = overloaded(number, isControl);
   const fault = drawsOf(`decoy ${number}`).oneOf(harmlessFaultsOf(number, system.sites.second));
   return {
-    system: withFault(system, { at: '4s', for: '8s', ...fault }),
+    system: withFaults(system, [{ at: '4s', for: '8s', ...fault }]),
     causes: [capacityOf(system.sites.planted)],
     decoys: [capacityOf('spare')],
   };
@@ -152,7 +152,7 @@ function bottleneckDuringFault(number: number, isControl: boolean): Planted {
     shield: { model: 'caching/cache', params: { hitRatio: '80%' } },
   });
   return {
-    system: withFault(shielded, { at: '4s', for: '5s', crash: 'shield' }),
+    system: withFaults(shielded, [{ at: '4s', for: '5s', crash: 'shield' }]),
     causes: [capacityOf(system.sites.planted)],
     decoys: [capacityOf('front')],
     needsFault: true,
@@ -165,11 +165,6 @@ function shortened({ system, ...rest }: Planted): Planted {
 }
 
 type Groups = Readonly<Record<string, object>>;
-
-const withFault = (system: System, fault: object): System => ({
-  ...system,
-  scenario: { ...system.scenario, faults: [fault] },
-});
 
 function extended(system: System, nodes: Groups, clients: Groups = {}): System {
   const old = system.scenario as Record<'nodes' | 'clients', Groups>;

@@ -33,6 +33,10 @@ export interface Built {
   readonly delays?: readonly string[];
   /** Entries of `clients`, for groups that send no requests. */
   readonly clients?: Readonly<Record<string, object>>;
+  /** Entries of `faults` that belong to the part, such as a schema change. They must not change the capacity. */
+  readonly events?: readonly object[];
+  /** A fault of the part's own, without `at`, after which writes fail for 4 s. */
+  readonly harm?: object;
   /** Entries of `network.links`. */
   readonly links?: readonly object[];
   /** Whether the latency grows well before the resource saturates, so that the parts in front of it cannot be sized. */

@@ -23,6 +23,8 @@ export interface System {
   readonly sites: { readonly planted: string; readonly second: string };
   /** The response time of a request that never waits, in seconds. */
   readonly latency: number;
+  /** The harmful fault that one of its parts offers. */
+  readonly harm: Built['harm'];
 }
 
 /** Other capacities for two parts, as multiples of `System.capacity`. Their values do not affect which parts are drawn. */
@@ -89,6 +91,7 @@ export function systemOf(number: number, load?: number, capacities: Capacities =
     groups,
     sites: { planted: groups[at]!, second: groups[second]! },
     latency: built[0]!.latency + ROUND_TRIP,
+    harm: built.find(({ harm }) => harm)?.harm,
   };
 }
 
@@ -115,6 +118,7 @@ const scenarioOf = (name: string, built: readonly Built[], perSecond: number) =>
     },
     ...(Object.assign({}, ...built.map(({ clients }) => clients)) as object),
   },
+  faults: built.flatMap(({ events = [] }) => events),
   expect: [
     'availability(users) > 99%',
     ...['users', ...built.flatMap(({ delays = [] }) => delays)].map((of) => `p99(${of}) < ${BOUND}`),
@@ -158,15 +162,22 @@ export function faultySystemOf(number: number): System & { readonly harmful: num
   const group = () => oneOf(system.groups);
   const stops = oneOf([{ pause: group() }, { crash: group() }, { fail: group(), share: '100%' }]);
   const harmless = harmlessFaultsOf(number, group());
-  const faults: object[] = [0, 1].flatMap(() => harmless.splice(between(0, harmless.length - 1), 1));
+  const faults: object[] = [0, 1]
+    .flatMap(() => harmless.splice(between(0, harmless.length - 1), 1))
+    .map((fault) => ({ for: '2s', ...fault }));
   const harmful = between(0, 2);
-  faults.splice(harmful, 0, { ...stops, for: '4s' });
+  faults.splice(harmful, 0, system.harm ?? { ...stops, for: '4s' });
   const timed = faults.map((fault, i) => ({
     at: `${6000 + 600 * i + between(0, 500)}ms`,
-    for: '2s',
     ...fault,
   }));
   // The run needs enough requests to decide a bound on the 99th percentile in one run.
   const duration = `${Math.max(20, Math.ceil(4 + 800 / (0.4 * system.capacity)))}s`;
-  return { ...system, scenario: { ...system.scenario, duration, faults: timed }, harmful };
+  return { ...withFaults({ ...system, scenario: { ...system.scenario, duration } }, timed), harmful };
 }
+
+/** Puts faults before the events that the system has. */
+export const withFaults = (system: System, faults: readonly object[]): System => ({
+  ...system,
+  scenario: { ...system.scenario, faults: [...faults, ...(system.scenario.faults as object[])] },
+});

@@ -2,12 +2,20 @@
 import { type Parts, serviceOf, sized, time } from '../../generator/part.js';
 
 /** A database without the default limits and times, so that only the given resource is limited. */
-const databaseOf = (count: number, params: object) => ({
+export const databaseOf = (count: number, params: object) => ({
   model: 'database',
   count,
   params: { service: '0ms', maxConnections: 'unlimited', ...params },
   disk: { sync: '0ms' },
 });
+
+/** It holds the table for 5 ms, and a core for 10 ms in all, which is too little to change a capacity. */
+const MIGRATION = {
+  alter: { time: '5ms', lockTimeout: '100ms', retryAfter: '200ms' },
+  backfill: { rows: 1000, batch: 100, perRow: '10us', pause: '100ms' },
+};
+
+const RECOVERY = { tableRecovery: 'delayed-replica', replicaDelay: '5s', noticeAfter: '4s' };
 
 export const parts: Parts = [
   {
@@ -15,8 +23,10 @@ export const parts: Parts = [
     place: 'end',
     build(site) {
       const { each, work } = sized(site);
+      const params = { cores: each, service: time(work), migration: MIGRATION };
       return {
-        nodes: { [site.name]: databaseOf(site.between(1, 3), { cores: each, service: time(work) }) },
+        nodes: { [site.name]: databaseOf(site.between(1, 3), params) },
+        events: [{ at: '7s', migrate: site.name }],
         latency: work,
         resource: { group: site.name, resource: 'cores' },
         needsManyKeys: true,
@@ -102,8 +112,9 @@ export const parts: Parts = [
       return {
         nodes: {
           [name]: { model: 'databases/pooler', params },
-          [`${name}-db`]: databaseOf(1, { service: time(work) }),
+          [`${name}-db`]: databaseOf(2, { service: time(work), ...RECOVERY }),
         },
+        harm: { request: `primary(${name}-db)`, f: 'drop-table' },
         latency: work + roundTrip,
         resource: { group: name, resource: 'server connections' },
         needsManyKeys: true,

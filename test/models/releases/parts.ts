@@ -1,26 +1,45 @@
 /** The building blocks that this family contributes to randomly generated systems; see `test/generator/`. */
-import { type Parts, serviceOf, sized } from '../../generator/part.js';
+import { type Parts, patient, sized, time } from '../../generator/part.js';
+import { databaseOf } from '../databases/parts.js';
+
+/** All stages end within the shortest run, which takes 14 s. */
+const MOVE = { versioned: false, startAt: '5s', backfillRate: '500/s', stepTime: '1s' };
 
 export const parts: Parts = [
   {
     // A configuration restarts no node, so the capacity is the same throughout the run.
-    name: 'monitored service that receives a configuration',
+    name: 'monitored service that receives a configuration, and moves to a new store',
     place: 'middle',
     build(site, next) {
       const { name } = site;
-      const { each, work } = sized(site, next.latency);
+      // A write to the stores takes at most three round trips. A longer wait beside it hides the stage of the move.
+      const beside = 4 * site.roundTrip;
+      const { each, work } = sized(site, beside + next.latency);
+      const [data, from, to] = [`${name}-data`, `${name}-old`, `${name}-new`] as const;
+      const operations = [
+        { together: [`wait ${time(beside + work)}`, `call ${data}.write`] },
+        `call ${next.group}.write`,
+      ];
       const release = { group: name, version: 'v2', at: '6s', strategy: 'config', propagation: '1s' };
       const gate = { monitoring: `${name}-monitoring`, gate: 'errors < 1%', bake: '4s' };
       return {
         nodes: {
-          [name]: { ...serviceOf(work, next, { threads: each }), versions: { v2: {} } },
+          [name]: {
+            model: 'service',
+            params: { threads: each, operations },
+            calls: { ...patient(next.group), ...patient(data) },
+            versions: { v2: {} },
+          },
+          [data]: { model: 'releases/migration', params: { from, to, ...MOVE } },
+          [from]: databaseOf(1, {}),
+          [to]: databaseOf(1, {}),
           [gate.monitoring]: {
             model: 'releases/monitoring',
             params: { targets: name, scrapeInterval: '1s' },
           },
           [`${name}-rollout`]: { model: 'releases/rollout', params: { ...release, ...gate } },
         },
-        latency: work + next.latency,
+        latency: beside + work + next.latency,
         resource: { group: name, resource: 'threads' },
       };
     },
