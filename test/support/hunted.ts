@@ -24,6 +24,8 @@ interface Options {
   /** Conditions that need not be reached. */
   readonly rare?: readonly string[];
   readonly models?: Models;
+  /** As `hunt.progress`, in ns. */
+  readonly progress?: number;
 }
 
 /** Runs seeds 1 to `seeds`, each with its own generated faults, network and workload. */
@@ -31,10 +33,10 @@ export function hunted(
   file: string,
   settings: Settings,
   seeds: number,
-  { until, seedsMin = seeds, rare = [], models = builtin }: Options = {},
+  { until, seedsMin = seeds, rare = [], models = builtin, progress }: Options = {},
 ): Hunted {
   const scenario = scenarioOf(file, settings);
-  const hunting = huntingOf(scenario);
+  const hunting = { ...huntingOf(scenario), progress };
   const failures: Record<string, number> = {};
   const unknown: string[] = [];
   const evaluated = new Set<string>();

@@ -15,7 +15,7 @@ import { durationNotation } from '../../language/quantity-format.js';
 import { isNull, join, readFields, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
-import { type AnyFault, type Fault, faultsWith } from '../../sim/faults/index.js';
+import { type AnyFault, type Fault, faultsWith, isInstant } from '../../sim/faults/index.js';
 import { outage } from '../../sim/faults/outage.js';
 import { keywordsOf } from '../family.js';
 import type { ScenarioContext } from '../fields.js';
@@ -139,9 +139,7 @@ function checkProgress(read: Reading, progress: Duration): void {
  */
 function endOf({ at, duration, action }: Fault): Instant {
   if (duration !== undefined) return at + 2 * duration;
-  const { kind } = action;
-  const instant = kind === 'request' || kind === 'restart' || (kind === 'clock' && action.drift === 0);
-  return instant ? at : Infinity;
+  return isInstant(action) ? at : Infinity;
 }
 
 function readTargets(read: Reading, targets: readonly string[] | undefined): Hunting['targets'] | undefined {

@@ -1,7 +1,7 @@
 /** The model `database`: capacity, replicas, failover, transactions and the outbox. */
 import { describe, expect, test } from 'vitest';
 import { evaluated, parsed } from '../../support/evaluated.js';
-import { hunted } from '../../support/hunted.js';
+import { type Hunted, hunted } from '../../support/hunted.js';
 import { metered } from '../../support/metered.js';
 import type { Settings } from '../../support/small-scenario.js';
 
@@ -194,15 +194,43 @@ describe('hunts', () => {
     expect(missed).toEqual([]);
   });
 
-  test('a migration and cancelled queries lose nothing, and block nothing for good', () => {
-    const settings = {
-      'nodes.db.params.migration':
-        '{ alter: { time: 20ms, lockTimeout: 30ms, retryAfter: 50ms }, backfill: { rows: 10, batch: 2, perRow: 30ms, commit: once } }',
-      'nodes.db.params.statementTimeout': '150ms',
-      'nodes.db.params.connectionCheck': '40ms',
-      faults: '[{ at: 300ms, migrate: db }]',
-    };
-    expect(hunted(FILE, settings, 40).failures).toEqual({});
+  const MIGRATING = {
+    'nodes.db.params.migration':
+      '{ alter: { time: 20ms, lockTimeout: 30ms, retryAfter: 50ms }, backfill: { rows: 10, batch: 2, perRow: 30ms, commit: once } }',
+    'nodes.db.params.statementTimeout': '150ms',
+    'nodes.db.params.connectionCheck': '40ms',
+    faults: '[{ at: 300ms, migrate: db }]',
+  };
+
+  const checksProgress = ({ checked }: Hunted) => [...checked].some((text) => text.startsWith('progress'));
+
+  test('a migration and cancelled queries lose nothing, and operations succeed after the migration', () => {
+    const hunt = hunted(FILE, MIGRATING, 40, { progress: 1.5e9 });
+    expect([hunt.failures, checksProgress(hunt)]).toEqual([{}, true]);
+  });
+
+  test('hunt.progress is accepted beside a migration, but not beside a fault that never ends', () => {
+    const isAccepted = (fault: string) =>
+      parsed(
+        system(
+          'migration: { alter: { time: 1ms } }',
+          '',
+          `faults: [{ at: 1s, ${fault}: db }]\nhunt: { progress: 1s }`,
+        ),
+      ).ok;
+    expect([isAccepted('migrate'), isAccepted('pause')]).toEqual([true, false]);
+  });
+
+  test('negative control: a migration that never releases its lock fails the same hunt', () => {
+    const stuck = { ...MIGRATING, 'nodes.db.params.migration.alter.time': '1h' };
+    const { failures } = hunted(FILE, stuck, 5, { progress: 1.5e9 });
+    expect(Object.keys(failures)).toEqual([expect.stringMatching(/^progress/)]);
+  });
+
+  test('negative control: the same hunt finds a lost commit with asynchronous replication', () => {
+    const until = 'at-least-once(billing) within 1.5s';
+    const lossy = { ...MIGRATING, 'nodes.db.params.replication': 'async' };
+    expect(hunted(FILE, lossy, 40, { until }).failures).toHaveProperty([until]);
   });
 
   test('negative control: asynchronous replication loses them', () => {
