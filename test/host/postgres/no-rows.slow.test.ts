@@ -85,6 +85,16 @@ describe('with a time limit', () => {
     expect(within('40ms').reason).toMatch(/returned {"id":\d} at .*, and still did at .*, 40.* ms later/);
   });
 
+  test('rows that time adds one after the other are not dated together', () => {
+    const due = (second: string) =>
+      `SELECT id FROM (VALUES (1, interval '0.05s'), (2, interval '${second}')) AS jobs (id, due)
+       WHERE CURRENT_TIMESTAMP > timestamptz '2025-01-01 0:00Z' + due`;
+    const reasonOf = (second: string) =>
+      checked('outbox', `no-rows(db, "${due(second)}") within 20ms`).reason;
+    expect(reasonOf('0.1s')).toMatch(/returned {"id":1} at 0\.05\d* s, as time had passed/);
+    expect(reasonOf('0.05s')).toMatch(/returned {"id":1}, {"id":2} at 0\.05/);
+  });
+
   test('the time counts from the end of the last fault', () => {
     const faults = '[{ at: 30ms, for: 100ms, pause: web }]';
     expect(within('70ms', { faults }).verdict).toBe('pass');
