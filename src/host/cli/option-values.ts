@@ -4,13 +4,19 @@ import { parseQuantity } from '../../language/quantity.js';
 import { didYouMean } from '../../language/suggest.js';
 import { UsageError } from './exit.js';
 
-/** An option that takes a share strictly between two limits, with or without %. */
-export function share(flags: string, description: string, above: number, below: number): Option {
+/** An option that takes a share between two limits, with or without %. Only `allowsUpper` admits a limit itself. */
+export function share(
+  flags: string,
+  description: string,
+  above: number,
+  below: number,
+  { allowsUpper = false } = {},
+): Option {
   const [name] = flags.split(' ');
   return new Option(flags, description).argParser((text) => {
     const percent = /^(\d+(?:\.\d+)?|\.\d+)%$/.exec(text)?.[1];
     const value = percent === undefined ? Number(text === '' ? Number.NaN : text) : Number(`${percent}e-2`);
-    if (value > above && value < below) return value;
+    if (value > above && (value < below || (allowsUpper && value === below))) return value;
     throw new UsageError(`${name} takes a share between ${above * 100}% and ${below * 100}%, not "${text}"`);
   });
 }

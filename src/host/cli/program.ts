@@ -241,6 +241,7 @@ program
       'the share of the requests that were traced (default: what the spans state, or all)',
       0,
       1,
+      { allowsUpper: true },
     ),
   )
   .action(lazily(async () => (await import('./commands/import.js')).importFiles));
