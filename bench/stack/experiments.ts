@@ -1,0 +1,145 @@
+/** The changes that the import has not seen. Each is stated once, for both the simulator and the real system. Times are in seconds. */
+import type { Changes } from './settings.js';
+
+export type Fault =
+  /** The service `pricing` takes this many times as long throughout. */
+  | { readonly kind: 'slow-pricing'; readonly by: number }
+  /** The process is killed, and a new one listens after `for`. */
+  | { readonly kind: 'restart-redis'; readonly at: number; readonly for: number }
+  | { readonly kind: 'restart-web'; readonly at: number; readonly for: number; readonly node: number }
+  /** All processes of PostgreSQL are stopped. */
+  | { readonly kind: 'stall'; readonly at: number; readonly for: number }
+  /** A transaction reads the table `stock` and stays open. `ALTER TABLE` begins at `alterAt`. */
+  | { readonly kind: 'migration'; readonly at: number; readonly for: number; readonly alterAt: number };
+
+export interface Experiment {
+  readonly name: string;
+  readonly title: string;
+  readonly ratePerS: number;
+  /** The length of one repetition, including the warm-up. */
+  readonly duration: number;
+  readonly repetitions: number;
+  readonly changes?: Changes;
+  readonly faults?: readonly Fault[];
+  /** Whether the question is a collapse. The SLO is then `no-collapse`, and the latencies are not compared. */
+  readonly asksCollapse?: boolean;
+  /** Whether the load exceeds the capacity, so that the targets for latencies do not apply. */
+  readonly isOverloaded?: boolean;
+  /** Whether the design is meant to fail its SLO, so that Foretell's first remedy is measured too. */
+  readonly needsRemedy?: boolean;
+}
+
+/** Each repetition and each simulated run begins with an empty cache and empty queues. */
+export const WARM_UP = 3;
+/** The SLO. A failed request counts as slower than any bound. */
+export const P99_MS_MAX = 500;
+export const PRODUCTS_SHARE = 0.7;
+
+/** The pools are in use about a quarter of the time. */
+export const RECORDING = { ratePerS: 50, duration: 90 };
+
+/** The highest rate that meets the SLO. The range of the search does not depend on the prediction. */
+export const CAPACITY = {
+  name: 'capacity',
+  title: 'Highest load within the SLO',
+  duration: 12,
+  repetitions: 3,
+  rangePerS: [150, 330],
+  bisections: 4,
+} as const;
+
+const HALVED_POOL = { 'nodes.web.calls.postgresql.limit': 'pool(2)' };
+const STALL = {
+  ratePerS: 140,
+  duration: 17,
+  repetitions: 3,
+  faults: [{ kind: 'stall', at: 4, for: 2 }],
+  asksCollapse: true,
+} as const;
+
+/**
+ * The comments give the intended utilisation of the busiest resource, from the times in `services/`. Closer to saturation,
+ * repetitions differ so much that these few could not tell an error of 10 % from chance.
+ */
+export const EXPERIMENTS: readonly Experiment[] = [
+  // 70 % of the connections.
+  { name: 'higher-load', title: 'Higher load', ratePerS: 170, duration: 13, repetitions: 4 },
+  // 65 % of the connections.
+  {
+    name: 'halved-pool',
+    title: 'Halved pool',
+    ratePerS: 65,
+    duration: 23,
+    repetitions: 4,
+    changes: HALVED_POOL,
+  },
+  // 70 % of the sockets to pricing.
+  {
+    name: 'slow-dependency',
+    title: 'Dependency four times as slow',
+    ratePerS: 140,
+    duration: 15,
+    repetitions: 4,
+    faults: [{ kind: 'slow-pricing', by: 4 }],
+  },
+  // 55 % of one row lock, whose waiters hold connections.
+  {
+    name: 'hot-row',
+    title: 'Hot row',
+    ratePerS: 110,
+    duration: 17,
+    repetitions: 4,
+    changes: { 'clients.users.keys': 'hot(150, 1, 27%)' },
+  },
+  // 50 % of the connections with the cache, and 78 % without it.
+  {
+    name: 'cache-restart',
+    title: 'Restart of the cache',
+    ratePerS: 115,
+    duration: 11,
+    repetitions: 4,
+    faults: [{ kind: 'restart-redis', at: 4, for: 2 }],
+  },
+  // 45 % of the connections. For 2 s, they all wait for the table.
+  {
+    name: 'migration',
+    title: 'Migration behind a long transaction',
+    ratePerS: 100,
+    duration: 11,
+    repetitions: 5,
+    faults: [{ kind: 'migration', at: 3.5, for: 2.5, alterAt: 4 }],
+    needsRemedy: true,
+  },
+  // 110 % of the connections.
+  {
+    name: 'small-pool',
+    title: 'Halved pool, overloaded',
+    ratePerS: 125,
+    duration: 9,
+    repetitions: 3,
+    changes: HALVED_POOL,
+    isOverloaded: true,
+    needsRemedy: true,
+  },
+  // 60 % of the connections, and more than 100 % if every request that needs one is sent three times.
+  { name: 'stall', title: 'Stall without retries', ...STALL, changes: { 'clients.users.timeout': '1s' } },
+  {
+    name: 'retry-storm',
+    title: 'Stall with three attempts',
+    ...STALL,
+    changes: { 'clients.users.timeout': '1s', 'clients.users.attempts': 3 },
+    needsRemedy: true,
+  },
+  // 37 % of the connections, and 74 % of those of one node.
+  {
+    name: 'rolling-restart',
+    title: 'Rolling restart',
+    ratePerS: 75,
+    duration: 13,
+    repetitions: 4,
+    faults: [
+      { kind: 'restart-web', node: 1, at: 4, for: 1.5 },
+      { kind: 'restart-web', node: 2, at: 8.5, for: 1.5 },
+    ],
+  },
+];

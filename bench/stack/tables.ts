@@ -1,0 +1,138 @@
+/** Words the results for the accuracy page and the README. */
+import { formatNumber } from '../../src/analysis/format.js';
+import {
+  type Comparison,
+  comparisonsIn,
+  errorOf,
+  meetsTarget,
+  type Quantity,
+  type Repair,
+  repairsIn,
+  TARGETS,
+} from './comparison.js';
+import type { Experiment } from './experiments.js';
+import type { Answer, Estimate, Results } from './results.js';
+import { NoMapping, settingsOf } from './settings.js';
+
+const NOT_MEASURED = 'no valid measurement';
+
+export const QUANTITIES = { capacityPerS: 'capacity', meanMs: 'mean', p99Ms: 'p99', slo: 'outcome' } as const;
+
+/** One sentence, which counts the first predictions apart from the corrected ones. */
+export function summaryOf(results: Results): string {
+  const all = comparisonsIn(results);
+  const met = (select: (each: Comparison) => Answer | undefined) =>
+    all.filter((each) => meetsTarget(each.quantity, select(each), each.measured)).length;
+  const later = all.some(({ corrected }) => corrected)
+    ? `, ${met(({ first, corrected }) => corrected ?? first)} did after corrections`
+    : '';
+  const remedies = repairsIn(results).filter(({ isCorrected }) => !isCorrected);
+  const [capacity, mean, p99] = Object.values(TARGETS).map((share) => `${100 * share} %`);
+  const targets = `capacity within ${capacity}, mean within ${mean}, p99 within ${p99}, and the outcome of an overload`;
+  const working = remedies.filter(({ works }) => works).length;
+  return (
+    `On a real stack of nginx, Node.js, Redis and PostgreSQL, ${met(({ first }) => first)} of ${all.length} first predictions ` +
+    `from low-load traces met their targets (${targets})${later}, and ${working} of ${remedies.length} first remedies worked.`
+  );
+}
+
+export function tablesOf(results: Results): string {
+  const comparisons = comparisonsIn(results);
+  const reasons = Object.entries(results.read('corrected'));
+  const corrections = [...new Set(reasons.map(([, { because }]) => because))].map((because) => {
+    const names = reasons.filter(([, each]) => each.because === because).map(([name]) => `\`${name}\``);
+    return `- Correction of ${names.join(', ')}: ${because}`;
+  });
+  return [
+    table(
+      ['Change', 'Quantity', 'Measured (95 % interval)', 'First prediction', 'Corrected prediction'],
+      comparisons.map(comparisonRow),
+    ),
+    corrections.join('\n'),
+    table(
+      ['Design', 'Measured', 'First remedy', 'Measured with the remedy', 'Works'],
+      repairsIn(results).map(repairRow),
+    ),
+    conditionsText(results),
+  ]
+    .filter((part) => part !== '')
+    .join('\n\n');
+}
+
+const table = (head: readonly string[], rows: readonly (readonly string[])[]) =>
+  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+
+function comparisonRow({ title, experiment, quantity, measured, first, corrected }: Comparison) {
+  const cell = (predicted: Answer | undefined) => {
+    if (predicted === undefined) return '–';
+    const error = errorOf(quantity, predicted, measured);
+    const percent =
+      error === undefined ? [] : `${error < 0 ? '−' : '+'}${Math.abs(100 * error).toFixed(1)} %`;
+    const miss = measured === undefined || meetsTarget(quantity, predicted, measured) ? [] : '**missed**';
+    return [valueText(quantity, predicted, experiment), percent, miss].flat().join(', ');
+  };
+  const interval = quantity === 'slo' ? '' : intervalText(measured?.[quantity]);
+  return [
+    experiment ? `${title}, ${experiment.ratePerS}/s` : title,
+    QUANTITIES[quantity],
+    measured ? valueText(quantity, measured, experiment) + interval : NOT_MEASURED,
+    cell(first),
+    cell(corrected),
+  ];
+}
+
+function valueText(quantity: Quantity, answer: Answer, experiment: Experiment | undefined): string {
+  if (quantity === 'slo') {
+    const [pass, fail] = experiment?.asksCollapse
+      ? ['recovers', 'collapses']
+      : ['meets the SLO', 'fails the SLO'];
+    return { pass, fail, inconclusive: 'undecided' }[answer.slo!];
+  }
+  const estimate = answer[quantity];
+  if (estimate === undefined) return quantity === 'p99Ms' ? 'over 1 % failed' : 'none';
+  return `${formatNumber(estimate.value)}${quantity === 'capacityPerS' ? '/s' : ' ms'}`;
+}
+
+const intervalText = (estimate: Estimate | undefined) =>
+  estimate?.low === undefined ? '' : ` (${formatNumber(estimate.low)} to ${formatNumber(estimate.high!)})`;
+
+function repairRow({ experiment, isCorrected, remedy, before, after, works }: Repair) {
+  const cell = (measured: Answer | undefined) => {
+    if (measured === undefined) return NOT_MEASURED;
+    if (experiment.asksCollapse) return valueText('slo', measured, experiment);
+    return `p99 ${valueText('p99Ms', measured, experiment)}${intervalText(measured.p99Ms)}`;
+  };
+  const problem = remedy === undefined ? 'Foretell found no remedy' : mappingProblem(remedy.set);
+  const label = remedy === undefined ? '–' : `${isCorrected ? 'corrected: ' : ''}${remedy.label}`;
+  return [experiment.title, cell(before), label, problem ?? cell(after), works ? 'yes' : '**no**'];
+}
+
+function mappingProblem(...changes: Parameters<typeof settingsOf>): string | undefined {
+  try {
+    settingsOf(...changes);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof NoMapping)) throw error;
+    return `not applied: ${error.message}`;
+  }
+}
+
+function conditionsText(results: Results): string {
+  const { requests = 0, versions = {}, cores } = results.read('recording');
+  const all = Object.entries(results.read('measured'));
+  const strains = all.flatMap(([, { strain, invalid }]) => (invalid === undefined ? strain : []));
+  const worst = (key: 'ownCores' | 'latenessMsP99') =>
+    formatNumber(Math.max(...strains.map((each) => each[key])), 2);
+  const programs = Object.entries(versions).map((entry) => entry.join(' '));
+  return [
+    `The import had ${requests.toLocaleString('en')} traces. The programs were ${programs.join(', ')}.`,
+    strains.length === 0
+      ? []
+      : `They used at most ${worst('ownCores')} of ${cores} cores, including the load generator, whose lateness had a p99 of at most ${worst('latenessMsP99')} ms.`,
+    all.flatMap(([key, { invalid }]) =>
+      invalid ? `The measurement \`${key}\` is invalid: ${invalid}.` : [],
+    ),
+  ]
+    .flat()
+    .join('\n');
+}
