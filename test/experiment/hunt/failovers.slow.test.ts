@@ -96,8 +96,8 @@ describe('a default hunt', () => {
 });
 
 test('the steps of a stale read show the late lease and the takeover, and not the balancer', async () => {
-  const app = `{ target: lb, schedule: [ { at: 700ms, f: read, key: 0 }, { at: 1600ms, f: write, key: 0, value: 7 }, { at: 1800ms, f: read, key: 0 } ] }`;
-  const faults = `[ { at: 940ms, for: 800ms, hold-next: store/1, message: view }, { at: 1s, partition: "split(store/1, [store/2, arbiter])" } ]`;
+  const app = `{ target: lb, schedule: [ { at: 1550ms, f: read, key: 0 }, { at: 1600ms, f: write, key: 0, value: 7 }, { at: 1800ms, f: read, key: 0 } ] }`;
+  const faults = `[ { at: 940ms, for: 800ms, hold-next: store/1, message: view }, { at: 1s, partition: "one-way(store/1, arbiter)" }, { at: 1s, partition: "split(store/1, store/2)" } ]`;
   const { chain } = await explainedRun({
     scenario: load('lease-from-receipt', { app, faults }).scenario,
     models,

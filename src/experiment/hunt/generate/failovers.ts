@@ -58,7 +58,8 @@ export function replaceableIn(cluster: HuntedCluster, group: Target): readonly T
 const COMPANIONS: readonly (readonly [number, readonly ((protocol: Protocol) => readonly Companion[])[]])[] =
   [
     [11, [restarts]],
-    [4, [lateMessages]],
+    [3, [lastMessages]],
+    [2, [lateMessages]],
     [2, [lateMessages, restarts]],
     [2, [lateMessages, earlierCut]],
     [1, [restarts, earlierCut]],
@@ -138,11 +139,30 @@ function earlierCut(protocol: Protocol): readonly Companion[] {
   return members.length > 1 ? [{ throughout: [], during }] : [];
 }
 
-/** Some messages from before the failover arrive during it or afterwards. */
+/** The groups whose messages may be late. */
+const delayableIn = ({ cluster, members }: Protocol): readonly Target[] =>
+  members.filter((each) => mayDelay(cluster) && each.sends.length > 0 && degrade.canDraw(cluster, each));
+
+/** The last messages of one kind before the cut, such as the renewals of a lease, arrive after the takeover. */
+function lastMessages(protocol: Protocol): readonly Companion[] {
+  const { choose, timeout } = protocol;
+  const able = delayableIn(protocol);
+  if (!able.includes(protocol.group)) return [];
+  const message = generateMessage(choose, oneOf(choose, able).sends).name;
+  const during = ({ victim, at, duration }: Round): readonly Drawn[] => {
+    const before = rounded(timeout * spread(choose, 0.2, 0.5));
+    const latency = { kind: 'uniform', low: rounded(timeout), high: duration } as const;
+    const action = { kind: 'degrade', nodes: victim, to: allOf(able), message, link: { latency } } as const;
+    return [{ at: toStep(at - before), duration: before, action }];
+  };
+  return [{ throughout: [], during }];
+}
+
+/** Messages are late throughout the run, so that some from earlier rounds arrive during a failover. */
 function lateMessages(protocol: Protocol): readonly Companion[] {
-  const { choose, cluster, members, timeout } = protocol;
-  const able = members.filter((each) => each.sends.length > 0 && degrade.canDraw(cluster, each));
-  if (able.length === 0 || !mayDelay(cluster)) return [];
+  const { choose, timeout } = protocol;
+  const able = delayableIn(protocol);
+  if (able.length === 0) return [];
   const group = oneOf(choose, able);
   const [only, share] = chance(choose, 0.35)
     ? [{ message: generateMessage(choose, group.sends).name }, generateShare(choose, 0.2, 0.7)]
