@@ -30,6 +30,7 @@ import type { Check, Remark } from './page.js';
 import { questionText } from './page.js';
 
 const FAULTS_MAX = 4;
+const SETTINGS_MAX = 4;
 
 export function huntOverview(result: HuntResult): Overview {
   const { verdict, failures, regressions, reasons, seeds, digest, rerun, files } = result;
@@ -109,7 +110,7 @@ function explained({ explanation, minimal }: FailureGroup): Remark[] {
   const cause = stopped(needs.join(', on ') || NEEDS_NOTHING);
   const isUntested = minimal.tried === 0 && needs.length > 0;
   const doubt = isUntested ? ', so the failure may need none of this' : '';
-  const shrunk = [stopped(capital(shrunkText(minimal)) + doubt), ...settingsTexts(minimal)];
+  const shrunk = [stopped(capital(shrunkText(minimal)) + doubt), ...settingsTexts(minimal, SETTINGS_MAX)];
   return [
     { ...remark('Failure', minimal.explanation), isEssential: true },
     {

@@ -74,14 +74,16 @@ export function shrunkText({ before, after, tried, finished }: Minimal): string 
     tried === 0
       ? 'not shrunk'
       : `shrunk from ${sizeText(before)} to ${sizeText(after)} in ${formatCount(tried, 'run')}`;
-  return finished || tried === 0 ? how : `${how}; shrinking stopped at the time limit`;
+  const grown =
+    after.faults > before.faults ? `${how}, with random losses and delays written as single faults` : how;
+  return finished || tried === 0 ? grown : `${grown}; shrinking stopped at the time limit`;
 }
 
 /** Says how the design differs from the original scenario. The list is empty if it does not differ. */
-export function settingsTexts({ settings, removed, tried }: Minimal): string[] {
+export function settingsTexts({ settings, removed, tried }: Minimal, max = Infinity): string[] {
   const sentences = [
     ...(removed ? [`omits ${listed(removed)}.`] : []),
-    ...(settings ? [`changes ${listed(settings)}.`] : []),
+    ...(settings ? [`changes ${listed(settings, max)}.`] : []),
   ];
   return sentences.length === 0
     ? []

@@ -17,6 +17,7 @@ const REASONS: Readonly<Record<NonNullable<Unexercised['why']>, string>> = {
   'hunt.faults': 'the hunt generates no faults',
   'hunt.kinds': 'not in hunt.kinds',
   'hunt.targets': 'not in hunt.targets',
+  network: 'network.duplicate is not set',
   model: 'excluded by a model',
   chance: 'possible, but none had an effect',
   'no effect': 'it could have no effect',

@@ -116,7 +116,17 @@ const unexercised = record('Something that no run exercised.', {
   group: text('The node or client group.'),
   name: text('The name of the fault, handler, operation or condition.'),
   why: z
-    .enum(['never', 'model', 'hunt.faults', 'hunt.kinds', 'hunt.targets', 'duration', 'no effect', 'chance'])
+    .enum([
+      'never',
+      'model',
+      'hunt.faults',
+      'hunt.kinds',
+      'hunt.targets',
+      'duration',
+      'network',
+      'no effect',
+      'chance',
+    ])
     .describe(
       'For a fault: the key of the scenario or the model that excludes it, no effect if it could not affect the group, or chance if it was possible.',
     )

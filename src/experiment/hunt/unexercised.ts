@@ -12,7 +12,7 @@ import { isListener } from '../../sim/workload/client-group.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { hasOwnModel, keyOfPart } from './exercised.js';
-import { clusterOf } from './generate/cluster.js';
+import { clusterOf, duplicates } from './generate/cluster.js';
 import type { Cases } from './generate.js';
 
 /** The faults that a reader assumes to be tested. Other kinds are listed only if a group excludes them. */
@@ -29,6 +29,7 @@ export function partsToExercise(cases: Cases, models: Models): readonly Unexerci
     return [
       ...MAIN.map((kind) => ({ name: kind.name, why: whyNot(kind, group, cases, cluster) })),
       ...others.map((name) => ({ name, why: 'never' as const })),
+      ...(hasOwnModel(group) && !duplicates(first) ? [{ name: 'duplicate', why: 'network' as const }] : []),
     ].map((each): Unexercised => ({ kind: 'fault', group: group.name, ...each }));
   });
   const all = [...faults, ...variants.flatMap((each) => [...ofModels(each, models), ...operationsOf(each)])];

@@ -77,9 +77,12 @@ export const clock = hitsNodes<ClockFault>({
 export const canJump = ({ never, readsWallClock }: Target): boolean =>
   readsWallClock && !never.has('clock-jump');
 
-/** Whether clock drift is worth testing in the group. It is not in a service that never reads the wall clock. */
-const isAffectedByDrift = ({ readsWallClock, edges }: Target): boolean =>
-  readsWallClock || edges.length === 0;
+/**
+ * Whether clock drift is worth testing in the group. It is not in a built-in service that never reads the wall clock. A
+ * protocol or a model of the user may measure a lease with its timers.
+ */
+const isAffectedByDrift = ({ name, readsWallClock, edges, reaches, hasOwnModel }: Target): boolean =>
+  readsWallClock || edges.length === 0 || hasOwnModel || reaches.includes(name);
 
 /** The share of clock faults that have a jump but no drift, in groups where both are possible. */
 const JUMP_ALONE = 0.8;

@@ -185,6 +185,19 @@ test.each([
   expect([...new Set(drawn)].sort()).toEqual(effects);
 });
 
+test.each([
+  ['a protocol', RAFT, true],
+  ['a built-in server', '{ model: service }', false],
+])('among services, only the clocks of a protocol drift: %s', (_, model, drifts) => {
+  const api = `${model}, api: { model: service, params: { operations: [ call db ] } }`;
+  const cases = load(api, 'hunt: { kinds: [clock] }').cases();
+  const faults = Array.from(
+    { length: 50 },
+    (_, i) => generateScenario(cases, models, String(i)).faults,
+  ).flat();
+  expect(faults.some(({ text }) => /^clock .*db.*drift/.test(text))).toBe(drifts);
+});
+
 test('a cheap model gets more seeds than an expensive one, and none gets fewer than 1,000', () => {
   const seedsOf = (model: string) => defaultSeedsOf(load(model).cases());
   const chatty = '{ model: consensus/raft, count: 5, params: { heartbeat: 1ms } }';

@@ -98,11 +98,13 @@ export function decisiveIn(
   const repliesOf = ({ sent }: Merged) =>
     sent.flatMap((flight) => premature.get(flight) ?? []).filter(({ isReply }) => isReply);
   const writers = all.filter((step) => repliesOf(step).some(({ isOfWriter }) => isOfWriter));
+  // A report to a third node is a promise too. A broadcast usually is not: a leader may replicate while it syncs.
+  const reporters = all.filter(({ sent }) => sent.length === 1 && premature.get(sent[0]!)?.isOfWriter);
   // Most replies of other steps have nothing to do with the write.
   const others = all.filter((step) => scores.has(step) && repliesOf(step).length > 0);
   return [
     ...best(all.filter((step) => lostIn(step).length > 0)),
-    ...best(writers.length > 0 ? writers : others),
+    ...best([writers, reporters].find(({ length }) => length > 0) ?? others),
     ...best(all.filter(({ event, changes }) => event.kind === 'restart' && changes.length > 0)),
     ...best(all.filter((step) => step.event.kind !== 'restart' && scores.has(step) && goesBack(step))),
   ];

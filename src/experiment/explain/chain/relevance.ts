@@ -100,6 +100,7 @@ export function relevanceOf(
   const causes = new Set<Merged>([
     ...expiries.keys(),
     ...held.keys(),
+    ...enablingTimers(past, witnesses, facts),
     ...takeoverIn(past, witnesses),
     ...acknowledgements.slice(-DECISIVE_MAX),
     ...idle,
@@ -133,16 +134,30 @@ export function relevanceOf(
   return { scores: relevant, decisive, pivotal: new Map([...held, ...expiries]), importanceOf };
 }
 
+const HELD_MAX = 2;
+
 /**
- * The arrivals of the messages that a fault held, if there are few. Such a message may only move a deadline, as a late
- * lease does. A step that changes nothing else is then shown with that change.
+ * The last arrivals of held messages that change lasting state, each with the changes that its text would otherwise omit.
+ * Such a message may only move a deadline, as a late lease does.
  */
 function heldIn(past: readonly Merged[], facts: Facts): ReadonlyMap<Merged, readonly Change[]> {
-  const held = past.filter(
-    ({ event, changes }) => event.kind === 'receive' && event.flight.wasHeld && changes.length > 0,
-  );
-  const hidden = held.filter((step) => facts.changesOf(step).length === 0);
-  return new Map(held.length > DECISIVE_MAX ? [] : hidden.map((step) => [step, step.changes]));
+  const held = past.filter(({ event }) => event.kind === 'receive' && event.flight.wasHeld);
+  const isHidden = (step: Merged) => facts.changesOf(step).length === 0;
+  // Among the many messages that a partition releases, some always move a deadline.
+  const matters = (step: Merged) =>
+    isHidden(step)
+      ? step.changes.length > 0 && held.length <= DECISIVE_MAX
+      : facts.hasMajorChange(step) && !facts.changesOf(step).every(facts.isTransient);
+  const last = held.filter(matters).slice(-HELD_MAX);
+  return new Map(last.map((step) => [step, isHidden(step) ? step.changes : []]));
+}
+
+/** The timers that made the last major change of a node before a disputed request arrived there, as by giving up a wait. */
+function enablingTimers(past: readonly Merged[], { related }: Witnesses, facts: Facts): Merged[] {
+  return related.flatMap(({ node, id }) => {
+    const last = past.findLast((step) => step.node === node && step.id < id && facts.hasMajorChange(step));
+    return last?.event.kind === 'timer' && facts.frequencyOf(last) <= DECISIVE_MAX ? [last] : [];
+  });
 }
 
 /** The last step in which a node takes charge, if the last disputed response comes from another node. */

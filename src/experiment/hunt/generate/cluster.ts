@@ -14,6 +14,7 @@ import { overBy } from '../../../sim/faults/generate/times.js';
 import { faultsWith, type HuntedCluster } from '../../../sim/faults/index.js';
 import { rolesOfSteps } from '../../../sim/steps/measures.js';
 import type { Models } from '../../run/simulate.js';
+import { hasOwnModel } from '../exercised.js';
 import { type OwnTime, ownTimes } from '../own-times.js';
 import type { ProbedBehaviour } from '../probe.js';
 import { programTimeoutsOf } from './program-times.js';
@@ -152,6 +153,7 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
     goneMax,
     lingers,
     runsProgram: group.env !== undefined,
+    hasOwnModel: hasOwnModel(group),
     readsWallClock,
     syncsDisk,
     works,
@@ -210,7 +212,7 @@ const communicate = (probeResults: readonly ProbedBehaviour[] | undefined, a: st
     ({ group, sendsTo }) => (group === a && sendsTo.includes(b)) || (group === b && sendsTo.includes(a)),
   );
 
-const duplicates = ({ network, faults }: Scenario): boolean =>
+export const duplicates = ({ network, faults }: Scenario): boolean =>
   [network, ...network.links].some(({ duplicate }) => duplicate > 0) ||
   faults.some(({ action }) => action.kind === 'degrade' && (action.link.duplicate ?? 0) > 0);
 

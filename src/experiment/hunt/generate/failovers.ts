@@ -41,6 +41,9 @@ interface Protocol extends Setting {
   readonly cut: 'partition' | 'hold';
 }
 
+/** Returns no companion if the protocol does not tolerate it. */
+type DrawCompanion = (protocol: Protocol) => readonly Companion[];
+
 const cutOf = (cluster: HuntedCluster, group: Target) =>
   [partition, hold].find((kind) => cluster.kinds.includes(kind) && kind.canDraw(cluster, group));
 
@@ -55,15 +58,15 @@ export function replaceableIn(cluster: HuntedCluster, group: Target): readonly T
 }
 
 /** The sets of smaller faults, with their weights. Each further fault makes it less likely that the failover succeeds. */
-const COMPANIONS: readonly (readonly [number, readonly ((protocol: Protocol) => readonly Companion[])[]])[] =
-  [
-    [11, [restarts]],
-    [3, [lastMessages]],
-    [2, [lateMessages]],
-    [2, [lateMessages, restarts]],
-    [2, [lateMessages, earlierCut]],
-    [1, [restarts, earlierCut]],
-  ];
+const COMPANIONS: readonly (readonly [weight: number, draws: readonly DrawCompanion[]])[] = [
+  [11, [restarts]],
+  [3, [lastMessages]],
+  [2, [lateMessages]],
+  [2, [lateMessages, restartAlone]],
+  [1, [lateMessages, restarts]],
+  [2, [lateMessages, earlierCut]],
+  [1, [restarts, earlierCut]],
+];
 
 /** The share of the plans in which the next node is cut off as soon as the previous one returns. */
 const AT_ONCE = 0.25;
@@ -191,10 +194,16 @@ function restarts(protocol: Protocol): readonly Companion[] {
     const [from, to] =
       moment === 'at the cut'
         ? [at - timeout * spread(choose, 0.2, 1), at]
-        : [at, at + duration * (1 - choose.share() ** 2 / 2)];
+        : [at, at + duration * (1 - (choose.share() * choose.share()) / 2)];
     return isStalled ? stalledUntilCrash(own, nodes, from, to) : [briefCrash(own, nodes, to)];
   };
   return [{ throughout: [], during }];
+}
+
+/** The victim restarts as it is cut off, so that its next incarnation hears only the messages that were under way. */
+function restartAlone(protocol: Protocol): readonly Companion[] {
+  const during = ({ victim, at }: Round) => [briefCrash(protocol, victim, at)];
+  return mayCrash(protocol.cluster, protocol.group) ? [{ throughout: [], during }] : [];
 }
 
 /** The last messages to the nodes are held, so that they reach the next incarnation. */

@@ -354,10 +354,9 @@ export function generateSchedules(choose: Choose, cluster: HuntedCluster): Sched
   const isLimited = !allows(cluster, 'latency') && !allows(cluster, 'loss');
   if (groups.length === 0 || (isLimited && chance(choose, UNSCHEDULED)))
     return { faults: [], isAimed: false };
-  // A group that sends more kinds of message, above all among its own nodes, has more orders in which they can go wrong.
   const group = weighted(
     choose,
-    groups.map((each) => [(hasPeers(each) ? 2 : 1) * each.sends.length || each.count / 10, each] as const),
+    groups.map((each) => [weightOf(each), each] as const),
   );
   const setting = withGuessedTimeout({ choose, cluster, group, end });
   const aimed = AIMED.filter((each) => each.weight(cluster, group) > 0);
@@ -365,6 +364,13 @@ export function generateSchedules(choose: Choose, cluster: HuntedCluster): Sched
     ? drawAimed(setting, aimed)
     : { faults: drawMixed(setting), isAimed: false };
 }
+
+/**
+ * A group that sends more kinds of message, above all to its peers, has more orders in which they can go wrong. The user's
+ * models are the ones under test.
+ */
+const weightOf = (group: Target): number =>
+  (hasPeers(group) ? 2 : 1) * (group.hasOwnModel ? 3 : 1) * group.sends.length || group.count / 10;
 
 /** The share of the schedules that guess a timeout, and the range of the guess in periods of the longest timer. */
 const GUESSED = { share: 0.5, least: 3, most: 16 };

@@ -30,6 +30,8 @@ export interface Target {
   /** Whether the group has no traffic that a network fault could affect, as with an autoscaler. */
   readonly isOffline?: true;
   readonly runsProgram: boolean;
+  /** Whether it runs a model of the user. */
+  readonly hasOwnModel: boolean;
   /** Selectors that its model defines, such as `leader`. */
   readonly roles: readonly string[];
   readonly admin: readonly AdminRequest[];
