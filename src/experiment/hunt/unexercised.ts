@@ -24,12 +24,16 @@ export function partsToExercise(cases: Cases, models: Models): readonly Unexerci
   const { variants, hunting, probeResults } = cases;
   const [first] = variants as readonly [Scenario];
   const cluster = clusterOf(first, models, hunting, probeResults?.groups);
+  const hasOwnProtocol = ({ name }: NodeGroup) =>
+    cluster.groups.some((each) => each.name === name && each.hasOwnModel && each.reaches.includes(name));
   const faults = first.nodes.flatMap((group) => {
     const others = (group.never ?? []).filter((name) => MAIN.every((kind) => kind.name !== name));
     return [
       ...MAIN.map((kind) => ({ name: kind.name, why: whyNot(kind, group, cases, cluster) })),
       ...others.map((name) => ({ name, why: 'never' as const })),
-      ...(hasOwnModel(group) && !duplicates(first) ? [{ name: 'duplicate', why: 'network' as const }] : []),
+      ...(hasOwnProtocol(group) && !duplicates(first)
+        ? [{ name: 'duplicate', why: 'network' as const }]
+        : []),
     ].map((each): Unexercised => ({ kind: 'fault', group: group.name, ...each }));
   });
   const all = [...faults, ...variants.flatMap((each) => [...ofModels(each, models), ...operationsOf(each)])];

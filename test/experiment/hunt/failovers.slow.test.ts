@@ -4,6 +4,7 @@ import { runCase } from '../../../src/experiment/hunt/case.js';
 import { defaultSeedsOf } from '../../../src/experiment/hunt/default-seeds.js';
 import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { minimise } from '../../../src/experiment/hunt/minimal.js';
+import { partsToExercise } from '../../../src/experiment/hunt/unexercised.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { contradictionsIn } from '../../../src/scenario/never.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
@@ -12,18 +13,19 @@ import { explainedRun } from '../chain/explained.js';
 import { arbiter, type Flaw, store } from './primary-backup.js';
 
 const MS = 1e6;
-const models = new Map([...builtin, ['arbiter', arbiter], ['store', store]]);
+const models = new Map([...builtin, ['./arbiter.js', arbiter], ['./store.js', store]]);
 
 const STEADY =
   '{ count: 4, target: lb, arrivals: poisson(40/s), operations: { read: 50%, write: 50% }, keys: uniform(2) }';
 
-function load(flaw: Flaw, { app = STEADY, faults = '[]', never = '[clock]' } = {}) {
+function load(flaw: Flaw, { app = STEADY, faults = '[]', never = '[clock]', network = '{}' } = {}) {
   const text = `duration: 5s
 nodes:
   lb: { model: traffic/load-balancer, params: { upstream: store } }
-  store: { model: store, count: 2, params: { peer: arbiter, flaw: ${flaw} }, disk: { sync: 2ms } }
-  arbiter: { model: arbiter, params: { peer: store, flaw: ${flaw} }, disk: { sync: 2ms }, never: ${never} }
+  store: { model: ./store.js, count: 2, params: { peer: arbiter, flaw: ${flaw} }, disk: { sync: 2ms } }
+  arbiter: { model: ./arbiter.js, params: { peer: store, flaw: ${flaw} }, disk: { sync: 2ms }, never: ${never} }
 clients: { app: ${app} }
+network: ${network}
 faults: ${faults}
 expect: [ linearizable(app) ]`;
   const parsed = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
@@ -106,4 +108,12 @@ test('the steps of a stale read show the late lease and the takeover, and not th
   expect(first).toContainEqual(expect.stringMatching(/^store\/1 receives view .*delayed by .*leaseUntil/));
   expect(first).toContainEqual(expect.stringMatching(/^store\/2 receives view .*isPrimary false → true/));
   expect(first.filter((text) => text.startsWith('lb/1'))).toEqual([]);
+});
+
+test('a hunt says that it duplicates no message of the protocol, unless the network does', () => {
+  const spared = (network: string) =>
+    partsToExercise(load('none', { network }).cases(), models).flatMap(({ group, why }) =>
+      why === 'network' ? group : [],
+    );
+  expect([spared('{}'), spared('{ duplicate: 1% }')]).toEqual([['store', 'arbiter'], []]);
 });
