@@ -99,7 +99,7 @@ describe('a hunt that passes', () => {
       textsOf(hunted(text.replace('linearizable(app)', 'eventually(store.all-agree) within 1.5s'))),
     ).toEqual([
       'Liveness conditions without an expectation: store.all-have-a-value.',
-      'No crash, pause, partition or clock fault hit store (the duration leaves no time before the fault-free end).',
+      'No crash, pause, partition or clock fault hit store (the duration leaves no time before the fault-free end). No duplicate fault hit store (network.duplicate is not set).',
     ]);
   });
 });
