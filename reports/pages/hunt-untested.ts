@@ -27,6 +27,7 @@ const OTHERS = [
   ['operation', 'Operations that never succeeded'],
   ['handler', 'Handlers that never ran'],
   ['eventually', 'Liveness conditions without an expectation'],
+  ['assumption', 'Faults stayed within'],
 ] as const;
 
 /** For a hunt that found no failure. */
@@ -54,7 +55,7 @@ export function furtherRemarks({ verdict, seeds }: HuntResult): Remark[] {
   const oneIn = Math.floor(seeds.done / 3);
   if (verdict !== 'pass' || oneIn < 2) return [];
   const rate = formatCount(Number(oneIn.toPrecision(2)));
-  const fact = `A flaw that fails fewer than 1 in ${rate} seeds can be missed, and one that needs three or four faults can be that rare.`;
+  const fact = `A flaw that fails fewer than 1 in ${rate} seeds can be missed, and one that needs several faults at the right moments can be that rare.`;
   return [
     {
       label: 'Further',

@@ -109,12 +109,12 @@ const faultKind = record('Statistics on all faults of one kind.', {
 
 const unexercised = record('Something that no run exercised.', {
   kind: z
-    .enum(['fault', 'handler', 'operation', 'eventually'])
+    .enum(['fault', 'handler', 'operation', 'eventually', 'assumption'])
     .describe(
-      'A kind of fault that never hit the group, a handler of a custom model that never ran, an operation that never succeeded, or a liveness condition that no expectation checks.',
+      'A kind of fault that never hit the group, a handler of a custom model that never ran, an operation that never succeeded, a liveness condition that no expectation checks, or a limit on faults that a custom model assumes.',
     ),
   group: text('The node or client group.'),
-  name: text('The name of the fault, handler, operation or condition.'),
+  name: text('The name of the fault, handler, operation or condition, or the limit with its value.'),
   why: z
     .enum([
       'never',

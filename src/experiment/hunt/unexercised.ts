@@ -1,6 +1,7 @@
 /** Lists what a hunt could be expected to exercise. The parts that no case exercises are reported with the result. */
 
 import type { Unexercised } from '../../analysis/results/hunt.js';
+import { percentNotation } from '../../language/quantity-format.js';
 import { excludedFor } from '../../scenario/never.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import { clock } from '../../sim/faults/clock.js';
@@ -60,14 +61,17 @@ function whyNot(
   return kind.canDraw({ ...cluster, never }, tolerant) ? 'model' : 'no effect';
 }
 
-/** The handlers of the user's models, and their liveness conditions that no expectation checks. */
+/** The handlers of the user's models, their liveness conditions that no expectation checks, and their limit on drift. */
 const ofModels = ({ nodes, expect }: Scenario, models: Models): readonly Unexercised[] =>
-  nodes.filter(hasOwnModel).flatMap(({ name: group, model }) => {
-    const { on, eventually = [] } = models.get(model)!;
+  nodes.filter(hasOwnModel).flatMap(({ name: group, model, params }) => {
+    const { on, eventually = [], assumes } = models.get(model)!;
+    const driftMax = assumes?.(params).clockDriftMax;
+    const limits = driftMax === undefined ? [] : [`clockDriftMax = ${percentNotation(driftMax)}`];
     const isChecked = (name: string) =>
       expect.some((each) => each.kind === 'eventually' && each.group === group && each.condition === name);
     return [
       ...Object.keys(on).map((name) => ({ kind: 'handler', group, name }) as const),
+      ...limits.map((name) => ({ kind: 'assumption', group, name }) as const),
       ...eventually.flatMap((name) =>
         isChecked(name) ? [] : ({ kind: 'eventually', group, name } as const),
       ),

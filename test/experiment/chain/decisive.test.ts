@@ -51,32 +51,84 @@ const handoff: AnyModel = {
   },
 };
 
-async function decisiveTexts(writeAt: string, fault: string): Promise<string[]> {
-  const models = new Map([['handoff', handoff]]);
+/** A register that replays its first write at 500 ms, and that starts to serve again without its value after a restart. */
+const replaying: AnyModel = {
+  ...handoff,
+  init(_, ctx) {
+    const isRestart = ctx.wallClock() > 0;
+    if (isRestart) ctx.send(ctx.members[1]!, { kind: 'ask' });
+    else ctx.setTimer({ kind: 'replay' }, 500 * MS);
+    return { value: null, first: null, phase: isRestart ? 'recovering' : 'serving' };
+  },
+  on: {
+    request(state, request, ctx) {
+      if (request.f === 'write') state.value = request.value;
+      state.first ??= state.value;
+      return ctx.ok(request, state.value);
+    },
+    replay(state, _, ctx) {
+      ctx.send(ctx.members[0]!, { kind: 'apply', value: state.first });
+    },
+    apply(state, { value }) {
+      state.value = value ?? state.value;
+    },
+    ask(_, __, ctx) {
+      ctx.send(ctx.members[0]!, { kind: 'resume' });
+    },
+    resume(state) {
+      state.phase = 'serving';
+    },
+  },
+};
+
+const write = (at: string, value: number) => `{ at: ${at}, f: write, key: 0, value: ${value}, to: db/1 }`;
+const read = (node: string) => `{ at: 800ms, f: read, key: 0, to: ${node} }`;
+
+async function decisiveTexts(model: AnyModel, schedule: readonly string[], fault = ''): Promise<string[]> {
+  const models = new Map([['own', model]]);
   const text = `duration: 1s
-nodes: { db: { model: handoff, count: 3, disk: { sync: 20ms } } }
+nodes: { db: { model: own, count: 3, disk: { sync: 20ms } } }
 network: { latency: 1ms }
-clients:
-  app:
-    target: db
-    schedule:
-      - { at: ${writeAt}, f: write, key: 0, value: 8, to: db/1 }
-      - { at: 800ms, f: read, key: 0, to: db/2 }
+clients: { app: { target: db, schedule: [ ${schedule.join(', ')} ] } }
 faults: [ ${fault} ]
 expect: [ linearizable(app) ]`;
-  const read = parsed(text, {}, models);
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { chain } = await explainedRun({ scenario: read.scenario, models });
+  const file = parsed(text, {}, models);
+  if (!file.ok) throw new Error(JSON.stringify(file.problems));
+  const { chain } = await explainedRun({ scenario: file.scenario, models });
   return chain.filter(({ isDecisive }) => isDecisive).map((step) => step.text);
 }
 
 test('a timer that lets a node accept the lost write is decisive', async () => {
-  const texts = await decisiveTexts('400ms', '{ at: 50ms, for: 450ms, hold-next: db/2, message: copy }');
+  const texts = await decisiveTexts(
+    handoff,
+    [write('400ms', 8), read('db/2')],
+    '{ at: 50ms, for: 450ms, hold-next: db/2, message: copy }',
+  );
   expect(texts).toContainEqual(expect.stringMatching(/^db\/1 fires timer giveUp.*phase frozen → serving/));
 });
 
 test('a report to a third node that precedes the sync is decisive', async () => {
-  const texts = await decisiveTexts('50ms', '{ at: 110ms, for: 10ms, crash: db/2, disk: lose }');
+  const texts = await decisiveTexts(
+    handoff,
+    [write('50ms', 8), read('db/2')],
+    '{ at: 110ms, for: 10ms, crash: db/2, disk: lose }',
+  );
   expect(texts).toContainEqual(expect.stringContaining('sends ready to db/3 (before value is synced)'));
   expect(texts.join()).not.toContain('giveUp');
+});
+
+test('the step that brings back an older value is decisive', async () => {
+  const texts = await decisiveTexts(replaying, [write('100ms', 8), write('200ms', 9), read('db/1')]);
+  expect(texts).toEqual([expect.stringContaining('value 9 → 8')]);
+});
+
+test('the step in which a restarted node resumes its role is decisive', async () => {
+  const texts = await decisiveTexts(
+    replaying,
+    [write('100ms', 8), read('db/1')],
+    '{ at: 300ms, for: 10ms, crash: db/1 }',
+  );
+  expect(texts).toContainEqual(
+    expect.stringContaining('receives resume from db/2: phase recovering → serving'),
+  );
 });

@@ -117,3 +117,11 @@ test('a hunt says that it duplicates no message of the protocol, unless the netw
     );
   expect([spared('{}'), spared('{ duplicate: 1% }')]).toEqual([['store', 'arbiter'], []]);
 });
+
+test('a hunt states the limit on clock drift that the models assume', () => {
+  const parts = partsToExercise(load('none').cases(), models).filter(({ kind }) => kind === 'assumption');
+  expect(parts.map(({ group, name }) => `${group}.${name}`)).toEqual([
+    'store.clockDriftMax = 1%',
+    'arbiter.clockDriftMax = 1%',
+  ]);
+});

@@ -89,6 +89,11 @@ function unreplicated(
   // The nodes of a stateless service are not expected to have the write.
   if (isPassedOn && !holdsAfter(step, value, all, facts)) return undefined;
   const betweenMembers = flights.filter(({ from, to }) => isMember(from) && isMember(to));
+  // Nodes that never talk to each other may share the write through another group.
+  const isSentOn = flights.some(
+    ({ from, message }) => from === step.node && message.kind !== 'reply' && has(leavesOf(message)),
+  );
+  if (betweenMembers.length === 0 && isSentOn) return undefined;
   // A node that only redirects or refuses a request has not learnt its value.
   const learns = (each: Merged) =>
     has(leavesIn(each.changes, 'after')) ||

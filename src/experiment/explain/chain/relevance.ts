@@ -4,7 +4,6 @@
  * Nearly every step happens before the violation in Lamport's sense, including all heartbeats. So relevance starts at
  * the witnesses and at unusual steps, and flows backwards along the dependencies of data, weakening at each of them.
  */
-import { IN_CHARGE } from '../../../analysis/results/roles.js';
 import type { NodeId, Reply } from '../../../model/message.js';
 import { isObject } from '../../../sim/journal/mirror.js';
 import { type Change, type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
@@ -15,6 +14,7 @@ import { type Facts, isLate } from './facts.js';
 import { leavesIn, leavesOf, shapeOf } from './leaves.js';
 import { DECISIVE_MAX, decisiveIn, idleSenders, type Premature } from './losses.js';
 import { type Merged, placeOf } from './merge.js';
+import { returnOfValue, turningPointsIn } from './turning-points.js';
 import type { Witnesses } from './witnesses.js';
 
 export interface Relevance {
@@ -22,7 +22,7 @@ export interface Relevance {
   readonly scores: ReadonlyMap<Merged, number>;
   /** The steps that are shown whenever the witnesses are; see `decisiveIn`. */
   readonly decisive: ReadonlySet<Merged>;
-  /** The changes that an expiry or a held message makes. They are shown even if they look like bookkeeping. */
+  /** The changes that an expiry or a turning point makes. They are shown even if they look like bookkeeping. */
   readonly pivotal: ReadonlyMap<Merged, readonly Change[]>;
   /** Orders the relevant steps for an output with little room. */
   importanceOf(step: Merged): number;
@@ -85,9 +85,9 @@ export function relevanceOf(
   const idle = idleSenders(past, premature);
   for (const step of neighboursOf(idle, all, nodes))
     relevant.set(step, Math.max(OWN.related, relevant.get(step) ?? 0));
-  const lastLoss = past.findLast((step) =>
-    facts.changesOf(step).some((each) => erases(each, witnesses, facts)),
-  );
+  const lastLoss =
+    past.findLast((step) => facts.changesOf(step).some((each) => erases(each, witnesses, facts))) ??
+    returnOfValue(past, witnesses, facts);
   const goesBack = (step: Merged) =>
     !given.has(step) &&
     !isOffTopic(step, witnesses, facts) &&
@@ -96,12 +96,10 @@ export function relevanceOf(
   const expiries = expiriesIn(past, relevant, (step) => !isOffTopic(step, witnesses, facts), facts);
   const acknowledgements = past.filter(({ sent }) => sent.some((flight) => early.has(flight)));
   const { aftermath = new Set(), origins = new Map() } = witnesses;
-  const held = heldIn(past, facts);
+  const turns = turningPointsIn(past, witnesses, facts);
   const causes = new Set<Merged>([
     ...expiries.keys(),
-    ...held.keys(),
-    ...enablingTimers(past, witnesses, facts),
-    ...takeoverIn(past, witnesses),
+    ...turns.keys(),
     ...acknowledgements.slice(-DECISIVE_MAX),
     ...idle,
     ...aftermath,
@@ -131,40 +129,7 @@ export function relevanceOf(
     const score = (factor * (relevant.get(step)! + (own.get(step) ?? 0))) / 2;
     return witnesses.steps.includes(step) ? score : score * OWN.decisive;
   };
-  return { scores: relevant, decisive, pivotal: new Map([...held, ...expiries]), importanceOf };
-}
-
-const HELD_MAX = 2;
-
-/**
- * The last arrivals of held messages that change lasting state, each with the changes that its text would otherwise omit.
- * Such a message may only move a deadline, as a late lease does.
- */
-function heldIn(past: readonly Merged[], facts: Facts): ReadonlyMap<Merged, readonly Change[]> {
-  const held = past.filter(({ event }) => event.kind === 'receive' && event.flight.wasHeld);
-  const isHidden = (step: Merged) => facts.changesOf(step).length === 0;
-  // Among the many messages that a partition releases, some always move a deadline.
-  const matters = (step: Merged) =>
-    isHidden(step)
-      ? step.changes.length > 0 && held.length <= DECISIVE_MAX
-      : facts.hasMajorChange(step) && !facts.changesOf(step).every(facts.isTransient);
-  const last = held.filter(matters).slice(-HELD_MAX);
-  return new Map(last.map((step) => [step, isHidden(step) ? step.changes : []]));
-}
-
-/** The timers that made the last major change of a node before a disputed request arrived there, as by giving up a wait. */
-function enablingTimers(past: readonly Merged[], { related }: Witnesses, facts: Facts): Merged[] {
-  return related.flatMap(({ node, id }) => {
-    const last = past.findLast((step) => step.node === node && step.id < id && facts.hasMajorChange(step));
-    return last?.event.kind === 'timer' && facts.frequencyOf(last) <= DECISIVE_MAX ? [last] : [];
-  });
-}
-
-/** The last step in which a node takes charge, if the last disputed response comes from another node. */
-function takeoverIn(past: readonly Merged[], { origins, steps }: Witnesses): Merged[] {
-  const last = past.findLast(({ marks }) => marks.some((mark) => IN_CHARGE.includes(mark)));
-  const answering = steps.at(-1) && (origins?.get(steps.at(-1)!) ?? steps.at(-1)!.source);
-  return last === undefined || answering === undefined || answering.node === last.node ? [] : [last];
+  return { scores: relevant, decisive, pivotal: new Map([...turns, ...expiries]), importanceOf };
 }
 
 /** The steps that caused these steps, or changed their state because of them. Clients are left out. */
