@@ -11,6 +11,7 @@ import {
   trimZeros,
 } from '../src/analysis/format.js';
 import type { ExpectationResult, MetricResult } from '../src/analysis/results/result.js';
+import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../src/analysis/results/subject.js';
 import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
 import { firstFew } from '../src/kernel/text.js';
 import { SECOND } from '../src/kernel/time.js';
@@ -56,6 +57,8 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
 /** Says how close a value is to its bound. */
 function closeText(metric: MetricResult, observed: string, runs: number): string {
   const { value, ciLow, ciHigh, bound, unit } = metric;
+  if (value !== null && !isViolated(metric) && isOftenViolated(metric))
+    return `it is violated in ${formatCount(metric.violating!.runs)} of ${formatCount(runs, 'run')}. A pass allows ${trimZeros(formatRatio(VIOLATING_SHARE_MAX))} of the runs, and chance can still explain the excess`;
   const after = `after ${formatCount(runs, 'run')}`;
   if (value === null || ciLow === null || ciHigh === null || bound < ciLow || ciHigh < bound)
     return `observed ${observed}, but ${after} chance can still explain this`;
@@ -108,18 +111,6 @@ export function caveatText({ reason, metric, isUnconfirmed }: ExpectationResult)
   if (reason?.kind === 'too few') return ', too few to decide';
   return metric?.isRough ? ' (rough: run too short for a precise value)' : '';
 }
-
-/** A bound that is violated in a larger share of the runs does not hold in nearly every run. */
-const VIOLATING_USUAL = 0.1;
-
-/** Warns of each bound on a worst case that only the mean over the runs meets. */
-export const violatingRunsTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
-  expectations.flatMap(({ text, verdict, metric }) => {
-    const { runs = 0, of = 0 } = metric?.violating ?? {};
-    return verdict === 'pass' && runs > VIOLATING_USUAL * of
-      ? `${text} is violated in ${formatCount(runs)} of ${formatCount(of, 'run')}. It passes only because the bound applies to the mean of the runs’ worst values`
-      : [];
-  });
 
 /** Warns of each bound that the quiet part of the run dilutes. */
 export const dilutionTexts = (expectations: readonly ExpectationResult[] = []): string[] =>

@@ -11,7 +11,6 @@ import {
   dilutionTexts,
   earlierBacklogTexts,
   expectationReasonText,
-  violatingRunsTexts,
 } from './expectation-reason.js';
 import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
@@ -163,7 +162,6 @@ export const warningTexts = ({
   steadiness,
   expectations,
 }: Pick<SweepPoint, 'notes' | 'steadiness' | 'expectations'>): string[] => [
-  ...violatingRunsTexts(expectations),
   ...dilutionTexts(expectations),
   ...earlierBacklogTexts(expectations),
   ...warningsIn(notes),

@@ -83,6 +83,8 @@ export interface PartitionView {
   readonly highWatermark: number;
   /** The record at an offset from `start` up to the high watermark. */
   recordAt(offset: number): LogRecord | undefined;
+  /** The records that the leader has above the high watermark. With `requiredAcks: 1`, they are already confirmed. */
+  unreplicated(): readonly LogRecord[];
   /** The offset up to which a reader can fetch. */
   endFor(isolation: Isolation): number;
   /** The number of offsets from `from` up to `to` that a reader does not skip. */

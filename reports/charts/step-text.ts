@@ -3,7 +3,7 @@
 import type { Reason } from '../../src/analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety, isPending } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
-import { causeText, dilutionTexts, violatingRunsTexts } from '../expectation-reason.js';
+import { causeText, dilutionTexts } from '../expectation-reason.js';
 import { reasonFact, reasonText } from '../reason-text.js';
 import { growthText } from '../steadiness-text.js';
 import { short } from './text.js';
@@ -88,4 +88,4 @@ export const verdictNote = (text: string | undefined): { small?: string } =>
 export const stepWarnings = (answer: Step | null, [first]: readonly Step[]): string[] =>
   answer === null
     ? (first?.reasons.filter(isOfInvalidRun).map(reasonText) ?? []).slice(0, 1)
-    : [...violatingRunsTexts(answer.expectations), ...dilutionTexts(answer.expectations)];
+    : dilutionTexts(answer.expectations);

@@ -93,7 +93,7 @@ function split(text: string): { readonly head: string; readonly rest: string } {
 }
 
 const valueText = (metric: MetricResult): string =>
-  `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
+  `${metric.name} is ${metric.isLowerBound ? 'at least ' : ''}${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
 
 /** The answer of a passing run names the first expectation and the tightest bound. */
 function namedIn({ expectations }: Result): ExpectationResult[] {

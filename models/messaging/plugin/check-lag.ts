@@ -82,6 +82,7 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, waits.length, {
     value,
+    ...(longest.to === Infinity && { isLowerBound: true }),
     reason,
     at,
     steps: stepsOf([longest.message], record),
@@ -91,6 +92,8 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
 /**
  * An age is only a lower limit of a lag. As for the measures of a queue, the bound stays open if more messages have
  * reached some age than have been acknowledged after a quarter of that age, since the last fault that is still in effect.
+ * It also stays open if an age is the maximum, and has grown from the longest lag a quarter of the way to the bound. In a
+ * queue that moves, the oldest message is hardly older than the last one that was acknowledged.
  */
 function evaluateMet(
   passed: Evaluation,
@@ -108,7 +111,10 @@ function evaluateMet(
   const descending = (times: readonly Duration[]) => Float64Array.from(times).sort().reverse();
   const ages = descending(waits.flatMap(({ from, to }) => (to === Infinity ? endedAt - from : [])));
   const lags = descending(waits.flatMap(({ from, to }) => (to >= since && to < Infinity ? to - from : [])));
-  const overdue = 1 + ages.findLastIndex((age, i) => (lags[i] ?? -1) < age / 4);
+  const longest = lags[0] ?? 0;
+  const isGrowing = (age: Duration) => age - longest > (limit - longest) / 4;
+  const overdue =
+    1 + ages.findLastIndex((age, i) => (lags[i] ?? -1) < age / 4 || (longest < limit && isGrowing(age)));
   if (overdue === 0) return passed;
   const waiting = `${formatCount(overdue, 'message')} had been waiting unusually long when the run ended`;
   const reason = `${waiting}. To see whether they finish in time, use --set duration=${Math.ceil((endedAt + limit) / SECOND)}s`;

@@ -46,6 +46,8 @@ class Deliveries implements Observation<readonly Flow[]> {
   private readonly open = new Map<number, Seen>();
   /** The publishes and deliveries of each transaction that has not been committed. */
   private readonly uncommitted = new Map<string, Seen[]>();
+  /** The consumer nodes whose work on a message has led to a publish. */
+  private readonly relays = new Set<string>();
   private position = 0;
   /**
    * A request counts as lost if it has not arrived after this much time without faults. The limit grows with the
@@ -94,7 +96,7 @@ class Deliveries implements Observation<readonly Flow[]> {
       if (transfer.receipts > 0) return receiver.incarnation === incarnation;
       return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
     });
-    return flowsOf(this.run, this.entries, this.sources, inProgress);
+    return flowsOf(this.run, this.entries, this.sources, { inProgress, relays: this.relays });
   }
 
   /** Treats a message that a consumer has pulled as a delivery that arrives at once. */
@@ -183,6 +185,8 @@ class Deliveries implements Observation<readonly Flow[]> {
     if (!isPublish) return;
     const entry = this.entry(receiver.group, request, messageId, seen.origin);
     entry.publishes.push(seen.transfer);
+    if (seen.cause !== undefined && brokerTrait.of(receiver.group.model) !== undefined)
+      this.relays.add(seen.cause.delivery.to);
     const topic = brokerTrait.of(receiver.group.model)?.topicOf?.(f, receiver.ctx.params as never);
     if (topic !== undefined) entry.topics = [...(entry.topics ?? []), topic];
   }
@@ -227,6 +231,7 @@ class Deliveries implements Observation<readonly Flow[]> {
 function rollBack({ transfer, effect, isDelivery }: Seen): void {
   if (transfer.status !== 'ok') return;
   transfer.status = isDelivery ? 'fail' : 'unknown';
+  transfer.isUncommitted = true;
   transfer.error = 'the transaction was not committed';
   effect?.of.splice(0, Infinity, ...effect.of.filter((name) => name !== effect.name));
 }

@@ -128,6 +128,7 @@ export function* held(subscription: Subscription, nodes: readonly NodeView<State
   const states = subscribed(nodes);
   for (const [index, progress] of subscription.partitions.entries()) {
     yield* progress.idsBetween(pendingFrom(subscription, index, states), progress.view.highWatermark);
+    for (const { id } of progress.view.unreplicated()) yield id;
     for (const { lanes } of states)
       for (const { records, done } of lanes[index]!.chunks)
         for (const { id } of records.slice(done)) yield id;

@@ -60,6 +60,13 @@ export class Partition implements PartitionView {
     return offset < this.start || offset >= this.highWatermark ? undefined : this.log.recordAt(offset);
   }
 
+  unreplicated(): readonly LogRecord[] {
+    const { log, highWatermark } = this;
+    return log
+      .read(highWatermark, log.end, Infinity)
+      .flatMap(({ offset, records }) => records.slice(Math.max(0, highWatermark - offset)));
+  }
+
   endFor(isolation: Isolation): number {
     if (this.transactions === undefined || isolation === 'read-uncommitted') return this.highWatermark;
     return Math.min(this.highWatermark, this.transactions.firstOpen);

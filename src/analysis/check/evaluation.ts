@@ -20,6 +20,8 @@ export interface Evaluation {
   readonly checked: number;
   /** The statistic in its own unit (ns, ratio, per second), if there is one. */
   readonly value: number | undefined;
+  /** Set if `value` violates the bound, and was still growing when the run ended. */
+  readonly isLowerBound?: true;
   /** Why the verdict is not `pass`. */
   readonly reason: string | undefined;
   /** For a stale read, the two parts of `reason`. `culprit` names the responsible cache or replica. */

@@ -20,6 +20,8 @@ export interface Transfer {
   readonly response: Moment | undefined;
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect' | undefined;
   readonly error: string | undefined;
+  /** Set if the transfer succeeded within a transaction that was aborted, or was still open at the end. */
+  readonly isUncommitted?: true;
   readonly redelivered: boolean;
   /**
    * The changes that the consumer made for this message, such as `db.write`, or `undefined` if it attempted no change.

@@ -34,6 +34,9 @@ export const metric = record('The metric that an expectation bounds, over all ru
       of: count('The number of all runs.'),
     },
   ).exactOptional(),
+  isLowerBound: mark(
+    'Present if a run ended while its worst case was still growing, so the true value is higher.',
+  ),
   resource: text(
     'The busiest resource, if a bound on utilisation names none and could mean several.',
   ).exactOptional(),

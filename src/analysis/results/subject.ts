@@ -103,3 +103,9 @@ export function inReportOrder(expectations: readonly ExpectationResult[]): Expec
 /** Whether the value lies beyond its bound, whatever its interval. */
 export const isViolated = ({ value, bound, better }: MetricResult): boolean =>
   value !== null && (better === 'lower' ? value > bound : value < bound);
+
+/** The largest share of the runs that may violate a bound on a maximum. A mean that meets the bound does not excuse more. */
+export const VIOLATING_SHARE_MAX = 0.1;
+
+export const isOftenViolated = ({ violating }: { readonly violating?: MetricResult['violating'] }): boolean =>
+  violating !== undefined && violating.runs / violating.of > VIOLATING_SHARE_MAX;

@@ -182,12 +182,12 @@ const brokenRule = (record: RunRecord, { group, rule, at, node, explanation }: V
 });
 
 function brokenExpectation(record: RunRecord, expectation: Expectation, evaluation: Evaluation): Failure {
-  const { reason, observed, window, at, onset } = evaluation;
+  const { reason, observed, window, at, onset, steps } = evaluation;
   const ends = window.map(({ client, id }) => operationOf(record, client, id).completedAt ?? 0);
   return {
     signature: expectation.text,
     explanation: reason ?? observed,
-    context: contextOf(record, { window, at, node: undefined, ...onset }).context,
+    context: contextOf(record, { window, at, node: undefined, ...onset, steps }).context,
     ...(window.length > 0 && { faults: record.faults.map(({ text }) => byProcesses(text, record)) }),
     at: at ?? (Math.max(...ends, 0) || record.endedAt),
     expect: [expectation],

@@ -159,8 +159,14 @@ function evaluateDecided(
     format,
   );
   const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
-  if (!holds(expectation, value))
-    return evaluation('fail', observed, count, { value, reason: `observed ${observed}` });
+  if (!holds(expectation, value)) {
+    const isLowerBound = metric.kind === 'max' && metrics.overdue?.ages.some((age) => age >= value);
+    return evaluation('fail', observed, count, {
+      value,
+      ...(isLowerBound && { isLowerBound }),
+      reason: `observed ${observed}`,
+    });
+  }
   if (!restsOnOverdue(expectation, metrics)) return evaluation('pass', observed, count, { value });
   const { ages, at } = metrics.overdue!;
   const reason = overdueText(ages.length, at, bound);

@@ -298,7 +298,7 @@ function ending(
   const what = `${trigger.kind === 'fault' ? 'the fault' : 'the load peak'}${which}`;
   const since = (at: Instant) =>
     trigger.to >= end || at < trigger.to
-      ? `before ${what} has ended`
+      ? `${formatDuration(Math.max(0, at - trigger.from), 2)} into ${what}, which is still in effect`
       : at - trigger.to < MILLISECOND
         ? `as ${what} ends`
         : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;

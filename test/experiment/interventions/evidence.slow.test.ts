@@ -1,7 +1,6 @@
 /** What a change must survive before it is called a remedy, and what its line says about the evidence. */
 import { describe, expect, test } from 'vitest';
 import { remedyText } from '../../../reports/advice-text.js';
-import { warningTexts } from '../../../reports/reason-text.js';
 import type { HuntResult } from '../../../src/analysis/results/hunt.js';
 import { isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
@@ -146,20 +145,14 @@ clients:
   app: { target: jobs, arrivals: constant(2/s), maxOperations: 1, operations: { publish: 100% } }
 expect: [ lag(workers) < 2500ms ]`;
 
-  test('passes on the mean, with a warning that counts the runs', async () => {
-    const { result } = await advised(SOMETIMES, {}, { runs: 30 });
-    const { runs } = result.expectations[0]!.metric!.violating!;
-    expect(runs).toBeGreaterThan(5);
-    expect(warningTexts(result).join()).toContain(`lag(workers) < 2500ms is violated in ${runs} of 30 runs`);
-    const loose = await advised(SOMETIMES, { expect: '[ lag(workers) < 4s ]' }, { runs: 30 });
-    expect(warningTexts(loose.result).join()).not.toContain('is violated');
-  });
-
   test('is not repaired by a change that leaves it long in some runs', async () => {
     const { bench, clues } = await checksOf(SOMETIMES);
     const changed = (path: string, value: string) => [{ path: `nodes.workers.${path}`, value }];
     const variants = [[], changed('count', '2'), changed('params.operations', '[ wait 2s ]')];
-    const [before, ...others] = await bench.observe(variants, seedsFrom('1', 12));
+    const observed = await bench.observe(variants, seedsFrom('1', 30));
+    expect(observed.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass']);
+    // In few runs the share is not significant, and the mean meets the bound.
+    const [before, ...others] = await bench.observe(variants, seedsFrom('1', 4));
     const needless = others.map((after) => isNeedless(before!, after!, { ...clues, isOfSafety: false }));
     expect(needless).toEqual([true, false]);
   });

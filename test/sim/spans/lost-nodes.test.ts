@@ -31,6 +31,7 @@ test('failing health checks and a stable higher latency do not mean that clients
   const { kind, text, time_s } = failover('near');
   expect(kind).toBe('recovered');
   expect(text).toMatch(/succeed again.* latency stays higher.* a → near/);
+  expect(text).toMatch(/succeed again, [\d.]+ m?s into the fault, which is still in effect\./);
   expect(time_s).toBeLessThan(5);
   expect(failover('a').kind).toBe('not recovered');
 });

@@ -15,6 +15,13 @@ interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];
 }
 
+/** What shows where a message may still be on its way. */
+interface Traffic {
+  readonly inProgress: readonly Seen[];
+  /** The consumer nodes whose work on a message has led to a publish. */
+  readonly relays: ReadonlySet<string>;
+}
+
 /**
  * Returns one message history (`Flow`) per subscription. For each group named in a `from GROUP` clause, it adds
  * histories that start at the writes to that group.
@@ -23,14 +30,14 @@ export function flowsOf(
   run: ObservedRun,
   entries: ReadonlyMap<Group, ReadonlyMap<number, Entry>>,
   sources: readonly string[],
-  inProgress: readonly Seen[],
+  traffic: Traffic,
 ): readonly Flow[] {
-  const open = new Set<Transfer>(inProgress.map(({ transfer }) => transfer));
+  const open = new Set<Transfer>(traffic.inProgress.map(({ transfer }) => transfer));
   const flows = followDeadLetters([...entries].flatMap(([group, own]) => ofBroker(run, group, own, open)));
   const sourced = [...entries]
     .filter(([{ name }]) => sources.includes(name))
     .flatMap(([{ name }, writes]) =>
-      flows.map((flow) => fromSource(flow, name, new Set(writes.values()), flows, inProgress)),
+      flows.map((flow) => fromSource(flow, name, new Set(writes.values()), flows, traffic)),
     );
   return [...flows, ...sourced];
 }
@@ -130,9 +137,12 @@ function fromSource(
   source: string,
   writes: Iterable<Entry>,
   flows: readonly Traced[],
-  inProgress: readonly Seen[],
+  { inProgress, relays }: Traffic,
 ): Flow {
-  const others = flows.filter(({ broker }) => broker !== flow.broker);
+  // One broker can carry several stages of a pipeline, each in its own topic.
+  const others = flows.filter(
+    (each) => each.broker !== flow.broker || (each !== flow && mayRelay(each, relays)),
+  );
   const elsewhere = others.flatMap(({ messages }) => messages.filter(({ held }) => held));
   const underWay = new Set([...inProgress, ...elsewhere].map(({ origin }) => origin));
   const caused = groupedBy(flow.messages, ({ origin }) => origin);
@@ -158,6 +168,12 @@ function fromSource(
     messages,
     down: flow.down ?? others.find(({ down }) => down !== undefined)?.down,
   };
+}
+
+/** Consumers that have finished messages without ever publishing one are a last stage, so their backlog reaches no other. */
+function mayRelay({ messages }: Flow, relays: Traffic['relays']): boolean {
+  const deliveries = messages.flatMap((each) => each.deliveries);
+  return firstOk(deliveries) === undefined || deliveries.some(({ to }) => relays.has(to));
 }
 
 const NEVER_SENT = { publishes: [], deliveries: [], dead: undefined, dropped: undefined, held: false };

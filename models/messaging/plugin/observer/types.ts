@@ -18,7 +18,7 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
 
 /** A request that is waiting for its response. */
 export interface Seen {
-  readonly transfer: { -readonly [K in Exclude<keyof Transfer, 'effects'>]: Transfer[K] } & {
+  readonly transfer: { -readonly [K in keyof Transfer as Exclude<K, 'effects'>]: Transfer[K] } & {
     effects: string[] | undefined;
   };
   readonly receiver: Node;

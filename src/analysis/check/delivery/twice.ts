@@ -108,7 +108,11 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
     return `It had become a dead letter ${setting.when(dead)}, and was then requeued.`;
   if (!second.redelivered && one !== undefined && one.receipts > 1)
     return 'The network had duplicated the publish request.';
-  if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position)
-    return `${again.from} had published it again ${setting.when(again.sent)}.`;
+  if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position) {
+    const repeated = `${again.from} had published it again ${setting.when(again.sent)}`;
+    if (!one!.isUncommitted && !again.isUncommitted) return `${repeated}.`;
+    const [copy, reader] = one!.isUncommitted ? ['first', first.to] : ['second', second.to];
+    return `${repeated}. The transaction of the ${copy} copy never committed, but ${reader} also reads the records of open and aborted transactions.`;
+  }
   return `The first time, ${first.to} ${outcomeOf(first, setting)}.`;
 }

@@ -45,6 +45,8 @@ export interface Finding {
   readonly resource?: string;
   /** For a mean of the runs' worst values, the runs that violate the bound, if any. */
   readonly violating?: MetricResult['violating'];
+  /** Set if a run ended while its worst value was still growing. */
+  readonly isLowerBound?: true;
   /** The counts behind a share. */
   readonly sample?: ShareSample | undefined;
   readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;
@@ -58,13 +60,15 @@ export interface SeedEvaluation {
   readonly evaluation: Evaluation;
 }
 
-export function findingOf({ verdict, observed, opensWith, checked, value, reason }: Evaluation): Finding {
+export function findingOf(evaluation: Evaluation): Finding {
+  const { verdict, observed, opensWith, checked, value, isLowerBound, reason } = evaluation;
   return {
     verdict,
     observed,
     opensWith,
     checked,
     value,
+    ...(isLowerBound && { isLowerBound }),
     reason: reason === undefined ? undefined : { kind: 'check', explanation: reason },
   };
 }

@@ -2,23 +2,27 @@
  * Bounds on metrics of which each run has one value: a worst window, a maximum, a recovery time, a cost.
  *
  * The worst value of all runs would get worse with every further run. The bound therefore applies to the mean of the
- * runs' values, which more runs only make more precise.
+ * runs' values, which more runs only make more precise. Good runs cannot make up for bad ones without limit, so a bound
+ * on a maximum also limits the share of the runs that violate it.
  */
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
-import { formatBeside, formatCount } from '../../../analysis/format.js';
+import { formatBeside, formatCount, seedList } from '../../../analysis/format.js';
+import { isOftenViolated, VIOLATING_SHARE_MAX } from '../../../analysis/results/subject.js';
 import type { WorstWindow } from '../../../analysis/results/worst-window.js';
 import { CONFIDENCE, type Interval, mean } from '../../../analysis/stats/interval.js';
+import { countNeeded, type ShareSample } from '../../../analysis/stats/share-interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
 import { worst } from '../../../analysis/verdict.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
-import { boundedBy } from '../../../scenario/expectations/bounded.js';
+import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { evaluateCost } from '../../../scenario/expectations/cost.js';
 import { holds } from '../../../scenario/expectations/holds.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 import { NOT_NEGATIVE, SHARES, spreadText } from '../../../scenario/expectations/spread.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
+import { roundUp } from '../steadiness.js';
 import { reasonInRuns } from './checks.js';
 import {
   type Finding,
@@ -33,9 +37,9 @@ import {
 
 /**
  * A run has no finite value if, for example, the system never recovers. The mean covers the other runs, and is
- * representative only if this bound on the share of such runs holds.
+ * representative only if this bound on the share of such runs holds. It also applies to the runs that violate a maximum.
  */
-const WITHOUT_VALUE = { comparison: '<=', bound: 0.1 } as const;
+const FEW_OF_THE_RUNS = { comparison: '<=', bound: VIOLATING_SHARE_MAX } as const;
 
 /** Returns `undefined` if some run could not be checked. The worst run then decides. */
 export function findPerRun(expectation: Expectation, all: readonly SeedEvaluation[]): Finding | undefined {
@@ -52,8 +56,6 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
     each.verdict === 'inconclusive' && each.value! < Infinity && holds(metric, each.value!);
   if (holds(metric, value) && evaluations.some(isUnchecked)) return undefined;
   const values = evaluations.map((each) => valueIn(metric, each)).filter(Number.isFinite);
-  const intervalAt = (confidence: number) =>
-    value === Infinity ? undefined : intervalAround(value, values, confidence);
   const violating = evaluations.filter((each) => each.verdict !== 'pass' && !isUnchecked(each)).length;
   const hasFailed = evaluations.some(({ verdict }) => verdict === 'fail');
   // No other run can make up for a violation of a bound such as 0 pages or 100 %.
@@ -69,26 +71,24 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
 
   const isMet =
     !isFinal && (value === Infinity ? typical.evaluation.verdict === 'pass' : holds(metric, value));
+  const counted =
+    metric.isMaximum && violating > 0 ? { violating: { runs: violating, of: bySeed.length } } : {};
   // The worst of many keys is biased in every run alike, so only a significant violation within a run counts.
-  if (!isMet && !hasFailed && expectation.kind === 'worst-key') return undefined;
-  const lacking = {
-    part: bySeed.length - values.length,
-    count: bySeed.length,
-    effect: 0,
-    batches: bySeed.length,
-  };
+  if ((!isMet || isOftenViolated(counted)) && !hasFailed && expectation.kind === 'worst-key')
+    return undefined;
+  const lacking = shareOfRuns(bySeed.length - values.length, bySeed.length);
   const test: Test = (standard) => {
-    const hasMean = lacking.part === 0 ? 'pass' : shareTest(WITHOUT_VALUE, lacking)(standard)!;
+    const hasMean = lacking.part === 0 ? 'pass' : shareTest(FEW_OF_THE_RUNS, lacking)(standard)!;
     if (value === Infinity && isMet) return hasMean === 'fail' ? 'pass' : 'inconclusive';
     const finite = value === Infinity ? mean(values) : value;
-    const ofMean = intervalTest(metric, finite, (confidence) => intervalAround(finite, values, confidence))(
+    const ofValues = intervalTest(metric, finite, (confidence) => intervalAround(finite, values, confidence))(
       standard,
     );
-    return worst([hasMean, ofMean ?? 'inconclusive']);
+    return worst([hasMean, ofValues ?? 'inconclusive']);
   };
-  const interval = intervalAt(CONFIDENCE);
+  const interval = value === Infinity ? undefined : intervalAround(value, values, CONFIDENCE);
   const observed = describe(expectation, bySeed, typical, { value, interval, violating });
-  return {
+  const ofMean: Finding = {
     verdict: isMet ? 'pass' : 'fail',
     observed,
     checked: sumOf(evaluations, ({ checked }) => checked),
@@ -101,8 +101,64 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
         ),
     value,
     interval,
-    ...(metric.isMaximum && violating > 0 && { violating: { runs: violating, of: bySeed.length } }),
+    ...counted,
     test: isFinal ? undefined : test,
+  };
+  return isFinal ? ofMean : withLowerBounds(withViolatingRuns(ofMean, metric, bySeed), bySeed);
+}
+
+const shareOfRuns = (part: number, count: number): ShareSample => ({
+  part,
+  count,
+  effect: 0,
+  batches: count,
+});
+
+/** A maximum that too many runs violate does not pass, whatever its mean. It fails if chance cannot explain their share. */
+function withViolatingRuns(
+  ofMean: Finding,
+  metric: BoundedMetric,
+  bySeed: readonly SeedEvaluation[],
+): Finding {
+  if (!isOftenViolated(ofMean)) return ofMean;
+  const runs = bySeed.length;
+  const violating = bySeed.filter(({ evaluation }) => evaluation.verdict !== 'pass');
+  const test: Test = (standard) => {
+    const slack = standard.tolerance * scaleOf(metric);
+    const bound = metric.bound + (isLowerBetter(metric) ? -slack : slack);
+    const near = bySeed.filter(
+      ({ evaluation }) => evaluation.verdict !== 'pass' || !holds({ ...metric, bound }, evaluation.value!),
+    );
+    const ofShare = shareTest(FEW_OF_THE_RUNS, shareOfRuns(near.length, runs))(standard);
+    return ofShare === 'fail' || ofMean.test!(standard) === 'fail' ? 'fail' : 'inconclusive';
+  };
+  if (ofMean.verdict === 'fail') return { ...ofMean, test };
+  const needed = countNeeded(shareOfRuns(violating.length, runs), VIOLATING_SHARE_MAX, (1 + CONFIDENCE) / 2);
+  return {
+    ...ofMean,
+    verdict: 'fail',
+    reason: reasonInRuns(violating, runs, violating[0]!),
+    doubt: {
+      kind: 'close',
+      runs,
+      ...(needed < Infinity && { runsNeeded: roundUp(2 * Math.max(runs, needed)) }),
+    },
+    test,
+  };
+}
+
+/** A value that was still growing when its run ended can prove a violation, but cannot support a pass. */
+function withLowerBounds(found: Finding, bySeed: readonly SeedEvaluation[]): Finding {
+  const seeds = bySeed.flatMap(({ seed, evaluation }) => (evaluation.isLowerBound ? seed : []));
+  if (seeds.length === 0) return found;
+  if (found.verdict !== 'pass') return { ...found, isLowerBound: true };
+  const explanation = `${formatCount(seeds.length)} of ${formatCount(bySeed.length, 'run')} (${seedList(seeds)}) ended while the value was above the bound and still growing, so the mean is only a lower bound. Increase the duration`;
+  return {
+    ...found,
+    verdict: 'inconclusive',
+    isLowerBound: true,
+    reason: { kind: 'check', explanation },
+    test: undefined,
   };
 }
 
@@ -115,7 +171,7 @@ export function meanOverRuns(metric: BoundedMetric, evaluations: readonly Evalua
   const known = evaluations.filter(({ value }) => value !== undefined);
   if (known.length === 0) return undefined;
   const finite = known.filter((each) => valueIn(metric, each) < Infinity);
-  if (!holds(WITHOUT_VALUE, (known.length - finite.length) / known.length)) return Infinity;
+  if (!holds(FEW_OF_THE_RUNS, (known.length - finite.length) / known.length)) return Infinity;
   const weightOf = ({ checked }: Evaluation) => (metric.isMaximum ? 1 : Math.max(1, checked));
   // Summing differences keeps the mean of equal values exact, so that it can equal a bound.
   const first = finite[0]!.value!;

@@ -153,6 +153,7 @@ function metricResultOf(
     bound: bound / scale,
     maximum: isMaximum,
     ...(found.violating && { violating: found.violating }),
+    ...(found.isLowerBound && { isLowerBound: true }),
     ...(found.resource && { resource: found.resource }),
     ...(chart && { chart }),
     ...estimateIn(metric, found, finiteValuesOf(bySeed)),

@@ -19,6 +19,8 @@ export interface Place {
   readonly window: readonly OperationRef[];
   readonly at: Instant | undefined;
   readonly node: string | undefined;
+  /** The life of the messages in the violation. A fault in that period is relevant even if it has ended by `at`. */
+  readonly steps?: readonly { readonly at: Instant }[] | undefined;
   /** Sentences that name the cache or replica behind a stale read. */
   readonly culprit?: string | undefined;
 }
@@ -29,7 +31,10 @@ export interface FailureContext {
   readonly isStale: boolean;
 }
 
-export function contextOf(record: RunRecord, { window, at, node, culprit = '' }: Place): FailureContext {
+export function contextOf(
+  record: RunRecord,
+  { window, at, node, steps, culprit = '' }: Place,
+): FailureContext {
   const operations = window.map(({ client, id }): Owned => {
     return { client, operation: operationOf(record, client, id) };
   });
@@ -38,8 +43,8 @@ export function contextOf(record: RunRecord, { window, at, node, culprit = '' }:
   const stale = twice === '' ? findStaleRead(record, operations) : undefined;
   const subject = (stale?.read ?? lastResponded(operations))?.operation;
   const moment = subject?.completedAt ?? at;
-  const around =
-    moment === undefined ? '' : circumstances(record, moment, subject?.node ?? node, subject?.invokedAt);
+  const since = subject?.invokedAt ?? steps?.find((step) => step.at <= moment!)?.at;
+  const around = moment === undefined ? '' : circumstances(record, moment, subject?.node ?? node, since);
   const explanation = stale === undefined ? twice : explainStaleRead(stale);
   return {
     context: [explanation, culprit, window.length > 0 ? byProcesses(around, record) : around]

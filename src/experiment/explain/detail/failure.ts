@@ -138,6 +138,7 @@ function ofHistory(
     at: violation?.at ?? at,
     node: violation?.node,
     ...onset,
+    steps,
     culprit: stale?.culprit,
   });
   const anomaly = isStale ? 'stale read' : kind === 'no-lost-updates' && 'lost update';
