@@ -58,7 +58,7 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
 function closeText(metric: MetricResult, observed: string, runs: number): string {
   const { value, ciLow, ciHigh, bound, unit } = metric;
   if (value !== null && !isViolated(metric) && isOftenViolated(metric))
-    return `it is violated in ${formatCount(metric.violating!.runs)} of ${formatCount(runs, 'run')}. A pass allows ${trimZeros(formatRatio(VIOLATING_SHARE_MAX))} of the runs, and chance can still explain the excess`;
+    return `it is violated in ${formatCount(metric.violating!.runs)} of ${formatCount(runs, 'run')}, but a pass allows only ${trimZeros(formatRatio(VIOLATING_SHARE_MAX))}. Chance can still explain the excess`;
   const after = `after ${formatCount(runs, 'run')}`;
   if (value === null || ciLow === null || ciHigh === null || bound < ciLow || ciHigh < bound)
     return `observed ${observed}, but ${after} chance can still explain this`;
