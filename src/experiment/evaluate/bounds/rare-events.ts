@@ -1,11 +1,14 @@
 /** Withholds a pass while the runs may have missed a rare event that would break the bound: a kill, or a long pause. */
+
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { PodUse } from '../../../analysis/results/pods.js';
+import { isOftenViolated } from '../../../analysis/results/subject.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { studentCdf } from '../../../analysis/stats/student.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { boundedBy, isLowerBetter, isStatistical } from '../../../scenario/expectations/bounded.js';
+import { holds } from '../../../scenario/expectations/holds.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { byGroup, type Runs } from '../pods.js';
@@ -24,9 +27,13 @@ export function withRareEvents(
 ): Finding {
   const isExposed =
     isStatistical(expectation) && expectation.kind !== 'cost' && expectation.kind !== 'memory';
-  if (found.verdict !== 'pass' || found.value === undefined || !isExposed) return found;
+  if (found.value === undefined || !isExposed) return found;
+  const failsInSomeRuns = isOftenViolated(found) && holds(boundedBy(expectation)!, found.value);
+  if (found.verdict !== 'pass' && !failsInSomeRuns) return found;
   const groups = byGroup(runs);
   const [pause] = groups.flatMap((uses) => rarePause(expectation, found.value!, uses, scenario) ?? []);
+  // The runs that violate the bound are those that happened to have the pause, and longer runs would all have it.
+  if (failsInSomeRuns) return pause === undefined ? found : { ...found, doubt: pause };
   if (pause !== undefined) return { ...found, verdict: 'inconclusive', reason: pause, test: undefined };
   const [kill] = groups.flatMap((uses) => plausibleKill(uses, scenario) ?? []);
   if (kill === undefined) return found;
