@@ -121,20 +121,23 @@ test('the line of a bound says if a single run gives no interval', () => {
   expect(steady.output).not.toContain('no interval');
 });
 
-test.each(['max(users) < 120ms', 'mean(users) < 14.5ms in every 1s'])(
-  '%s does not get worse with more runs',
-  (bound) => {
-    const singles = Array.from(
-      { length: 20 },
-      (_, i) => run(service(bound), '--seed', `${i + 1}`, '--runs', '1').first.metric!.value!,
-    );
-    const { verdict, metric } = run(service(bound), '--runs', '20').first;
-    expect(verdict).toBe('pass');
-    expect(metric!.value).toBeCloseTo(singles.reduce((sum, each) => sum + each) / 20, 3);
-    // Negative control: the worst run violates the bound.
-    expect(Math.max(...singles)).toBeGreaterThan(metric!.bound);
-  },
-);
+test.each([
+  ['max(users) < 120ms', 'pass'],
+  ['mean(users) < 14.5ms in every 1s', 'inconclusive'],
+])('%s does not get worse with more runs', (bound, expected) => {
+  const singles = Array.from(
+    { length: 20 },
+    (_, i) => run(service(bound), '--seed', `${i + 1}`, '--runs', '1').first.metric!.value!,
+  );
+  const { verdict, metric } = run(service(bound), '--runs', '20').first;
+  expect(verdict).toBe(expected);
+  // Both means meet their bounds, but a pass allows only 2 of the 20 runs to violate one.
+  expect(metric!.value).toBeLessThan(metric!.bound);
+  expect(metric!.violating!.runs <= 2).toBe(expected === 'pass');
+  expect(metric!.value).toBeCloseTo(singles.reduce((sum, each) => sum + each) / 20, 3);
+  // Negative control: the worst run violates the bound.
+  expect(Math.max(...singles)).toBeGreaterThan(metric!.bound);
+});
 
 describe('a bound that passes over a long run', () => {
   const BOUND = 'p90(users) < 100ms';

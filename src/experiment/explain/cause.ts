@@ -214,7 +214,7 @@ function withOverload<Run extends Findings>(
   if (kind !== 'growing') return kind === 'unclear' ? { ...run, mayBeOverloaded: true } : run;
   const evaluations = evaluator.expectations().map(({ verdict }, index) => {
     const own = run.evaluations[index]!;
-    return own.verdict === 'pass' && verdict === 'fail' ? { ...own, verdict } : own;
+    return own.verdict !== 'fail' && verdict === 'fail' ? { ...own, verdict } : own;
   });
   return { ...run, isOverloaded: true, evaluations };
 }
