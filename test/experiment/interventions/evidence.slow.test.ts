@@ -150,7 +150,7 @@ expect: [ lag(workers) < 2500ms ]`;
     const changed = (path: string, value: string) => [{ path: `nodes.workers.${path}`, value }];
     const variants = [[], changed('count', '2'), changed('params.operations', '[ wait 2s ]')];
     const observed = await bench.observe(variants, seedsFrom('1', 30));
-    expect(observed.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass']);
+    expect(observed.map((each) => each!.verdict)).toEqual(['fail', 'fail', 'pass']);
     // In few runs the share is not significant, and the mean meets the bound.
     const [before, ...others] = await bench.observe(variants, seedsFrom('1', 4));
     const needless = others.map((after) => isNeedless(before!, after!, { ...clues, isOfSafety: false }));
