@@ -3,7 +3,9 @@
 import { formatCount } from '../../src/analysis/format.js';
 import type { Advised, Diagnosis } from '../../src/analysis/results/advice.js';
 import type { Result } from '../../src/analysis/results/result.js';
+import { formatDuration } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
+import { SECOND } from '../../src/kernel/time.js';
 import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
 import { remark } from './overview.js';
 import type { Block, Remark } from './page.js';
@@ -21,6 +23,8 @@ const SHORTFALLS: Readonly<Record<Closest['shortfall'], string>> = {
   hunt: 'However, a hunt with random faults still finds a violation.',
   rare: 'However, hunts find the failure too rarely to confirm this change.',
   needless: 'However, these seeds do about as well without it.',
+  timing: 'However, the failure returns if the faults begin at another time.',
+  undecided: 'Nothing fails then, but the runs are too short to show a pass.',
 };
 
 /** @param evidence what was observed at the cause, as a sentence */
@@ -57,13 +61,24 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   });
   if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete
-    ? `No remedy was found in ${formatCount(runs, 'run')}.`
+    ? `No remedy was ${closest?.shortfall === 'undecided' ? 'confirmed' : 'found'} in ${formatCount(runs, 'run')}.`
     : 'The search for a remedy was interrupted.';
   if (tried.length === 0) return complete ? [] : [remark('Next', ended)];
   return [remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`), ...partial];
 }
 
-function shortfallText({ shortfall, unmet = [], backlog }: Closest): string {
+function shortfallText({ shortfall, unmet = [], backlog, explanation, moved }: Closest): string {
+  if (moved) {
+    const shift = `${formatDuration(Math.abs(moved.shift_s) * SECOND)} ${moved.shift_s < 0 ? 'earlier' : 'later'}`;
+    return `However, ${unmet[0]} fails again if the faults begin ${shift} (seed ${moved.seeds[0]}).`;
+  }
+  if (explanation !== undefined) {
+    const finding =
+      shortfall === 'hunt'
+        ? `However, a hunt still finds a violation of ${unmet[0]}`
+        : `Nothing fails then, but ${unmet[0]} is inconclusive`;
+    return `${finding}: ${explanation.replace(/\.$/, '')}.`;
+  }
   const remaining = [
     ...unmet.map((text) => `${text} still fails`),
     ...(backlog ? [`the backlog of ${backlog.group} (${backlog.resource}) still grows`] : []),

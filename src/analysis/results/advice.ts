@@ -93,10 +93,17 @@ export const diagnosis = record('What the search for a remedy has found and trie
     {
       ...remedy.shape,
       shortfall: oneOf(
-        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation. "rare": the failure is too rare for a hunt to confirm the change. "needless": fresh seeds do about as well without it.',
-        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt', 'rare', 'needless'],
+        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation. "rare": the failure is too rare for a hunt to confirm the change. "needless": fresh seeds do about as well without it. "timing": the failure returns if the faults begin at another time. "undecided": nothing fails, but the runs are too short to show a pass.',
+        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt', 'rare', 'needless', 'timing', 'undecided'],
       ),
-      unmet: texts('With "misses": the expectations that still fail.').exactOptional(),
+      unmet: texts(
+        'With "misses", "hunt" and "timing": the expectations that still fail. With "undecided": the one that is inconclusive.',
+      ).exactOptional(),
+      explanation: text('With "hunt": the violation. With "undecided": what the runs lack.').exactOptional(),
+      moved: record('With "timing": the runs that fail.', {
+        shift_s: number('How much later the faults begin. It is negative if they begin earlier.'),
+        seeds: texts('The seeds of the runs.'),
+      }).exactOptional(),
       backlog: record('With "misses": a backlog that still grows.', {
         group: text('The node group.'),
         resource: text('The resource for which the work waits.'),

@@ -3,6 +3,7 @@
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
+import { SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
@@ -15,6 +16,7 @@ import { seedsOf } from '../../run/simulate.js';
 import { type Bench, createBench } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
+import { type FaultTimes, faultTimesOf, type Relapse } from './fault-times.js';
 import { remedyAtEnd } from './measured-inputs.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
@@ -29,7 +31,9 @@ interface SafetyChecks {
   /** Checks the guarantees that the file does not state. */
   costsOf(changes: readonly Setting[]): Promise<Pick<Effect, 'breaks'>>;
   /** Hunts for violations of the invariants and of the file's safety properties. */
-  test(changes: readonly Setting[]): Promise<Pick<Confirmation, 'shortfall'> & { effect?: Partial<Effect> }>;
+  test(
+    changes: readonly Setting[],
+  ): Promise<Pick<Confirmation, 'shortfall' | 'remaining'> & { effect?: Partial<Effect> }>;
   mayPass: NonNullable<Trials['mayPass']>;
   runs(): number;
 }
@@ -155,8 +159,9 @@ function trialsOf(setup: Setup): Trials {
     return { ...effect, ...(metric && { metric: { ...metric, runs: after.seeds.length } }) };
   };
   let relapses = 0;
+  const times = faultTimesOf(bench, clues, events);
   const trials: Trials = {
-    ...screen,
+    ...(times ? withReplays(screen, times, clues) : screen),
     isOfProperty: clues.isOfSafety || clues.failed.some((i) => isSafety(clues.scenario.expect[i]!)),
     effectOf: (after) => compared(screen.base.observation, after),
     ...(safety && { mayPass: safety.mayPass }),
@@ -169,11 +174,17 @@ function trialsOf(setup: Setup): Trials {
       const shortfall = shortfallOf(before, after, setup) ?? (await laterShortfallOf(changes, after, setup));
       const { tightness } = scorerOf(before, clues.failed, clues.isOfSafety)(after);
       relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
-      if (shortfall !== undefined || safety === undefined) return { effect, shortfall, tightness };
+      if (shortfall !== undefined) return { effect, shortfall, tightness };
+      const relapse = await times?.test(changes, rarityOf(result));
+      if (times && runner.stopped) return undefined;
+      if (relapse) return { effect, shortfall: 'timing', remaining: remainingAfter(relapse) };
+      if (safety === undefined) return { effect, tightness };
       const found = clues.isOfSafety ? await safety.test(changes) : undefined;
       const checked = { ...effect, ...found?.effect, ...(await safety.costsOf(changes)) };
       if (found === undefined) return { effect: checked, tightness };
-      return runner.stopped ? undefined : { effect: checked, shortfall: found.shortfall };
+      return runner.stopped
+        ? undefined
+        : { effect: checked, shortfall: found.shortfall, remaining: found.remaining };
     },
     uncertaintyOf: (moves) =>
       remedyAtEnd(moves, {
@@ -191,10 +202,40 @@ function trialsOf(setup: Setup): Trials {
         },
       }),
     runs: () => bench.runs + (safety?.runs() ?? 0),
-    spent: () => bench.runs / budget,
+    spent: () => (bench.runs - (times?.runs ?? 0)) / budget,
     isStopped: () => runner.stopped,
   };
   return trials;
+}
+
+/** A variant that passes with the seeds of the screen must also pass the runs that have exposed others as lucky. */
+const withReplays = (screen: Screen, times: FaultTimes, { failed }: Clues): Screen => ({
+  ...screen,
+  async score(variants) {
+    const scores = [...(await screen.score(variants))];
+    for (const [i, changes] of variants.entries()) {
+      const relapse = scores[i]?.isMet && (await times.replay(changes));
+      if (relapse) scores[i] = scorerOf(screen.base.observation, failed, false)(relapse.observation);
+    }
+    return scores;
+  },
+});
+
+const remainingAfter = ({ unmet, shift, seeds }: Relapse): Confirmation['remaining'] => ({
+  unmet,
+  moved: { shift_s: shift / SECOND, seeds },
+});
+
+/** The number of runs for one occurrence of the rarest failure. */
+function rarityOf({ reasons, seeds }: Result): number {
+  const failing = reasons.map((reason) =>
+    reason.kind === 'expectation'
+      ? reason.expectation.seeds
+      : reason.kind === 'violation'
+        ? reason.seeds
+        : [],
+  );
+  return seeds.length / Math.min(...failing.map(({ length }) => length || seeds.length));
 }
 
 /**
@@ -209,15 +250,7 @@ async function observeFresh(
   { bench, clues, result }: Setup,
 ): Promise<Observation | undefined> {
   const { min, usual, close, max } = CONFIRMATION_RUNS;
-  const failing = result.reasons.map((reason) =>
-    reason.kind === 'expectation'
-      ? reason.expectation.seeds
-      : reason.kind === 'violation'
-        ? reason.seeds
-        : [],
-  );
-  const failures = Math.min(...failing.map(({ length }) => length || result.seeds.length));
-  const least = Math.ceil(((isErratic ? 3 * min : min) * result.seeds.length) / failures);
+  const least = Math.ceil((isErratic ? 3 * min : min) * rarityOf(result));
   const wanted = (evaluator: Evaluator) => {
     const { length } = evaluator.runs;
     if (length < min) return min;
@@ -243,6 +276,8 @@ function shortfallOf(
     clues.failed.some((i) => expectations[i]!.verdict !== 'pass')
   )
     return 'unconfirmed';
+  // If the failure depends on what a fault happens to hit, one run with a violation shows that it is still possible.
+  if (clues.faulted && clues.failed.some((i) => expectations[i]!.metric?.violating)) return 'unconfirmed';
   if (verdict === 'fail') return 'harms';
   if (expectations.some((each, i) => each.verdict !== 'pass' && result.expectations[i]!.verdict === 'pass'))
     return 'unconfirmed';

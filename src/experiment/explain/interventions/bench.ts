@@ -20,11 +20,13 @@ export interface Bench {
    * Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail.
    *
    * @param wanted returns the number of runs that a variant needs; by default it uses all seeds
+   * @param shift moves the faults by this many ns, except those that are present from the start
    */
   observe(
     variants: readonly (readonly Setting[])[],
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
+    shift?: number,
   ): Promise<readonly (Observation | undefined)[]>;
   /** Seeds that no earlier call has returned, and that an ordinary experiment does not reach. */
   freshSeeds(count: number): readonly string[];
@@ -59,20 +61,22 @@ export function createBench({ source, settings }: Editable, label: string, runne
       return put(loaded, key, ifMistake(undefined)(error));
     }
   };
-  const pointOf = (changes: readonly Setting[], index: number) => {
+  const pointOf = (changes: readonly Setting[], index: number, shift: number) => {
     const { scenario, models, modelFiles } = load(changes)!;
     const maxEvents = changes.length === 0 ? scenario.maxEvents : Math.min(scenario.maxEvents, eventsMax);
-    return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
+    const faults = scenario.faults.map((each) => (each.at > 0 ? { ...each, at: each.at + shift } : each));
+    return { name: source.file, scenario: { ...scenario, maxEvents, faults }, models, modelFiles, index };
   };
   const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
   const progress: Progress = {
     update: (_, before, clocks) => line.update(runs, before, clocks),
     end: line.end,
   };
-  const observe: Bench['observe'] = async (variants, seeds, wanted) => {
+  const observe: Bench['observe'] = async (variants, seeds, wanted, shift = 0) => {
     const observations = variants.map((): Observation | undefined => undefined);
     const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-    const plan = { variants: variants.map(pointOf), seeds, collect, isPart: true, progress };
+    const points = variants.map((changes, i) => pointOf(changes, i, shift));
+    const plan = { variants: points, seeds, collect, isPart: true, progress };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
       runs += Number(isChanged);

@@ -55,7 +55,18 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
       ofProposals,
     ),
     ...ofEnvironment(scenario, stated),
-  ];
+  ].flatMap((each) => withoutStated(each, stated));
+}
+
+/** Drops the settings that repeat a value of the file, as a change with several parts may. */
+function withoutStated(candidate: Candidate, { values }: Stated): Candidate[] {
+  const steps = candidate.steps
+    .map((step) => ({
+      ...step,
+      settings: step.settings.filter(({ path, value }) => values.get(path) !== value),
+    }))
+    .filter(({ settings }) => settings.length > 0);
+  return steps.length === 0 ? [] : [{ ...candidate, steps }];
 }
 
 /** Whether work at this group, or at one behind it, slows down as more of it runs at once. */

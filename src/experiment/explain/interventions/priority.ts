@@ -10,6 +10,7 @@ import type { Factor } from '../../../analysis/results/advice.js';
 import type { EdgeMetrics, System } from '../../../analysis/results/system.js';
 import { cached } from '../../../kernel/cached.js';
 import { sumOf } from '../../../kernel/collect.js';
+import { MILLISECOND } from '../../../kernel/time.js';
 import type { FailureKind } from '../../../model/change.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
@@ -18,6 +19,7 @@ import { modelOf } from '../../../scenario/model-of.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { addsCapacity, breaksLoop, type Candidate } from './candidate.js';
+import { totalDuration } from './ladder.js';
 import { type Observation, pressureAt } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
@@ -79,6 +81,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   return (candidate) => {
     const { factor, against, isStated, givesUp, weight } = candidate;
     const { group, resource, role } = factor;
+    if (clues.faulted && isWaitedOut(candidate, clues, observation)) return 1;
     const all = breaksLoop(candidate) ? [...against, 'collapse' as const] : against;
     const likely = Math.max(...all.map((kind) => kinds[kind] * placeWeight(factor, kind)));
     // The metrics of a model fit no kind of failure, so all of its own settings are suspects.
@@ -90,6 +93,24 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
       ? Math.max(0.9 * weight * pressureOf(group), NEIGHBOUR * general)
       : Math.max(pressureOf(group, resource), 0.3 * general);
   };
+}
+
+/** Two durations are alike if they differ by less than this factor. */
+const ALIKE = 1.5;
+
+/** Whether the candidate shortens a timer that is about as long as a duration that violates its bound. */
+function isWaitedOut(
+  { factor: { role, value = '' }, direction }: Candidate,
+  { failed }: Clues,
+  { expectations }: Observation,
+): boolean {
+  if (role !== 'setting' || direction !== 'less') return false;
+  const timer = totalDuration(value) / MILLISECOND;
+  return failed.some((i) => {
+    const { metric } = expectations[i]!;
+    const waited = metric?.unit === 'ms' ? (metric.value ?? metric.at_least_ms ?? 0) : 0;
+    return waited > (metric?.bound ?? 0) && timer < ALIKE * waited && waited < ALIKE * timer;
+  });
 }
 
 function kindsOf(

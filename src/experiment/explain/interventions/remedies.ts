@@ -58,14 +58,14 @@ export interface Confirmation {
   readonly tightness?: number;
   /** Absent if the change is a remedy. With `hunt`, `rare` and `harms`, it still removes the failure, and so proves a cause. */
   readonly shortfall?: Shortfall | undefined;
+  readonly remaining?: Remaining | undefined;
 }
 
 interface Tested extends Confirmation {
   readonly moves: readonly Move[];
-  readonly remaining?: Remaining;
 }
 
-type Remaining = Pick<NonNullable<Diagnosis['closest']>, 'unmet' | 'backlog'>;
+type Remaining = Pick<NonNullable<Diagnosis['closest']>, 'unmet' | 'backlog' | 'explanation' | 'moved'>;
 
 const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
@@ -234,7 +234,8 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   for (const [i, moves] of [...sizes.values()].entries()) {
     const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
-    if (confirmation?.shortfall !== 'unconfirmed' || trials.spent() >= OVERDRAFT.first) break;
+    const mayBeTooSmall = confirmation?.shortfall === 'unconfirmed' || confirmation?.shortfall === 'timing';
+    if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
   }
   return last;
 }
@@ -370,6 +371,8 @@ async function closestOf(
   trials: Trials,
 ): Promise<Tested | undefined> {
   if (tested.length > 0) return tested.find(provesCause) ?? tested[0];
+  const undecided = undecidedOf(search, trials);
+  if (undecided) return undecided;
   const movesMetric = ({ observation }: Attempt) => {
     const [before, after] = [trials.base.observation, observation].map(({ expectations }) =>
       sumOf(expectations, (each) => Math.max(0, usedBy(each) - 1)),
@@ -400,6 +403,34 @@ async function closestOf(
     effect: trials.effectOf(observation),
     shortfall: 'misses',
     remaining: remainingIn(observation),
+  };
+}
+
+/** The best variant in which nothing fails any more, but whose runs are too short to decide an expectation that failed. */
+function undecidedOf({ attempts }: Search, trials: Trials): Tested | undefined {
+  const openIn = ({ expectations }: Observation) =>
+    expectations.find(
+      ({ verdict, metric }, i) =>
+        verdict === 'inconclusive' &&
+        (metric === undefined || metric.missing === 'too few') &&
+        trials.base.observation.expectations[i]!.verdict === 'fail',
+    );
+  const open = attempts.filter(
+    ({ isHarmful, observation }) =>
+      !isHarmful &&
+      observation.verdict === 'inconclusive' &&
+      observation.reasons.every(({ kind }) => kind === 'expectation') &&
+      openIn(observation),
+  );
+  const best = greatest(open, (each) => gainOf(each, trials.base) - each.moves.length);
+  if (best === undefined || trials.isStopped()) return undefined;
+  const { text, reason, observed } = openIn(best.observation)!;
+  const explanation = reason && 'explanation' in reason ? reason.explanation : observed;
+  return {
+    moves: best.moves,
+    effect: trials.effectOf(best.observation),
+    shortfall: 'undecided',
+    remaining: { unmet: [text], explanation },
   };
 }
 

@@ -27,7 +27,7 @@ export interface Challenge {
   counts?(signature: string): boolean;
 }
 
-export interface Evidence extends Pick<Confirmation, 'shortfall'> {
+export interface Evidence extends Pick<Confirmation, 'shortfall' | 'remaining'> {
   readonly effect?: Pick<Effect, 'huntRuns' | 'evidence'>;
   /** The case that fails with the change. */
   readonly counterexample?: Case | undefined;
@@ -45,17 +45,13 @@ export async function evidenceOf(
   const isDuration = changesDuration(changes);
   const needed = Math.ceil((isDuration ? HUNT_RUNS.factorOfDuration : HUNT_RUNS.factor) * runsPerFailure);
   const varied = await runSeries(hunter, variations.slice(0, before.runs), 1, counts);
-  if (varied.failed.length > 0) return { shortfall: 'hunt', counterexample: varied.failed[0] };
+  if (varied.failed.length > 0) return refutedBy(varied, counts);
   if (isDuration && needed > HUNT_RUNS.max) return { shortfall: 'rare' };
   const length = needed === Infinity ? 0 : Math.min(needed, HUNT_RUNS.max);
-  const { runs, checked, failed } = await runSeries(
-    hunter,
-    random(Math.max(HUNT_RUNS.min, length)),
-    1,
-    counts,
-  );
+  const hunted = await runSeries(hunter, random(Math.max(HUNT_RUNS.min, length)), 1, counts);
+  const { runs, checked, failed } = hunted;
   // A hunt that checks nothing does not pass.
-  if (failed.length > 0 || 2 * checked < runs) return { shortfall: 'hunt', counterexample: failed[0] };
+  if (failed.length > 0 || 2 * checked < runs) return refutedBy(hunted, counts);
   const failing = before.failed.length;
   const isEnough = isDuration ? runs >= needed : failing + runs / runsPerFailure >= PREVENTED_MIN;
   const evidence = {
@@ -64,4 +60,13 @@ export async function evidenceOf(
     failing,
   };
   return { effect: { huntRuns: runs, evidence }, ...(!isEnough && { shortfall: 'rare' }) };
+}
+
+function refutedBy({ failed, outcomes }: Series, counts: Challenge['counts'] = () => true): Evidence {
+  const found = outcomes.flatMap(({ failures }) => failures).find(({ signature }) => counts(signature));
+  return {
+    shortfall: 'hunt',
+    counterexample: failed[0],
+    remaining: found && { unmet: [found.signature], explanation: found.explanation },
+  };
 }
