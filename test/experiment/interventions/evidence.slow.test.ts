@@ -1,6 +1,7 @@
 /** What a change must survive before it is called a remedy, and what its line says about the evidence. */
 import { describe, expect, test } from 'vitest';
 import { remedyText } from '../../../reports/advice-text.js';
+import { adviceRemarks } from '../../../reports/pages/advice.js';
 import { warningTexts } from '../../../reports/reason-text.js';
 import type { HuntResult } from '../../../src/analysis/results/hunt.js';
 import { isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
@@ -73,6 +74,13 @@ test('a change that a hunt refutes leads to a guarantee of another group', async
   expect(remedyPaths(report)[0]).toEqual(['nodes.books.params.inbox']);
   expect(remedyText(report.result.advice![0]!)).toMatch(
     /a hunt of \d+ runs passes \(before: 1 in \d+ fails\), as do 21 variations of the failing run \(before: \d+ fail\)/,
+  );
+  // The refuted change repeats no value of the file, and its line names the violation.
+  expect(report.result.diagnosis!.closest!.set).toEqual({
+    'nodes.ledger.params.isolationLevel': 'read-committed',
+  });
+  expect(JSON.stringify(adviceRemarks(report.result))).toMatch(
+    /still finds a violation of no-duplicates\(ledger\): \d+ of/,
   );
 });
 

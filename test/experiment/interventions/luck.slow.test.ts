@@ -62,7 +62,8 @@ describe('a fault that meets other work', () => {
 });
 
 /** A node of rater crashes inside a transaction, which blocks ledger until it times out. */
-const pipeline = (isolation: string, rest: string) => `
+const OPEN = `
+duration: 9s
 warmUp: 0s
 nodes:
   kafka: { model: streaming/log, params: { topics: { scans: 1, invoices: 1 }, linger: 0ms, flushInterval: 0s } }
@@ -74,18 +75,14 @@ nodes:
         operations: [ call kafka.invoices, wait 200ms ] }
   ledger:
     model: streaming/consumer
-    params: { log: kafka, subscribe: invoices, isolationLevel: ${isolation}, operations: [ call db.write ] }
+    params: { log: kafka, subscribe: invoices, isolationLevel: read-committed, operations: [ call db.write ] }
   db: { model: database }
 clients:
   shop: { target: kafka, arrivals: constant(4/s), until: 2s, operations: { scans: 100% } }
-${rest}`;
+faults: [ { at: 1.1s, crash: rater/1 } ]
+expect: [ lag(ledger) < 3s ]`;
 
 describe('an open transaction', () => {
-  const OPEN = pipeline(
-    'read-committed',
-    'duration: 9s\nfaults: [ { at: 1.1s, crash: rater/1 } ]\nexpect: [ lag(ledger) < 3s ]',
-  );
-
   test('is blamed on its timeout, and not on the work that a crash can interrupt', async () => {
     const report = await advised(OPEN);
     expect(report.result.diagnosis!.causes[0]).toMatchObject([
@@ -104,16 +101,6 @@ describe('an open transaction', () => {
     expect(subjects).toContain('the transactionTimeout of rater');
     expect(subjects).not.toContain('the sessionTimeout of rater');
   });
-});
-
-test('a partial remedy repeats no value of the file, and names the violation that a hunt finds', async () => {
-  const rest =
-    'duration: 4s\nfaults: [ { at: 1.1s, for: 200ms, crash: rater } ]\nexpect: [ no-duplicates(ledger) ]';
-  const { result } = await advised(pipeline('read-uncommitted', rest));
-  expect(result.diagnosis!.closest!.set).toEqual({ 'nodes.ledger.params.isolationLevel': 'read-committed' });
-  expect(JSON.stringify(adviceRemarks(result))).toMatch(
-    /still finds a violation of no-duplicates\(ledger\): \d+ of/,
-  );
 });
 
 describe('a recovery', () => {

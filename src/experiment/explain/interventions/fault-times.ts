@@ -54,7 +54,7 @@ const REPLAYS_MAX = 2;
 export function faultTimesOf(bench: Bench, clues: Clues, events: number): FaultTimes | undefined {
   const { scenario, failed, faulted, isOfSafety } = clues;
   if (isOfSafety || faulted === undefined || failed.length === 0) return undefined;
-  if (scenario.faults.every(({ at }) => at === 0)) return undefined;
+  if (timesOf(scenario).length === 0) return undefined;
   const refuting: Trial[] = [];
   let [runs, tests] = [0, 0];
   const relapseIn = async (changes: readonly Setting[], trial: Trial): Promise<Relapse | undefined> => {
@@ -109,10 +109,13 @@ const ARRIVAL = 20 * MILLISECOND;
 /** The multiples of this number, modulo 1, cover an interval evenly however many of them are used. */
 const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
 
+const timesOf = ({ faults, duration }: Scenario): Instant[] =>
+  faults.map(({ at }) => at).filter((at) => at > 0 && at < duration);
+
 /** The shifts in ns, in whole milliseconds. No fault crosses the end of the warm-up. */
-export function shiftsOf(scenario: Scenario, count: number): number[] {
-  const { faults, warmUp, duration } = scenario;
-  const times = faults.map(({ at }) => at).filter((at) => at > 0);
+function shiftsOf(scenario: Scenario, count: number): number[] {
+  const { warmUp, duration } = scenario;
+  const times = timesOf(scenario);
   const first = times.find((at) => at >= warmUp) ?? times[0]!;
   const measured = duration - warmUp;
   const earliest = Math.max(...times.map((at) => (at < warmUp ? -at / 2 : warmUp - at)));
