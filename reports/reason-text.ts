@@ -39,6 +39,8 @@ export function reasonText(reason: Reason): string {
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s`;
     case 'no receiver':
       return `${reasonFact(reason)}. A message goes to the sessions that have the key of its request, so check the keys of both client groups`;
+    case 'blocked job':
+      return `${reasonFact(reason)}, so its effect was not tested (${seedList(reason.seeds)}). Increase duration, or let the job wait longer at each attempt`;
     case 'pending':
       return pendingText(reason);
     case 'overcommitted':
@@ -95,6 +97,8 @@ export function reasonFact(reason: Reason): string {
         : `the runs end during the ramp-up of ${reason.group}, with ${formatCount(reason.sessions, 'session')} still to begin`;
     case 'no receiver':
       return `no message that the operation ${reason.operation} of ${reason.group} pushed had a receiver among the sessions of ${reason.sessions}`;
+    case 'blocked job':
+      return `the job "${reason.fault}" never got ${reason.waitsFor}`;
     default:
       return reasonText(reason);
   }

@@ -69,7 +69,7 @@ type Ctx = Context<Pooler>;
 
 export const pooler: Model<Pooler> = {
   name: 'databases/pooler',
-  kind: 'balancer',
+  kind: 'proxy',
   about:
     'A connection pooler such as PgBouncer in transaction mode, with which many clients share a few connections to a database.',
   source:

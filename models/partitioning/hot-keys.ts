@@ -21,7 +21,7 @@ import { write } from './hot-keys/write.js';
 
 export const hotKeys: Model<HotKeys> = {
   name: 'partitioning/hot-keys',
-  kind: 'balancer',
+  kind: 'proxy',
   about:
     'A router that detects hot keys with sketches, and mitigates them by splitting, copying, request coalescing or caching.',
   source:

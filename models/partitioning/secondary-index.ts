@@ -17,7 +17,7 @@ import {
 
 export const secondaryIndex: Model<SecondaryIndex> = {
   name: 'partitioning/secondary-index',
-  kind: 'balancer',
+  kind: 'proxy',
   about:
     'A router for queries on a secondary index, which is either local to each shard (scatter-gather) or global (partitioned by term).',
   source:

@@ -36,7 +36,7 @@ import {
 
 export const migration: Model<Migration> = {
   name: 'releases/migration',
-  kind: 'balancer',
+  kind: 'proxy',
   about:
     'A live migration from one store to another, with dual writes, a backfill, shadow reads and a gradual cut-over (the strangler pattern).',
   source: 'Fowler, Strangler Fig, 2004; Xu, Online migrations at scale, Stripe, 2017',

@@ -120,6 +120,7 @@ export function sizingFinding(result: Search): string {
     return `${noEffectText(result)}. Both values meet ${slo}`;
   if (answer !== null)
     return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${otherValueText(result)}`;
+  if (result.conflict !== undefined) return conflictText(result, result.conflict);
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
   const unsafe = steps.findLast(({ reasons }) => reasons.some(isOfSafety));
@@ -138,6 +139,14 @@ export function sizingFinding(result: Search): string {
     ? stoppedText(counted(steps.length, 'value'), result)
     : `None of the ${counted(steps.length, 'value')} tested is shown to meet ${slo}`;
   return `${none}${violated === undefined ? near : `; ${violated}`}`;
+}
+
+function conflictText(
+  { parameter, surviving, worstPlace }: Search,
+  conflict: NonNullable<Search['conflict']>,
+): string {
+  const { low, upTo, high, from } = conflict;
+  return `No value in the range meets the SLO${survivingText(surviving, worstPlace)}, because two expectations conflict: ${low} fails at ${setting(parameter, upTo)} and below, and ${high} fails at ${quantity(from, parameter.unit ?? 'count')} and above`;
 }
 
 const otherValueText = ({ uncertainty, parameter }: Search): string =>

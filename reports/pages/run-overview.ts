@@ -161,8 +161,8 @@ function clientTable({ result: { rows, faults, expectations } }: ReportData): Ov
   const body = clients.flatMap((client) => {
     const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
     const whole = [client, ...clientCells(of, bounded), ...(hasOutage ? [outageCell(rows, client)] : [])];
-    const parts = [...classRows(rows, client, bounded), ...regionRows(rows, client, bounded)];
-    return [whole, ...parts.map((cells) => (hasOutage ? [...cells, ''] : cells))];
+    const regions = regionRows(rows, client, bounded).map((cells) => (hasOutage ? [...cells, ''] : cells));
+    return [whole, ...classRows(rows, client, bounded, hasOutage), ...regions];
   });
   const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
   const titles = ['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])];
@@ -177,13 +177,22 @@ function clientTable({ result: { rows, faults, expectations } }: ReportData): Ov
 }
 
 /** One row for each class of keys, such as `users.healthy`, unless the client group uses only one. */
-function classRows(rows: readonly Row[], client: string, bounded: readonly MetricResult[]): Cells[] {
+function classRows(
+  rows: readonly Row[],
+  client: string,
+  bounded: readonly MetricResult[],
+  hasOutage: boolean,
+): Cells[] {
   const own = rows.filter(({ of, isKeyClass }) => of === client && isKeyClass);
   const classes = [...groupedBy(own, ({ operation }) => operation)];
   return (classes.length > 1 ? classes : []).map(([name, metrics]) => {
     const of = (metric: string, quantile?: number) =>
       metrics.find((row) => row.metric === metric && row.quantile === quantile);
-    return [`${client}.${name}`, ...clientCells(of, bounded)];
+    return [
+      `${client}.${name}`,
+      ...clientCells(of, bounded),
+      ...(hasOutage ? [cellOf(of('worst outage'))] : []),
+    ];
   });
 }
 
@@ -233,7 +242,7 @@ function hasNotableOutage(rows: readonly Row[], client: string): boolean {
   return (worstOutage(rows, client)?.value ?? 0) > usual;
 }
 
-/** The outage of all operations, or of a single operation that often failed, such as writes during a failover. */
+/** The outage of all operations, or of an operation or a class of keys that often failed, such as writes during a failover. */
 function worstOutage(rows: readonly Row[], client: string): Row | undefined {
   const own = rows.filter(({ of }) => of === client);
   const failing = own.filter(

@@ -93,7 +93,7 @@ function outages({ result }: ReportData): Block[] {
     const worst = rows.find(({ metric, operation }) => metric === 'worst outage' && operation === 'all');
     if (all === undefined || worst === undefined) return [];
     const parts = longest
-      .filter(({ operation }) => operation !== 'all')
+      .filter(({ operation, isKeyClass }) => operation !== 'all' && !isKeyClass)
       .map(({ operation, value }) => `${operation} ${quantity(value, 'ms')}`);
     const who = clients.length > 1 ? ` of ${client}` : '';
     const mean = several ? ` on average over the runs, ${quantity(worst.value, 'ms')} at worst` : '';

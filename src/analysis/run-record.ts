@@ -160,7 +160,7 @@ export interface Outage {
   readonly to: Instant;
 }
 
-/** The outages of a client group in one run, for one operation name or for all operations. */
+/** The outages of a client group in one run, for one operation name, one class of keys, or all operations. */
 export interface Outages {
   readonly client: string;
   /** The operation name, or `undefined` for all operations together. */
@@ -211,6 +211,23 @@ export interface FaultRecord {
   readonly left?: Leftovers;
   /** For an `interrupt` with `apart`, the nodes that it isolated before and after its trigger. */
   readonly isolations?: readonly Isolation[];
+  /** Set if the fault starts a job, which ends when its work is done. */
+  readonly job?: JobRecord;
+}
+
+export interface JobRecord {
+  /** What the job was still waiting for at the end of the run, if it never began its work: `its table lock`. */
+  readonly waitsFor?: string;
+  /** Set if the job would have waited much longer, had it started at another time. */
+  readonly missed?: {
+    /** What it would have waited for, such as `long query of its table`. */
+    readonly what: string;
+    /** The share of the run in which there was one. */
+    readonly share: number;
+    /** One of the longest. */
+    readonly from: Instant;
+    readonly to: Instant;
+  };
 }
 
 export interface Isolation {

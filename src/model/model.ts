@@ -150,6 +150,7 @@ export interface NamedGroup {
 type ComponentKind =
   | 'client'
   | 'balancer'
+  | 'proxy'
   | 'service'
   | 'function'
   | 'consumer'

@@ -196,6 +196,31 @@ test('a bound that is only undecided at the next cheaper value yields to the bou
   expect(decidingWith()).toBe(rarely.text);
 });
 
+const slowBelow = (least: number) => (value: number) => (value < least ? 50 : 5);
+const failingAbove = (most: number) => (value: number) => (value > most ? 0.5 : 0);
+
+test('finds the passing values between two that fail different bounds', async () => {
+  const found = await size({ took: slowBelow(40), failing: failingAbove(41) }, {}, [below10, rarely]);
+  expect([found.answer?.number, found.nextCheaper?.number, found.conflict]).toEqual([40, 39, undefined]);
+});
+
+test.each([
+  ['meet', 39, { upTo: 39, from: 40 }],
+  ['overlap', 20, { upTo: 36, from: 36 }],
+])('names the bounds that conflict if their failing ranges %s', async (_, most, ends) => {
+  const found = await size({ took: slowBelow(40), failing: failingAbove(most) }, {}, [below10, rarely]);
+  expect([found.answer, found.conflict]).toEqual([null, { low: below10.text, high: rarely.text, ...ends }]);
+});
+
+test('finds the passing values between two that fail one bound for opposite reasons', async () => {
+  expect((await size({ took: slowBelow(40), failing: failingAbove(41) })).answer?.number).toBe(40);
+});
+
+test('does not search between values that fail the same bound', async () => {
+  const found = await size({ took: () => 50, failing: failingAbove(20) }, {}, [below10, rarely]);
+  expect([found.steps.length, found.conflict]).toEqual([3, undefined]);
+});
+
 test('a value fails if its whole interval misses a bound, however many other bounds there are', async () => {
   const range = { from: 1, to: 1, whole: true, precision: 0, open: false };
   const loose = [80, 90].map((limit) =>

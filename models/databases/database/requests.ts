@@ -93,8 +93,10 @@ function begin(state: State, request: Request, ctx: Ctx): void {
 
 /** Looks up rows, and occupies a core for `time`. */
 function read(state: State, request: Request, rows: number, time: Duration, ctx: Ctx): void {
-  if (state.migration !== undefined && uses(state.migration.table, request))
+  if (state.migration !== undefined && uses(state.migration.table, request)) {
     ctx.holdUntilResponse('readers', request);
+    state.migration.table.readers.add(request.id);
+  }
   const served = { kind: 'served', request, from: ctx.self } as const;
   const waitsForDisk = readsFromDisk(ctx, rows * itemsIn(request), time, served);
   const job = waitsForDisk || time === 0 ? undefined : ctx.serve('cores', time, served);
@@ -104,6 +106,7 @@ function read(state: State, request: Request, rows: number, time: Duration, ctx:
 
 /** Responds to a read, or to a read-only transaction on a replica, which sees one snapshot. */
 export function onServed(state: State, { request }: Served, ctx: Ctx): void {
+  state.migration?.table.readers.delete(request.id);
   if (state.reads?.delete(request.id) === false) return;
   const lookUp = (key: Json) => latestVersion(state.contents.data, key).value;
   const result =

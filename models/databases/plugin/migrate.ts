@@ -9,6 +9,7 @@ import {
   type OnNodes,
   type Proposer,
 } from '../../../src/plugin.js';
+import { missedHolds } from '../database/migration/holds.js';
 import type { Alter, Backfill, MigrationSettings } from '../database/migration/settings.js';
 import { migrationTool, type Tool } from '../database/migration/types.js';
 import { database } from '../database.js';
@@ -35,6 +36,8 @@ export const migrate = hitsNodes<Migrate>({
     const tool: Tool = {
       elapsed: () => world.kernel.now - from,
       queries: 0,
+      lockedAfter: undefined,
+      holds: undefined,
       isDone: false,
       finish() {
         tool.isDone = true;
@@ -53,6 +56,13 @@ export const migrate = hitsNodes<Migrate>({
           ? `${first!.group.name} has no parameter migration`
           : 'no query used the table after the migration began',
       period: () => ({ from, to }),
+      job() {
+        const { holds, lockedAfter } = tool;
+        if (holds === undefined) return {};
+        if (lockedAfter === undefined) return { waitsFor: 'its table lock' };
+        const missed = missedHolds(holds, { from, to: from + lockedAfter }, world.kernel.now);
+        return missed ? { missed } : {};
+      },
     };
   },
   isDrawnByDefault: false,

@@ -4,6 +4,13 @@ import type { DiagramGroup } from '../../../src/analysis/results/diagram.js';
 export type Kind = DiagramGroup['kind'];
 
 const GREY = { ink: '#526077', tint: '#ffffff', line: '#c5ccd8' };
+const BALANCER = {
+  icon: 'M2 10H18M6 10c4 0 3 -6 7 -6H18M6 10c4 0 3 6 7 6H18M16 2l2 2l-2 2M16 8l2 2l-2 2M16 14l2 2l-2 2',
+  ink: '#0b7f93',
+  tint: '#ecf9fb',
+  line: '#9fd3dc',
+};
+
 const SERVICE = {
   icon: 'M10 2l7 4v8l-7 4l-7 -4v-8zM3 6l7 4l7 -4M10 10v8',
   ink: '#2f66c8',
@@ -29,12 +36,8 @@ export const KINDS: Readonly<Record<Kind, Readonly<Record<'icon' | 'ink' | 'tint
     tint: '#f5f6f9',
     line: '#c5ccd8',
   },
-  balancer: {
-    icon: 'M2 10H18M6 10c4 0 3 -6 7 -6H18M6 10c4 0 3 6 7 6H18M16 2l2 2l-2 2M16 8l2 2l-2 2M16 14l2 2l-2 2',
-    ink: '#0b7f93',
-    tint: '#ecf9fb',
-    line: '#9fd3dc',
-  },
+  balancer: BALANCER,
+  proxy: { ...BALANCER, icon: 'M2 10H7M13 10H18M7 5H13V15H7zM16 8l2 2l-2 2' },
   service: SERVICE,
   function: { ...SERVICE, icon: 'M4 3h3.5L14 17h3M10 8.5L4.5 17' },
   consumer: SERVICE,

@@ -266,7 +266,8 @@ function measureStation(
 
 type StationOf = NonNullable<MetricSubject['station']>;
 
-function measureTimes(latency: Histogram, what: MetricSubject, nothing: string): Measure {
+/** Computes a mean, maximum or quantile from the times alone. `nothing` is the reason if there are none. */
+export function measureTimes(latency: Histogram, what: MetricSubject, nothing: string): Measure {
   const { metric } = what;
   const count = metric.kind === 'quantile' ? countOf(latency) : finiteCountOf(latency);
   if (count === 0) return { kind: 'nothing', reason: nothing };

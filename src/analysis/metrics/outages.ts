@@ -14,11 +14,22 @@
  *   outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
  */
+import { groupedBy } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { type Classifier, classifier, type KeyClass } from '../../language/keys/classes.js';
 import { hasResponse, type Operation } from '../history/history.js';
 import { isIdle, type Outage, type Outages, type RunRecord } from '../run-record.js';
 
 export type { Outage, Outages };
+
+interface Classified {
+  readonly keyClasses?: readonly KeyClass[] | undefined;
+  readonly faults?: readonly unknown[];
+}
+
+/** Reports show outages only if there are faults, so other runs do not spend time on those of each class of keys. */
+export const outageClassifier = ({ keyClasses = [], faults = [] }: Classified): Classifier =>
+  classifier(faults.length > 0 ? keyClasses : []);
 
 /** Maximum number of notable outages per client and operation in a run. */
 export const NOTABLE_MAX = 20;
@@ -33,12 +44,14 @@ const RARE_DOUBLINGS = 7;
 
 /**
  * The outages of each client group in a run: first for all operations together, then for each operation name in order
- * of first appearance.
+ * of first appearance, and then for each class of keys.
  */
 export function outagesOf(
   record: Pick<RunRecord, 'clients' | 'endedAt' | 'faults'>,
-  { warmUp, duration }: { readonly warmUp: Instant; readonly duration: Instant },
+  scenario: { readonly warmUp: Instant; readonly duration: Instant } & Classified,
 ): readonly Outages[] {
+  const { warmUp, duration } = scenario;
+  const classOf = outageClassifier(scenario);
   const { endedAt, faults } = record;
   const firstFaultAt = faults.reduce(
     (first, fault) => (isIdle(fault) ? first : Math.min(first, fault.from)),
@@ -46,10 +59,11 @@ export function outagesOf(
   );
   return record.clients.flatMap(({ name: client, operations, outages: found }) => {
     if (found !== undefined) return found.map((each) => withStartUp(each, firstFaultAt));
-    const names = [...new Set(operations.map(({ f, name = f }) => name))];
-    return [undefined, ...names].map((operation): Outages => {
-      const own =
-        operation === undefined ? operations : operations.filter(({ f, name = f }) => name === operation);
+    const byName = groupedBy(operations, ({ f, name = f }) => name);
+    const byClass = [...groupedBy(operations, ({ key }) => classOf(key))].filter(
+      ([name]) => name !== undefined,
+    );
+    return [[undefined, operations] as const, ...byName, ...byClass].map(([operation, own]): Outages => {
       const hasOperations = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
       const outages = findOutages(own, endedAt, firstFaultAt)
         .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))

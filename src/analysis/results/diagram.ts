@@ -51,6 +51,7 @@ const group = record('A client group or a node group.', {
   kind: oneOf('The kind of component.', [
     'client',
     'balancer',
+    'proxy',
     'service',
     'function',
     'consumer',

@@ -59,6 +59,11 @@ export const reason = z
     dormant,
     moving,
     noReceiver,
+    worded('blocked job', 'A job that a fault started was still waiting to begin when a run ended.', {
+      fault: text('The fault.'),
+      waitsFor: text('What the job was waiting for.'),
+      seeds,
+    }),
     pending,
     overcommitted,
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {

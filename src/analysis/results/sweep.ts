@@ -279,6 +279,12 @@ export const sizingResult = record('Output of foretell size.', {
     .describe(
       'The result for the next cheaper value, which does not meet the SLO. Null if the range has no cheaper value.',
     ),
+  conflict: record('Two expectations that no value meets together. Absent if the search did not show that.', {
+    low: text('The expectation that small values fail.'),
+    upTo: number('The largest value tested that fails it.'),
+    high: text('The expectation that large values fail.'),
+    from: number('The smallest value tested that fails it.'),
+  }).exactOptional(),
   steps: list('All values tried, in the order of the search.', sizingStep),
   ...bottleneckFields,
   uncertainty: searchUncertainty.exactOptional(),

@@ -75,7 +75,7 @@ export function outcomeOf(
         ...unaddressedIn(ended),
       ]
     : [];
-  const all = [...failing, ...unknown, ...unsettled];
+  const all = [...failing, ...(failing.length === 0 ? blockedJobs(ended) : []), ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };
 }
 
@@ -195,6 +195,21 @@ function idleFaults(runs: readonly RunFacts[]): Reason[] {
     const explanation = perRun.flatMap((each) => each[i]!.occurrences).find(isIdle)!.whyIdle;
     return [{ kind: 'idle fault', fault: text, ...often, ...(explanation && { explanation }), seeds }];
   });
+}
+
+/** A run in which a job never began does not show what the job does to the system. */
+function blockedJobs(runs: readonly RunFacts[]): Reason[] {
+  const blocked = runs.flatMap(({ seed, stopped, faults }) =>
+    faults.flatMap(({ text, job }) =>
+      stopped === undefined && job?.waitsFor ? { seed, fault: text, waitsFor: job.waitsFor } : [],
+    ),
+  );
+  return [...groupedBy(blocked, ({ fault }) => fault)].map(([fault, all]) => ({
+    kind: 'blocked job',
+    fault,
+    waitsFor: all[0]!.waitsFor,
+    seeds: all.map(({ seed }) => seed),
+  }));
 }
 
 /** Makes the result inconclusive if the end of the warm-up was not found, because no steady state was measured. */

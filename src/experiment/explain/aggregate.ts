@@ -35,6 +35,7 @@ import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
+import { jobWarnings } from '../evaluate/jobs.js';
 import { lostWorkWarnings } from '../evaluate/lost-work.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
 import { memoryWarnings, podFieldsOf, podRows } from '../evaluate/pods.js';
@@ -275,6 +276,7 @@ const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInp
   ...(isAborted || scheduleReasons(scenario, evaluator).length > 0
     ? []
     : fewPeriodsWarnings(scenario, evaluator)),
+  ...(isAborted ? [] : jobWarnings(scenario, evaluator)),
   ...memoryWarnings(scenario, evaluator.runs),
   ...drainWarnings(scenario),
   ...placementWarnings(scenario, evaluator),

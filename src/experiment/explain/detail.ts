@@ -83,6 +83,7 @@ function faultRow(fault: FaultRecord): RunDetail['faults'][number] {
 /** Sorted by start time. For equal times, outages of all operations come first. */
 function outageRows(scenario: Scenario, record: RunRecord): readonly OutageRow[] {
   return outagesOf(record, scenario)
+    .filter(({ operation }) => !scenario.keyClasses?.some(({ name }) => name === operation))
     .flatMap((own) =>
       notableOutages(own).map(({ from, to }): OutageRow => {
         const { client, operation = 'all' } = own;

@@ -26,7 +26,7 @@ export function misuseOfBatches(
   const checked = target === undefined ? new Set([name]) : reachedFrom(nodes, target);
   const mayStore = (group: NodeGroup) => {
     const kind = groups.get(group.name)?.model?.kind;
-    return stepsOf(group).length === 0 && kind !== 'balancer' && kind !== 'function';
+    return stepsOf(group).length === 0 && kind !== 'balancer' && kind !== 'proxy' && kind !== 'function';
   };
   for (const caller of nodes) {
     const reached = reachedInBulk(caller, nodes);

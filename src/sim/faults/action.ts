@@ -1,5 +1,5 @@
 /** What all kinds of faults have in common: an action, its times, and its state while it is in progress. */
-import type { Isolation, Leftovers } from '../../analysis/run-record.js';
+import type { Isolation, JobRecord, Leftovers } from '../../analysis/run-record.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 
@@ -34,6 +34,8 @@ export interface Active {
   period?(): { readonly from: Instant; readonly to: Instant | undefined } | undefined;
   /** Returns the partitions that the fault has caused besides its main effect. */
   isolations?(): readonly Isolation[];
+  /** For a fault that starts a job, returns how the job fared. */
+  job?(): JobRecord;
   end(): void;
   /** Whether its effect ended early because another fault restarted or crashed its nodes. */
   isOver?(): boolean;

@@ -187,6 +187,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     ...(active?.whyIdle && active.affected() === 0 && { whyIdle: active.whyIdle() }),
     ...(notReached && { notReached }),
     ...(left && { left }),
+    ...(active?.job && { job: active.job() }),
     ...(active?.isolations && { isolations: active.isolations() }),
   };
 }

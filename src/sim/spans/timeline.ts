@@ -218,10 +218,12 @@ function seriesIn({ groups, edges, clients }: Records): (readonly [key: string, 
 }
 
 const namesOf = (triggers: readonly Trigger[]): string =>
-  Array.from(
-    groupedBy(triggers, ({ kind }) => kind),
-    ([kind, { length }]) => `the ${kind === 'fault' ? 'fault' : 'load peak'}${length > 1 ? 's' : ''}`,
-  ).join(' and ');
+  Array.from(groupedBy(triggers, nameOf), ([name, { length }]) => `${name}${length > 1 ? 's' : ''}`).join(
+    ' and ',
+  );
+
+const nameOf = ({ kind, limited }: Trigger): string =>
+  limited ?? (kind === 'fault' ? 'the fault' : 'the load peak');
 
 /** Returns when traffic ends (`silentFrom`), and the last window in which symptoms can be observed (`horizon`). */
 function trafficOf(latencies: readonly Series[], end: Instant) {
@@ -293,15 +295,17 @@ function ending(
   );
   if (last === undefined) return [];
   const before = triggers.filter(({ from }) => from <= last.to);
-  const trigger = greatest(before, ({ to }) => to)!;
+  const trigger = greatest(before, ({ from, to, limited }) => (limited ? from : to))!;
   const which = isOneOfSeveral ? ` that began at ${formatInstant(trigger.from)}` : '';
-  const what = `${trigger.kind === 'fault' ? 'the fault' : 'the load peak'}${which}`;
+  const what = `${nameOf(trigger)}${which}`;
   const since = (at: Instant) =>
-    trigger.to >= end || at < trigger.to
-      ? `before ${what} has ended`
-      : at - trigger.to < MILLISECOND
-        ? `as ${what} ends`
-        : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
+    trigger.limited
+      ? `${formatDuration(at - trigger.from, 2)} after ${trigger.limited} began`
+      : trigger.to >= end || at < trigger.to
+        ? `before ${what} has ended`
+        : at - trigger.to < MILLISECOND
+          ? `as ${what} ends`
+          : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
   if (last.to < end) {
     // Abandoned attempts may time out long after the clients have recovered.
     const back = greatest(

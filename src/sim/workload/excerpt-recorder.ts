@@ -14,6 +14,7 @@ import { createDigest } from '../../kernel/digest.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
+import type { Classifier } from '../../language/keys/classes.js';
 import type { RequestSpec } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
 import { createRecorder, type Positions, type Recorder } from './recorder.js';
@@ -25,6 +26,8 @@ export interface Excerpt {
   readonly around: Instant | undefined;
   /** Whether the start and the latency of every operation are kept, which takes 16 bytes for each. */
   readonly hasTimings: boolean;
+  /** Selects the class of keys whose outages an operation also counts for. */
+  readonly classOf: Classifier;
 }
 
 /** An operation in progress. */
@@ -36,6 +39,8 @@ interface Open {
   readonly inAll: Tracked;
   readonly own: LiveOutages;
   readonly inOwn: Tracked;
+  readonly ofClass: LiveOutages | undefined;
+  readonly inClass: Tracked | undefined;
 }
 
 export class ExcerptRecorder implements Recorder {
@@ -49,6 +54,7 @@ export class ExcerptRecorder implements Recorder {
   private readonly open: Open[] = [];
   private readonly all: LiveOutages;
   private readonly byOperation = new Map<string, LiveOutages>();
+  private readonly byClass = new Map<string, LiveOutages>();
   private outages: readonly Outages[] = [];
 
   constructor(
@@ -66,12 +72,25 @@ export class ExcerptRecorder implements Recorder {
   invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
     this.position.next = this.positions.next;
     const kept = this.keeps(now) ? this.excerpt.invoke(session, request, now, intendedAt) : -1;
-    const own =
-      this.byOperation.get(request.f) ?? put(this.byOperation, request.f, new LiveOutages(this.period));
+    const own = this.partOf(this.byOperation, request.f);
+    const keyClass = this.period.classOf(request.key);
+    const ofClass = keyClass === undefined ? undefined : this.partOf(this.byClass, keyClass);
     const id = this.streaming.invoke(session, request, now, intendedAt);
     const timing = (this.timings?.push(now, Infinity) ?? 0) - 1;
-    this.open[id] = { kept, timing, inAll: this.all.begin(now), own, inOwn: own.begin(now) };
+    this.open[id] = {
+      kept,
+      timing,
+      inAll: this.all.begin(now),
+      own,
+      inOwn: own.begin(now),
+      ofClass,
+      inClass: ofClass?.begin(now),
+    };
     return id;
+  }
+
+  private partOf(parts: Map<string, LiveOutages>, name: string): LiveOutages {
+    return parts.get(name) ?? put(parts, name, new LiveOutages(this.period));
   }
 
   /** Keeps more operations than a report shows, so that the report can detect that its list is incomplete. */
@@ -95,13 +114,14 @@ export class ExcerptRecorder implements Recorder {
     error: string | undefined,
     code?: ErrorCode,
   ): void {
-    const { kept, timing, inAll, own, inOwn } = this.open[id]!;
+    const { kept, timing, inAll, own, inOwn, ofClass, inClass } = this.open[id]!;
     this.position.next = this.positions.next;
     if (kept >= 0) this.excerpt.complete(kept, reported, value, now, node, error, code);
     const isResponse = reported === 'ok' || reported === 'no' || reported === 'degraded';
     if (isResponse && this.timings !== undefined) this.timings[timing] = now - inAll.from;
     this.all.end(inAll, now, isResponse);
     own.end(inOwn, now, isResponse);
+    ofClass?.end(inClass!, now, isResponse);
     this.streaming.complete(id, reported, value, now, node, error, code);
   }
 
@@ -111,11 +131,13 @@ export class ExcerptRecorder implements Recorder {
 
   end(now: Instant): void {
     this.streaming.end(now);
-    this.outages = [[undefined, this.all] as const, ...this.byOperation].map(([operation, outages]) => ({
-      client: this.name,
-      operation,
-      ...outages.finish(now),
-    }));
+    this.outages = [[undefined, this.all] as const, ...this.byOperation, ...this.byClass].map(
+      ([operation, outages]) => ({
+        client: this.name,
+        operation,
+        ...outages.finish(now),
+      }),
+    );
   }
 
   record(): ClientRecord {

@@ -81,3 +81,20 @@ test('a node that is busy by chance when a fault slows it is still reported as s
     expect.stringContaining('cores of a'),
   ]);
 });
+
+test('a client that sends one operation is not called a load peak, unlike one that sends for a time', async () => {
+  const run = async (extra: object) => {
+    const group = { target: 'a', operations: { read: '100%' } };
+    const clients = {
+      users: { ...group, arrivals: 'constant(20/s)' },
+      extra: { ...group, from: '4s', ...extra },
+    };
+    const faults = [{ at: '5s', for: '1s', pause: 'a' }];
+    const rest = { clients, faults, duration: '20s', expect: ['max(users) < 500ms'] };
+    return (await diagnose(['1'], { a: service(['compute 20ms'], {}, { cores: 1 }) }, {}, rest)).lines;
+  };
+  const single = await run({ arrivals: 'closed(think=0s)', maxOperations: 1 });
+  expect(single.Load).toBe('The only operation of extra begins at 4 s.');
+  expect(single.Recovery).toContain('after the fault that began at 5 s ended');
+  expect((await run({ arrivals: 'constant(50/s)', until: '8s' })).Recovery).toContain('after the load peak');
+});

@@ -34,6 +34,8 @@ export const newMigration = (settings: MigrationSettings, ctx: Ctx): Migration =
 export function advance(state: State, migration: Migration, ctx: Ctx): void {
   const { leader, contents } = state;
   const { table, tool } = migration;
+  // A query that was cancelled has left without being served.
+  if (table.readers.size > 0 && ctx.occupancy('readers').inService === 0) table.readers.clear();
   if (leader === undefined) {
     followLock(state, migration, ctx);
     return;
@@ -72,7 +74,8 @@ function beginStatement({ settings, table, tool }: Migration, session: Session, 
   }
 }
 
-function alter(state: State, { settings }: Migration, session: Session, ctx: Ctx): void {
+function alter(state: State, { settings, tool }: Migration, session: Session, ctx: Ctx): void {
+  tool!.lockedAfter ??= tool!.elapsed();
   ctx.cancelTimer('migrationTimer');
   state.log.propose({ kind: 'migration', progress: { ...NOT_BEGUN, isLocked: true }, rows: 0 }, false);
   const ticket = ctx.serve('cores', settings.alter!.time, { kind: 'migrationWorked' })!;

@@ -31,6 +31,7 @@ export const newTable = ({ table }: MigrationSettings): Table => ({
   isClosed: false,
   locked: NO_ROWS,
   waiters: new Map(),
+  readers: new Set(),
   hasOpened: false,
 });
 

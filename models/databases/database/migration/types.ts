@@ -1,5 +1,11 @@
 /** The state and messages of a migration. */
-import { type Duration, defineFaultEffect, type Request, type Ticket } from '../../../../src/model/index.js';
+import {
+  type Duration,
+  defineFaultEffect,
+  type Instant,
+  type Request,
+  type Ticket,
+} from '../../../../src/model/index.js';
 import type { MigrationSettings } from './settings.js';
 
 /** The keys from `from` up to, but not including, `to`. */
@@ -24,8 +30,16 @@ export interface Table {
   locked: Rows;
   /** By the id of the request, oldest first. */
   readonly waiters: Map<number, Waiter>;
+  /** The ids of the queries outside transactions that hold the table, oldest first. */
+  readonly readers: Set<number>;
   /** Whether a lock was released since the waiters were last examined. */
   hasOpened: boolean;
+}
+
+/** A period in which one query or transaction held the table. */
+export interface Hold {
+  readonly from: Instant;
+  readonly to: Instant;
 }
 
 /** The program that runs a migration. It is outside the database, so it survives a failover. */
@@ -34,6 +48,10 @@ export interface Tool {
   elapsed(): Duration;
   /** The queries of the table that arrived during the migration. */
   queries: number;
+  /** The time after which the ALTER first got its lock. */
+  lockedAfter: Duration | undefined;
+  /** The long holds of the whole run, once it has ended. `undefined` if the migration has no ALTER. */
+  holds: readonly Hold[] | undefined;
   isDone: boolean;
   finish(): void;
   /** Reports that a replica is still working on the migration, or still locked by it. */

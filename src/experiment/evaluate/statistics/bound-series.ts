@@ -1,6 +1,6 @@
 /** For each client metric that has a bound, measures the metric in time windows so that a chart can show both. */
 import { countOf, finiteCountOf } from '../../../analysis/metrics/histogram.js';
-import { measureQuantile, measureStats } from '../../../analysis/metrics/measure.js';
+import { measureQuantile, measureStats, measureTimes } from '../../../analysis/metrics/measure.js';
 import {
   createOperationStats,
   type Metrics,
@@ -79,10 +79,13 @@ function measuredIn(all: readonly OperationStats[], size: number, bound: Bound, 
     const time = Math.min((i + 1) * step, duration) - Math.max(i * step, warmUp);
     const started = countOf(stats.latency);
     if (time <= 0 || (started === 0 && metric.kind !== 'throughput')) return [];
+    // Windows count outcomes by their end, so a window in which nothing ends can still have latencies.
     const measured =
       metric.kind === 'quantile'
         ? measureQuantile(stats, metric.quantile, bound)
-        : measureStats(stats, time * runs, bound);
+        : metric.kind === 'max' || metric.kind === 'mean'
+          ? measureTimes(stats.latency, bound, '')
+          : measureStats(stats, time * runs, bound);
     const none = metric.kind === 'throughput' ? 0 : null;
     return {
       time_s: (i * step) / NS_PER_S,

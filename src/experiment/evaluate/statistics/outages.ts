@@ -3,6 +3,7 @@
 import type { Row } from '../../../analysis/results/result.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { keyClassesOf } from '../../../sim/workload/key-classes.js';
 import type { LongestOutages } from '../../run/summary.js';
 import { partsOf } from './statistics.js';
 
@@ -10,15 +11,16 @@ const ALL = 'all';
 const NS_PER_MS = 1e6;
 
 /**
- * Builds two rows for each client group and operation, in ms. `longest outage` is the mean of each run's longest
+ * Builds two rows for each client group, operation and class of keys, in ms. `longest outage` is the mean of each run's longest
  * outage, with a confidence interval. `worst outage` is the maximum over all runs, and has no interval.
  */
 export function outageRows(
-  { clients }: Pick<Scenario, 'clients'>,
+  { clients, keyClasses, faults }: Pick<Scenario, 'clients' | 'keyClasses' | 'faults'>,
   runs: readonly { readonly outages: LongestOutages }[],
 ): readonly Row[] {
-  return clients.flatMap(({ name, operations }) =>
-    partsOf({ operations }).flatMap((operation): Row[] => {
+  return clients.flatMap(({ name, ...group }) => {
+    const classes = faults.length > 0 ? keyClassesOf(group, keyClasses) : [];
+    return [...partsOf(group), ...classes].flatMap((operation): Row[] => {
       const lengths = runs.flatMap(({ outages }) => {
         const own = outages.find((each) => each.client === name && each.operation === operation);
         return own?.longest === undefined ? [] : [own.longest / NS_PER_MS];
@@ -36,9 +38,10 @@ export function outageRows(
         ciLow: null,
         ciHigh: null,
         runs: runs.length,
+        ...(classes.some((each) => each === operation) && { isKeyClass: true }),
       });
       const ends = interval && { ciLow: Math.max(0, interval.low), ciHigh: interval.high };
       return [{ ...row('longest outage', mean(lengths)), ...ends }, row('worst outage', worst)];
-    }),
-  );
+    });
+  });
 }

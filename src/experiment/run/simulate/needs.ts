@@ -2,6 +2,7 @@
 
 import { explainersOf } from '../../../analysis/check/explainer.js';
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
+import { outageClassifier } from '../../../analysis/metrics/outages.js';
 import { keyOf, type Recording } from '../../../analysis/observed.js';
 import { cached } from '../../../kernel/cached.js';
 import { greatest } from '../../../kernel/collect.js';
@@ -65,12 +66,13 @@ export const needsHistory = ({ expect, observe, plugins, clients }: Scenario, gr
 
 /** What is kept of the operations of a group that needs no history. */
 export const excerptOf = (
-  { expect, observe, faults, warmUp, duration }: Scenario,
+  { expect, observe, faults, keyClasses, warmUp, duration }: Scenario,
   isShown: boolean,
 ): Excerpt => ({
   warmUp,
   duration,
   around: isShown ? (firstFaultAt(faults) ?? 0) : undefined,
+  classOf: outageClassifier({ keyClasses, faults }),
   hasTimings: [...expect, ...observe].some(({ kind }) => kind === 'recovers'),
 });
 

@@ -30,6 +30,7 @@ import {
 } from '../../evaluate/evaluator.js';
 import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
+import { jobWarnings } from '../../evaluate/jobs.js';
 import { lostWorkWarnings } from '../../evaluate/lost-work.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
@@ -208,11 +209,7 @@ function evaluationOf(
     ...busiest(scenario, merged, isGrowing),
     warnings: [
       ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),
-      ...lostWorkWarnings(scenario, runs),
-      ...fewPeriodsWarnings(scenario, evaluator),
-      ...memoryWarnings(scenario, runs),
-      ...drainWarnings(scenario),
-      ...placementWarnings(scenario, evaluator),
+      ...warningsOf(scenario, evaluator),
       ...idleFaultWarnings(found, scenario),
       ...warningsIn(families.notes()),
     ],
@@ -220,6 +217,15 @@ function evaluationOf(
     longerForShares: needsSample ? durationForShares(bounds, scenario, runs) : undefined,
   };
 }
+
+const warningsOf = (scenario: Scenario, evaluator: Evaluator): string[] => [
+  ...lostWorkWarnings(scenario, evaluator.runs),
+  ...fewPeriodsWarnings(scenario, evaluator),
+  ...jobWarnings(scenario, evaluator),
+  ...memoryWarnings(scenario, evaluator.runs),
+  ...drainWarnings(scenario),
+  ...placementWarnings(scenario, evaluator),
+];
 
 const hasMetric = (result: ExpectationResult): result is BoundResult => result.metric !== undefined;
 

@@ -15,6 +15,7 @@ import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import type { Axis } from './axis.js';
+import { areOpposed } from './conflict.js';
 import { type TestedValue, usedAt } from './outcome.js';
 import type { Goal, Guide, Range } from './search.js';
 
@@ -38,6 +39,7 @@ export function guideOf(
     saturation: (value) => saturation?.(at(value)),
     crossing: (passed, failed) => crossingOf(at(passed), at(failed)),
     used: (value) => usedAt(at(value)),
+    areOpposed: (low, high) => areOpposed(at(low).evaluation, at(high).evaluation),
     isCostly: () => isCostly(tried),
   };
 }

@@ -8,8 +8,9 @@ import { greatest } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { contradiction } from './bracket.js';
+import { conflictIn } from './conflict.js';
 import type { BoundResult, SizeEvaluation } from './evaluate.js';
-import { bestSoFar, type Found, type Goal } from './search.js';
+import { bestSoFar, type Found, type Goal, type Range } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
@@ -21,6 +22,7 @@ export type SizingOutcome = Pick<
   | 'goal'
   | 'answer'
   | 'nextCheaper'
+  | 'conflict'
   | 'steps'
   | 'notes'
   | 'unevaluated'
@@ -56,7 +58,7 @@ export function outcomeOf(
   finished: Found | undefined,
   tried: readonly TestedValue[],
   describe: Describe,
-  goals: { readonly goal: Goal | undefined; readonly goalByDefault: Goal },
+  goals: { readonly goal: Goal | undefined; readonly goalByDefault: Goal; readonly range?: Range },
 ): SizingOutcome {
   const found = finished ?? bestSoFar(verdictsOf(tried), goals.goal, goals.goalByDefault);
   const { goal } = found;
@@ -70,6 +72,7 @@ export function outcomeOf(
     smallest === undefined || (!smallest.isTooLarge && overBudget(smallest.evaluation).length === 0);
   const answer = isAffordable ? smallest : undefined;
   const unevaluated = unevaluatedIn(answer);
+  const conflict = found.answer === null && goals.range && conflictIn(tried, goals.range, describe);
   return {
     ...(metric && { metric: metric.name }),
     unit: metric?.unit ?? 'ratio',
@@ -79,6 +82,7 @@ export function outcomeOf(
     goal,
     answer: stepOf(answer),
     nextCheaper: isAffordable ? stepOf(at(found.nextCheaper)) : null,
+    ...(conflict && { conflict }),
     steps: tried.map((each) => step(each, deciding, describe)),
     notes: [
       // Use the warnings of the answer if there is one, because warnings about other candidates do not apply to it.

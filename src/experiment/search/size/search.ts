@@ -7,7 +7,7 @@
  * one if runs are small, to detect results that are not monotonic. If a cheaper value passes, the search continues there.
  *
  * If both ends fail and a value between them does clearly better, as with the size of a pool, the search climbs to the
- * best value.
+ * best value. If no value passes and two neighbours fail for different reasons, the search bisects between them.
  *
  * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
  *
@@ -53,6 +53,8 @@ export interface Guide {
   crossing?(passed: number, failed: number): number | undefined;
   /** The share of its bound that the tightest metric uses. Lower is better. */
   used?(tried: number): number;
+  /** Whether two values miss the bounds for different reasons, so that a value between them may meet all bounds. */
+  areOpposed?(low: number, high: number): boolean;
   /** Whether runs are too large to be spent on values that the answer does not need. */
   isCostly?(): boolean;
 }
@@ -74,6 +76,22 @@ export function* searchSize(
 ): Generator<number, Found, SizeVerdict> {
   const known = new Map<number, SizeVerdict>();
   const request = probeOf(known, guide);
+  const found = yield* firstAnswer(range, goal, byDefault, request, known);
+  if (found.answer !== null) return found;
+  yield* betweenOpposites(range, request, known);
+  return yield* bisect(range, request, bestSoFar(verdictsIn(known), found.goal, byDefault));
+}
+
+const verdictsIn = (known: ReadonlyMap<number, SizeVerdict>): Verdicts =>
+  Array.from(known, ([number, verdict]) => ({ number, verdict }));
+
+function* firstAnswer(
+  range: Range,
+  goal: Goal | undefined,
+  byDefault: Goal,
+  request: Probe,
+  known: ReadonlyMap<number, SizeVerdict>,
+): Generator<number, Found, SizeVerdict> {
   if (range.near === undefined && range.open && goal !== 'largest') {
     const predicted = yield* fromOverload(range, request);
     if (predicted !== undefined) return predicted;
@@ -86,8 +104,7 @@ export function* searchSize(
   const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
   yield* probeAround(range, request, found);
   yield* climb(range, request, known);
-  const tried = Array.from(known, ([number, verdict]) => ({ number, verdict }));
-  const best = bestSoFar(tried, wanted, byDefault);
+  const best = bestSoFar(verdictsIn(known), wanted, byDefault);
   return best.answer === found.answer ? found : yield* bisect(range, request, best);
 }
 
@@ -101,12 +118,7 @@ export function* resumeSearch(
 ): Generator<number, Found, SizeVerdict> {
   const known = new Map(tried.map(({ number, verdict }) => [number, verdict]));
   const request = probeOf(known, guide);
-  const best = () =>
-    bestSoFar(
-      Array.from(known, ([number, verdict]) => ({ number, verdict })),
-      goal,
-      goal,
-    );
+  const best = () => bestSoFar(verdictsIn(known), goal, goal);
   const near = { value: changed, stride: ACROSS };
   if (best().answer === null) return yield* fromEstimate(range, near, request, goal);
   if (tried.every(({ verdict }) => verdict !== 'fail'))
@@ -372,6 +384,28 @@ function* climb(
     const next = best * best > below * above ? (lower ?? upper) : (upper ?? lower);
     if (next === undefined) return;
     yield* request(next);
+  }
+}
+
+/** Bisection never reaches a relative precision next to 0. */
+const OPPOSITES_TRIES_MAX = 20;
+
+/** Bisects between failures that have different reasons, until a value passes or the failing ranges meet. */
+function* betweenOpposites(
+  range: Range,
+  request: Probe,
+  known: ReadonlyMap<number, SizeVerdict>,
+): Generator<number, void, SizeVerdict> {
+  for (let tries = 0; tries < OPPOSITES_TRIES_MAX; tries++) {
+    const all = cheapestFirst('smallest', verdictsIn(known));
+    const fails = all.map(({ verdict }) => verdict === 'fail');
+    const values = all.slice(fails.indexOf(true), fails.lastIndexOf(true) + 1).map(({ number }) => number);
+    const [next] = values
+      .slice(1)
+      .flatMap((high, i) =>
+        request.areOpposed?.(values[i]!, high) ? (valueBetween(range, values[i]!, high) ?? []) : [],
+      );
+    if (next === undefined || (yield* request(next)) === 'pass') return;
   }
 }
 

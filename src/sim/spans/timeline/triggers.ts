@@ -14,6 +14,8 @@ export interface Trigger {
   readonly from: Instant;
   /** The end of the trigger. If the trigger is still active when the run ends, this is the end of the run or later. */
   readonly to: Instant;
+  /** Set for clients that stop after a number of operations, which is no peak and has no planned end: what to call it. */
+  readonly limited?: string;
 }
 
 /** Returns the triggers of a run in chronological order. */
@@ -36,12 +38,20 @@ export function triggersOf(
   const joining = clients
     .filter(({ from }) => clients.some((other) => other.from < from))
     .map(
-      ({ name, arrivals, from, until }): Trigger => ({
+      ({ name, arrivals, from, until, maxOperations }): Trigger => ({
         kind: 'load',
         at: name,
-        text: `The load from ${name}${'rate' in arrivals ? ` (${formatRate(arrivals.rate)})` : ''} begins at ${formatInstant(from)}${until < end ? ` and ends at ${formatInstant(until)}` : ''}.`,
+        text:
+          maxOperations === 1
+            ? `The only operation of ${name} begins at ${formatInstant(from)}.`
+            : `The load from ${name}${'rate' in arrivals ? ` (${formatRate(arrivals.rate)})` : ''} begins at ${formatInstant(from)}${until < end ? ` and ends at ${formatInstant(until)}` : ''}.`,
         from,
         to: until,
+        ...(maxOperations > 0 &&
+          maxOperations < Infinity &&
+          until >= end && {
+            limited: `the ${maxOperations === 1 ? 'operation' : 'operations'} of ${name}`,
+          }),
       }),
     );
   const daily = clients.flatMap(({ name, arrivals }) =>

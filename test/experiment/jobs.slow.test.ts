@@ -1,0 +1,106 @@
+/** A pass must not hide that a job was too short, started at a lucky time, or never began. */
+import { describe, expect, test } from 'vitest';
+import { warningsIn } from '../../src/analysis/results/notes.js';
+import { boundSeriesOf } from '../../src/experiment/evaluate/statistics/bound-series.js';
+import { createExperiment } from '../../src/experiment/experiment.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { evaluated, parsed } from '../support/evaluated.js';
+import { models, type Settings } from '../support/small-scenario.js';
+
+function resultOf(text: string, settings: Settings = {}) {
+  const read = parsed(text, settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const seeds = ['1', '2', '3'];
+  const experiment = createExperiment(read.scenario, models, { seeds, version: 'test', file: 'test.yaml' });
+  for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
+  const { verdict, reasons, notes } = experiment.result();
+  return { verdict, reasons, warnings: warningsIn(notes).join('\n') };
+}
+
+describe('a backfill whose batches take 100 ms on the primary and 200 ms on the replica', () => {
+  const BACKFILL = `
+duration: 20s
+warmUp: 1s
+nodes:
+  db:
+    model: database
+    count: 2
+    params:
+      cores: 2
+      migration: { backfill: { rows: 40k, batch: 1000, perRow: 100us, applyPerRow: 200us, pause: 84ms } }
+clients:
+  app: { target: db, arrivals: poisson(20/s), keys: uniform(40k) }
+faults: [ { at: 2s, migrate: db } ]
+expect: [ max(db.replication-lag) < 1s ]`;
+  const PATH = 'nodes.db.params.migration.backfill';
+
+  test('passes with a warning if the lag grows with every batch, and fails with twice the rows', () => {
+    const { verdict, warnings } = resultOf(BACKFILL);
+    expect(verdict).toBe('pass');
+    // Each batch adds 200 ms - 185 ms, and the replica applies five a second.
+    expect(warnings).toMatch(/lag\) < 1s passes only because the job ends.* by [78]\d\.\d ms each second/);
+    expect(resultOf(BACKFILL, { [`${PATH}.rows`]: '80k' }).verdict).toBe('fail');
+  });
+
+  test('has no warning if the replica keeps up', () => {
+    expect(resultOf(BACKFILL, { [`${PATH}.pause`]: '110ms' })).toMatchObject({
+      verdict: 'pass',
+      warnings: '',
+    });
+  });
+});
+
+describe('an ALTER and a report that holds the table from 4 s to 10 s', () => {
+  const ALTER = `
+duration: 20s
+warmUp: 1s
+operations: { report: read }
+nodes:
+  db:
+    model: database
+    params: { cores: 2, service: { report: 6s, other: 3ms }, migration: { alter: { time: 5ms } } }
+clients:
+  users: { target: db, arrivals: poisson(20/s), timeout: 10s }
+  analyst:
+    { target: db, from: 4s, arrivals: closed(think=0s), maxOperations: 1, operations: { report: 100% }, timeout: 1min }
+faults: [ { at: 3.9s, migrate: db } ]
+expect: [ max(users) < 500ms ]`;
+  const PATIENT = { 'faults.0.at': '5s', 'nodes.db.params.migration.alter.lockTimeout': '100ms' };
+
+  test('a start just before the report is called lucky, and the suggested start fails', () => {
+    const { verdict, warnings } = resultOf(ALTER);
+    expect(verdict).toBe('pass');
+    expect(warnings).toContain('met no long query of its table, although one was active 30.0 % of the time');
+    const [, at] = /--set faults\.0\.at=(\w+)\.\./.exec(warnings)!;
+    expect(resultOf(ALTER, { 'faults.0.at': at! })).toMatchObject({ verdict: 'fail', warnings: '' });
+  });
+
+  test.each([
+    ['meets the report', PATIENT],
+    ['has only short queries to wait for', { 'nodes.db.params.service.report': '10ms' }],
+    ['does not share its table with the report', { 'nodes.db.params.migration.table': '[read, write]' }],
+  ])('it passes without a warning if it %s', (_, settings) => {
+    expect(resultOf(ALTER, settings)).toMatchObject({ verdict: 'pass', warnings: '' });
+  });
+
+  test('the result is inconclusive if it never gets its lock', () => {
+    expect(resultOf(ALTER, { ...PATIENT, 'nodes.db.params.service.report': '30s' })).toMatchObject({
+      verdict: 'inconclusive',
+      reasons: [{ kind: 'blocked job', waitsFor: 'its table lock' }],
+    });
+  });
+
+  test('the maximum latency has a value in the windows of a stall, unless their requests fail', () => {
+    const during = (settings: Settings) => {
+      const { scenario, metrics } = evaluated(ALTER, {
+        'faults.0.at': '5s',
+        'nodes.db.params.service.report': '4s',
+        ...settings,
+      });
+      const { windows } = boundSeriesOf(scenario, metrics)[0]!;
+      return windows.filter(({ time_s }) => time_s >= 5.5 && time_s < 6.5).map(({ value }) => value);
+    };
+    expect(during({}).map((value) => Math.round(value! / 500))).toEqual([5, 4]);
+    expect(new Set(during({ 'clients.users.timeout': '1s' }))).toEqual(new Set([null]));
+  });
+});
