@@ -5,7 +5,7 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors, isOfErrors } from './error-rate.js';
-import { notDrawn, runFrame, sentences } from './frame.js';
+import { frame, notDrawn, runFrame, sentences } from './frame.js';
 import { number, seconds, short, shortNames } from './text.js';
 import { INK, SERIES } from './theme.js';
 import { type BoundedSeries, boundsOn, intervalText, populationOf, verdictTitle } from './verdicts.js';
@@ -24,8 +24,8 @@ export const throughput: Chart = {
     'Throughput counts successful requests per second. The error rate is the share of requests that were rejected, failed or timed out. A dashed line is a bound, which applies to the whole run and not to each window.',
   needs: 'operations that ended',
   applies: (data) => data.throughputOverTime.some(({ rate_per_s }) => rate_per_s > 0),
-  proves: (data) => leadOf(data)?.text,
-  spec,
+  proves: (data) => data.collapse?.text ?? leadOf(data)?.text,
+  spec: (data) => (data.collapse ? collapseSpec(data, data.collapse) : spec(data)),
 };
 
 const isOfThroughput = ({ statistic, measuredAt }: BoundSeries): boolean =>
@@ -93,6 +93,34 @@ function spec(data: ReportData): Spec {
       span,
     },
     windowPanels(data, span, panels),
+  );
+}
+
+/** Draws the trial that failed in place of the scenario's own run. */
+function collapseSpec({ result }: ReportData, collapse: NonNullable<ReportData['collapse']>): Spec {
+  const { trigger, from_s, step_s: step, windows, text } = collapse;
+  const line = (name: string, color: string, key: 'ended' | 'succeeded'): Line => ({
+    name,
+    color,
+    step,
+    points: windows.map((each) => ({ time_s: each.time_s, value: each[key] })),
+  });
+  const lines = [line('succeeded', SERIES[0]!, 'succeeded'), line('all requests', INK.line, 'ended')];
+  const marks = [{ from_s, label: 'trigger' }];
+  return frame(
+    result,
+    {
+      title: `The system stays down after ${trigger}`,
+      subtitle: [
+        `This is the trial in which ${text} fails. The other charts show the run without a trigger.`,
+      ],
+      notes: [`Each point covers ${seconds(step)}.`],
+    },
+    windowPanels(
+      { result, detail: { faults: [] }, marks },
+      [0, windows.at(-1)!.time_s + step],
+      [{ title: 'requests per s', unit: '1/s', lines, height: 240 }],
+    ),
   );
 }
 

@@ -67,11 +67,16 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
 
 /** Warns about problems that no expectation covers, and about metrics that do not describe a steady state. */
 function warningsOf({ result }: ReportData, answered: Reason | undefined): Overview['warnings'] {
-  const { reasons, steadiness } = result;
+  const { reasons, steadiness, expectations } = result;
   // If a run fails because a resource is exhausted, a longer run would only refine the numbers.
   const isOverloaded =
     result.verdict === 'fail' && result.system?.timeline.some(({ kind }) => kind === 'full');
-  const isTooShort = steadiness.kind === 'too short' && !isOverloaded;
+  // Latency is beside the point if the file asks only for checks without a metric.
+  const isUnasked =
+    'slowest' in steadiness &&
+    expectations.length > 0 &&
+    expectations.every(({ metric }) => metric === undefined);
+  const isTooShort = steadiness.kind === 'too short' && !isOverloaded && !isUnasked;
   const warnsOfSteadiness =
     steadiness.kind === 'growing' || (isTooShort && answered?.kind !== 'unclear backlog');
   const repeatsSteadiness = (reason: Reason) =>

@@ -204,12 +204,19 @@ test('finds the passing values between two that fail different bounds', async ()
   expect([found.answer?.number, found.nextCheaper?.number, found.conflict]).toEqual([40, 39, undefined]);
 });
 
-test.each([
-  ['meet', 39, { upTo: 39, from: 40 }],
-  ['overlap', 20, { upTo: 36, from: 36 }],
-])('names the bounds that conflict if their failing ranges %s', async (_, most, ends) => {
-  const found = await size({ took: slowBelow(40), failing: failingAbove(most) }, {}, [below10, rarely]);
-  expect([found.answer, found.conflict]).toEqual([null, { low: below10.text, high: rarely.text, ...ends }]);
+test('names the conflict if the failing ranges meet', async () => {
+  const { answer, conflict } = await size({ took: slowBelow(40), failing: failingAbove(39) });
+  const high = `${below10.text} (too few operations succeed)`;
+  expect([answer, conflict]).toEqual([null, { low: below10.text, upTo: 39, high, from: 40 }]);
+});
+
+test('names the conflict if the failing ranges overlap', async () => {
+  const above40 = bound('mean(app) > 40ms', { kind: 'mean' }, '>', 40 * MS);
+  const { answer, conflict } = await size({ took: (value) => 66 - value }, {}, [below10, above40]);
+  expect([answer, conflict]).toMatchObject([null, { low: below10.text, high: above40.text }]);
+  // The values from 26 to 56 fail both bounds.
+  const ends = [26, conflict!.from, conflict!.upTo, 56];
+  expect(ends).toEqual(ends.toSorted((a, b) => a - b));
 });
 
 test('finds the passing values between two that fail one bound for opposite reasons', async () => {
@@ -217,7 +224,7 @@ test('finds the passing values between two that fail one bound for opposite reas
 });
 
 test('does not search between values that fail the same bound', async () => {
-  const found = await size({ took: () => 50, failing: failingAbove(20) }, {}, [below10, rarely]);
+  const found = await size({ took: () => 50 }, {}, [below10, rarely]);
   expect([found.steps.length, found.conflict]).toEqual([3, undefined]);
 });
 

@@ -8,6 +8,7 @@ import { adviceFields } from './advice.js';
 import type { BoundSeries } from './bound-series.js';
 import { cause } from './cause.js';
 import type { Chain } from './chain.js';
+import type { CollapseCourse } from './collapse-course.js';
 import type { DataTable } from './data-table.js';
 import {
   count,
@@ -177,6 +178,8 @@ export interface ReportData {
   readonly bounds?: readonly BoundSeries[];
   /** The expectations that bound a metric in every time window. */
   readonly windows?: readonly WindowSeries[];
+  /** The trial that made an expectation fail, with the text of that expectation. */
+  readonly collapse?: CollapseCourse & { readonly text: string };
   readonly sizeCourse?: SizeCourse;
   /** Tables contributed by model families. */
   readonly tables: readonly DataTable[];

@@ -3,9 +3,10 @@
 import { aftermathText, evaluateAftermath } from '../../analysis/check/collapse.js';
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
-import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { type Metrics, requestsOf, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
 import { triggerText } from '../../analysis/results/stability.js';
-import { greatest, put } from '../../kernel/collect.js';
+import { greatest, put, sumOf } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { loadOf } from '../run/load.js';
@@ -13,6 +14,7 @@ import { clockListener, withClockListener } from '../run/simulate/clock-listener
 import { type SimulateOptions, simulate } from '../run/simulate.js';
 import { metricsOfRun } from '../run/summary.js';
 import { type Examination, type Examined, examine, hasSurvived, rateIn } from './examine.js';
+import { periodOf } from './trial.js';
 import { allTrialsOf, type Design } from './triggers.js';
 
 interface Tested {
@@ -62,10 +64,10 @@ function* examineAll(design: Design): Examination<Evaluation> {
   for (const trial of allTrialsOf(design)) {
     const found = yield* examine(design, trial);
     if (found.outcome === 'collapses')
-      return evaluateAftermath(
-        found,
-        `the system stays down after ${nameOf(found)}; ${aftermathText(found)}`,
-      );
+      return {
+        ...evaluateAftermath(found, `the system stays down after ${nameOf(found)}; ${aftermathText(found)}`),
+        ...courseOf(design, found, nameOf(found)),
+      };
     all.push(found);
   }
   const open = all.find((each) => !hasSurvived(each));
@@ -77,4 +79,28 @@ function* examineAll(design: Design): Examination<Evaluation> {
     slowest,
     `it survives ${count}; after the worst, ${nameOf(slowest)}, ${aftermathText(slowest)}`,
   );
+}
+
+/** Clients see a collapse if they end with less than this share of their first throughput. */
+const THROUGHPUT_KEPT = 0.8;
+
+/** The throughput of a trial, unless it hides the collapse, as it does if only a backlog behind a queue grows. */
+function courseOf(
+  design: Design,
+  { trial, scenario, metrics }: Examined,
+  trigger: string,
+): Pick<Evaluation, 'collapse'> {
+  const { began } = periodOf(design.scenario, trial);
+  const step_s = metrics.step / SECOND;
+  const byClient = scenario.clients.map(({ name }) =>
+    wholeWindows(metrics, windowsOf(metrics, name, undefined)),
+  );
+  const first = Math.ceil(metrics.warmUp / metrics.step);
+  const windows = (byClient[0] ?? []).map((_, i) => ({
+    time_s: (first + i) * step_s,
+    ended: sumOf(byClient, (each) => requestsOf(each[i]!)) / step_s,
+    succeeded: sumOf(byClient, (each) => succeededOf(each[i]!)) / step_s,
+  }));
+  const isSeen = windows.length > 0 && windows.at(-1)!.succeeded < THROUGHPUT_KEPT * windows[0]!.succeeded;
+  return isSeen ? { collapse: { trigger, from_s: began / SECOND, step_s, windows } } : {};
 }

@@ -134,6 +134,7 @@ export function createAggregate(
       return {
         result: of,
         detail,
+        ...collapseIn(scenario, runs),
         ...chartsOf(scenario, statistics.estimates(), merged, theory),
         ...(windows.length > 0 && { windows }),
         ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
@@ -383,6 +384,13 @@ function resourceResults(scenario: Scenario, metrics: Metrics): readonly Resourc
         ...(isMostlyBase(scenario, resource) && { isMostlyBase: true as const }),
       };
     });
+}
+
+function collapseIn({ expect }: Scenario, runs: readonly KeptRun[]): Pick<ReportData, 'collapse'> {
+  const [collapse] = runs.flatMap(({ evaluations }) =>
+    evaluations.flatMap((each, i) => (each.collapse ? { ...each.collapse, text: expect[i]!.text } : [])),
+  );
+  return collapse ? { collapse } : {};
 }
 
 /** For each per-window bound, the metric over time in a typical run. */

@@ -98,3 +98,14 @@ test('a client that sends one operation is not called a load peak, unlike one th
   expect(single.Recovery).toContain('after the fault that began at 5 s ended');
   expect((await run({ arrivals: 'constant(50/s)', until: '8s' })).Recovery).toContain('after the load peak');
 });
+
+test('the diagram calls a pooler a proxy, and a load balancer a balancer', async () => {
+  const nodes = {
+    a: { model: 'traffic/load-balancer', params: { upstream: 'pooler' } },
+    pooler: { model: 'databases/pooler', params: { upstream: 'db' } },
+    db: { model: 'database' },
+  };
+  const { report } = await diagnose(['1'], nodes, { arrivals: 'constant(5/s)' }, { duration: '3s' });
+  const kinds = Object.fromEntries(report.diagram!.groups.map(({ name, kind }) => [name, kind]));
+  expect(kinds).toMatchObject({ a: 'balancer', pooler: 'proxy' });
+});
