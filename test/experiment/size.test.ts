@@ -196,6 +196,38 @@ test('a bound that is only undecided at the next cheaper value yields to the bou
   expect(decidingWith()).toBe(rarely.text);
 });
 
+const slowBelow = (least: number) => (value: number) => (value < least ? 50 : 5);
+const failingAbove = (most: number) => (value: number) => (value > most ? 0.5 : 0);
+
+test('finds the passing values between two that fail different bounds', async () => {
+  const found = await size({ took: slowBelow(40), failing: failingAbove(41) }, {}, [below10, rarely]);
+  expect([found.answer?.number, found.nextCheaper?.number, found.conflict]).toEqual([40, 39, undefined]);
+});
+
+test('names the conflict if the failing ranges meet', async () => {
+  const { answer, conflict } = await size({ took: slowBelow(40), failing: failingAbove(39) });
+  const high = `${below10.text} (too few operations succeed)`;
+  expect([answer, conflict]).toEqual([null, { low: below10.text, upTo: 39, high, from: 40 }]);
+});
+
+test('names the conflict if the failing ranges overlap', async () => {
+  const above40 = bound('mean(app) > 40ms', { kind: 'mean' }, '>', 40 * MS);
+  const { answer, conflict } = await size({ took: (value) => 66 - value }, {}, [below10, above40]);
+  expect([answer, conflict]).toMatchObject([null, { low: below10.text, high: above40.text }]);
+  // The values from 26 to 56 fail both bounds.
+  const ends = [26, conflict!.from, conflict!.upTo, 56];
+  expect(ends).toEqual(ends.toSorted((a, b) => a - b));
+});
+
+test('finds the passing values between two that fail one bound for opposite reasons', async () => {
+  expect((await size({ took: slowBelow(40), failing: failingAbove(41) })).answer?.number).toBe(40);
+});
+
+test('does not search between values that fail the same bound', async () => {
+  const found = await size({ took: () => 50 }, {}, [below10, rarely]);
+  expect([found.steps.length, found.conflict]).toEqual([3, undefined]);
+});
+
 test('a value fails if its whole interval misses a bound, however many other bounds there are', async () => {
   const range = { from: 1, to: 1, whole: true, precision: 0, open: false };
   const loose = [80, 90].map((limit) =>

@@ -35,6 +35,7 @@ import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
+import { jobWarnings } from '../evaluate/jobs.js';
 import { lostWorkWarnings } from '../evaluate/lost-work.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
 import { memoryWarnings, podFieldsOf, podRows } from '../evaluate/pods.js';
@@ -133,6 +134,7 @@ export function createAggregate(
       return {
         result: of,
         detail,
+        ...collapseIn(scenario, runs),
         ...chartsOf(scenario, statistics.estimates(), merged, theory),
         ...(windows.length > 0 && { windows }),
         ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
@@ -275,6 +277,7 @@ const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInp
   ...(isAborted || scheduleReasons(scenario, evaluator).length > 0
     ? []
     : fewPeriodsWarnings(scenario, evaluator)),
+  ...(isAborted ? [] : jobWarnings(scenario, evaluator)),
   ...memoryWarnings(scenario, evaluator.runs),
   ...drainWarnings(scenario),
   ...placementWarnings(scenario, evaluator),
@@ -381,6 +384,13 @@ function resourceResults(scenario: Scenario, metrics: Metrics): readonly Resourc
         ...(isMostlyBase(scenario, resource) && { isMostlyBase: true as const }),
       };
     });
+}
+
+function collapseIn({ expect }: Scenario, runs: readonly KeptRun[]): Pick<ReportData, 'collapse'> {
+  const [collapse] = runs.flatMap(({ evaluations }) =>
+    evaluations.flatMap((each, i) => (each.collapse ? { ...each.collapse, text: expect[i]!.text } : [])),
+  );
+  return collapse ? { collapse } : {};
 }
 
 /** For each per-window bound, the metric over time in a typical run. */
