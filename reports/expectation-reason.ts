@@ -22,7 +22,7 @@ export const expectationReasonText = (result: ExpectationResult): string =>
   [causeText(result), adviceText(result)].filter(Boolean).join('. ');
 
 /** Why the expectation does not pass, without advice. */
-export function causeText({ reason, observed, verdict, metric }: ExpectationResult): string {
+export function causeText({ reason, observed, opensWith, verdict, metric }: ExpectationResult): string {
   const format = (value: number, digits?: number) => formatterOf(metric!)(value, digits);
   const rangeText = ({ low, high }: { low: number; high: number | null }, digits?: number) =>
     high === null ? `${format(low, digits)} or more` : `${format(low, digits)} to ${format(high, digits)}`;
@@ -49,6 +49,7 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
       return `observed ${observed}, but the runs do not cover whole periods of ${reason.job}, so the cost may be ${rangeText(reason)}`;
     case 'backlog': {
       const growth = `the backlog of ${reason.backlog.group} ${growthText(reason.backlog)}`;
+      if (opensWith === 'runs') return `no run has violated it so far, but ${growth}`;
       return `observed ${reason.observed} so far, but ${growth}`;
     }
   }
@@ -87,6 +88,8 @@ function adviceText({ reason, metric }: ExpectationResult): string | undefined {
     return `Use --set warmUp=${reason.warmUpNeeded_s}s --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind === 'near limit')
     return `Raise the limit, ${reason.fits === undefined ? '' : 'limit the concurrency, '}or use --runs ${reason.runsNeeded}`;
+  if (reason?.kind === 'backlog' && reason.durationNeeded_s !== undefined)
+    return `To see whether it is released, use --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind === 'rare pause') return `Use --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;

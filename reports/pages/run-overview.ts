@@ -82,7 +82,7 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): Overv
   const repeatsSteadiness = (reason: Reason) =>
     reason.kind === 'growing backlog'
       ? reason.explanation === undefined
-      : reason.kind === 'unclear backlog' && isTooShort;
+      : reason.kind === 'unclear backlog' && (isTooShort || steadiness.kind === 'growing');
   const others = reasons.filter(
     (reason) => reason !== answered && reason.kind !== 'expectation' && !repeatsSteadiness(reason),
   );

@@ -95,10 +95,7 @@ export function count(
   if (completedAt !== undefined) recordValue(entry.failures, to - from);
   recordBeyond(stats.latency);
   recordBeyond(began.latency);
-  // A timeout error that a server returns does not count as a client timeout.
-  const isClientTimeout =
-    completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
-  if (outcome !== 'info' || !isClientTimeout) {
+  if (!isClientTimeout(operation)) {
     if (typeof operation.error === 'string') stats.error ??= operation.error;
     return;
   }
@@ -107,6 +104,10 @@ export function count(
     each.shortestTimeout = Math.min(each.shortestTimeout, to - from);
   }
 }
+
+/** A timeout error that a server returns does not count as a client timeout. */
+export const isClientTimeout = ({ outcome, completedAt, code, node }: Observed): boolean =>
+  outcome === 'info' && (completedAt === undefined || (code === 'timeout' && node === undefined));
 
 function countAbort(stats: OperationStats, { code, restarted }: Observed): void {
   stats.aborted++;

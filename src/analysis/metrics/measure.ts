@@ -46,7 +46,7 @@ export type Measure =
       /** For a mean or maximum, which covers only successful operations: the share of operations that succeeded. */
       readonly succeeded: number | undefined;
     }
-  /** The quantile falls on a failed or timed-out operation, so it violates any bound. */
+  /** The quantile or maximum falls on a failed or timed-out operation, so it violates any bound. */
   | {
       readonly kind: 'no response';
       readonly checked: number;
@@ -211,6 +211,31 @@ function noResponse({ timedOut, shortestTimeout, latency }: Latencies, quantile:
     succeeded: succeeded / total,
     successful: finiteQuantileOf(latency, quantile),
   };
+}
+
+/**
+ * The maximum of operations of which some timed out, or `undefined` if none did. The latency of such an operation is
+ * unknown, so it counts as slower than any bound.
+ */
+export function timedOutMaximum({ timedOut, shortestTimeout, latency }: Latencies): Measure | undefined {
+  if (timedOut === 0) return undefined;
+  const [checked, successful] = [countOf(latency), maxOf(latency)];
+  return {
+    kind: 'no response',
+    checked,
+    atLeast: Math.max(shortestTimeout, successful ?? 0),
+    why: 'timeout',
+    succeeded: finiteCountOf(latency) / checked,
+    successful,
+  };
+}
+
+/** Like {@link measure}, for the subject of a bound, whose maximum must also cover the operations that timed out. */
+export function measureBounded(metrics: Metrics, what: MetricSubject): Measure {
+  const measured = measure(metrics, what);
+  if (what.metric.kind !== 'max' || what.station !== undefined || measured.kind !== 'measured')
+    return measured;
+  return timedOutMaximum(statsOf(metrics, what.of, what.operation, what.during)) ?? measured;
 }
 
 /** Appends the success rate if it is below 100 %: `12 ms (99.2 % succeeded)`. */

@@ -105,6 +105,12 @@ export class Slices {
     if (bucket > this.highest) this.highest = bucket;
   }
 
+  /** Leaves a slice without a finite maximum, because the latency of an operation that timed out is unknown. */
+  dropMaximum(at: Instant): void {
+    const slice = this.sliceOf(at);
+    if (slice >= 0) this.max[slice] = Infinity;
+  }
+
   /** Adds the time integral of a level that was constant from `from` to `to`, such as a queue length. */
   addLevel(from: Instant, to: Instant, level: number): void {
     let at = Math.max(from, this.options.from);

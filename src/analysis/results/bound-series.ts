@@ -27,7 +27,7 @@ export interface BoundSeries {
     readonly time_s: number;
     /** The metric in the unit of the result, or `null` if too few operations succeeded to measure it. */
     readonly value: number | null;
-    /** Whether a percentile falls on a failed operation. */
+    /** Whether a percentile falls on a failed operation, or a maximum on one that timed out. */
     readonly isUnanswered: boolean;
   }[];
   /** The share of the operations that failed or timed out, by the window in which they started. These windows are never merged. */

@@ -27,6 +27,7 @@ import {
   observeRun,
   usedStations,
 } from './steadiness/observed.js';
+import { isHeldBack, UNCLEAR_FACTOR } from './steadiness/result.js';
 import { queuesOn, type StageBound, stageBoundsOf } from './steadiness/stages.js';
 import { isFilled, isSpared, memoryOf, type StatedQueue, type StationSums } from './steadiness/station.js';
 import type {
@@ -44,9 +45,6 @@ const MARGIN = 1.25;
 const FARTHEST = 100;
 /** The longest duration to recommend is 100 days, because virtual time ends after 104 days. */
 const LONGEST: Duration = 100 * 86_400 * SECOND;
-
-/** If a backlog's trend is unclear, runs are lengthened by this factor, which halves the standard error of the trend. */
-const UNCLEAR_FACTOR = 4;
 
 /** `loads` holds the load of each node group's stations as stated in the scenario, if it is known. */
 export function trackSteadiness(
@@ -109,7 +107,8 @@ function steadinessOf(
   const { scenario, change, finals, runs } = observed;
   const { duration, warmUp } = scenario;
   const [why, span] = [change?.why, duration - warmUp];
-  const fastest = greatest(growing, ({ perSecond }) => perSecond);
+  const overloaded = growing.filter((each) => !isHeldBack(each));
+  const fastest = greatest(overloaded.length > 0 ? overloaded : growing, ({ perSecond }) => perSecond);
   if (fastest !== undefined) {
     const others = fastest.keyClass && { others: growing.filter((each) => each !== fastest) };
     return { kind: 'growing', why, isAtPeak: isAtPeak(scenario), ...fastest, ...others };

@@ -12,7 +12,7 @@ import {
   formatQuantile,
   formatRatio,
 } from '../../analysis/format.js';
-import { busiestOf, type Measure, measure, withSuccessRate } from '../../analysis/metrics/measure.js';
+import { busiestOf, type Measure, measureBounded, withSuccessRate } from '../../analysis/metrics/measure.js';
 import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
 import { isUneven } from '../../analysis/metrics/resource.js';
 import { busiestNodeOf, imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
@@ -53,8 +53,9 @@ export const SUCCEEDED_MIN = 0.99;
 
 /**
  * Checks a bound. Unsuccessful operations count as infinitely slow, so an upper bound on p99 fails if more than 1 % of
- * the operations fail. A bound on the mean or maximum also requires that 99 % succeed. The verdict is inconclusive if
- * there are too few operations for the percentile, or if the bound and the value share a histogram bucket (0.8 % wide).
+ * the operations fail. A bound on the mean or maximum also requires that 99 % succeed, and a single timeout exceeds any
+ * bound on the maximum. The verdict is inconclusive if there are too few operations for the percentile, or if the bound
+ * and the value share a histogram bucket (0.8 % wide).
  *
  * @param intervalOf the value's confidence interval, for display only
  */
@@ -63,7 +64,7 @@ export function evaluateBound(
   metrics: Metrics,
   intervalOf: (value: number) => Interval | undefined = () => undefined,
 ): Evaluation {
-  const measured = measure(metrics, bound);
+  const measured = measureBounded(metrics, bound);
   if (measured.kind === 'nothing') return nothingChecked(measured.reason);
   if (measured.kind === 'too few')
     return evaluation('inconclusive', measured.reason, measured.checked, { reason: measured.reason });
@@ -126,11 +127,11 @@ function noQuantile(metric: Metric): string {
   return `no ${formatQuantile(metric.quantile)}, as more than ${beyond} % failed`;
 }
 
-/** Formats the percentile over successful requests only, because that is the value that most dashboards show. */
+/** Formats the statistic over successful requests only, because that is the value that most dashboards show. */
 function successfulText(metric: Metric, { succeeded, successful }: NoResponse): string {
-  if (metric.kind !== 'quantile' || succeeded === 0) return '';
+  if (succeeded === 0) return '';
   const value = successful === undefined ? 'too few' : formatDuration(successful);
-  return `; ${formatQuantile(metric.quantile)} of the successful ones: ${value}`;
+  return `; ${metric.kind === 'quantile' ? formatQuantile(metric.quantile) : metric.kind} of the successful ones: ${value}`;
 }
 
 function describe(

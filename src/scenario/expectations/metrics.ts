@@ -56,7 +56,7 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'max',
-    about: `The longest latency. ${TIMES} It also applies to the measures of a model, as in max(db.write-outage) < 5s.`,
+    about: `The longest latency. An operation that timed out counts as slower than any bound. Other failures are left out, but 99 % of the operations must succeed. ${TIMES} It also applies to the measures of a model, as in max(db.write-outage) < 5s.`,
     example: 'max(app) < 1s',
     unit: 'duration',
     of: 'both',

@@ -1,6 +1,7 @@
 /** Consume-transform-produce in transactions: what is exactly once, what is not, and what an open transaction costs. */
 import { expect, test } from 'vitest';
 import { ineffectiveTransactions, useTransactions } from '../../../models/streaming/plugin/transactions.js';
+import { expectationReasonText } from '../../../reports/expectation-reason.js';
 import { steadinessText } from '../../../reports/steadiness-text.js';
 import { advised, remedyPaths } from '../../support/advice.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
@@ -106,6 +107,26 @@ test('a reader that is held back is not called overloaded, but a slow one is', a
   expect(await textFor({ faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' })).toContain(
     'arrive faster than it can serve them',
   );
+});
+
+test('a backlog that is held back fails only the bounds that the run has violated', async () => {
+  const resultFor = async (bounds: string, settings = {}) =>
+    (
+      await advised(
+        textOf(OPEN),
+        { duration: '30s', expect: bounds, ...settings },
+        { advice: false, runs: 2 },
+      )
+    ).result;
+  const open = await resultFor('[ lag(ledger) < 70s, max(ledger.end-to-end) < 70s, max(ledger.done) < 70s ]');
+  expect(new Set([open, ...open.expectations].map(({ verdict }) => verdict))).toEqual(
+    new Set(['inconclusive']),
+  );
+  for (const each of open.expectations) expect(expectationReasonText(each)).toMatch(/--set duration=\d+s$/);
+  expect((await resultFor('[ no-duplicates(ledger) ]')).verdict).toBe('inconclusive');
+  expect((await resultFor('[ lag(ledger) < 10s ]')).verdict).toBe('fail');
+  const slow = { faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' };
+  expect((await resultFor('[ lag(ledger) < 70s ]', slow)).expectations[0]!.verdict).toBe('fail');
 });
 
 test('a reader of uncommitted records is not held back', () => {

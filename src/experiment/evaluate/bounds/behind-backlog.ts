@@ -1,6 +1,7 @@
 /** Prevents a bound from passing when its metric depends on a growing backlog. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import { SECOND } from '../../../kernel/time.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { holds } from '../../../scenario/expectations/holds.js';
@@ -8,7 +9,7 @@ import { type Expectation, groupOf, withoutWindow } from '../../../scenario/expe
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassOf } from '../../run/key-classes.js';
 import { behindQueues } from '../steadiness/clients.js';
-import { growingBacklogOf } from '../steadiness/result.js';
+import { durationForRelease, growingBacklogOf, isHeldBack } from '../steadiness/result.js';
 import type { Steadiness, SteadinessTracker } from '../steadiness/types.js';
 import { isEndToEnd, resourcesBefore } from './earlier-backlog.js';
 import type { Finding } from './finding.js';
@@ -18,7 +19,7 @@ import type { Finding } from './finding.js';
  *
  * An expectation about a node group that feeds or drains the backlog fails. A bound on a model's own measure becomes
  * inconclusive, unless the model declares that the measure includes the time spent in the backlog. The backlog of one
- * class of keys fails the bounds that cover that class, and no others.
+ * class of keys fails the bounds that cover that class, and no others. A backlog that is held back fails no bound.
  */
 export function behindBacklog(
   expectation: Expectation,
@@ -49,6 +50,13 @@ export function behindBacklog(
   if (found.verdict === 'fail') return final;
   const inTheEnd = expectation.kind === 'bound' && expectation.metric.kind === 'delayed' ? 1 : Infinity;
   if (holds(boundedBy(expectation)!, inTheEnd)) return final;
+  if (isHeldBack(backlog ?? steadiness)) {
+    // Runs that have left the bound open already say what would decide it.
+    if (found.verdict === 'inconclusive') return final;
+    const durationNeeded_s = durationForRelease(scenario) / SECOND;
+    const observed = `${found.observed} so far`;
+    return { ...final, verdict: 'inconclusive', observed, reason: { ...reason, durationNeeded_s } };
+  }
   if (grows) return { ...final, verdict: 'fail', observed: `${found.observed}, and growing`, reason };
   const verdict = bound.kind === 'measured' && backlog!.keyClass === undefined ? 'inconclusive' : 'fail';
   return { ...final, verdict, observed: `${found.observed} so far`, reason };

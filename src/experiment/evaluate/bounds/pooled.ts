@@ -11,7 +11,7 @@ import {
   minOf,
   valuesNeeded,
 } from '../../../analysis/metrics/histogram.js';
-import { busiestOf, type Measure, measure } from '../../../analysis/metrics/measure.js';
+import { busiestOf, type Measure, measure, measureBounded } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type Sample, sizeOf } from '../../../analysis/metrics/sample.js';
 import { isShare } from '../../../analysis/metrics/share-counts.js';
@@ -141,7 +141,7 @@ export function findMaximum(
     return { seed, evaluation: isMet ? { ...evaluation, verdict: 'pass' } : evaluation };
   });
   const own = findPerRun(bound, byValue);
-  const qualifiers = qualifiersOf(measure(merged, bound));
+  const qualifiers = qualifiersOf((own?.value === Infinity ? measureBounded : measure)(merged, bound));
   const { succeeded = 1 } = qualifiers;
   if (own?.verdict !== 'pass' || succeeded === 1 || bySeed.length === 1) return own && { ...own, qualifiers };
   const successes = countsTest(

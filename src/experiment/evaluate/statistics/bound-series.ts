@@ -1,6 +1,11 @@
 /** For each client metric that has a bound, measures the metric in time windows so that a chart can show both. */
 import { countOf, finiteCountOf } from '../../../analysis/metrics/histogram.js';
-import { measureQuantile, measureStats, measureTimes } from '../../../analysis/metrics/measure.js';
+import {
+  measureQuantile,
+  measureStats,
+  measureTimes,
+  timedOutMaximum,
+} from '../../../analysis/metrics/measure.js';
 import {
   createOperationStats,
   type Metrics,
@@ -84,7 +89,7 @@ function measuredIn(all: readonly OperationStats[], size: number, bound: Bound, 
       metric.kind === 'quantile'
         ? measureQuantile(stats, metric.quantile, bound)
         : metric.kind === 'max' || metric.kind === 'mean'
-          ? measureTimes(stats.latency, bound, '')
+          ? (metric.kind === 'max' && timedOutMaximum(stats)) || measureTimes(stats.latency, bound, '')
           : measureStats(stats, time * runs, bound);
     const none = metric.kind === 'throughput' ? 0 : null;
     return {

@@ -14,6 +14,15 @@ import type { Backlog, Steadiness, SteadinessTracker } from './types.js';
 
 type RunLength = Pick<Scenario, 'duration'>;
 
+/** If a backlog's trend is unclear, runs are lengthened by this factor, which halves the standard error of the trend. */
+export const UNCLEAR_FACTOR = 4;
+
+/** Whether a backlog grows although no resource is saturated. It may be released later, so it proves no failure. */
+export const isHeldBack = ({ idleAt }: Pick<Backlog, 'idleAt'>): boolean => idleAt !== undefined;
+
+/** The duration to suggest for a backlog that is held back. The runs do not show when it will be released. */
+export const durationForRelease = ({ duration }: RunLength) => UNCLEAR_FACTOR * duration;
+
 export function steadinessResultOf(
   tracker: SteadinessTracker,
   scenario: RunLength,
@@ -23,13 +32,18 @@ export function steadinessResultOf(
   return { ...stateOf(tracker.steadiness, scenario, runs), ...(exempt.length > 0 && { exempt }) };
 }
 
-/** Returns the reasons for failing a scenario with a growing backlog. It fails even if all expectations hold. */
+/** A growing backlog fails a scenario even if all expectations hold. One that is unclear or held back leaves it open. */
 export function backlogReasons(found: Steadiness, scenario: Scenario, note?: FamilyNote): readonly Reason[] {
   // `no-collapse` judges the trend of every backlog itself, and does not depend on a steady state.
   const isJudged = scenario.expect.length > 0 && scenario.expect.every(({ kind }) => kind === 'no-collapse');
   if (found.kind === 'unclear' && !isJudged)
     return [{ kind: 'unclear backlog', ...unclearTrendOf(found, scenario) }];
   if (found.kind !== 'growing') return [];
+  if (isHeldBack(found)) {
+    const needs = durationForRelease(scenario);
+    const trend = unclearTrendOf({ ...found, kind: 'unclear', needs, isChanging: false }, scenario);
+    return [{ kind: 'unclear backlog', ...trend }];
+  }
   return [
     { kind: 'growing backlog', backlog: growingBacklogOf(found), ...(note && { explanation: note.text }) },
   ];

@@ -5,6 +5,7 @@
  *
  * Work counts in the slice in which it arrived, whenever and however it ends. Only throughput counts completions.
  */
+import { isClientTimeout } from '../../../analysis/metrics/count.js';
 import { KeyTally } from '../../../analysis/metrics/key-tally.js';
 import type { Observed } from '../../../analysis/metrics/metrics.js';
 import { Slices } from '../../../analysis/metrics/slices.js';
@@ -154,6 +155,8 @@ function addOperation(
     sink.add(from, Number(isAnswered === (kind === 'availability')), key);
   else if (kind === 'degraded') sink.add(from, Number(operation.degraded === true), key);
   else sink.add(from, isAnswered ? completedAt! - from : Infinity, key);
+  if (kind === 'max' && sink instanceof Slices && !isAnswered && isClientTimeout(operation))
+    sink.dropMaximum(from);
 }
 
 interface StationFeed extends StationWatch {
