@@ -54,7 +54,12 @@ const AVAILABLE_WINDOW = 'availability(users) > 80% in every 2s';
 export const STEADY: readonly System[] = [
   system('half load', `api: ${service(WORK)}`, POISSON, [P99, MEAN]),
   system('high load', `api: ${service('compute exponential(16ms)')}`, POISSON, [P99, MEAN]),
-  system('long tail', `api: ${service('"wait lognormal(p50=10ms, p99=150ms)"')}`, POISSON, [P99, MAX]),
+  system(
+    'long tail',
+    `api: ${service('"wait lognormal(p50=10ms, p99=150ms)"')}`,
+    `${POISSON}, timeout: 1min`,
+    [P99, MAX],
+  ),
   system('short timeout', `api: ${service(WORK)}`, `${POISSON}, timeout: 50ms`, [AVAILABLE, P50]),
   system('short queue', `api: ${service('wait exponential(14ms)', 'threads: 2, queueLimit: 5')}`, POISSON, [
     AVAILABLE,
