@@ -6,7 +6,7 @@ import { amplificationNotes, creditNotes, spentCreditNotes } from './plugin/engi
 import { gentlerMigration, migrate, migrationNotes } from './plugin/migrate.js';
 import { noRows } from './plugin/no-rows.js';
 import { products } from './plugin/products.js';
-import { localPrimary } from './plugin/proposals.js';
+import { localPrimary, recoverTable } from './plugin/proposals.js';
 import { queryResults } from './plugin/query-results.js';
 import { shortLogWarnings, youngCopy } from './plugin/young-copy.js';
 import { pooler } from './pooler.js';
@@ -20,7 +20,7 @@ export const databases = defineFamily({
   observers: [queryResults],
   products,
   charts: [burstCredits],
-  proposals: [localPrimary, gentlerMigration],
+  proposals: [localPrimary, recoverTable, gentlerMigration],
   doubts: [youngCopy],
   notes: [shortLogWarnings, amplificationNotes, creditNotes, spentCreditNotes, migrationNotes],
 });

@@ -92,8 +92,14 @@ export type ParamSetting =
   | { readonly counts: readonly number[] }
   /**
    * A structured parameter: its value in the file, its value as parsed by the model, and the groups that it refers to.
+   * `operations` lists the operations that it expects its group to receive.
    */
-  | { readonly written: Json | undefined; readonly value: unknown; readonly groups: readonly string[] }
+  | {
+      readonly written: Json | undefined;
+      readonly value: unknown;
+      readonly groups: readonly string[];
+      readonly operations?: readonly string[];
+    }
   /** A list of durations in ns, in ascending order. */
   | { readonly durations: readonly number[] };
 

@@ -105,6 +105,8 @@ export interface RunFindings {
   readonly series: readonly Required<Pick<MeasureRecord, 'group' | 'key' | 'windows'>>[];
   /** The node groups in which a fault crashed a node. */
   readonly crashed: ReadonlySet<string>;
+  /** The faults that started a job, from all runs. */
+  readonly jobs: RunRecord['faults'];
   /** The `facts` of the preparations, by node group. */
   readonly prepared: Preparation['facts'];
   /** What the datasets have collected from each run, by their names. */

@@ -9,7 +9,7 @@ import {
   type OnNodes,
   type Proposer,
 } from '../../../src/plugin.js';
-import { missedHolds } from '../database/migration/holds.js';
+import { LONG, missedHolds } from '../database/migration/holds.js';
 import type { Alter, Backfill, MigrationSettings } from '../database/migration/settings.js';
 import { migrationTool, type Tool } from '../database/migration/types.js';
 import { database } from '../database.js';
@@ -37,6 +37,7 @@ export const migrate = hitsNodes<Migrate>({
       elapsed: () => world.kernel.now - from,
       queries: 0,
       lockedAfter: undefined,
+      replicaWait: 0,
       holds: undefined,
       isDone: false,
       finish() {
@@ -57,11 +58,11 @@ export const migrate = hitsNodes<Migrate>({
           : 'no query used the table after the migration began',
       period: () => ({ from, to }),
       job() {
-        const { holds, lockedAfter } = tool;
+        const { holds, lockedAfter, replicaWait } = tool;
         if (holds === undefined) return {};
         if (lockedAfter === undefined) return { waitsFor: 'its table lock' };
         const missed = missedHolds(holds, { from, to: from + lockedAfter }, world.kernel.now);
-        return missed ? { missed } : {};
+        return { ...(missed && { missed }), ...(replicaWait >= LONG && { replicaWait }) };
       },
     };
   },
@@ -77,7 +78,7 @@ function migrationOf({ model, params }: NodeGroup): MigrationSettings | undefine
 }
 
 /** Warns of a migration that never starts, and of one whose end the run does not show. */
-export const migrationNotes: NoteWriter = ({ nodes, faults, duration }, { rows }) =>
+export const migrationNotes: NoteWriter = ({ nodes, faults, duration }, { rows, jobs }) =>
   nodes.flatMap((group) => {
     const { name } = group;
     if (migrationOf(group) === undefined) return [];
@@ -87,9 +88,12 @@ export const migrationNotes: NoteWriter = ({ nodes, faults, duration }, { rows }
     if (time?.value === undefined) return [];
     if (time.value === null)
       return { text: `The migration of ${name} was not complete after ${formatDuration(Number(duration))}` };
+    const own = jobs.filter(({ nodes }) => nodes.some((node) => node.split('/')[0] === name));
+    const wait = Math.max(0, ...own.map(({ job }) => job?.replicaWait ?? 0));
+    const onReplica = ` on the primary. On a replica, where lockTimeout does not apply, the ALTER waited up to ${formatDuration(wait)} for its lock, and later queries of the table waited behind it`;
     return {
       label: 'Migration',
-      text: `The migration of ${name} takes ${formatDuration(time.value * MILLISECOND)}`,
+      text: `The migration of ${name} takes ${formatDuration(time.value * MILLISECOND)}${wait > 0 ? onReplica : ''}`,
     };
   });
 

@@ -79,7 +79,7 @@ function ofDrops(db: NodeGroup, passed: Passed, evidence: Evidence): string | un
 }
 
 /** The times at which a table of the database is dropped. */
-const dropsOf = ({ name }: NodeGroup, { faults, duration }: Evidence['scenario']): Instant[] =>
+export const dropsOf = ({ name }: NodeGroup, { faults, duration }: Evidence['scenario']): Instant[] =>
   faults.flatMap(({ at, action }) => {
     if (action.kind !== 'request' || action.f !== 'drop-table' || at >= duration) return [];
     return 'group' in action.node && action.node.group !== name ? [] : at;

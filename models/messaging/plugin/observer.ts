@@ -229,6 +229,7 @@ class Deliveries implements Observation<readonly Flow[]> {
 
 /** A consumer that also reads uncommitted messages may have received such a publish, so its outcome is unknown. */
 function rollBack({ transfer, effect, isDelivery }: Seen): void {
+  if (isDelivery) transfer.isRolledBack = true;
   if (transfer.status !== 'ok') return;
   transfer.status = isDelivery ? 'fail' : 'unknown';
   transfer.isUncommitted = true;

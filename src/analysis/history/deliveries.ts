@@ -22,6 +22,8 @@ export interface Transfer {
   readonly error: string | undefined;
   /** Set if the transfer succeeded within a transaction that was aborted, or was still open at the end. */
   readonly isUncommitted?: true;
+  /** Set on a delivery, whatever its outcome, if the consumer processed it in such a transaction. */
+  readonly isRolledBack?: true;
   readonly redelivered: boolean;
   /**
    * The changes that the consumer made for this message, such as `db.write`, or `undefined` if it attempted no change.

@@ -3,6 +3,7 @@ import type { FamilyNote } from '../../analysis/results/notes.js';
 import type { Row } from '../../analysis/results/result.js';
 import { pushTo } from '../../kernel/collect.js';
 import { gcWarnings } from '../../scenario/gc-notes.js';
+import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
 
@@ -17,6 +18,7 @@ export function trackFamilyNotes(scenario: Scenario): FamilyNotes {
   const series = new Map<string, RunFindings['series'][number]>();
   const crashed = new Set<string>();
   const collected = new Map<string, unknown[]>();
+  const jobs: RunFindings['jobs'][number][] = [];
   let prepared: RunFindings['prepared'] = new Map();
   return {
     collected,
@@ -32,14 +34,15 @@ export function trackFamilyNotes(scenario: Scenario): FamilyNotes {
         }));
         series.set(`${group}.${key}`, { group, key, windows: sums });
       }
+      jobs.push(...faults.filter(({ job }) => job !== undefined));
       for (const { kind, nodes } of faults)
         if (kind === 'crash' || kind === 'outage') for (const node of nodes) crashed.add(node.split('/')[0]!);
     },
     notes(rows = []) {
-      const found = { rows, series: [...series.values()], crashed, prepared, collected };
+      const found = { rows, series: [...series.values()], crashed, jobs, prepared, collected };
       return [
         ...scenario.families.flatMap(({ notes }) => notes.flatMap((write) => write(scenario, found))),
-        ...gcWarnings(scenario).map((text) => ({ text })),
+        ...[...gcWarnings(scenario), ...unreceivedWarnings(scenario)].map((text) => ({ text })),
       ];
     },
   };

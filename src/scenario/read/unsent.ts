@@ -7,6 +7,7 @@ import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
 import { OTHER, type Step } from '../../sim/steps/index.js';
 import { insideOf, keywordOf } from '../../sim/steps/keywords.js';
+import { neverReceives, renamedHint } from '../received.js';
 import type { ParamSetting, Scenario } from '../scenario.js';
 import { sentAs } from './transactions.js';
 
@@ -102,6 +103,32 @@ export function reportUnsent(context: ParseContext, root: Node, parts: Parts, mo
       hint: didYouMean(f, known) ?? `declare it at the top level, as in operations: { ${f}: read }`,
     });
   }
+  reportUnreceived(context, root, parts, models);
+}
+
+/** Reports the operations in structured parameters that reach their group only under another name, or not at all. */
+function reportUnreceived(context: ParseContext, root: Node, parts: Parts, models: Models): void {
+  for (const { name: group, params } of parts.nodes)
+    for (const [param, setting] of Object.entries(params)) {
+      const path = ['nodes', group, 'params', param];
+      for (const f of (typeof setting === 'object' && 'written' in setting && setting.operations) || []) {
+        // Clients and steps derive other names, such as that of a transaction.
+        if (f !== 'read' && f !== 'write' && !Object.hasOwn(parts.operations ?? {}, f)) continue;
+        if (!neverReceives(parts, ({ model }) => models.get(model), group, f)) continue;
+        const node = path.reduce(childOf, root);
+        context.report(scalarIn(node, f) ?? node, path.join('.'), {
+          expected: `an operation that ${group} receives`,
+          received: quoted(f),
+          hint: renamedHint(group),
+        });
+      }
+    }
+}
+
+function scalarIn(node: Node, text: string): Node | undefined {
+  if (node.kind === 'scalar') return node.text === text ? node : undefined;
+  const children = node.kind === 'map' ? node.entries.map(({ value }) => value) : node.items;
+  return children.map((each) => scalarIn(each, text)).find((each) => each !== undefined);
 }
 
 const childOf = (node: Node, name: string): Node =>

@@ -16,10 +16,6 @@ export const tableRecoveryParams = withChanges(
     ),
   },
   {
-    tableRecovery: [
-      change.to('point-in-time', 'faults'),
-      change.to('delayed-replica', 'faults', { givesUp: 'recovery from mistakes that are noticed late' }),
-    ],
     noticeAfter: change.less('faults'),
     replicaDelay: [change.more('faults'), change.less('faults')],
   },

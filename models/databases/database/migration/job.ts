@@ -150,7 +150,12 @@ export function endSession(migration: Migration, ctx: Ctx): void {
 
 /** A replica takes the primary's lock too, so its queries also queue behind a long one (PostgreSQL 17 manual, §26.4.2). */
 function followLock(state: State, migration: Migration, ctx: Ctx): void {
-  const { table, replayWaitsUntil } = migration;
+  const { table, replayWaitsUntil, tool } = migration;
+  if (tool !== undefined && replayWaitsUntil !== undefined)
+    tool.replicaWait = Math.max(
+      tool.replicaWait,
+      ctx.monotonicClock() - (replayWaitsUntil - STANDBY_DELAY_MAX),
+    );
   const waits =
     replayWaitsUntil !== undefined && ctx.monotonicClock() < replayWaitsUntil && isInUse(state, table, ctx);
   if (waits) ctx.setTimer({ kind: 'migrationPoll' }, POLL);

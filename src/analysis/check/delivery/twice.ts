@@ -13,6 +13,8 @@ interface Repeat {
   readonly detail?: string;
   /** The side effect that was applied twice because the consumer retried a call during a single delivery. */
   readonly retried?: string;
+  /** The side effect that both deliveries had. */
+  readonly effect?: string;
 }
 
 export const atMostOnce: DeliveryChecker = {
@@ -41,7 +43,7 @@ export const noDuplicates: DeliveryChecker = {
         for (const effect of effectsOf(second)) {
           if (done.get(effect) === second) return { first: second, second, retried: effect };
           const first = second.receipts > 1 && second.effects === undefined ? second : done.get(effect);
-          if (first !== undefined) return { first, second, detail: `, and both led to ${effect}` };
+          if (first !== undefined) return { first, second, effect, detail: `, and both led to ${effect}` };
           done.set(effect, second);
         }
       return undefined;
@@ -94,7 +96,11 @@ function explain(message: MessageHistory, repeat: Repeat, setting: Setting): str
   if (repeat.retried !== undefined)
     return `${once}, and the consumer applied ${repeat.retried} twice, because it retried that call without an idempotency key.`;
   if (first === second) return `${once}, and the network duplicated it.`;
-  return `${once} and again to ${second.to} ${setting.when(second.sent)}${detail}. ${causeOf(message, repeat, setting)}`;
+  const outlasts =
+    first.isRolledBack && repeat.effect !== undefined
+      ? ` The first transaction never committed, but an abort does not undo ${repeat.effect}, so the receiver of that call must be idempotent.`
+      : '';
+  return `${once} and again to ${second.to} ${setting.when(second.sent)}${detail}. ${causeOf(message, repeat, setting)}${outlasts}`;
 }
 
 function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat, setting: Setting): string {

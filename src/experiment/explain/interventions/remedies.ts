@@ -102,7 +102,7 @@ export async function searchRemedies(
     ),
   ];
   const proofs = tested
-    .filter((each) => (isRemedy(each) ? remedies.includes(each) : provesCause(each)))
+    .filter((each) => (isRemedy(each) ? remedies.includes(each) : provesCause(each) && !dodges(each)))
     .sort(betterFirst)
     .map(({ moves }) => moves);
   // Less load or a faster network would repair most failures, so they count only if nothing else does.
@@ -332,6 +332,14 @@ const betterFirst = (a: Tested, b: Tested): number =>
 const provesCause = ({ shortfall }: Confirmation): boolean =>
   shortfall === undefined || shortfall === 'hunt' || shortfall === 'rare' || shortfall === 'harms';
 
+/** Faster work, less load or a faster network only moves the work away from the fault, if a hunt finds the violation again. */
+const dodges = (tested: Tested): boolean =>
+  failsOnlyHunt(tested) &&
+  tested.moves.every(
+    ({ candidate: { factor } }) =>
+      factor.role === 'work' || (factor.role === 'environment' && factor.group === undefined),
+  );
+
 /** The most direct cause. A setting is wrong only for some work or `fact`, which is named too if it was confirmed. */
 function causesIn(
   proofs: readonly (readonly Move[])[],
@@ -359,7 +367,9 @@ async function outsideCauses(
   });
   const passed = found?.find(isClear);
   const confirmation = passed && (await trials.confirm(settingsOf(passed.moves)));
-  return confirmation && provesCause(confirmation) ? [passed.moves] : [];
+  return confirmation && provesCause(confirmation) && !dodges({ ...confirmation, moves: passed.moves })
+    ? [passed.moves]
+    : [];
 }
 
 /** A smaller size of a change that is not enough may lose this share of its gain. */

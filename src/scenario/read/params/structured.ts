@@ -20,6 +20,7 @@ interface Reading {
   readonly param: (name: string) => Node | undefined;
   /** The groups that the value refers to. */
   readonly named: Set<string>;
+  readonly operations: Set<string>;
   /** The content of the file that the parameter names, if it names one. */
   file?: Json;
 }
@@ -42,10 +43,15 @@ export function readStructured(
   path: string,
   given: Pick<Reading, 'context' | 'groups' | 'param'>,
 ): ParamSetting | undefined {
-  const reading: Reading = { ...given, named: new Set() };
+  const reading: Reading = { ...given, named: new Set(), operations: new Set() };
   try {
     const value = spec.read(new Value(reading, node, { at: node, path }));
-    return { written: reading.file ?? plain(node), value, groups: [...reading.named] };
+    return {
+      written: reading.file ?? plain(node),
+      value,
+      groups: [...reading.named],
+      ...(reading.operations.size > 0 && { operations: [...reading.operations] }),
+    };
   } catch (error) {
     if (error !== REPORTED) throw error;
     return undefined;
@@ -183,7 +189,9 @@ class Value implements Given {
 
   operation(own: readonly string[]): string {
     const known = [...Object.keys(this.reading.context.operations ?? {}), ...own];
-    return known.includes(this.text()) ? this.text() : this.failChoice('an operation', this.text(), known);
+    if (!known.includes(this.text())) this.failChoice('an operation', this.text(), known);
+    this.reading.operations.add(this.text());
+    return this.text();
   }
 
   param(name: string): Given {

@@ -1,0 +1,101 @@
+/** A misnamed operation or a lucky crash must not pass silently, and an accident is neither a cause nor a remedy. */
+import { describe, expect, test } from 'vitest';
+import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
+import { advised, sourceOfText } from '../support/advice.js';
+import { parsed } from '../support/evaluated.js';
+import { textOf } from '../support/small-scenario.js';
+
+async function notesOf(text: string, settings: Record<string, string> = {}) {
+  const { verdict, notes = [] } = (await advised(text, settings, { advice: false, runs: 1 })).result;
+  return { verdict, notes: notes.map((each) => each.text).join('\n') };
+}
+
+describe('an ALTER during an export of 2 s', () => {
+  const alter = (call = 'db', table = 'track, export') => `
+duration: 5s
+warmUp: 0s
+operations: { track: read, export: read }
+nodes:
+  api:
+    model: service
+    params: { operations: { track: [ call ${call} ] } }
+  db:
+    model: database
+    count: 2
+    params:
+      service: { track: 2ms, export: 2s, other: 1ms }
+      migration: { table: [ ${table} ], alter: { time: 5ms, lockTimeout: 200ms } }
+clients:
+  users: { target: api, arrivals: constant(20/s), operations: { track: 100% } }
+  analyst: { target: db, from: 1s, arrivals: closed(think=0s), maxOperations: 1, operations: { export: 100% }, timeout: 9s }
+faults: [ { at: 2s, migrate: db } ]`;
+
+  test.each([
+    ['db.read', 'track, export', /"line":14.*an operation that db receives.*track.*call db passes on/],
+    ['db', 'read, export', /an operation that db receives.*read/],
+    ['db', 'track, export', /^$/],
+    ['db.read', 'read, export', /^$/],
+  ])('with call %s and the table [%s], the errors match %s', (call, table, errors) => {
+    const read = parsed(alter(call, table));
+    expect(read.ok ? '' : JSON.stringify(read.problems)).toMatch(errors);
+  });
+
+  test('a service time that no request selects causes a warning', async () => {
+    expect((await notesOf(alter('db.read', 'read, export'))).notes).toContain('has no effect for track,');
+    expect((await notesOf(alter())).notes).not.toContain('has no effect');
+  });
+
+  test('the summary states the wait of 1 s on a replica, but only if the export runs there', async () => {
+    expect((await notesOf(alter(), { 'clients.analyst.balance': 'read-replicas' })).notes).toMatch(
+      /where lockTimeout does not apply, the ALTER waited up to (1\.0\d s|99\d ms)/,
+    );
+    expect((await notesOf(alter(), { 'nodes.db.count': '1' })).notes).toMatch(/of db takes [\d.]+ s$/m);
+  });
+
+  test('a recovery method is a candidate only if a table is dropped', async () => {
+    const source = sourceOfText(alter());
+    await source.load();
+    const subjects = (value: string) =>
+      candidatesOf({ source, settings: [{ path: 'faults.0', value }] }).map(({ factor }) => factor.subject);
+    expect(subjects('{ at: 2s, migrate: db }')).not.toContain('the tableRecovery of db');
+    expect(subjects('{ at: 2s, request: primary(db), f: drop-table }')).toContain('the tableRecovery of db');
+  });
+});
+
+describe('a crash of a consumer that charges a card in a transaction', () => {
+  const EFFECT = textOf('streaming/side-effect.yaml');
+
+  test('passes with a warning between two transactions', async () => {
+    const { verdict, notes } = await notesOf(EFFECT, { 'faults.0.at': '1095ms' });
+    expect(verdict).toBe('pass');
+    // 19 orders of about 70 ms each, in 4 s.
+    expect(notes).toMatch(/met no open transaction, although its group had one 3\d\.\d % of the time.*hunt/);
+  });
+
+  test('has no warning if it interrupts a transaction without the charge', async () => {
+    const operations = '[ call kafka.invoices, wait 50ms ]';
+    const { verdict, notes } = await notesOf(EFFECT, { 'nodes.billing.params.operations': operations });
+    expect([verdict, notes.includes('luck')]).toEqual(['pass', false]);
+  });
+
+  test('is explained by the abort, and not by work that could end before the crash', async () => {
+    const { result } = await advised(EFFECT, {
+      'clients.shop.arrivals': 'constant(5/s)',
+      'nodes.billing.params.operations.2': 'wait 100ms',
+      'faults.0.at': '1080ms',
+    });
+    expect(JSON.stringify(result.expectations)).toContain('an abort does not undo cards.charge');
+    expect(result.diagnosis!.closest).toMatchObject({
+      shortfall: 'hunt',
+      label: expect.stringContaining('the work of billing'),
+    });
+    expect(result.diagnosis!.causes).toEqual([]);
+  });
+
+  test('is not explained by an abort without transactions', async () => {
+    const plain = { 'nodes.billing.params.commitOffsets': 'after-work' };
+    const { result } = await advised(EFFECT, plain, { advice: false, runs: 1 });
+    expect(result.verdict).toBe('fail');
+    expect(JSON.stringify(result.expectations)).not.toContain('an abort');
+  });
+});
