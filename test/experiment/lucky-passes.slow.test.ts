@@ -99,3 +99,29 @@ describe('a crash of a consumer that charges a card in a transaction', () => {
     expect(JSON.stringify(result.expectations)).not.toContain('an abort');
   });
 });
+
+describe('a message that a crash repeats, behind a service', () => {
+  const repeated = (call: string, steps: string) => `
+duration: 4s
+warmUp: 0s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: worker } }
+  worker: { model: service, params: { operations: [ call ${call}, wait 500ms ] } }
+  payments: { model: service, params: { operations: [ ${steps} ] } }
+  psp: { model: service }
+  cache: { model: caching/cache }
+  db: { model: database, params: { inbox: true } }
+clients:
+  users: { target: jobs, arrivals: 'trace([1s])', operations: { write: 100% } }
+faults: [ { at: 1200ms, for: 100ms, crash: worker } ]
+expect: [ no-duplicates(jobs) ]`;
+
+  test.each([
+    ['payments.write', 'call psp.charge, call db.write', 'fail'],
+    ['payments.write', 'call db.write, call psp.charge', 'pass'],
+    ['payments.write', 'call cache.delete, call db.write', 'pass'],
+    ['payments.read', 'call psp.charge', 'fail'],
+  ])('with call %s and the steps [%s], no-duplicates is a %s', async (call, steps, verdict) => {
+    expect((await notesOf(repeated(call, steps))).verdict).toBe(verdict);
+  });
+});

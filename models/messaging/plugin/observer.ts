@@ -32,7 +32,7 @@ import {
 } from '../contract.js';
 import type { Flow, Moment } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
-import type { Entry, Seen } from './observer/types.js';
+import type { Cause, Entry, Seen } from './observer/types.js';
 
 type Group = Node['group'];
 
@@ -160,13 +160,18 @@ class Deliveries implements Observation<readonly Flow[]> {
     };
     const name = `${receiver.group.name}.${f}`;
     const changes = !isDelivery && !isInternal && parent?.cause !== undefined && !this.run.kinds.isRead(f);
+    const effects = isEffect
+      ? parent.transfer.effects
+      : changes
+        ? furtherEffectsOf(parent.cause!, receiver)
+        : undefined;
     const seen = put(this.open, id, {
       transfer,
       receiver,
       incarnation: -1,
       origin: delivered?.origin ?? parent?.origin ?? messageId,
       isDelivery,
-      effect: isEffect ? { name, of: parent.transfer.effects! } : undefined,
+      effect: effects && { name, of: effects },
       cause: isDelivery ? { delivery: transfer } : parent?.cause,
       attempt: changes
         ? {
@@ -225,6 +230,13 @@ class Deliveries implements Observation<readonly Flow[]> {
   private now(): Moment {
     return { at: this.run.now(), position: this.position++ };
   }
+}
+
+/** The list for a change that a callee of the consumer makes. A callee that fills a cache changes nothing that lasts. */
+function furtherEffectsOf({ delivery }: Cause, receiver: Node): string[] | undefined {
+  if (receiver.group.model?.kind === 'cache') return undefined;
+  delivery.furtherEffects ??= [];
+  return delivery.furtherEffects;
 }
 
 /** A consumer that also reads uncommitted messages may have received such a publish, so its outcome is unknown. */

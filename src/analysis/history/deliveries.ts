@@ -30,6 +30,8 @@ export interface Transfer {
    * A change is listed again for each retry that repeated it.
    */
   readonly effects: readonly string[] | undefined;
+  /** The changes that the consumer's callees made for this message. They remain even if the consumer's own call fails. */
+  readonly furtherEffects?: readonly string[];
 }
 
 export interface Drop extends Moment {

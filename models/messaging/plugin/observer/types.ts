@@ -18,8 +18,11 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
 
 /** A request that is waiting for its response. */
 export interface Seen {
-  readonly transfer: { -readonly [K in keyof Transfer as Exclude<K, 'effects'>]: Transfer[K] } & {
+  readonly transfer: {
+    -readonly [K in keyof Transfer as Exclude<K, 'effects' | 'furtherEffects'>]: Transfer[K];
+  } & {
     effects: string[] | undefined;
+    furtherEffects?: string[];
   };
   readonly receiver: Node;
   /** The receiver's incarnation when it got the request. */
@@ -27,7 +30,7 @@ export interface Seen {
   readonly origin: number;
   readonly isDelivery: boolean;
   /**
-   * Set if this request is a write by a consumer. When the write succeeds, `name` is added to `of`, which lists the
+   * Set if this request is a write by a consumer or by one of its callees. When the write succeeds, `name` is added to `of`, which lists the
    * effects of the delivery.
    */
   readonly effect: { readonly name: string; readonly of: string[] } | undefined;

@@ -30,7 +30,10 @@ export const atMostOnce: DeliveryChecker = {
 const ACK = ['an acknowledgement'];
 
 /** If a consumer makes no downstream changes, its acknowledgement counts as processing the message. */
-const effectsOf = ({ effects, status }: Transfer) => effects ?? (status === 'ok' ? ACK : []);
+const effectsOf = ({ effects, furtherEffects = [], status }: Transfer) => {
+  const own = effects ?? (status === 'ok' ? ACK : []);
+  return [...own, ...furtherEffects.filter((each) => !own.includes(each))];
+};
 
 export const noDuplicates: DeliveryChecker = {
   offence: 'processed twice',
