@@ -152,7 +152,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     const own = choose(`workload/${client.name}`);
     const drawn = generateWorkload(own, runsPrograms ? withMoreLoad(client, cluster) : client, cluster);
     const paced = isSparse ? sparse(own, drawn, observed ?? assumed) : isDense ? dense(own, drawn) : drawn;
-    const reading = scheduled?.pace ? observing(own, drawn, client, scheduled.pace) : undefined;
+    const reading = scheduled?.pace ? observing(own, drawn, client, scheduled.pace, cluster) : undefined;
     const shaped = reading ?? (hasBursts ? withBursts(own, paced, client) : paced);
     const ending = mayFallSilent(base, cluster) ? fallingSilent(own, shaped, others) : shaped;
     const workload = runsPrograms ? forPrograms(own, ending, client, cluster) : ending;

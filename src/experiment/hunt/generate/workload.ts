@@ -148,6 +148,7 @@ export function observing(
   drawn: ClientGroup,
   stated: ClientGroup,
   timeout: Duration,
+  { healedAt }: Cluster,
 ): ClientGroup | undefined {
   const { arrivals, operations } = stated;
   const isRead = ({ f }: ClientGroup['operations'][number]) => READS.includes(f);
@@ -160,6 +161,8 @@ export function observing(
   return {
     ...drawn,
     arrivals,
+    // If progress is checked until the end, clients must stay active until then.
+    ...(healedAt !== undefined && { maxOperations: stated.maxOperations }),
     operations: operations.map((each) => ({ f: each.f, weight: (isRead(each) ? ofRead : ofWrite) / 100 })),
     ...(!isPartOfProtocol(stated) && { balance: { kind: 'random' } }),
   };
