@@ -150,7 +150,9 @@ export function observing(
   timeout: Duration,
   { healedAt }: Cluster,
 ): ClientGroup | undefined {
-  const { arrivals, operations } = stated;
+  const { operations } = stated;
+  // If progress is checked, only the drawn rate keeps the clients active until the end.
+  const { arrivals } = healedAt === undefined ? stated : drawn;
   const isRead = ({ f }: ClientGroup['operations'][number]) => READS.includes(f);
   const reads = operations.filter(isRead).length;
   const writes = operations.length - reads;
@@ -161,8 +163,6 @@ export function observing(
   return {
     ...drawn,
     arrivals,
-    // If progress is checked until the end, clients must stay active until then.
-    ...(healedAt !== undefined && { maxOperations: stated.maxOperations }),
     operations: operations.map((each) => ({ f: each.f, weight: (isRead(each) ? ofRead : ofWrite) / 100 })),
     ...(!isPartOfProtocol(stated) && { balance: { kind: 'random' } }),
   };
