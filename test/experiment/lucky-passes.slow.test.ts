@@ -120,6 +120,8 @@ expect: [ no-duplicates(jobs) ]`;
     ['payments.write', 'call psp.charge, call db.write', 'fail'],
     ['payments.write', 'call db.write, call psp.charge', 'pass'],
     ['payments.write', 'call cache.delete, call db.write', 'pass'],
+    ['payments.write', 'call db.write, if no: [ respond ok ]', 'pass'],
+    ['payments.write', 'wait 1ms', 'fail'],
     ['payments.read', 'call psp.charge', 'fail'],
   ])('with call %s and the steps [%s], no-duplicates is a %s', async (call, steps, verdict) => {
     expect((await notesOf(repeated(call, steps))).verdict).toBe(verdict);

@@ -3,7 +3,7 @@
 import { fateOf, firstOk, type writeJsonlHistory } from '../../../src/analysis/toolkit.js';
 import type { Json } from '../../../src/model/index.js';
 import type { RunRecord } from '../../../src/plugin.js';
-import type { Flow, Moment } from './history-types.js';
+import { changesOf, type Flow, type Moment } from './history-types.js';
 
 type HistoryEvent = Parameters<typeof writeJsonlHistory>[0][number];
 
@@ -37,8 +37,10 @@ export function flowEvents(
       for (let copy = 0; copy < Math.max(1, receipts); copy++)
         operation(from, 'enqueue', sent, response, { type, value, extra: { key, node: to } });
     }
-    for (const { from, to, sent, response = sent, status, receipts, redelivered, effects } of deliveries)
-      for (let copy = 0; copy < receipts; copy++) {
+    for (const delivery of deliveries)
+      for (let copy = 0; copy < delivery.receipts; copy++) {
+        const { from, to, sent, response = sent, status, redelivered } = delivery;
+        const effects = changesOf(delivery);
         // A duplicate created by the network does not count as a redelivery by the broker, or as new work for a store.
         const extra = {
           node: from,

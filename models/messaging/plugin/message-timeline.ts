@@ -2,7 +2,7 @@
 
 import { fateOf, messageName } from '../../../src/analysis/toolkit.js';
 import type { RunRecord } from '../../../src/plugin.js';
-import type { MessageHistory, Moment, Transfer } from './history-types.js';
+import { changesOf, type MessageHistory, type Moment, type Transfer } from './history-types.js';
 
 interface Step extends Moment {
   readonly text: string;
@@ -53,7 +53,8 @@ function lifeOf(message: MessageHistory, end: Moment): Step[] {
 }
 
 function transfer(one: Transfer, name: string, sends: string, accepts: string): Step[] {
-  const { from, to, sent, receipts, response, status, error, effects = [] } = one;
+  const { from, to, sent, receipts, response, status, error } = one;
+  const effects = changesOf(one) ?? [];
   const parts = [
     `${from} ${sends} ${name} to ${to}`,
     receipts > 1 && 'the network duplicates it',

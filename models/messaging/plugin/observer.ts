@@ -172,6 +172,7 @@ class Deliveries implements Observation<readonly Flow[]> {
       origin: delivered?.origin ?? parent?.origin ?? messageId,
       isDelivery,
       effect: effects && { name, of: effects },
+      onBehalfOf: effects && !isEffect && isStateless(sender) ? parent : undefined,
       cause: isDelivery ? { delivery: transfer } : parent?.cause,
       attempt: changes
         ? {
@@ -207,7 +208,9 @@ class Deliveries implements Observation<readonly Flow[]> {
     transfer.response = this.now();
     transfer.status = status;
     transfer.error = error;
-    if (status === 'ok' && effect?.of.includes(effect.name) === false) effect.of.push(effect.name);
+    if (seen.onBehalfOf && (status === 'ok' || status === 'no')) seen.onBehalfOf.isPassedOn = true;
+    if (status === 'ok' && !seen.isPassedOn && effect?.of.includes(effect.name) === false)
+      effect.of.push(effect.name);
     if (status === 'ok') noteRepeat(seen);
   }
 
@@ -230,6 +233,11 @@ class Deliveries implements Observation<readonly Flow[]> {
   private now(): Moment {
     return { at: this.run.now(), position: this.position++ };
   }
+}
+
+function isStateless({ group }: Node): boolean {
+  const { kind = 'service' } = group.model ?? {};
+  return kind === 'service' || kind === 'function';
 }
 
 /** The list for a change that a callee of the consumer makes. A callee that fills a cache changes nothing that lasts. */

@@ -34,6 +34,10 @@ export interface Seen {
    * effects of the delivery.
    */
   readonly effect: { readonly name: string; readonly of: string[] } | undefined;
+  /** The request to a stateless node for which this change is made. */
+  readonly onBehalfOf: Seen | undefined;
+  /** Set once a change on behalf of this request has been answered. That change, and not this request, is then the effect. */
+  isPassedOn?: true;
   /** The delivery that caused this request, through any number of services. A delivery is its own cause. */
   readonly cause: Cause | undefined;
   /**

@@ -40,7 +40,8 @@ function loss(message: MessageHistory, setting: Setting): Violation {
       return unpublished
         ? 'it was never published'
         : 'it was never delivered, and the broker no longer has it';
-    return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker has it any more`;
+    const end = deliveries.length === 0 ? 'It was never published again' : 'No broker has it any more';
+    return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. ${end}`;
   };
   const explain = () =>
     `${broker} confirmed ${messageName(message)} to ${producer} ${setting.when(response!)}, but ${cause()}.`;
