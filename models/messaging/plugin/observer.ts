@@ -235,14 +235,16 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 }
 
-function isStateless({ group }: Node): boolean {
-  const { kind = 'service' } = group.model ?? {};
-  return kind === 'service' || kind === 'function';
+function kindOf({ group, ctx }: Node): string | undefined {
+  const kind = group.model?.kind;
+  return typeof kind === 'function' ? kind(ctx.params as never) : kind;
 }
+
+const isStateless = (node: Node): boolean => kindOf(node) === 'service' || kindOf(node) === 'function';
 
 /** The list for a change that a callee of the consumer makes. A callee that fills a cache changes nothing that lasts. */
 function furtherEffectsOf({ delivery }: Cause, receiver: Node): string[] | undefined {
-  if (receiver.group.model?.kind === 'cache') return undefined;
+  if (kindOf(receiver) === 'cache') return undefined;
   delivery.furtherEffects ??= [];
   return delivery.furtherEffects;
 }
