@@ -9,6 +9,7 @@
 import { writeSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { MetricResult } from '../../../src/analysis/results/result.js';
+import { VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { theoryOf } from '../../../src/experiment/predict/theory.js';
@@ -17,6 +18,7 @@ import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { groupedBy } from '../../../src/kernel/collect.js';
 import { createStreams } from '../../../src/kernel/random.js';
+import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
@@ -60,10 +62,21 @@ function truthsOf(system: System): readonly MetricResult[] {
   const { scenario, runs } = populationOf(system, system.bounds);
   const evaluator = createEvaluator(scenario);
   for (const run of runs) evaluator.add(run);
-  return evaluator.expectations().map(({ metric, observed }) => {
+  return evaluator.expectations().map(({ metric, observed }, i) => {
     expect(metric!.value, `${system.name}: ${observed}`).not.toBeNull();
-    return metric!;
+    if (!metric!.maximum) return metric!;
+    const scale = metric!.unit === 'ms' ? MILLISECOND : 1;
+    const values = runs.map(({ summary }) => summary.evaluations[i]!.value! / scale);
+    return { ...metric!, value: criticalValue(metric!, values) };
   });
+}
+
+/** A bound on a maximum must hold for the mean of the runs' values, and for all but a few of these values. */
+function criticalValue({ value, better }: MetricResult, values: readonly number[]): number {
+  const sign = better === 'lower' ? 1 : -1;
+  const worstFirst = values.toSorted((a, b) => sign * (b - a));
+  const tolerated = worstFirst[Math.floor(VIOLATING_SHARE_MAX * values.length)]!;
+  return sign * Math.max(sign * value!, sign * tolerated);
 }
 
 /** The limit at this relative distance from the truth, on the passing side if `margin` is positive. */
