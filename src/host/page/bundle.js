@@ -50,7 +50,10 @@ function schema() {
     }
   };
   add(top);
-  return JSON.stringify({ ...top, $defs: used });
+  // The editor only completes and describes keys. The engine validates the values.
+  const withoutPatterns = (key, value) =>
+    key === 'pattern' && typeof value === 'string' ? undefined : value;
+  return JSON.stringify({ ...top, $defs: used }, withoutPatterns);
 }
 
 /** The source of a worker or other text, compressed to keep the page small. */
