@@ -27,6 +27,8 @@ export interface Experiment {
   readonly isOverloaded?: boolean;
   /** Whether the design is meant to fail its SLO, so that Foretell's first remedy is measured too. */
   readonly needsRemedy?: boolean;
+  /** Whether it repeats another experiment, whose interval was too wide to tell its miss from chance. Totals leave it out. */
+  readonly isReplication?: boolean;
 }
 
 /** Each repetition and each simulated run begins with an empty cache and empty queues. */
@@ -49,6 +51,11 @@ export const CAPACITY = {
 } as const;
 
 const HALVED_POOL = { 'nodes.web.calls.postgresql.limit': 'pool(2)' };
+const MIGRATION = {
+  ratePerS: 100,
+  duration: 11,
+  faults: [{ kind: 'migration', at: 3.5, for: 2.5, alterAt: 4 }],
+} as const;
 const STALL = {
   ratePerS: 140,
   duration: 17,
@@ -104,11 +111,16 @@ export const EXPERIMENTS: readonly Experiment[] = [
   {
     name: 'migration',
     title: 'Migration behind a long transaction',
-    ratePerS: 100,
-    duration: 11,
+    ...MIGRATION,
     repetitions: 5,
-    faults: [{ kind: 'migration', at: 3.5, for: 2.5, alterAt: 4 }],
     needsRemedy: true,
+  },
+  {
+    name: 'migration-again',
+    title: 'The same migration, in 20 further repetitions',
+    ...MIGRATION,
+    repetitions: 20,
+    isReplication: true,
   },
   // 110 % of the connections.
   {

@@ -20,7 +20,7 @@ export const QUANTITIES = { capacityPerS: 'capacity', meanMs: 'mean', p99Ms: 'p9
 
 /** One sentence, which counts the first predictions apart from the corrected ones. */
 export function summaryOf(results: Results): string {
-  const all = comparisonsIn(results);
+  const all = comparisonsIn(results).filter(({ experiment }) => !experiment?.isReplication);
   const met = (select: (each: Comparison) => Answer | undefined) =>
     all.filter((each) => meetsTarget(each.quantity, select(each), each.measured)).length;
   const later = all.some(({ corrected }) => corrected)
