@@ -1,7 +1,7 @@
 /**
  * Tests the path from traces to predictions and remedies on real programs: nginx, Node.js, Redis and PostgreSQL.
  *
- *     npm run bench -- stack                   all stages that have no valid result yet; about 20 minutes
+ *     npm run bench -- stack                   all stages that have no valid result yet; about 23 minutes
  *     npm run bench -- stack record            records traces at a low load
  *     npm run bench -- stack predict [NAME…]   imports them and writes down the predictions
  *     npm run bench -- stack measure [NAME…]   measures the experiments and their remedies

@@ -27,6 +27,7 @@ export function steadinessText(found: SteadinessResult): string {
         ? `${capitalised(unclearTrendText(found))}.`
         : `${tooShortText(found)}. Use --set duration=${found.needs_s}s`;
     case 'growing':
+      if (found.backlog.livelock_s !== undefined) return `${capitalised(livelockText(found.backlog))}.`;
       return `${overloadText(found.backlog)} ${consequenceText(found)}`;
     case 'changing':
       return `The metrics describe ${theseRuns(found.runs)}, not a steady state, because ${changeText(found.change)}.`;
@@ -40,7 +41,8 @@ export function steadinessFact(found: SteadinessResult): string {
 }
 
 /** Says how a backlog grows, as the predicate of a sentence. */
-export function growthText({ isAtPeak, queueLimit, idleAt }: GrowingBacklog): string {
+export function growthText({ isAtPeak, queueLimit, idleAt, livelock_s }: GrowingBacklog): string {
+  if (livelock_s !== undefined) return 'does not drain, because the same work is repeated and never completed';
   if (idleAt !== undefined) return 'is held back, and still grows at the end of the run';
   if (isAtPeak) return 'keeps growing during the daily peak';
   return queueLimit === undefined
@@ -48,8 +50,14 @@ export function growthText({ isAtPeak, queueLimit, idleAt }: GrowingBacklog): st
     : `grows towards its limit of ${formatCount(queueLimit)} per node`;
 }
 
-export const growingReasonText = ({ backlog, explanation }: ReasonOf<'growing backlog'>): string =>
-  `${explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`}${backlog.idleAt === undefined ? `: ${ratesOf(backlog)}` : ''}`;
+export function growingReasonText({ backlog, explanation }: ReasonOf<'growing backlog'>): string {
+  if (backlog.livelock_s !== undefined) return livelockText(backlog);
+  const fact = explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`;
+  return backlog.idleAt === undefined ? `${fact}: ${ratesOf(backlog)}` : fact;
+}
+
+const livelockText = (backlog: GrowingBacklog): string =>
+  `the backlog of ${nameOf(backlog)} does not drain: ${backlog.group} repeats the same work, and completed none of it in the last ${formatDuration(backlog.livelock_s! * SECOND, 2)}`;
 
 export const unclearTrendFact = ({ backlog, duration_s, day_s }: UnclearTrend): string =>
   day_s === undefined

@@ -19,6 +19,8 @@ export interface Experiment {
   /** The length of one repetition, including the warm-up. */
   readonly duration: number;
   readonly repetitions: number;
+  /** The number of simulated runs, if the usual number leaves the prediction an error of more than 5 %. */
+  readonly runs?: number;
   readonly changes?: Changes;
   readonly faults?: readonly Fault[];
   /** Whether the question is a collapse. The SLO is then `no-collapse`, and the latencies are not compared. */
@@ -54,6 +56,7 @@ const HALVED_POOL = { 'nodes.web.calls.postgresql.limit': 'pool(2)' };
 const MIGRATION = {
   ratePerS: 100,
   duration: 11,
+  runs: 200,
   faults: [{ kind: 'migration', at: 3.5, for: 2.5, alterAt: 4 }],
 } as const;
 const STALL = {

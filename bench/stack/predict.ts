@@ -36,7 +36,7 @@ export function predict(results: Results, names: readonly string[], because: str
     const prediction = {
       at: new Date().toISOString(),
       ...(experiment
-        ? answerTo(experiment, results.imported, foretell)
+        ? answerTo(experiment, results.imported, foretell, experiment.runs)
         : capacityOf(results.imported, foretell)),
       ...(experiment?.needsRemedy && { remedy: remedyFor(experiment, results.imported, foretell) }),
       ...(measured.includes(name) && { because: because! }),

@@ -27,7 +27,7 @@ export async function report(results: Results): Promise<void> {
   if (comparisons.every(({ first, measured }) => errorOf('meanMs', first, measured) === undefined)) return;
   const isPublished = results.folder === PUBLISHED;
   const chart = isPublished ? join(ROOT, 'docs/explanation', CHART) : join(results.folder, CHART);
-  writeFileSync(chart, await chartOf(comparisons));
+  writeFileSync(chart, await chartOf(comparisons.filter(({ experiment }) => !experiment?.isReplication)));
   console.log(`Wrote ${chart}.`);
   for (const [path, quotation] of Object.entries(isPublished ? quotationsOf(results) : {})) {
     const text = readFileSync(join(ROOT, path), 'utf8');

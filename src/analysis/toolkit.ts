@@ -11,7 +11,7 @@ export type { StaleRead } from './check/staleness.js';
 export { evaluateSent, refOf, stepsOf } from './check/transactions/of-run.js';
 export { csvOf } from './csv.js';
 export { formatBeside, formatCount, formatInstant, formatRate } from './format.js';
-export { fateOf, firstOk, isGivenUp, waitsOf } from './history/deliveries.js';
+export { changesOf, fateOf, firstOk, isGivenUp, waitsOf } from './history/deliveries.js';
 export type { Operation } from './history/history.js';
 export { writeJsonlHistory } from './history/jsonl.js';
 export { countOf, finiteCountOf, maxOf } from './metrics/histogram.js';

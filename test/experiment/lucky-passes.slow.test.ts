@@ -78,6 +78,13 @@ describe('a crash of a consumer that charges a card in a transaction', () => {
     expect([verdict, notes.includes('luck')]).toEqual(['pass', false]);
   });
 
+  test('has a warning if it interrupts a transaction before the charge', async () => {
+    const operations = '[ call kafka.invoices, wait 70ms, call cards.charge ]';
+    const { verdict, notes } = await notesOf(EFFECT, { 'nodes.billing.params.operations': operations });
+    expect(verdict).toBe('pass');
+    expect(notes).toContain('by luck, because no message was delivered again after it had led to cards.charge');
+  });
+
   test('is explained by the abort, and not by work that could end before the crash', async () => {
     const { result } = await advised(EFFECT, {
       'clients.shop.arrivals': 'constant(5/s)',

@@ -85,7 +85,8 @@ export function evaluateDelivery(
   const observed = [formatCount(checked, 'message'), ...descriptions].join(', ');
   // Of several passing runs, the one with the highest `value` (the most unacknowledged messages) is shown.
   const value = sumOf(unacknowledged, ([count]) => count);
-  return evaluation('pass', observed, checked, { opensWith: 'checked', value });
+  const unprovoked = checker.unprovoked?.(flows.flatMap(({ messages }) => messages));
+  return evaluation('pass', observed, checked, { opensWith: 'checked', value, unprovoked });
 }
 
 const UNACKNOWLEDGED_LABELS = [

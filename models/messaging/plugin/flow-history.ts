@@ -1,9 +1,9 @@
 /** Converts the messages of one subscription to a history for the delivery checkers of `foretell check`. */
 
-import { fateOf, firstOk, type writeJsonlHistory } from '../../../src/analysis/toolkit.js';
+import { changesOf, fateOf, firstOk, type writeJsonlHistory } from '../../../src/analysis/toolkit.js';
 import type { Json } from '../../../src/model/index.js';
 import type { RunRecord } from '../../../src/plugin.js';
-import { changesOf, type Flow, type Moment } from './history-types.js';
+import type { Flow, Moment } from './history-types.js';
 
 type HistoryEvent = Parameters<typeof writeJsonlHistory>[0][number];
 

@@ -20,9 +20,3 @@ export type Drop = NonNullable<MessageHistory['dropped']>;
 export type Onward = NonNullable<MessageHistory['onward']>;
 export type Fate = ReturnType<typeof fateOf>;
 export type Wait = ReturnType<typeof waitsOf>[number];
-
-/** The changes that the consumer and its callees made for a delivery, or `undefined` if they attempted none. */
-export function changesOf({ effects, furtherEffects }: Transfer): readonly string[] | undefined {
-  const further = furtherEffects?.filter((each) => !effects?.includes(each));
-  return further === undefined ? effects : [...(effects ?? []), ...further];
-}

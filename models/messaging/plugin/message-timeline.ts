@@ -1,8 +1,8 @@
 /** Lists what happened to the messages involved in a violation, together with the faults that were active. */
 
-import { fateOf, messageName } from '../../../src/analysis/toolkit.js';
+import { changesOf, fateOf, messageName } from '../../../src/analysis/toolkit.js';
 import type { RunRecord } from '../../../src/plugin.js';
-import { changesOf, type MessageHistory, type Moment, type Transfer } from './history-types.js';
+import type { MessageHistory, Moment, Transfer } from './history-types.js';
 
 interface Step extends Moment {
   readonly text: string;

@@ -38,6 +38,9 @@ export const growingBacklog = record('A backlog that grows.', {
   idleAt: number(
     'Set if the work waits although its group has spare capacity. It is the utilisation of the busiest resource of the group.',
   ).exactOptional(),
+  livelock_s: number(
+    'Set if the group repeats its work without completing any. It is the time for which that has lasted at the end of a run.',
+  ).exactOptional(),
   isThrottled: flag('Set for cores if a CPU limit allows less than they could do.').exactOptional(),
   shortMachines: text(
     'For cores, the machines on which they run, if threads wait for the CPU of these.',

@@ -32,7 +32,7 @@ import { dailyIn, varies } from '../../scenario/time-of-day.js';
 import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
 import { typicalRun } from '../evaluate/bounds/per-run.js';
 import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
-import { luckyCrashWarnings } from '../evaluate/crashes.js';
+import { luckyFaultWarnings } from '../evaluate/luck.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
@@ -278,7 +278,7 @@ const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInp
   ...(isAborted || scheduleReasons(scenario, evaluator).length > 0
     ? []
     : fewPeriodsWarnings(scenario, evaluator)),
-  ...(isAborted ? [] : [...jobWarnings(scenario, evaluator), ...luckyCrashWarnings(evaluator)]),
+  ...(isAborted ? [] : [...jobWarnings(scenario, evaluator), ...luckyFaultWarnings(evaluator)]),
   ...memoryWarnings(scenario, evaluator.runs),
   ...drainWarnings(scenario),
   ...placementWarnings(scenario, evaluator),

@@ -2,7 +2,7 @@
  * Checkers for duplicates: messages received twice (Jepsen's `queue`), processed twice, or not flagged `redelivered`.
  */
 import { sumOf } from '../../../kernel/collect.js';
-import type { MessageHistory, Transfer } from '../../history/deliveries.js';
+import { changesOf, type MessageHistory, type Transfer } from '../../history/deliveries.js';
 import { type DeliveryChecker, messageName, outcomeOf, type Setting } from './checker.js';
 
 /** Two deliveries of a message. Both are the same delivery if the network duplicated it. */
@@ -30,10 +30,10 @@ export const atMostOnce: DeliveryChecker = {
 const ACK = ['an acknowledgement'];
 
 /** If a consumer makes no downstream changes, its acknowledgement counts as processing the message. */
-const effectsOf = ({ effects, furtherEffects = [], status }: Transfer) => {
-  const own = effects ?? (status === 'ok' ? ACK : []);
-  return [...own, ...furtherEffects.filter((each) => !own.includes(each))];
-};
+const effectsOf = (delivery: Transfer) => [
+  ...(delivery.effects === undefined && delivery.status === 'ok' ? ACK : []),
+  ...(changesOf(delivery) ?? []),
+];
 
 export const noDuplicates: DeliveryChecker = {
   offence: 'processed twice',
@@ -52,7 +52,21 @@ export const noDuplicates: DeliveryChecker = {
       return undefined;
     },
   ),
+  unprovoked: (messages) =>
+    neverRepeated(messages).map((change) => `no message was delivered again after it had led to ${change}`),
 };
+
+/** Only a later delivery of the same message shows whether a change is idempotent, or is undone by an abort. */
+function neverRepeated(messages: readonly MessageHistory[]): string[] {
+  const [made, repeated] = [new Set<string>(), new Set<string>()];
+  for (const { deliveries } of messages) {
+    const last = deliveries.findLastIndex(({ receipts }) => receipts > 0);
+    for (const [i, delivery] of deliveries.entries())
+      for (const change of [...(changesOf(delivery) ?? []), ...(delivery.undoneEffects ?? [])])
+        (i < last || delivery.receipts > 1 ? repeated : made).add(change);
+  }
+  return [...made].filter((change) => !repeated.has(change));
+}
 
 export const duplicatesFlagged: DeliveryChecker = {
   offence: 'redelivered without the redelivered flag',

@@ -4,6 +4,7 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import {
   queueLengthsOf,
   type ResourceMetrics,
+  type ResourceWindow,
   resourcesIn,
   utilisationOf,
   utilisationsOf,
@@ -11,14 +12,16 @@ import {
 import { stationKey } from '../../../analysis/metrics/station.js';
 import {
   addLengths,
+  EMPTY_LENGTH,
   emptySeries,
+  LEVELS_MIN,
   type QueueSeries,
   rises,
   type Trend,
   trendOf,
 } from '../../../analysis/stats/growth.js';
 import { mean } from '../../../analysis/stats/interval.js';
-import { put } from '../../../kernel/collect.js';
+import { numbersFrom, put } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import type { Period } from '../../run/constant-load.js';
 import type { Backlog } from './types.js';
@@ -45,6 +48,8 @@ export interface BacklogSums
   beyondRate: number;
   /** Whether the queue stands for spent credits, which are returning at the end of the period in every run. */
   isRepaying: boolean;
+  /** For an input, the longest time for which it was in a livelock at the end of a run, or 0. */
+  livelock: Duration;
 }
 
 /** The index range of the time windows that lie entirely within the period; the end is exclusive. */
@@ -71,8 +76,39 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     addWindows(sums.lengths, lengths);
     sums.isRepaying &&= resource.isOnCredit === true && fallsAtEnd(lengths.slice(...windowsIn(period, step)));
     addLengths(sums.series, lengths, ...windowsIn(period, step), (period.disturbedAt ?? Infinity) / step);
-    if (resource.isInput) addLengths(sums.together, totals.get(resource.group)!, ...windowsIn(period, step));
+    if (!resource.isInput) continue;
+    addLengths(sums.together, totals.get(resource.group)!, ...windowsIn(period, step));
+    const stuck = windowsInLivelock(resource.windows, lengths, ...windowsIn(period, step));
+    sums.livelock = Math.max(sums.livelock, stuck * step);
   }
+}
+
+/** A consumer returns to an earlier position once or twice while it recovers from a fault. */
+const REWINDS_MIN = 3;
+
+/**
+ * Counts the windows at the end of a period in which a consumer repeats the work on its input and completes none. It
+ * either returns to an earlier position again and again, or keeps failing at one position. A consumer that repeats
+ * old work once, to catch up, does neither. Returns 0 unless this lasts for half of the period.
+ */
+function windowsInLivelock(
+  windows: readonly ResourceWindow[],
+  lengths: readonly number[],
+  from: number,
+  to: number,
+): number {
+  const start = Math.max(from, windows.slice(0, to).findLastIndex(({ completed }) => completed) + 1);
+  const stalled = numbersFrom(start, Math.max(0, to - start));
+  if (stalled.length < Math.max(LEVELS_MIN, (to - from) / 2)) return 0;
+  // The mean length of a window shows its arrivals in part, and that of the next window shows the rest.
+  const arrivals = (i: number) => (windows[i]?.offered ?? 0) + (windows[i - 1]?.offered ?? 0);
+  const change = (i: number) => (lengths[i] ?? 0) - (lengths[i - 1] ?? 0);
+  const returns = (i: number) => change(i) > arrivals(i) + EMPTY_LENGTH;
+  const rewinds = stalled.filter((i) => returns(i) && !returns(i - 1)).length;
+  const failsInPlace =
+    stalled.every((i) => lengths[i]! >= EMPTY_LENGTH && (i === start || change(i) > -EMPTY_LENGTH)) &&
+    2 * stalled.filter((i) => windows[i]?.busy).length >= stalled.length;
+  return rewinds >= REWINDS_MIN || failsInPlace ? stalled.length : 0;
 }
 
 /** A consumer that serves its inputs in turn makes each of them rise and fall, so their total can decide the trend. */
@@ -130,6 +166,7 @@ function createBacklog(resource: ResourceMetrics, period: Period, queues = 1): B
     together,
     lengths: [],
     isRepaying: true,
+    livelock: 0,
     ...counts,
   };
 }

@@ -12,6 +12,7 @@ import {
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { isInstant } from '../../../sim/faults/index.js';
 import { CORES, MACHINE_CPU } from '../../../sim/pods/resources.js';
 import { isExempt } from '../../run/key-classes.js';
 import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
@@ -89,6 +90,7 @@ function certainBacklog(
 function trendAt(observed: Observed, sums: BacklogSums): Trend {
   const { series, group, name } = sums;
   const [station, stated] = [observed.stations.get(stationKey(group, name)), observed.loads.get(group)];
+  if (isInLivelock(observed, sums)) return 'growing';
   const trend = measuredTrend(sums);
   // A slight overload first fills the bounded buffers behind a queue, such as the prefetch slots of its consumers.
   const risesLate = 2 * series.neverEmptyLate >= series.runs && rises(series);
@@ -100,6 +102,10 @@ function trendAt(observed: Observed, sums: BacklogSums): Trend {
   const isExplained = observed.change !== undefined && hasSpareServers(station) && trend === 'unclear';
   return trend === 'none' || isExplained || observed.isClosed || station.dropped > 0 ? 'none' : 'unclear';
 }
+
+/** After a fault that has no end, a failover may yet release the work. */
+const isInLivelock = ({ scenario }: Observed, { livelock }: BacklogSums): boolean =>
+  livelock > 0 && scenario.faults.every(({ duration, action }) => duration !== undefined || isInstant(action));
 
 /** Whether the backlog holds the messages of these consumers: at their broker, or in one of their inputs, such as a partition. */
 const feeds = (scenario: Scenario, { group, together }: BacklogSums, consumers: string): boolean =>
@@ -172,6 +178,7 @@ function idlenessOf({ examined }: Observed, { group, together, series }: Backlog
 
 function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Backlog {
   const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
+  if (isInLivelock(observed, sums)) return { ...backlog, livelock: sums.livelock };
   if (station === undefined) return { ...backlog, ...(!certain && idlenessOf(observed, sums)) };
   const { servers, isHeld, isThrottled, queueLimit } = station;
   const isAwaited = observed.scenario.clients.some(({ name }) =>

@@ -59,6 +59,7 @@ export const growingBacklogOf = (found: Extract<Steadiness, { kind: 'growing' }>
   ...backlogResultOf(found),
   allBusy: found.allBusy,
   ...(found.idleAt !== undefined && { idleAt: found.idleAt }),
+  ...(found.livelock !== undefined && { livelock_s: found.livelock / SECOND }),
   ...(found.isThrottled && { isThrottled: true }),
   ...(found.shortMachines && { shortMachines: found.shortMachines }),
   isAtPeak: found.isAtPeak,

@@ -51,6 +51,8 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly allBusy: boolean;
   /** For the input of a group that has spare capacity, the utilisation of its busiest resource. */
   readonly idleAt?: number;
+  /** For the input of a group, the time for which the group has repeated its work without completing any. */
+  readonly livelock?: Duration;
   /** For cores, whether a CPU limit allows less than they could do. */
   readonly isThrottled?: true;
   /** For cores, the machines on which they run, if threads wait for the CPU of these. */

@@ -22,7 +22,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { drainWarnings, placementWarnings } from '../../evaluate/connections.js';
-import { luckyCrashWarnings } from '../../evaluate/crashes.js';
+import { luckyFaultWarnings } from '../../evaluate/luck.js';
 import {
   createEvaluator,
   type Evaluator,
@@ -223,7 +223,7 @@ const warningsOf = (scenario: Scenario, evaluator: Evaluator): string[] => [
   ...lostWorkWarnings(scenario, evaluator.runs),
   ...fewPeriodsWarnings(scenario, evaluator),
   ...jobWarnings(scenario, evaluator),
-  ...luckyCrashWarnings(evaluator),
+  ...luckyFaultWarnings(evaluator),
   ...memoryWarnings(scenario, evaluator.runs),
   ...drainWarnings(scenario),
   ...placementWarnings(scenario, evaluator),

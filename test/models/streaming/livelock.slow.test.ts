@@ -1,0 +1,60 @@
+/** A consumer that repeats the same records forever, after the last record has arrived. */
+import { expect, test } from 'vitest';
+import { advised, remedyPaths } from '../../support/advice.js';
+
+const B = 'nodes.billing.params';
+
+/** The crash leaves about 130 records in each partition. They take 5 s, and a transaction may take 2 s. */
+const BACKLOG = `
+duration: 60s
+nodes:
+  kafka: { model: streaming/log, params: { topics: { orders: 2, invoices: 1 } } }
+  billing:
+    model: streaming/consumer
+    params:
+      log: kafka
+      commitOffsets: in-transaction
+      sessionTimeout: 3s
+      heartbeat: 1s
+      transactionTimeout: 2s
+      handlers: 2
+      operations: [ call kafka.invoices, wait 40ms ]
+clients:
+  shop: { target: kafka, arrivals: poisson(20/s), until: 20s, operations: { orders: 100% }, keys: uniform(200) }
+faults:
+  - { at: 5s, for: 10s, crash: billing }
+expect:
+  - at-least-once(billing)
+`;
+
+async function outcomeOf(settings: Record<string, string>, text = BACKLOG) {
+  const { verdict, reasons } = (await advised(text, settings, { advice: false, runs: 1 })).result;
+  return [verdict, reasons.some((each) => each.kind === 'growing backlog' && each.backlog.livelock_s)];
+}
+
+test('transactions that always time out fail the run, and the remedy lets them commit', async () => {
+  expect(await outcomeOf({})).toEqual(['fail', true]);
+  const data = await advised(BACKLOG);
+  expect(remedyPaths(data)[0]!.join()).toMatch(/maxPollRecords|transactionTimeout/);
+});
+
+test('transactions that end in time drain the backlog', async () => {
+  expect(await outcomeOf({ [`${B}.maxPollRecords`]: '10' })).toEqual(['pass', false]);
+});
+
+const PLAIN = BACKLOG.replace(/ +(commitOffsets|transactionTimeout).*\n/g, '');
+
+test('a record that always fails is a livelock too', async () => {
+  const settings = { [`${B}.operations`]: '[ wait 40ms, fail 100% ]' };
+  expect(await outcomeOf(settings, PLAIN)).toEqual(['fail', true]);
+});
+
+test('a consumer that repeats old records once is in no livelock', async () => {
+  const settings = {
+    [`${B}.commitBy`]: 'timer',
+    [`${B}.autoCommitInterval`]: '10min',
+    [`${B}.operations`]: '[ wait 90ms ]',
+    'faults.0': '{ at: 40s, for: 1s, crash: billing }',
+  };
+  expect((await outcomeOf(settings, PLAIN))[1]).toBe(false);
+});
