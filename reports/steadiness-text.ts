@@ -27,7 +27,8 @@ export function steadinessText(found: SteadinessResult): string {
         ? `${capitalised(unclearTrendText(found))}.`
         : `${tooShortText(found)}. Use --set duration=${found.needs_s}s`;
     case 'growing':
-      if (found.backlog.livelock_s !== undefined) return `${capitalised(livelockText(found.backlog))}.`;
+      if (found.backlog.livelock_s !== undefined)
+        return `The backlog of ${nameOf(found.backlog)} is in a livelock, with about ${formatCount(Math.round(found.backlog.to))} waiting at the end of the run.`;
       return `${overloadText(found.backlog)} ${consequenceText(found)}`;
     case 'changing':
       return `The metrics describe ${theseRuns(found.runs)}, not a steady state, because ${changeText(found.change)}.`;
@@ -42,7 +43,8 @@ export function steadinessFact(found: SteadinessResult): string {
 
 /** Says how a backlog grows, as the predicate of a sentence. */
 export function growthText({ isAtPeak, queueLimit, idleAt, livelock_s }: GrowingBacklog): string {
-  if (livelock_s !== undefined) return 'does not drain, because the same work is repeated and never completed';
+  if (livelock_s !== undefined)
+    return 'does not drain, because the same work is repeated and never completed';
   if (idleAt !== undefined) return 'is held back, and still grows at the end of the run';
   if (isAtPeak) return 'keeps growing during the daily peak';
   return queueLimit === undefined

@@ -82,7 +82,9 @@ describe('a crash of a consumer that charges a card in a transaction', () => {
     const operations = '[ call kafka.invoices, wait 70ms, call cards.charge ]';
     const { verdict, notes } = await notesOf(EFFECT, { 'nodes.billing.params.operations': operations });
     expect(verdict).toBe('pass');
-    expect(notes).toContain('by luck, because no message was delivered again after it had led to cards.charge');
+    expect(notes).toContain(
+      'by luck, because no message was delivered again after it had led to cards.charge',
+    );
   });
 
   test('is explained by the abort, and not by work that could end before the crash', async () => {

@@ -105,7 +105,8 @@ function trendAt(observed: Observed, sums: BacklogSums): Trend {
 
 /** After a fault that has no end, a failover may yet release the work. */
 const isInLivelock = ({ scenario }: Observed, { livelock }: BacklogSums): boolean =>
-  livelock > 0 && scenario.faults.every(({ duration, action }) => duration !== undefined || isInstant(action));
+  livelock > 0 &&
+  scenario.faults.every(({ duration, action }) => duration !== undefined || isInstant(action));
 
 /** Whether the backlog holds the messages of these consumers: at their broker, or in one of their inputs, such as a partition. */
 const feeds = (scenario: Scenario, { group, together }: BacklogSums, consumers: string): boolean =>

@@ -22,7 +22,6 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { drainWarnings, placementWarnings } from '../../evaluate/connections.js';
-import { luckyFaultWarnings } from '../../evaluate/luck.js';
 import {
   createEvaluator,
   type Evaluator,
@@ -33,6 +32,7 @@ import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { jobWarnings } from '../../evaluate/jobs.js';
 import { lostWorkWarnings } from '../../evaluate/lost-work.js';
+import { luckyFaultWarnings } from '../../evaluate/luck.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
