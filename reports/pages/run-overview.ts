@@ -165,12 +165,13 @@ function clientTable({ result: { rows, faults, expectations } }: ReportData): Ov
   const bounded = expectations.flatMap(({ metric }) => metric ?? []);
   const body = clients.flatMap((client) => {
     const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
-    const whole = [client, ...clientCells(of, bounded), ...(hasOutage ? [outageCell(rows, client)] : [])];
+    const outage = hasOutage ? [outageCell(rows, client, bounded)] : [];
+    const whole = [client, ...clientCells(of, bounded), ...outage];
     const regions = regionRows(rows, client, bounded).map((cells) => (hasOutage ? [...cells, ''] : cells));
     return [whole, ...classRows(rows, client, bounded, hasOutage), ...regions];
   });
   const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
-  const titles = ['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])];
+  const titles = ['Clients', ...columns, ...(hasOutage ? [right('Longest full outage', 7)] : [])];
   const isNew = (_: unknown, i: number) => body.some((cells) => !isStated(cells[i]));
   return {
     table: table(
@@ -196,7 +197,7 @@ function classRows(
     return [
       `${client}.${name}`,
       ...clientCells(of, bounded),
-      ...(hasOutage ? [cellOf(of('worst outage'))] : []),
+      ...(hasOutage ? [of('worst outage')?.value === 0 ? 'none' : cellOf(of('worst outage'))] : []),
     ];
   });
 }
@@ -267,9 +268,12 @@ function worstOutage(rows: readonly Row[], client: string): Row | undefined {
  */
 const AVAILABLE = 0.99;
 
-function outageCell(rows: readonly Row[], client: string): string {
+/** A recovery time also covers partial outages, so a shorter full outage beside it would read as a contradiction. */
+function outageCell(rows: readonly Row[], client: string, bounded: readonly MetricResult[]): Cell | string {
   const row = worstOutage(rows, client);
-  return cellOf(row) + (row === undefined || row.operation === 'all' ? '' : ` (${row.operation})`);
+  const part = row === undefined || row.operation === 'all' ? '' : ` (${row.operation})`;
+  const text = hasNotableOutage(rows, client) ? cellOf(row) + part : 'none';
+  return bounded.some(({ isRecovery, row }) => isRecovery && row.of === client) ? statedCell(text) : text;
 }
 
 /** Formats a value, or the reason why it is missing, without abbreviations that need a legend. */

@@ -34,7 +34,11 @@ export const expectationReason = z
   .discriminatedUnion('kind', [
     worded('check', 'The check of a single run, or of the merged runs.', {
       explanation,
+      runs: count('The number of runs. Present with `runsNeeded`.').exactOptional(),
       runsNeeded: effort.runsNeeded,
+      maximum: text(
+        'For a percentile with too few values, the same bound on the maximum. It implies the bound on the percentile.',
+      ).exactOptional(),
     }),
     worded('runs', 'Some of several runs do not pass.', {
       seeds: texts('The seeds of those runs.'),
@@ -48,6 +52,7 @@ export const expectationReason = z
     }),
     worded('too few', 'A share is 0 or 100 %, but the sample is too small for the bound.', {
       limit: number('The one-sided confidence limit of the share.'),
+      runs: count('The number of runs.').exactOptional(),
       needed: count('The size of a sufficient sample.').exactOptional(),
       ...effort,
     }),

@@ -34,6 +34,7 @@ export const metric = record('The metric that an expectation bounds, over all ru
       of: count('The number of all runs.'),
     },
   ).exactOptional(),
+  isRecovery: mark('Present if the metric is the recovery time of a client group.'),
   isLowerBound: mark(
     'Present if a run ended while its worst case was still growing, so the true value is higher.',
   ),

@@ -110,6 +110,8 @@ export interface BoundedMetric extends Compared {
    * or their worst value unless the keyword has `isPerformance`. Otherwise the mean is weighted by `Evaluation.checked`.
    */
   readonly isMaximum: boolean;
+  /** Set if the metric is the length of an outage of a client group, including a partial one. */
+  readonly isRecovery?: true;
   /** Whether each run names the key that has the value. The result of several runs then quotes a typical run. */
   readonly namesKey?: boolean;
   /** The chart that shows this metric. The report of `run` puts it first if the expectation fails. */

@@ -81,6 +81,7 @@ export const rto: ExpectationKeyword<Objective> = {
     'The recovery time: from the start of a fault until the success rate of the clients returns to its level before the first fault and stays there. Partial outages count. So do operations that hang or succeed very late. `rto(app.write)` considers one operation, and `rto(users.eu)` the clients in one region.',
   example: 'rto(app) < 2min',
   groups: 'clients',
+  metric: (objective) => ({ ...common.metric(objective), isRecovery: true }),
   read: (subject) => readObjective('rto', subject),
   misuse: ({ of, operation }, group) => {
     const { operations, regions = [] } = group;

@@ -21,7 +21,7 @@ test('a missed bound on lag shows the saturated consumers, and no operations', a
   });
   expect(lines.Saturated).toMatch(/\bw\b/);
   expect(lines).not.toHaveProperty('Evidence');
-  expect(table).not.toContain('Longest outage');
+  expect(table).not.toContain('Longest full outage');
 
   expect(
     chooseCharts(report, undefined, [])
