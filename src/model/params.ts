@@ -172,6 +172,8 @@ export interface MeasureSpec {
   readonly isAmount?: true;
   /** What an infinite duration means, as a clause such as `the release was not stopped`. */
   readonly never?: string;
+  /** The event without which there is no value, such as `a failover`. A bound is inconclusive if no run has that event. */
+  readonly onlyAfter?: string;
   /** The chart to show first in a report about an expectation on this measure. */
   readonly chart?: string;
 }

@@ -316,11 +316,12 @@ function measureFailovers({
     },
     ended(now: Instant): void {
       failoverEnds();
-      // Shorter failovers before it must not let a bound pass while the last one is incomplete.
-      if (since !== undefined && isBounded('write-outage'))
-        measure('write-outage', Math.max(longest, now - since), { isUndecided: true });
       // The loss is unknown while a crashed leader has been neither replaced nor restored.
       const isKnown = crashedAt === undefined || respondedAt > lastCrashAt;
+      // Shorter failovers before it must not let a bound pass while the last one is incomplete.
+      const began = since ?? (isKnown ? undefined : lastCrashAt);
+      if (began !== undefined && isBounded('write-outage'))
+        measure('write-outage', Math.max(longest, now - began), { isUndecided: true });
       if (hasWrites && isKnown) measure('data-loss', spanMax);
     },
   };

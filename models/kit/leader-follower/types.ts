@@ -181,7 +181,7 @@ export const RULES = [
 
 export const measures = {
   ...dataLossMeasures,
-  'write-outage': duration('time until writes succeed again'),
+  'write-outage': { ...duration('time until writes succeed again'), onlyAfter: 'a failover' },
 };
 
 export interface LeaderFollower {

@@ -142,6 +142,7 @@ const modelDescription = record('A model.', {
         growsWith: z.string().optional(),
         isAmount: z.literal(true).optional(),
         never: z.string().optional(),
+        onlyAfter: z.string().optional(),
         chart: z.string().optional(),
         isOfStage: z.literal(true).optional(),
         whenLost: z.strictObject({ items: z.string(), fate: z.string() }).optional(),

@@ -28,6 +28,7 @@ import {
 } from '../../analysis/metrics/sample.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
+import { greatest } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { isOfWholeGroup } from '../../sim/world/part-measures.js';
@@ -50,6 +51,7 @@ export interface Measured extends Compared {
   readonly growsWith?: string;
   readonly isAmount?: true;
   readonly never?: string;
+  readonly onlyAfter?: string;
   readonly chart?: string;
 }
 
@@ -78,7 +80,11 @@ export function evaluateMeasured(
     return evaluation('inconclusive', untraced, low.checked, { reason });
   }
   if (low.verdict !== high.verdict) {
-    const reason = `${open}. Lengthen the run by increasing its duration`;
+    const age =
+      unit === 'duration'
+        ? `, when the value was at least ${formatDuration(greatest(undecided, (each) => each)!)}`
+        : '';
+    const reason = `${open}${age}. Lengthen the run by increasing its duration`;
     return evaluation('inconclusive', open, low.checked, { reason, idle: 'too short' });
   }
   if (unit === 'duration' || low.verdict === 'inconclusive') return high;
@@ -128,8 +134,12 @@ function evaluateDecided(
   metrics: Sample,
   intervalOf: (value: number) => Interval | undefined = () => undefined,
 ): Evaluation {
-  const { group, measure, metric, unit, bound } = expectation;
+  const { group, measure, metric, unit, bound, onlyAfter } = expectation;
   const count = sizeOf(metrics);
+  if (count === 0 && onlyAfter !== undefined) {
+    const reason = `${group}.${measure} is measured only after ${onlyAfter}, and there was none`;
+    return evaluation('inconclusive', 'not measured', 0, { reason, idle: 'nothing to check' });
+  }
   if (count === 0)
     return nothingChecked(
       isOfWholeGroup(measure) ? `${group} did no work` : `${group}.${measure} was never measured`,

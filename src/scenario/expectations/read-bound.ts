@@ -251,7 +251,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   }
   const { text, comparison, bound, metric } = read;
   const unit = measure.kind === 'share' ? 'ratio' : measure.kind;
-  const { growsWith, isAmount, never, chart } = measure;
+  const { growsWith, isAmount, never, onlyAfter, chart } = measure;
   const example = `mean(${group.name}.${wanted})`;
   if (!isOfMeasure(metric))
     return { keyword: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
@@ -281,6 +281,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
     ...(growsWith && { growsWith }),
     ...(isAmount && { isAmount }),
     ...(never && { never }),
+    ...(onlyAfter && { onlyAfter }),
     ...(chart && { chart }),
   };
 }

@@ -111,7 +111,11 @@ describe('verdicts', () => {
   });
 
   test('a measure without samples does not pass, and a few samples have no p99', () => {
-    expect(evaluateValues(rto('< 4s'), [])).toMatchObject({ verdict: 'fail', checked: 0 });
+    expect(evaluateValues(read('max(leader.lost-writes) < 4'), [])).toMatchObject({
+      verdict: 'fail',
+      checked: 0,
+    });
+    expect(evaluateValues(rto('< 4s'), [])).toMatchObject({ verdict: 'inconclusive', checked: 0 });
     const p99 = read('p99(leader.write-outage) < 4s');
     expect(
       evaluateValues(

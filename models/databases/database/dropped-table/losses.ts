@@ -2,7 +2,7 @@
  * Measures what a dropped table loses, from the writes that a primary acknowledged.
  *
  * A rewind loses every write that the recovered copy lacks, in any table. If no node has a copy from before the drop
- * when the run ends, every write to the table is lost.
+ * when the run ends, every write to the table is lost. The time from the drop to the rewind is a write outage.
  */
 import type { Instant, Monitor, MonitoredGroup, NodeId } from '../../../../src/model/index.js';
 import { type Command, writesOf } from '../contents.js';
@@ -28,6 +28,8 @@ interface Ledger {
 /** The number of recent writes that are kept one by one, because a failover may still take them back. */
 const RECENT_MIN = 1024;
 
+const MEASURES = ['data-loss', 'lost-writes', 'write-outage'] as const;
+
 const ledgers = new WeakMap<readonly NodeId[], Ledger>();
 
 export function ledgerOf({ members }: Pick<Ctx, 'members'>): Ledger {
@@ -37,7 +39,7 @@ export function ledgerOf({ members }: Pick<Ctx, 'members'>): Ledger {
 
 /** Adds these losses to those of failovers, which `monitorOf` measures. */
 export function withLosses(group: Group, monitorOf: (group: Group) => Monitor<Database>): Monitor<Database> {
-  if (!group.isBounded('data-loss') && !group.isBounded('lost-writes')) return monitorOf(group);
+  if (!MEASURES.some((name) => group.isBounded(name))) return monitorOf(group);
   const ledger = ledgerOf(group);
   ledger.applied = [];
   /** The longest loss so far. `rpo` needs one value for the run. */
@@ -60,13 +62,17 @@ export function withLosses(group: Group, monitorOf: (group: Group) => Monitor<Da
     ...own,
     after(node, state, now) {
       if (state.drops.standby !== undefined) standby = state;
-      for (const { command, version, ctx } of ledger.applied!.splice(0))
+      for (const { command, version, ctx } of ledger.applied!.splice(0)) {
+        const { dropped } = history;
         history.add(command, version, now, ctx);
+        if (dropped && !history.dropped) group.measure('write-outage', now - dropped.at);
+      }
       history.settle(standby?.contents.version ?? Infinity);
       return own.after(node, state, now);
     },
     ended(now) {
       own.ended?.(now);
+      if (history.dropped) group.measure('write-outage', now - history.dropped.at, { isUndecided: true });
       // While a recovery is still possible, the loss is unknown.
       if (history.dropped !== undefined && standby !== undefined && standby.contents.dropped === undefined)
         return;
