@@ -113,10 +113,14 @@ export function beyondText(result: LimitResult): string | undefined {
 export const resourceName = ({ group, resource }: Resource): string => `${group} ${resource}`;
 
 /** The observation that takes the place of a bottleneck if reruns have confirmed none. */
-export function busiestText({ bottleneck, resources: [first] }: LimitResult): string | undefined {
+export function busiestText({ bottleneck, resources }: LimitResult): string | undefined {
+  // A queue without servers does no work. It fills because the resource that drains it is busy.
+  const first = resources.find(({ size }) => size !== null);
   if (first === undefined || (bottleneck && isBottleneck(bottleneck))) return undefined;
   const { resource, group, node = group, utilisation } = first;
-  return `Busiest: ${resource} of ${node}, at ${formatRatio(utilisation)} utilisation`;
+  const queue = resources[0]!;
+  const backlog = queue === first ? '' : `. Beyond the limit, work backs up at ${resourceName(queue)}`;
+  return `Busiest: ${resource} of ${node}, at ${formatRatio(utilisation)} utilisation${backlog}`;
 }
 
 export function needsText(result: LimitResult): string | undefined {

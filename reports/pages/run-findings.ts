@@ -156,11 +156,12 @@ function since({ time_s, text }: TimelineEvent, until_s = time_s): string {
 function busiestText({ resources = [], traffic }: Result): string | false {
   const most = resources.find(({ isMostlyBase }) => !isMostlyBase);
   const utilisation = most?.utilisation ?? 0;
-  const peak = most?.peakUtilisation;
-  const atPeak =
-    peak === undefined ? '' : ` on average and ${formatRatio(peak, 2)} at the ${traffic ? 'daily ' : ''}peak`;
+  const { peakUtilisation = 0, jobUtilisation = 0 } = most ?? {};
+  const peak = Math.max(peakUtilisation, jobUtilisation);
+  const when = peak === jobUtilisation ? 'during the fault' : `at the ${traffic ? 'daily ' : ''}peak`;
+  const atPeak = peak === 0 ? '' : ` on average and ${formatRatio(peak, 2)} ${when}`;
   return (
-    (peak ?? utilisation) >= BUSY_MIN &&
+    Math.max(peak, utilisation) >= BUSY_MIN &&
     `${most!.resource} of ${most!.node ?? most!.group}, at ${formatRatio(utilisation, 2)} utilisation${atPeak}`
   );
 }

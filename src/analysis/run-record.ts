@@ -218,6 +218,8 @@ export interface FaultRecord {
 }
 
 export interface JobRecord {
+  /** Set if the run ended before the job had finished on every node. */
+  readonly isUnfinished?: true;
   /** What the job was still waiting for at the end of the run, if it never began its work: `its table lock`. */
   readonly waitsFor?: string;
   /** The longest time for which a replica waited to repeat the job, if that was long. */

@@ -13,8 +13,8 @@ function resultOf(text: string, settings: Settings = {}) {
   const seeds = ['1', '2', '3'];
   const experiment = createExperiment(read.scenario, models, { seeds, version: 'test', file: 'test.yaml' });
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
-  const { verdict, reasons, notes } = experiment.result();
-  return { verdict, reasons, warnings: warningsIn(notes).join('\n') };
+  const { verdict, reasons, notes, resources } = experiment.result();
+  return { verdict, reasons, resources, warnings: warningsIn(notes).join('\n') };
 }
 
 describe('a backfill whose batches take 100 ms on the primary and 200 ms on the replica', () => {
@@ -40,6 +40,22 @@ expect: [ max(db.replication-lag) < 1s ]`;
     // Each batch adds 200 ms - 185 ms, and the replica applies five a second.
     expect(warnings).toMatch(/lag\) < 1s passes only because the job ends.* by [78]\d\.\d ms each second/);
     expect(resultOf(BACKFILL, { [`${PATH}.rows`]: '80k' }).verdict).toBe('fail');
+  });
+
+  test('the warning blames the end of the run if the replica is still applying batches then', () => {
+    const { warnings } = resultOf(BACKFILL, { duration: '9.9s', 'expect.0': 'max(db.replication-lag) < 2s' });
+    expect(warnings).toMatch(/passes only because the run ends.*so a longer run can fail/);
+  });
+
+  test('the utilisation of the primary is not diluted by the time outside the backfill', () => {
+    const { resources } = resultOf(BACKFILL, {
+      [`${PATH}.applyPerRow`]: '1us',
+      [`${PATH}.pause`]: '25ms',
+      'nodes.db.params.cores': '1',
+    });
+    // A batch takes 100 ms of every 125 ms, for 5 of the 19 s.
+    expect(resources![0]!.utilisation).toBeLessThan(0.3);
+    expect(resources![0]!.jobUtilisation).toBeCloseTo(0.8, 1);
   });
 
   test('has no warning if the replica keeps up', () => {

@@ -59,6 +59,13 @@ describe('the finding of limit', () => {
   test('calls a resource the busiest if no bottleneck is confirmed', () => {
     expect(busiestText(limit)).toMatch(/^Busiest: cores of db/);
   });
+
+  test('does not call a queue without servers the busiest', () => {
+    const queue = { group: 'jobs', resource: 'queue', size: null, utilisation: 1, fullAt: null };
+    expect(busiestText({ ...limit, resources: [queue, ...limit.resources] })).toMatch(
+      /^Busiest: cores of db.*work backs up at jobs queue$/,
+    );
+  });
 });
 
 describe('the sentences about queues', () => {

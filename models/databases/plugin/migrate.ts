@@ -40,6 +40,7 @@ export const migrate = hitsNodes<Migrate>({
       replicaWait: 0,
       holds: undefined,
       isDone: false,
+      isReplaying: false,
       finish() {
         tool.isDone = true;
         tool.prolong();
@@ -58,11 +59,12 @@ export const migrate = hitsNodes<Migrate>({
           : 'no query used the table after the migration began',
       period: () => ({ from, to }),
       job() {
-        const { holds, lockedAfter, replicaWait } = tool;
-        if (holds === undefined) return {};
-        if (lockedAfter === undefined) return { waitsFor: 'its table lock' };
+        const { holds, lockedAfter, replicaWait, isDone, isReplaying } = tool;
+        const ending = isDone && !isReplaying ? {} : ({ isUnfinished: true } as const);
+        if (holds === undefined) return ending;
+        if (lockedAfter === undefined) return { ...ending, waitsFor: 'its table lock' };
         const missed = missedHolds(holds, { from, to: from + lockedAfter }, world.kernel.now);
-        return { ...(missed && { missed }), ...(replicaWait >= LONG && { replicaWait }) };
+        return { ...ending, ...(missed && { missed }), ...(replicaWait >= LONG && { replicaWait }) };
       },
     };
   },

@@ -17,6 +17,9 @@ export const resource = record(
     peakUtilisation: number(
       'Utilisation at the peak. Present only if daily traffic varies in the run, or if the load is a burst.',
     ).exactOptional(),
+    jobUtilisation: number(
+      'Utilisation during a job that a fault starts, such as a backfill. Present only if the job clearly raises it.',
+    ).exactOptional(),
     isMostlyBase: mark('Present for memory whose use hardly depends on the load.'),
     node: text('The busiest node, if the nodes of the group are loaded unevenly.').exactOptional(),
   },

@@ -228,7 +228,7 @@ export const sizingStep = record('A value that was tried.', {
   reasons,
   expectations: list('The results of the bounds that the search follows.', expectation),
   load: numberOrNull(
-    'Offered load of the busiest resource divided by its capacity. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
+    'Offered load of the busiest resource divided by its capacity. If a job such as a backfill raises it, it is the load during that job. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   failed: number('Share of the operations that did not succeed, if there are any.').exactOptional(),

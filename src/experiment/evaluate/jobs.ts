@@ -12,6 +12,7 @@ import { durationNotation } from '../../language/quantity-format.js';
 import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Period } from '../run/constant-load.js';
 import type { Evaluator } from './evaluator.js';
 
 type Window = { readonly count: number; readonly sum: number };
@@ -42,6 +43,17 @@ export function jobWarnings(scenario: Scenario, evaluator: Evaluator): string[] 
   });
 }
 
+/** The period in which the first job is at work in every run, or `undefined` without a job. */
+export function jobPeriodOf(runs: Evaluator['runs']): Period | undefined {
+  const jobs = runs.flatMap(({ faults }) => faults.find(({ job }) => job !== undefined) ?? []);
+  return jobs.length === 0 ? undefined : commonPeriod(jobs);
+}
+
+const commonPeriod = (jobs: readonly FaultRecord[]): Period => ({
+  from: Math.max(...jobs.map(({ from }) => from)),
+  to: Math.min(...jobs.map(({ to }) => to)),
+});
+
 /** @param jobs the same job in each run */
 function growthWarning(
   expectation: Expectation,
@@ -50,8 +62,7 @@ function growthWarning(
   evaluator: Evaluator,
 ): string | undefined {
   const metric = boundedBy(expectation);
-  const from = Math.max(...jobs.map((each) => each.from));
-  const to = Math.min(...jobs.map((each) => each.to));
+  const { from, to } = commonPeriod(jobs);
   if (metric === undefined || !isLowerBetter(metric) || metric.unit === 'ratio') return undefined;
   const { step } = evaluator.merged;
   const during = seriesOf(withoutWindow(expectation), evaluator).slice(
@@ -61,8 +72,8 @@ function growthWarning(
   const rise = steadyRise(during, metric.bound);
   if (rise === undefined) return undefined;
   const rate = (metric.unit === 'duration' ? formatDuration : formatNumber)((rise * SECOND) / step);
-  const end = to < duration ? 'job' : 'run';
-  return `${expectation.text} passes only because the ${end} ends. The metric grows steadily during "${jobs[0]!.text}", by ${rate} each second, so a longer job can fail`;
+  const end = jobs.some((each) => each.to >= duration || each.job!.isUnfinished) ? 'run' : 'job';
+  return `${expectation.text} passes only because the ${end} ends. The metric grows steadily during "${jobs[0]!.text}", by ${rate} each second, so a longer ${end} can fail`;
 }
 
 /** The values behind a bound in each time window, over all runs. It is empty if they are not recorded over time. */

@@ -36,7 +36,7 @@ import { luckyCrashWarnings } from '../evaluate/crashes.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
-import { jobWarnings } from '../evaluate/jobs.js';
+import { jobPeriodOf, jobWarnings } from '../evaluate/jobs.js';
 import { lostWorkWarnings } from '../evaluate/lost-work.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
 import { memoryWarnings, podFieldsOf, podRows } from '../evaluate/pods.js';
@@ -58,6 +58,7 @@ import { cpuLimitRows, throttlingNotes } from '../evaluate/throttling.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { unmeasuredWarnings } from '../evaluate/unmeasured.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
+import type { Period } from '../run/constant-load.js';
 import type { LostRun } from '../run/job.js';
 import { burstOf } from '../run/load.js';
 import type { RunSummary } from '../run/summary.js';
@@ -65,7 +66,7 @@ import { chartsOf, throughputOverTime } from './charts.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
-import { busiestOf, isMostlyBase, peakFactor } from './utilisation.js';
+import { busiestOf, isMostlyBase, peakFactor, utilisationDuring } from './utilisation.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -259,7 +260,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     expectations: final.expectations,
     informational: evaluator.informational(),
     rows: final.rows,
-    resources: resourceResults(scenario, merged),
+    resources: resourceResults(scenario, merged, jobPeriodOf(runs)),
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),
     ...(notes.length > 0 && { notes }),
     ...(traffic !== undefined && { traffic }),
@@ -354,11 +355,16 @@ function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
 }
 
 /** Lists the busiest resource (see `busiestOf`), the others in order of decreasing utilisation, and the plain queues. */
-function resourceResults(scenario: Scenario, metrics: Metrics): readonly ResourceResult[] {
+function resourceResults(
+  scenario: Scenario,
+  metrics: Metrics,
+  job: Period | undefined,
+): readonly ResourceResult[] {
   const used = resourcesIn(metrics).filter(
     ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
   );
-  const busiest = busiestOf(scenario, used);
+  const inJob = (each: ResourceMetrics) => utilisationDuring(job, each, metrics);
+  const busiest = busiestOf(scenario, used, (each) => inJob(each) ?? utilisationOf(each));
   const rank = (each: ResourceMetrics) => (each === busiest ? 2 : (utilisationOf(each) ?? -1));
   const hasPeak =
     dailyIn(scenario.clients).some((each) => varies(each, scenario)) ||
@@ -368,6 +374,7 @@ function resourceResults(scenario: Scenario, metrics: Metrics): readonly Resourc
     .map((resource) => {
       const { group, name, time, offered, completed, rejected, waiting } = resource;
       const utilisation = utilisationOf(resource) ?? null;
+      const jobUtilisation = inJob(resource);
       return {
         group,
         resource: name,
@@ -381,6 +388,7 @@ function resourceResults(scenario: Scenario, metrics: Metrics): readonly Resourc
           utilisation !== null && {
             peakUtilisation: Math.min(1, utilisation * peakFactor(resource, metrics)),
           }),
+        ...(jobUtilisation !== undefined && { jobUtilisation }),
         ...(resource.busiestNode && { node: resource.busiestNode }),
         ...(isMostlyBase(scenario, resource) && { isMostlyBase: true as const }),
       };

@@ -7,14 +7,16 @@
 
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
+import { imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
 import { fallsBehind } from '../../analysis/stats/growth.js';
+import { mean } from '../../analysis/stats/interval.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { SLOTS } from '../../sim/world/listener.js';
 import { fillOf } from '../evaluate/batch-fed.js';
-import { changeOf } from '../run/constant-load.js';
+import { changeOf, type Period } from '../run/constant-load.js';
 import { isExempt, relevantResources } from '../run/key-classes.js';
 
 /** A utilisation above this differs from 100 % only by rounding errors. */
@@ -34,6 +36,7 @@ interface Used {
  * @param beyond metrics of the loads that failed, which show the capacity of plain queues
  * @param load the load at the limit, if known
  * @param isAtPeak whether to use the busiest time window even under a constant load, as for a passing fault
+ * @param job the period of a job, such as a backfill, whose load the rest of the run must not dilute
  */
 export function resourcesOf(
   scenario: Scenario,
@@ -41,6 +44,7 @@ export function resourcesOf(
   beyond: readonly Metrics[],
   load: number | undefined,
   isAtPeak = false,
+  job?: Period,
 ): readonly Resource[] {
   const hasPeak = isAtPeak || changeOf({ ...scenario, faults: [], nodes: [] }) !== undefined;
   const all = relevantResources(scenario, metrics)
@@ -48,7 +52,8 @@ export function resourcesOf(
       const share = utilisationOf(resource);
       if (share === undefined) return { resource, share: shareOfQueue(resource, beyond) };
       const fill = fillOf(scenario, resource, resources);
-      const atPeak = share * (hasPeak ? peakFactor(resource, metrics) : 1);
+      const inJob = utilisationDuring(job, resource, metrics) ?? 0;
+      const atPeak = Math.max(inJob, share * (hasPeak ? peakFactor(resource, metrics) : 1));
       const { version, busy = 0, capacity = 1 } = resource.busiestVersion ?? {};
       if (busy / capacity <= atPeak) return { resource, share: fill * atPeak };
       return { resource, share: (fill * busy) / capacity, node: `the nodes with ${version}` };
@@ -81,8 +86,9 @@ export function resourcesOf(
 export function busiestOf(
   scenario: Scenario,
   resources: readonly ResourceMetrics[],
+  utilisation = utilisationOf,
 ): ResourceMetrics | undefined {
-  const shareOf = (each: ResourceMetrics) => (utilisationOf(each) ?? 0) * fillOf(scenario, each, resources);
+  const shareOf = (each: ResourceMetrics) => (utilisation(each) ?? 0) * fillOf(scenario, each, resources);
   return greatest(
     resources.filter(
       (each) => !isExempt(scenario, each) && !isMostlyBase(scenario, each) && shareOf(each) > 0,
@@ -125,6 +131,35 @@ function shareOfQueue(atLimit: ResourceMetrics, beyond: readonly Metrics[]): num
 /** The ratio of a resource's utilisation in its busiest time window to its mean utilisation. */
 export function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
   const whole = wholeWindows(metrics, windows);
-  const mean = sumOf(whole, ({ busy }) => busy) / sumOf(whole, ({ capacity = 1 }) => capacity);
-  return mean > 0 ? Math.max(1, ...whole.map(({ busy, capacity = 1 }) => busy / capacity / mean || 0)) : 1;
+  const usual = sumOf(whole, ({ busy }) => busy) / sumOf(whole, ({ capacity = 1 }) => capacity);
+  return usual > 0 ? Math.max(1, ...whole.map(({ busy, capacity = 1 }) => busy / capacity / usual || 0)) : 1;
+}
+
+/** A job that raises the use of a resource by less than this factor may not use it at all. */
+const JOB_FACTOR_MIN = 1.1;
+
+/**
+ * The utilisation of the busiest node during a job. Returns `undefined` unless the job clearly raises it.
+ *
+ * Time windows cover a whole group. The busiest node gets as much of the rise as its lead over the others allows, which is
+ * exact if the job runs on that node alone, or if the other work is spread evenly.
+ */
+export function utilisationDuring(
+  job: Period | undefined,
+  resource: ResourceMetrics,
+  metrics: Metrics,
+): number | undefined {
+  const overall = utilisationOf(resource);
+  if (job === undefined || overall === undefined) return undefined;
+  const { warmUp, duration, step } = metrics;
+  const shares = resource.windows.map(({ busy, capacity = 1 }) => busy / capacity || 0);
+  const period = { step, warmUp: Math.max(warmUp, job.from), duration: Math.min(duration, job.to) };
+  const [all, during] = [wholeWindows(metrics, shares), wholeWindows(period, shares)];
+  const rise = during.length === 0 ? 1 : mean(during) / mean(all);
+  if (!(rise > JOB_FACTOR_MIN)) return undefined;
+  const station = metrics.stations.get(stationKey(resource.group, resource.name));
+  const imbalance = station === undefined ? 1 : imbalanceOf(station);
+  const outside = (all.length - rise * during.length) / (all.length - during.length);
+  const weight = Math.min(station?.nodes ?? 1, (imbalance - outside) / (1 - outside));
+  return Math.min(1, overall * (1 + (weight * (rise - 1)) / imbalance));
 }

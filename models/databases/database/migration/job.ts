@@ -133,7 +133,10 @@ export function migrationApplied(state: State, migration: Migration, command: Mi
   if (settings.backfill !== undefined && state.leader !== undefined)
     ctx.track('rows backfilled', command.progress.filled);
   if (session?.phase.kind === 'logging' && session.phase.command === command) session.phase.next();
-  if (state.leader === undefined) migration.tool?.prolong();
+  if (state.leader === undefined && migration.tool !== undefined) {
+    migration.tool.prolong();
+    migration.tool.isReplaying = command.progress.filled < (settings.backfill?.rows ?? 0);
+  }
   if (state.leader !== undefined || !command.progress.isLocked || table.isClosed) return;
   migration.replayWaitsUntil = ctx.monotonicClock() + STANDBY_DELAY_MAX;
 }

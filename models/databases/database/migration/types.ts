@@ -55,6 +55,8 @@ export interface Tool {
   /** The long holds of the whole run, once it has ended. `undefined` if the migration has no ALTER. */
   holds: readonly Hold[] | undefined;
   isDone: boolean;
+  /** Whether the replica that applied an entry last has more rows to fill. */
+  isReplaying: boolean;
   finish(): void;
   /** Reports that a replica is still working on the migration, or still locked by it. */
   prolong(): void;

@@ -104,14 +104,14 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   };
   let replays: Limited['replays'] = new Map();
   if (chosen !== undefined) {
-    const { metrics } = chosen.evaluation;
+    const { metrics, job } = chosen.evaluation;
     const settings = [...fixed, ...axis.settingsAt(chosen.number)];
     const loaded = source.loadAgain(settings);
     const held = loadOf(loaded.scenario);
     const beyond = sized.tried.flatMap(({ evaluation: evaluated }) =>
       evaluated.verdict === 'fail' ? evaluated.metrics : [],
     );
-    const resources = resourcesOf(scenario, metrics, beyond, held?.stated, hasTimedFaults);
+    const resources = resourcesOf(scenario, metrics, beyond, held?.stated, hasTimedFaults, job);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
     if (daily) result = { ...result, daily };

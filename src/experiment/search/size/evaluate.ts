@@ -31,7 +31,7 @@ import {
 } from '../../evaluate/evaluator.js';
 import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { jobWarnings } from '../../evaluate/jobs.js';
+import { jobPeriodOf, jobWarnings } from '../../evaluate/jobs.js';
 import { lostWorkWarnings } from '../../evaluate/lost-work.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
@@ -43,7 +43,8 @@ import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { roundUp } from '../../evaluate/steadiness.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { unmeasuredWarnings } from '../../evaluate/unmeasured.js';
-import { resourcesOf } from '../../explain/utilisation.js';
+import { resourcesOf, utilisationDuring } from '../../explain/utilisation.js';
+import type { Period } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf, type RunSummary } from '../../run/summary.js';
 import type { Collector } from '../../run/variants.js';
@@ -207,7 +208,7 @@ function evaluationOf(
       (fault, i) => (keepsDown(fault) && runs.at(-1)?.faults[i]?.nodes) || [],
     ),
     metrics: merged,
-    ...busiest(scenario, merged, isGrowing),
+    ...busiest(scenario, merged, isGrowing, jobPeriodOf(runs)),
     warnings: [
       ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),
       ...warningsOf(scenario, evaluator),
@@ -282,13 +283,15 @@ interface Busiest {
   readonly load: number | null;
   /** The resources that are about as busy as any, the one with the highest load first. */
   readonly busiest: readonly Pick<ResourceMetrics, 'group' | 'name' | 'capacity'>[];
+  /** The period of a job that a fault starts. A resource that the job uses has the load of that period. */
+  readonly job?: Period | undefined;
 }
 
 /** Resources that wait for each other saturate together. Their utilisations are within this ratio. */
 const ALIKE = 0.95;
 
 /** The load includes rejected work and work that waits in a growing backlog, even if that backlog is upstream. */
-function busiest(scenario: Scenario, metrics: Metrics, growing: boolean): Busiest {
+function busiest(scenario: Scenario, metrics: Metrics, growing: boolean, job: Period | undefined): Busiest {
   const all = relevantResources(scenario, metrics);
   const loadOf = (resource: ResourceMetrics): number => {
     const { group, offered, completed, rejected } = resource;
@@ -296,14 +299,16 @@ function busiest(scenario: Scenario, metrics: Metrics, growing: boolean): Busies
     const inFront = (growing ? all : [])
       .filter((each) => each.completed > 0 && reachedFrom(scenario.nodes, each.group).has(group))
       .map((each) => (each.offered - each.rejected) / each.completed);
-    return utilisationOf(resource)! * Math.max(1, own, ...inFront);
+    return (
+      (utilisationDuring(job, resource, metrics) ?? utilisationOf(resource)!) * Math.max(1, own, ...inFront)
+    );
   };
-  const found = resourcesOf(scenario, metrics, [], undefined)
+  const found = resourcesOf(scenario, metrics, [], undefined, false, job)
     .filter(({ isMemory }) => !isMemory)
     .filter(({ utilisation }, _, [first]) => utilisation >= ALIKE * first!.utilisation)
     .map(({ group, resource }) => all.find((each) => each.group === group && each.name === resource)!)
     .sort((a, b) => loadOf(b) - loadOf(a));
-  return { load: found[0] ? loadOf(found[0]) : null, busiest: found };
+  return { load: found[0] ? loadOf(found[0]) : null, busiest: found, job };
 }
 
 /**
