@@ -150,9 +150,10 @@ export class NodeContext implements ContextWithTimers {
 
   respond(request: Request, result: Relayed): void {
     const { callers } = this.world;
-    const { failure, meta } = result;
+    const { failure, meta, origin } = result;
     const code = result.ok ? undefined : result.code;
-    const details = (failure ?? meta ?? code) && { failure, meta, code };
+    const details =
+      (failure ?? meta ?? code ?? origin) === undefined ? undefined : { failure, meta, code, origin };
     if (result.ok)
       callers.respond(
         this.node,
