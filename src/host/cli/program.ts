@@ -208,6 +208,7 @@ common(program.command('replay'))
   .option('--key <key>', 'with --trace, only the steps that concern this key; repeatable', several('--key'))
   .option('--from <time>', 'with --trace, start at this simulated time, such as 1.5s', instant('--from'))
   .option('--to <time>', 'with --trace, end at this simulated time', instant('--to'))
+  .option('--png', 'also write the charts as PNG')
   .addOption(history())
   .action(lazily(async () => (await import('./commands/replay.js')).replay));
 

@@ -97,7 +97,7 @@ describe('a model that loses unsaved writes', () => {
       JSON.parse(again.stdout).expectations.map(({ text: expectation }: { text: string }) => expectation),
     ).toEqual(['linearizable(app)']);
     expect(foretell('replay', dirname(path), '--json', '--no-report').stdout).toContain(minimal!.digest);
-    expect(foretell('replay', 'out/forgetful', '--json', '--no-report').status).toBe(1);
+    expect(foretell('replay', 'out/forgetful', '--json', '--no-report', '--png').status).toBe(1);
   });
 
   test('is reported as a different run if the model has changed', () => {
