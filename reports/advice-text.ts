@@ -54,9 +54,10 @@ export function remedyText(
 function evidenceText({ evidence }: Remedy): string {
   if (evidence === undefined) return '';
   const { runsPerFailure, variations, failing } = evidence;
+  const every = Math.round(runsPerFailure ?? Infinity);
   const often =
-    runsPerFailure === null ? 'none fails' : `1 in ${formatCount(Math.round(runsPerFailure))} fails`;
-  return ` (before: ${often}), as do ${variations} variations of the failing run (before: ${failing} fail)`;
+    every === Infinity ? 'no run' : every <= 1 ? 'nearly every run' : `1 run in ${formatCount(every)}`;
+  return ` (without the change, ${often} fails), as do ${variations} variations of the failing run (without it, ${failing} ${failing === 1 ? 'fails' : 'fail'})`;
 }
 
 function inputsText({ uncertainty }: Remedy): string {
@@ -80,7 +81,8 @@ export function metricChangeText(
 ): string | false {
   if (after === null) return false;
   const format = formatterOf({ unit });
-  const basis = runs === undefined ? '' : ` (${formatCount(runs, 'run')} each)`;
+  // These are not the runs of the answer, so the value without the change can differ from the one stated there.
+  const basis = runs === undefined ? '' : ` (in a separate test of ${formatCount(runs, 'run')} each)`;
   if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
   if (format(before) === format(after)) return `${name} stays at ${format(after)}${basis}`;
   const from = shown.includes(name) ? '' : ` from ${format(before)}`;

@@ -104,7 +104,19 @@ function adviceText({ reason, metric }: ExpectationResult): string | undefined {
     kind === 'too few'
       ? `A sample of about ${formatCount(reason.needed!)} is needed`
       : 'A larger sample may decide it';
-  return `${lead}: use ${longer}--runs ${runsNeeded}`;
+  const larger = `${lead}: use ${longer}--runs ${runsNeeded}${slownessText(runsNeeded, reason.runs)}`;
+  const isSlow = runsNeeded > RUNS_QUICK && kind === 'check' && reason.maximum !== undefined;
+  return isSlow ? `Expect "${reason.maximum}" instead, which needs no large sample. ${larger}` : larger;
+}
+
+/** A suggestion of more runs than this says how long they take. */
+const RUNS_QUICK = 100;
+
+/** Results must not depend on the machine, so the time is relative to that of the runs so far. */
+export function slownessText(runsNeeded: number, runs = runsNeeded): string {
+  const factor = Number((runsNeeded / runs).toPrecision(2));
+  if (runsNeeded <= RUNS_QUICK || factor < 2) return '';
+  return `, which takes about ${formatCount(Math.round(factor))} times as long as ${runs === 1 ? 'this run' : `these ${formatCount(runs)} runs`}`;
 }
 
 /** What the line of a bound adds to its value if the verdict is weaker than it looks, or open. */
@@ -153,6 +165,13 @@ const formatAmount = (value: number, digits?: number): string =>
   Number.isInteger(value) ? formatCount(value) : formatNumber(value, digits);
 
 export const formatterOf = ({ unit }: Pick<MetricResult, 'unit'>) => FORMATS[unit] ?? formatAmount;
+
+/** Whether the value is the mean of worst cases that visibly differ from run to run. */
+export function isMeanOfMaxima(metric: MetricResult): boolean {
+  const { maximum, ciLow, ciHigh } = metric;
+  const format = formatterOf(metric);
+  return maximum && ciLow !== null && ciHigh !== null && format(ciLow, 2) !== format(ciHigh, 2);
+}
 
 const BOUND_DIGITS = 6;
 

@@ -124,6 +124,7 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
   const median = lineOf('p50', OKABE_ITO.sky, medians, windowStep(data.latencyOverTime));
   const errors = errorsOf(series);
   const peak = peakOf(main.points);
+  const runs = data.result.seeds.length;
   const isComplete = main.points.every(({ value }) => value !== null);
   const unanswered = series.windows.filter((each) => each.isUnanswered).map(({ time_s }) => time_s);
   return {
@@ -135,11 +136,14 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
     remarks: [
       sentences(
         lead.verdict === 'pass' &&
+          !metric.maximum &&
           violates(metric, peak?.value ?? 0) &&
           'The bound applies to all requests together, not to each window.',
         peak !== undefined &&
           unanswered.length === 0 &&
-          `The ${statistic} of the worst ${isComplete ? '' : 'measured '}window is ${brief(peak.value, 'ms')}, ${atTime(peak)}.`,
+          (metric.maximum && metric.value !== null && runs > 1
+            ? `That is the mean of the maxima of ${runs} runs. The highest in any run is ${brief(peak.value, 'ms')}, ${atTime(peak)}.`
+            : `The ${statistic} of the worst ${isComplete ? '' : 'measured '}window is ${brief(peak.value, 'ms')}, ${atTime(peak)}.`),
         errorText(errors),
       ),
       intervalText(metric, data.result),

@@ -9,7 +9,7 @@ import { byName, notDrawn, runFrame } from './frame.js';
 import { group, metricsIn } from './marks.js';
 import { brief, capital, short, shortNames } from './text.js';
 import { SERIES, widthBeside } from './theme.js';
-import { type Bounded, boundsOf } from './verdicts.js';
+import { type Bounded, boundsOf, verdictTitle } from './verdicts.js';
 
 const PANELS_MAX = 2;
 
@@ -40,14 +40,16 @@ const boundsOn = (data: ReportData, rows: Rows): Bounded[] =>
       ),
   );
 
-/** Groups the rows by measure, with the measures that have a bound first. Measures with only one number are omitted. */
+/** Groups the rows by measure, with the measures that have a bound first, in the order of those bounds. Measures with only one number are omitted. */
 function measuresOf(data: ReportData): Rows[] {
   const all = [...groupedBy(data.measures, ({ measure }) => measure).values()];
   const drawn = (rows: Rows) => (rows[0]!.unit === 'ratio' ? rows : rows.filter(isOnCurve));
-  const isBounded = (rows: Rows) => Number(boundsOn(data, rows).length > 0);
+  const texts = boundsOf(data).map(({ text }) => text);
+  const rank = (rows: Rows) =>
+    Math.min(texts.length, ...boundsOn(data, rows).map(({ text }) => texts.indexOf(text)));
   return all
     .filter((rows) => new Set(drawn(rows).map(({ value }) => value)).size > 1)
-    .sort((a, b) => isBounded(b) - isBounded(a));
+    .sort((a, b) => rank(a) - rank(b));
 }
 
 function spec(data: ReportData): Spec {
@@ -87,7 +89,8 @@ function spec(data: ReportData): Spec {
       layer: [...(panel.layer as Spec[]), ...bounds.slice(0, 1).flatMap((bound) => boundRule(bound, x))],
     };
   });
-  const [first, ...others] = drawn.map(finding);
+  const unmet = boundsOn(data, drawn[0]!).filter(({ verdict }) => verdict !== 'pass');
+  const [first, ...others] = [...unmet.slice(0, 1).map(verdictTitle), ...drawn.map(finding)];
   return runFrame(
     data,
     {

@@ -5,6 +5,7 @@ import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
+import { slownessText } from '../expectation-reason.js';
 import { otherAnswerText } from '../measured-inputs-text.js';
 import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { searchPanels } from './search-panel.js';
@@ -89,7 +90,7 @@ export function runsNeededTexts(result: Search): readonly string[] {
   const step = greatest(open, (each) => -neededBy(each));
   if (step === undefined) return [];
   return [
-    `${counted(step.runs, 'run')} have too few operations to decide ${setting(parameter, step.number)}. About ${counted(neededBy(step), 'run')} are needed: use --runs ${neededBy(step)}`,
+    `${counted(step.runs, 'run')} have too few operations to decide ${setting(parameter, step.number)}. About ${counted(neededBy(step), 'run')} are needed: use --runs ${neededBy(step)}${slownessText(neededBy(step), step.runs)}`,
   ];
 }
 

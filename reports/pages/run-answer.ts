@@ -10,7 +10,7 @@ import type {
 } from '../../src/analysis/results/result.js';
 import { inReportOrder, isViolated } from '../../src/analysis/results/subject.js';
 import { listed } from '../charts/text.js';
-import { boundText, expectationReasonText, formatterOf } from '../expectation-reason.js';
+import { boundText, expectationReasonText, formatterOf, isMeanOfMaxima } from '../expectation-reason.js';
 import { reasonText } from '../reason-text.js';
 import { measuredCell } from './metric-cells.js';
 import { sentence } from './overview.js';
@@ -93,7 +93,7 @@ function split(text: string): { readonly head: string; readonly rest: string } {
 }
 
 const valueText = (metric: MetricResult): string =>
-  `${metric.name} is ${metric.isLowerBound ? 'at least ' : ''}${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
+  `${metric.name} is ${metric.isLowerBound ? 'at least ' : ''}${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${isMeanOfMaxima(metric) && !metric.window ? ' in an average run' : ''}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
 
 /** The answer of a passing run names the first expectation and the tightest bound. */
 function namedIn({ expectations }: Result): ExpectationResult[] {

@@ -72,7 +72,7 @@ test('a change that a hunt refutes leads to a guarantee of another group', async
   const report = await advised(pipeline('call kafka.invoices', 'read-uncommitted', 'no-duplicates(ledger)'));
   expect(remedyPaths(report)[0]).toEqual(['nodes.books.params.inbox']);
   expect(remedyText(report.result.advice![0]!)).toMatch(
-    /a hunt of \d+ runs passes \(before: 1 in \d+ fails\), as do 21 variations of the failing run \(before: \d+ fail\)/,
+    /a hunt of \d+ runs passes \(without the change, (1 run in \d+|nearly every run) fails\), as do 21 variations of the failing run \(without it, \d+ fails?\)/,
   );
   // The refuted change repeats no value of the file, and its line names the violation.
   expect(report.result.diagnosis!.closest!.set).toEqual({

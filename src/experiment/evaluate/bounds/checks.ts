@@ -86,17 +86,17 @@ function describePass(
     ? formatCount(checked, summary === 'checks' ? 'check' : 'operation')
     : longest.observed;
   const which =
-    summary === 'one run'
-      ? 'one of '
-      : summary === 'an absence'
-        ? 'any of '
-        : summary === 'the longest' || summary === 'the longest and the mean'
-          ? 'the worst of '
-          : '';
-  const runs =
-    evaluations.length === 1 || summary === 'all runs alike'
-      ? ''
-      : ` in ${which}${formatCount(evaluations.length, 'run')}`;
+    summary === 'an absence'
+      ? 'any of '
+      : summary === 'the longest' || summary === 'the longest and the mean'
+        ? 'the worst of '
+        : '';
+  const all = formatCount(evaluations.length, 'run');
+  const ofOne = evaluations.every(({ evaluation }) => evaluation.observed === seen)
+    ? ` in each of ${all}`
+    : ` in one run (all ${all} pass)`;
+  const ofSeveral = summary === 'one run' ? ofOne : ` in ${which}${all}`;
+  const runs = evaluations.length === 1 || summary === 'all runs alike' ? '' : ofSeveral;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const ofOneRun = longest.opensWith && (longest.checked === checked ? longest.opensWith : 'count');
   const [brief, notes] = [seen + runs, meanNote(expectation, evaluations) + untestedNote];

@@ -234,12 +234,13 @@ function tailIntervals(samples: readonly Sample[], quantile: number, value: numb
 }
 
 /** A percentile that has no value yet will have one after more runs. Twice its minimum sample can usually decide it. */
-function withTooFew({ metric }: Bound | Measured, found: Finding, runs: number): Finding {
+function withTooFew({ metric, text, comparison }: Bound | Measured, found: Finding, runs: number): Finding {
   invariant(metric.kind === 'quantile', 'only a percentile needs a minimum of values');
   const runsNeeded = roundUp(Math.ceil((2 * runs * valuesNeeded(metric.quantile)) / found.checked));
+  const maximum = comparison.startsWith('<') && { maximum: `max${text.slice(text.indexOf('('))}` };
   return {
     ...found,
-    reason: { kind: 'check', explanation: found.observed, runsNeeded },
+    reason: { kind: 'check', explanation: found.observed, runs, runsNeeded, ...maximum },
     test: () => 'inconclusive',
   };
 }

@@ -1,0 +1,79 @@
+/** The statements on one screen agree with each other, and say what their numbers are. */
+import { expect, test } from 'vitest';
+import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
+import { measures } from '../../../reports/charts/measures.js';
+import { summary } from '../../../reports/pages/run-page.js';
+import type { ReportData } from '../../../src/analysis/results/result.js';
+import { advised } from '../../support/advice.js';
+import { evaluated } from '../../support/evaluated.js';
+import type { Settings } from '../../support/small-scenario.js';
+
+const DATABASE = `
+duration: 10s
+warmUp: 0s
+runs: 3
+keyClasses: { orders: 50%, others: rest }
+nodes: { db: { model: database, count: 3, params: { service: exponential(2ms), applyTime: exponential(1ms) } } }
+clients: { app: { target: db, arrivals: poisson(30/s), operations: { write: 100% }, keys: uniform(100) } }`;
+const DROP = { faults: '[{ at: 4s, request: primary(db), f: drop-table, value: orders }]' };
+
+const reportOf = (settings: Settings) => advised(DATABASE, settings, { advice: false });
+const screenOf = (report: ReportData) => summary(report, { width: 400, color: false, verbose: false });
+
+test('no short outage stands beside clients that never recovered', async () => {
+  const screen = screenOf(await reportOf({ ...DROP, runs: '1', expect: '[rto(app) < 1s]' }));
+  expect(screen).toContain('never recovered');
+  expect(screen).toMatch(/^ +app {2}.*see above$/m);
+});
+
+test.each([
+  ['a table stays dropped for longer than the bound', DROP, '5s', 'fail'],
+  ['the run ends before a dropped table exceeds the bound', DROP, '7s', 'inconclusive'],
+  ['all nodes stay down', { faults: '[{ at: 4s, crash: db }]' }, '5s', 'fail'],
+  ['there is no failover', { faults: '[{ at: 4s, crash: db/3 }]' }, '5s', 'inconclusive'],
+])('a bound on write-outage if %s', (_, faults, bound, verdict) => {
+  const [found] = evaluated(DATABASE, { ...faults, expect: `[max(db.write-outage) < ${bound}]` }).evaluations;
+  expect(found!.verdict).toBe(verdict);
+  expect(found!.reason).not.toContain('nothing was checked');
+});
+
+test('the answer and the charts of a failed maximum name their statistic', async () => {
+  const report = await reportOf({ expect: '[max(app) < 1ms, max(db.replication-lag) < 1us]' });
+  expect(screenOf(report)).toMatch(/max\(app\) is \S+ ms in an average run, above/);
+  expect(JSON.stringify(latencyOverTime.spec(report))).toContain('mean of the maxima of 3 runs');
+  expect(JSON.stringify(measures.spec(report).title)).toMatch(/^[^:]*:\[?"max\(db.replication-lag\) is/);
+});
+
+test('a suggestion of very many runs states their cost, and a cheaper bound', async () => {
+  const screen = screenOf(
+    await reportOf({
+      'nodes.db.params.migration': '{ alter: { time: 50ms } }',
+      faults: '[{ at: 4s, migrate: db }]',
+      expect: '[p99(app) < 1s during faults]',
+    }),
+  );
+  expect(screen).toContain('Expect "max(app) < 1s during faults" instead');
+  expect(screen).toMatch(/--runs \d+, which takes about \d+ times as long as these 3 runs/);
+});
+
+test('a check that holds in all runs does not seem to hold in one', async () => {
+  const file = `duration: 2s
+runs: 3
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: workers } }
+  workers: { model: service, params: { operations: [ wait 1ms ] } }
+clients: { app: { target: jobs, arrivals: poisson(20/s), until: 1s } }
+expect: [ at-least-once(workers) ]`;
+  expect(screenOf(await advised(file, {}, { advice: false }))).toContain('in one run (all 3 runs pass)');
+});
+
+test.each([
+  ['a balancer', '{ model: traffic/load-balancer, params: { upstream: db } }'],
+  ['a gateway', '{ model: traffic/gateway, params: { upstream: db } }'],
+])('the history names the node that served an operation behind %s', (_, front) => {
+  const { record } = evaluated(`duration: 1s
+nodes: { front: ${front}, db: { model: database } }
+clients: { app: { target: front, arrivals: constant(5/s) } }
+expect: [ linearizable(app) ]`);
+  expect(new Set(record.clients[0]!.operations.map(({ node }) => node))).toEqual(new Set(['db/1']));
+});
