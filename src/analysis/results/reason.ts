@@ -59,11 +59,15 @@ export const reason = z
     dormant,
     moving,
     noReceiver,
-    worded('blocked job', 'A job that a fault started was still waiting to begin when a run ended.', {
-      fault: text('The fault.'),
-      waitsFor: text('What the job was waiting for.'),
-      seeds,
-    }),
+    worded(
+      'blocked job',
+      'A run ended while a job, such as the migration of the fault `migrate`, was still waiting for a lock. The job did no work, so its effect is unknown.',
+      {
+        fault: text('The fault.'),
+        waitsFor: text('What the job was waiting for.'),
+        seeds,
+      },
+    ),
     pending,
     overcommitted,
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
