@@ -197,7 +197,7 @@ function classRows(
     return [
       `${client}.${name}`,
       ...clientCells(of, bounded),
-      ...(hasOutage ? [of('worst outage')?.value === 0 ? 'none' : cellOf(of('worst outage'))] : []),
+      ...(hasOutage ? [cellOf(of('worst outage'))] : []),
     ];
   });
 }
@@ -244,7 +244,9 @@ const OUTAGE_MS_MIN = 100;
 
 function hasNotableOutage(rows: readonly Row[], client: string): boolean {
   const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile)?.value;
-  const usual = (of('availability') ?? 0) < 1 ? 0 : Math.max(OUTAGE_MS_MIN, 2 * (of('latency', 0.5) ?? 0));
+  // A few slow queries have no median.
+  const latency = of('latency', 0.5) ?? of('latency mean') ?? of('latency max') ?? 0;
+  const usual = (of('availability') ?? 0) < 1 ? 0 : Math.max(OUTAGE_MS_MIN, 2 * latency);
   return (worstOutage(rows, client)?.value ?? 0) > usual;
 }
 

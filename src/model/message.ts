@@ -99,8 +99,6 @@ export interface Reply extends Message {
   /** Details for the statuses `fail` and `unknown`. Absent for an ordinary error. */
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;
-  /** The node that produced the response, if the sender only passes it on. */
-  readonly origin?: NodeId | undefined;
   readonly to?: NodeId | undefined;
   /** In a redirect, routing information that updates the client's `router`. */
   readonly routing?: Json | undefined;
@@ -179,6 +177,4 @@ export type Relayed = CallResult & {
   /** Details of the server's error, which `ctx.respond` passes on. */
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;
-  /** The node that produced the response. `ctx.respond` passes it on, so that histories name that node. */
-  readonly origin?: NodeId | undefined;
 };

@@ -78,7 +78,7 @@ export interface Operation {
   readonly error?: Json;
   /** The error code that belongs to `error`. Only simulated runs set it. */
   readonly code?: ErrorCode;
-  /** Name of the node that produced the response, if known. A proxy that passes a response on is not named. */
+  /** Name of the node that responded, if known. */
   readonly node?: string | undefined;
   /** Whether the operation is a final read, issued after all faults had ended (Jepsen's `final?`). */
   readonly final?: true;

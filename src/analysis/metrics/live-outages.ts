@@ -44,10 +44,8 @@ export class LiveOutages {
     operation.to = now;
     if (now <= this.period.warmUp) this.measured--;
     if (!isResponse) return;
-    this.dropIrrelevant();
-    const isLatency = this.head === operation && (operation.next?.from ?? now) >= now;
-    if (!isLatency && this.last >= 0) this.endOutage(now);
-    else if (!isLatency)
+    if (this.last >= 0) this.endOutage(now);
+    else
       this.startUp = {
         from: Math.max(this.head!.from, this.period.warmUp),
         to: Math.min(now, this.period.duration),
@@ -58,14 +56,13 @@ export class LiveOutages {
   }
 
   finish(endedAt: Instant): Pick<Outages, 'outages' | 'startUp' | 'responses' | 'sample'> {
-    this.dropIrrelevant();
     this.endOutage(endedAt);
     const hasOperations = this.measured > 0 && endedAt > this.period.warmUp;
     const { startUp, responses, sample } = this;
     return { outages: hasOperations ? longestOf(this.outages) : undefined, startUp, responses, sample };
   }
 
-  private dropIrrelevant(): void {
+  private endOutage(now: Instant): void {
     let { head } = this;
     while (head !== undefined && (head.from < this.overtaken || head.to <= this.last)) {
       const { next } = head;
@@ -73,10 +70,6 @@ export class LiveOutages {
       head = next;
     }
     this.head = head;
-  }
-
-  private endOutage(now: Instant): void {
-    const { head } = this;
     if (head === undefined) return;
     const from = Math.max(head.from, this.last, this.period.warmUp);
     const to = Math.min(now, this.period.duration);

@@ -10,7 +10,6 @@
  * - An operation is in progress from its intended start (`intendedAt`, else `invokedAt`) until its client receives a
  *   response or gives up. An outage continues between two failed attempts.
  * - An operation is ignored if one that started later succeeded sooner, because its delay may be due to one lost message.
- * - One slow operation that succeeds is latency, and no outage. An outage needs a second operation or a missing success.
  * - The time before the first success is start-up and counts only after the first fault. If no operation succeeds, the
  *   outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
@@ -22,10 +21,6 @@ import { hasResponse, type Operation } from '../history/history.js';
 import { isIdle, type Outage, type Outages, type RunRecord } from '../run-record.js';
 
 export type { Outage, Outages };
-
-interface Gap extends Outage {
-  readonly isLatency: boolean;
-}
 
 interface Classified {
   readonly keyClasses?: readonly KeyClass[] | undefined;
@@ -71,7 +66,6 @@ export function outagesOf(
     return [[undefined, operations] as const, ...byName, ...byClass].map(([operation, own]): Outages => {
       const hasOperations = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
       const outages = findOutages(own, endedAt, firstFaultAt)
-        .filter(({ isLatency }) => !isLatency)
         .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))
         .filter(({ from, to }) => from < to);
       const responses = own.filter(hasResponse).sort((a, b) => endOf(a, 0) - endOf(b, 0));
@@ -100,24 +94,21 @@ export function longestOutage({ outages }: Pick<Outages, 'outages'>): Duration |
   return outages?.reduce((max, each) => Math.max(max, lengthOf(each)), 0);
 }
 
-/**
- * Finds all periods without a success, sorted by time. Before the first success, only the time after `startUpUntil` counts.
- * `isLatency` marks a period in which only the operation that ends it was in progress.
- */
+/** Finds all outages, sorted by time. Before the first success, only the time after `startUpUntil` counts as an outage. */
 export function findOutages(
   operations: readonly Operation[],
   endedAt: Instant,
   startUpUntil: Instant = Infinity,
-): readonly Gap[] {
+): readonly Outage[] {
   const from = new Float64Array(operations.map(startOf));
   const to = new Float64Array(operations.map((operation) => endOf(operation, endedAt)));
   const witnesses = orderBy(from);
   const successes = orderBy(to).filter((i) => hasResponse(operations[i]!));
-  const outages: Gap[] = [];
+  const outages: Outage[] = [];
   let last = -1;
   let overtaken = -1;
   let next = 0;
-  const upTo = (end: Instant, earliest = last, success = -1) => {
+  const upTo = (end: Instant, earliest = last) => {
     while (next < witnesses.length) {
       const i = witnesses[next]!;
       // An operation that is skipped here stays irrelevant, because completion times only increase.
@@ -126,11 +117,10 @@ export function findOutages(
     }
     const first = next < witnesses.length ? from[witnesses[next]!]! : end;
     const start = Math.max(first, earliest);
-    const isLatency = witnesses[next] === success && (from[witnesses[next + 1] ?? -1] ?? end) >= end;
-    if (start < end) outages.push({ from: start, to: end, isLatency });
+    if (start < end) outages.push({ from: start, to: end });
   };
   for (const i of successes) {
-    upTo(to[i]!, last < 0 ? startUpUntil : last, i);
+    upTo(to[i]!, last < 0 ? startUpUntil : last);
     last = to[i]!;
     overtaken = Math.max(overtaken, from[i]!);
   }

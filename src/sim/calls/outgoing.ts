@@ -28,7 +28,7 @@ export interface OutgoingRequest extends Identity {
  * operation had several attempts, the least certain of their outcomes is used.
  */
 export interface Response
-  extends Pick<Reply, 'value' | 'error' | 'code' | 'failure' | 'meta' | 'origin' | 'degraded' | 'tokens'> {
+  extends Pick<Reply, 'value' | 'error' | 'code' | 'failure' | 'meta' | 'degraded' | 'tokens'> {
   readonly status: Exclude<Reply['status'], 'redirect'>;
   readonly from?: NodeId | undefined;
 }

@@ -295,9 +295,9 @@ class Driver {
       transaction,
       intendedAt,
     } = outgoing as PendingOperation;
-    const { status, value, error, code, from, origin = from, tokens, degraded } = response;
+    const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
-    const node = origin === undefined ? undefined : world.nodes[origin]?.name;
+    const node = from === undefined ? undefined : world.nodes[from]!.name;
     let outcome: Reported = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
     if (transaction !== undefined && status === 'no' && isAbort(code)) {
       // An abort proves that the transaction failed only if no earlier attempt may have committed.

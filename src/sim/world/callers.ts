@@ -235,11 +235,11 @@ export class Callers {
   private passOn(response: Response, { edge, outgoing }: Operation): void {
     const node = this.world.nodes[edge.caller]!;
     const request = outgoing.request as Request;
-    const { status, value, error, degraded, failure, meta, code, from, origin = from } = response;
+    const { status, value, error, degraded, failure, meta, code } = response;
     // Do not pass on connection errors: the caller's connection to this node is intact even if the onward connection
     // failed.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
-    const details = { failure: isPassed ? failure : undefined, meta, code, origin };
+    const details = isPassed ? { failure, meta, code } : (meta ?? code) && { meta, code };
     this.respond(node, request, status, value, error, undefined, degraded, details);
   }
 
@@ -261,7 +261,7 @@ export class Callers {
     error?: string,
     token?: Json,
     degraded?: true,
-    where?: Pick<Reply, 'to' | 'routing' | 'failure' | 'meta' | 'code' | 'origin'>,
+    where?: Pick<Reply, 'to' | 'routing' | 'failure' | 'meta' | 'code'>,
   ): void {
     const { id, duplicated } = request;
     this.calls.setAtCallee(request, false);
@@ -294,7 +294,6 @@ export class Callers {
       failure: where?.failure,
       meta: where?.meta,
       code: where?.code,
-      origin: where?.origin,
     };
     this.world.send(node.id, request.from, reply);
   }
@@ -357,7 +356,6 @@ export class Callers {
       failure,
       meta: undefined,
       code,
-      origin: undefined,
     };
     this.world.send(node.id, from, refusal);
   }

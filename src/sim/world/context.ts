@@ -150,10 +150,9 @@ export class NodeContext implements ContextWithTimers {
 
   respond(request: Request, result: Relayed): void {
     const { callers } = this.world;
-    const { failure, meta, origin } = result;
+    const { failure, meta } = result;
     const code = result.ok ? undefined : result.code;
-    const details =
-      (failure ?? meta ?? code ?? origin) === undefined ? undefined : { failure, meta, code, origin };
+    const details = (failure ?? meta ?? code) && { failure, meta, code };
     if (result.ok)
       callers.respond(
         this.node,

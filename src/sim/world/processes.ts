@@ -420,6 +420,8 @@ function relayedOf(response: Response): Relayed {
   const unsent = response.code === 'timeout' ? 'unreachable' : 'refused';
   const broken = timedOut ? 'timeout' : kind === 'refused' ? unsent : kind === 'reset' ? kind : undefined;
   if (broken !== undefined) return Object.assign(resultOf(response), { broken } as const);
-  const { failure, meta, from, origin = from } = response;
-  return Object.assign(resultOf(response), { failure, meta, origin });
+  const { failure, meta } = response;
+  return (failure ?? meta) === undefined
+    ? resultOf(response)
+    : Object.assign(resultOf(response), { failure, meta });
 }

@@ -26,6 +26,19 @@ test('no short outage stands beside clients that never recovered', async () => {
   expect(screen).toMatch(/^ +app {2}.*see above$/m);
 });
 
+test('the usual latency of one slow query is not shown as an outage', async () => {
+  const screen = screenOf(
+    await reportOf({
+      runs: '1',
+      'nodes.slow': '{ model: service, params: { operations: [ wait 5s ] } }',
+      'clients.analyst': '{ target: slow, arrivals: trace([2s]), timeout: 1min }',
+      faults: '[{ at: 1s, for: 2s, crash: db }]',
+    }),
+  );
+  expect(screen).toMatch(/^ +analyst {2}.*none$/m);
+  expect(screen).toMatch(/^ +app {2}.* s$/m);
+});
+
 test.each([
   ['a table stays dropped for longer than the bound', DROP, '5s', 'fail'],
   ['the run ends before a dropped table exceeds the bound', DROP, '7s', 'inconclusive'],
