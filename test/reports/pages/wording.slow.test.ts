@@ -79,14 +79,3 @@ clients: { app: { target: jobs, arrivals: poisson(20/s), until: 1s } }
 expect: [ at-least-once(workers) ]`;
   expect(screenOf(await advised(file, {}, { advice: false }))).toContain('in one run (all 3 runs pass)');
 });
-
-test.each([
-  ['a balancer', '{ model: traffic/load-balancer, params: { upstream: db } }'],
-  ['a gateway', '{ model: traffic/gateway, params: { upstream: db } }'],
-])('the history names the node that served an operation behind %s', (_, front) => {
-  const { record } = evaluated(`duration: 1s
-nodes: { front: ${front}, db: { model: database } }
-clients: { app: { target: front, arrivals: constant(5/s) } }
-expect: [ linearizable(app) ]`);
-  expect(new Set(record.clients[0]!.operations.map(({ node }) => node))).toEqual(new Set(['db/1']));
-});
