@@ -1,6 +1,6 @@
 /** Parses YAML mappings against field definitions, and collects all problems with their positions. */
 
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
 import type { Entry, FoundProblem, Node } from './document.js';

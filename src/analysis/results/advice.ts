@@ -1,6 +1,6 @@
 /** What simulated changes have shown about a failure: its causes, and the remedies that make the scenario pass. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   count,
   flag,

@@ -1,5 +1,5 @@
 /** Defines the MCP tools that run the command of the same name, and converts their inputs into arguments. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { fileOf, scenarioInput } from './scenario-input.js';
 
 export interface CommandTool {

@@ -1,7 +1,7 @@
 /** Converts the outcome of a command into a tool result: structured fields, a short text and the first chart. */
 import { dirname, join } from 'node:path';
 import type { CallToolResult } from '@modelcontextprotocol/server';
-import { z } from 'zod';
+import * as z from 'zod';
 import { checkText, worstFirst } from '../../../reports/pages/overview.js';
 import { blocksOf, type Remark, remarksOf } from '../../../reports/pages/page.js';
 import { png } from '../../../reports/pages/png.js';

@@ -1,7 +1,7 @@
 /** Resolves the scenario of a tool call, given as a file or as text, and lists its problems. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ValidationResult } from '../../analysis/results/command-results.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { hashOf } from '../cli/results.js';

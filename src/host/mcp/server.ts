@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import { type CallToolResult, McpServer, type ServerContext } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
-import { z } from 'zod';
+import * as z from 'zod';
 import { validationResult } from '../../analysis/results/command-results.js';
 import { EXIT, UsageError } from '../cli/exit.js';
 import { confine } from '../files/confinement.js';

@@ -18,6 +18,7 @@ const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 const { outputFiles, metafile } = await build({
   entryPoints: {
     main: 'src/host/page/main.ts',
+    editor: 'src/host/page/view/editor.ts',
     engine: 'src/host/page/engine/main.ts',
     painter: 'src/host/page/painter.ts',
     style: 'src/host/page/style/index.css',
@@ -36,7 +37,7 @@ const { outputFiles, metafile } = await build({
 const built = (name) =>
   outputFiles.find(({ path }) => path.endsWith(name)).text.replaceAll('<!--', '\\x3c!--');
 const hashOf = (name) => `'sha256-${createHash('sha256').update(built(name)).digest('base64')}'`;
-const policy = `${POLICY}; script-src ${hashOf('main.js')}; worker-src blob:`;
+const policy = `${POLICY}; script-src ${hashOf('main.js')} ${hashOf('editor.js')}; worker-src blob:`;
 
 /** Returns the scenario schema as JSON, omitting the definitions that it does not reference, such as result types. */
 function schema() {
@@ -56,7 +57,7 @@ function schema() {
   return JSON.stringify({ ...top, $defs: used }, withoutPatterns);
 }
 
-/** The source of a worker or other text, compressed to keep the page small. */
+/** A part that the first paint does not need, compressed to keep the page small. */
 const compressed = (name, text = built(`${name}.js`)) =>
   `<script type="text/plain" id="${name}">${deflateSync(text, { level: 9 }).toString('base64')}</script>`;
 
@@ -66,6 +67,7 @@ const PARTS = {
   scripts: [
     '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,
+    compressed('editor-script', built('editor.js')),
     compressed('engine'),
     compressed('painter'),
     compressed('schema', schema()),

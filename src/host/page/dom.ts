@@ -45,8 +45,15 @@ export function notify(text: string): void {
   );
 }
 
-/** Decompresses the source code in the element with this id, and returns a URL from which a web worker can start it. */
+/** Decompresses the part of the page that the element with this id contains. */
+export const part = (id: string): Response => new Response(inflated(byId(id).textContent));
+
+/** Returns a URL from which a web worker can start the part with this id. */
 export async function workerAddress(id: string): Promise<string> {
-  const source = await new Response(inflated(byId(id).textContent)).arrayBuffer();
-  return URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+  return URL.createObjectURL(new Blob([await part(id).arrayBuffer()], { type: 'text/javascript' }));
+}
+
+/** Executes the part with this id. The content security policy must list its hash. */
+export async function runScript(id: string): Promise<void> {
+  document.head.append(html('script', {}, await part(id).text()));
 }

@@ -26,10 +26,13 @@ export async function textOf(fragment: string): Promise<string> {
   }
 }
 
-export const inflated = (base64: string): ReadableStream<Uint8Array> =>
-  new Blob([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))])
-    .stream()
-    .pipeThrough(new DecompressionStream('deflate'));
+export function inflated(base64: string): ReadableStream<Uint8Array> {
+  const characters = atob(base64);
+  // The engine has a million bytes, for which `Uint8Array.from` is many times slower than this loop.
+  const bytes = new Uint8Array(characters.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
+  return new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'));
+}
 
 /** Reads a stream of at most `BYTES_MAX` bytes. The limit guards against links that are decompression bombs. */
 async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {

@@ -8,7 +8,7 @@ import { withMix } from '../../experiment/search/sensitivity/inputs.js';
 import { withFault, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
-import { byId, html, notify } from './dom.js';
+import { byId, html, notify, runScript } from './dom.js';
 import { createEngine } from './engine.js';
 import { fragmentOf, PREFIX, textOf } from './link.js';
 import type { Answer, Metrics, Opened, Outline, Reply } from './messages.js';
@@ -50,7 +50,7 @@ const loaded = new Promise((resolve) =>
   addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve))),
 );
 const engine = loaded.then(() => createEngine(receive, advice));
-const editor = loaded.then(() => import('./view/editor.js')).then(({ createEditor }) => createEditor(typed));
+const editor = loaded.then(() => runScript('editor-script')).then(() => editorScript.createEditor(typed));
 
 function typed(text: string): void {
   design = { ...design, text };

@@ -1,5 +1,5 @@
 /** A field of a scenario file whose value is a distribution. */
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { field } from '../field.js';
 import type { Outside } from '../outside.js';
 import { expectedQuantity } from '../quantity.js';

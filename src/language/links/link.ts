@@ -1,5 +1,5 @@
 /** Properties of network links. Used by the network's defaults, link overrides and the fault `degrade`. */
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { distribution } from '../distributions/field.js';
 import { type Distribution, printDistribution } from '../distributions/index.js';
 import { field } from '../field.js';

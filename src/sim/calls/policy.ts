@@ -4,7 +4,7 @@
  * The same properties apply to clients and under `calls:` of a node group.
  */
 
-import type { z } from 'zod';
+import type * as z from 'zod';
 import type { Json } from '../../kernel/json.js';
 import { rounderAbove } from '../../kernel/samples.js';
 import type { Duration } from '../../kernel/time.js';

@@ -1,5 +1,5 @@
 /** The ways in which a version of a node group can be bad: the keys of an entry under `versions`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Duration } from '../../kernel/time.js';
 import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';

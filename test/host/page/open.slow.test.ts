@@ -13,12 +13,12 @@ const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 const write = (path: string, text: string) => writeFileSync(join(folder, path), text);
 const run = (...args: string[]) => JSON.parse(foretell('run', ...args, '--json', '--jobs', '1').stdout);
 
-test('the page is under 3 MB, and its content security policy allows only its own script and workers', () => {
+test('the page is under 3 MB, and its content security policy allows only its own scripts and workers', () => {
   foretell('open', '--out', 'page.html');
   const page = read('page.html');
   expect(Buffer.byteLength(page)).toBeLessThan(3e6);
-  expect(page.slice(0, 500).replace(/sha256-[^']+/, '…')).toContain(
-    `"${POLICY}; script-src '…'; worker-src blob:"`,
+  expect(page.slice(0, 500).replace(/sha256-[^']+/g, '…')).toContain(
+    `"${POLICY}; script-src '…' '…'; worker-src blob:"`,
   );
 });
 

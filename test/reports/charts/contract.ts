@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, expect, test } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Chart, Spec } from '../../../reports/charts/index.js';
 import { createRenderer, type Renderer } from '../../../reports/pages/render.js';
 import type { Provenance } from '../../../src/analysis/results/sweep.js';

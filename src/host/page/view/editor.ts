@@ -10,12 +10,18 @@ import { classHighlighter } from '@lezer/highlight';
 import { capital } from '../../../../reports/charts/text.js';
 import type { Problem } from '../../../language/problem.js';
 import { hintsAt } from '../../../scenario/hints.js';
-import { button, byId, html, refill } from '../dom.js';
-import { inflated } from '../link.js';
+import { button, byId, html, part, refill } from '../dom.js';
 import { showSource } from './panels.js';
 
+declare global {
+  /** The editor is a script of its own, so that it can be compressed. This variable is its only export. */
+  var editorScript: { readonly createEditor: typeof createEditor };
+}
+
+globalThis.editorScript = { createEditor };
+
 /** @param typed called with the text after each change that did not come from `show` */
-export function createEditor(typed: (text: string) => void) {
+function createEditor(typed: (text: string) => void) {
   const view = new EditorView({
     parent: byId('editor'),
     extensions: [
@@ -80,7 +86,7 @@ function difference(old: string, text: string) {
   return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
 }
 
-const schema = () => new Response(inflated(byId('schema').textContent)).json();
+const schema = () => part('schema').json();
 
 const hints = async ({ doc }: EditorState, offset: number) => hintsAt(await schema(), doc.toString(), offset);
 
