@@ -2,15 +2,16 @@
  * Observes which kinds of message each group sends, and what a restart directly after each of them would lose. Short runs
  * with faults reveal the kinds that only recovery uses.
  */
+
 import { put, sumOf } from '../../kernel/collect.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SentKind } from '../../sim/faults/generate/cluster.js';
 import type { Fault, FaultAction } from '../../sim/faults/index.js';
 import { messageName } from '../../sim/faults/message-names.js';
-import { type Models, simulate } from '../run/simulate.js';
+import type { Models } from '../run/simulate.js';
+import { probeWith } from './probe-run.js';
 
-const EVENTS_MAX = 10_000;
 /** The most nodes of a group that are hit in turn. */
 const NODES_MAX = 3;
 /**
@@ -109,7 +110,6 @@ function observe(
   models: Models,
   faults: readonly Fault[],
 ): number {
-  const maxEvents = Math.min(scenario.maxEvents, EVENTS_MAX);
   /** For each node, its state at its last message, and the fields that had changed before that message. */
   const nodes = new Map<number, { readonly outline: Outline; readonly changed: readonly string[] }>();
   const watchingRestarts = (model: AnyModel): AnyModel => ({
@@ -126,8 +126,7 @@ function observe(
   /** For each node, the number of its writes before its last message. */
   const writes = new Map<number, number>();
   let last = '';
-  const { record } = simulate({ ...scenario, faults, maxEvents, expect: [], observe: [] }, watched, {
-    seed: scenario.seed,
+  return probeWith(faults, scenario, watched, {
     onSend({ id, group, state, disk }, message) {
       const name = messageName(message);
       const { kinds } = seenOf(group.name);
@@ -157,7 +156,6 @@ function observe(
       for (const field of changed) count.changed.set(field, (count.changed.get(field) ?? 0) + 1);
     },
   });
-  return Math.min(record.endedAt, scenario.duration);
 }
 
 function outlineOf(state: unknown): Outline {

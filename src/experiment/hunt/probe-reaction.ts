@@ -4,15 +4,16 @@
  * A model often counts ticks, or compares its clock with a deadline at each tick. No parameter or timer reveals such a
  * timeout. It shows as the time until a part of some node's state changes that stays the same in a run without faults.
  */
+
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import { nodeOf } from '../../sim/faults/generate/nodes.js';
 import type { Fault } from '../../sim/faults/index.js';
 import type { World } from '../../sim/world/world.js';
-import { type Models, simulate } from '../run/simulate.js';
+import type { Models } from '../run/simulate.js';
+import { probeWith } from './probe-run.js';
 
-const EVENTS_MAX = 10_000;
 /** The share of a trial run in which the system starts up, and the share for which a node is then cut off. */
 const START_UP = 0.25;
 const CUT = 0.5;
@@ -41,12 +42,10 @@ export function reactionTimeOf(scenario: Scenario, models: Models, group: NodeGr
 
 /** Compares the fields of a node's state whenever it sends a message. An object counts as changed if it was replaced. */
 function changesIn(scenario: Scenario, models: Models, faults: readonly Fault[]): Changes {
-  const maxEvents = Math.min(scenario.maxEvents, EVENTS_MAX);
   const byField = new Map<string, Instant[]>();
   const copies = new Map<number, Readonly<Record<string, unknown>>>();
   let world: World;
-  const { record } = simulate({ ...scenario, faults, maxEvents, expect: [], observe: [] }, models, {
-    seed: scenario.seed,
+  const end = probeWith(faults, scenario, models, {
     steer(own) {
       world = own;
     },
@@ -60,5 +59,5 @@ function changesIn(scenario: Scenario, models: Models, faults: readonly Fault[])
       }
     },
   });
-  return { byField, end: Math.min(record.endedAt, scenario.duration) };
+  return { byField, end };
 }

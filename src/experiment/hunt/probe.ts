@@ -15,10 +15,11 @@ import { stepsOf } from '../../scenario/node-group.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SentKind } from '../../sim/faults/generate/cluster.js';
 import type { World } from '../../sim/world/world.js';
-import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
+import type { Models, SimulateOptions } from '../run/simulate.js';
 import { ownTimes } from './own-times.js';
 import { sentKindsOf } from './probe-messages.js';
 import { reactionTimeOf } from './probe-reaction.js';
+import { probeRun } from './probe-run.js';
 
 /** Observed behaviour of one node group. */
 export interface ProbedBehaviour {
@@ -43,8 +44,6 @@ export interface ProbeResults {
   readonly events: number;
 }
 
-/** The maximum number of events in a probe run. Most models show all their behaviour within this many events. */
-const EVENTS_MAX = 10_000;
 /** Maximum number of variants to observe. */
 const VARIANTS_MAX = 10;
 
@@ -104,11 +103,7 @@ function reactionOf(scenario: Scenario, models: Models, name: string): Pick<Prob
 }
 
 function eventsPerNs(scenario: Scenario, models: Models, steer: SimulateOptions['steer'] = () => {}): number {
-  const maxEvents = Math.min(scenario.maxEvents, EVENTS_MAX);
-  const { events, endedAt } = simulate({ ...scenario, maxEvents }, models, {
-    seed: scenario.seed,
-    steer,
-  }).record;
+  const { events, endedAt } = probeRun(scenario, models, { steer });
   return events / Math.max(1, endedAt);
 }
 
