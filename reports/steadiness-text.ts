@@ -1,4 +1,5 @@
 /** Explains why runs did not reach a steady state, and what to do about it. */
+
 import { formatCount, formatDuration, formatNumber, formatRate } from '../src/analysis/format.js';
 import type { ReasonOf } from '../src/analysis/results/reason.js';
 import type {
@@ -9,6 +10,7 @@ import type {
   UnclearTrend,
 } from '../src/analysis/results/steadiness.js';
 import { SECOND } from '../src/kernel/time.js';
+import { capital } from './charts/text.js';
 
 const IF_BOUNDED = 'If this queue has a limit or waits for a failover, a longer run shows what happens then.';
 const IF_HELD = 'The work is held back, and a longer run shows whether it is released.';
@@ -24,7 +26,7 @@ export function steadinessText(found: SteadinessResult): string {
       return '';
     case 'too short':
       return 'backlog' in found
-        ? `${capitalised(unclearTrendText(found))}.`
+        ? `${capital(unclearTrendText(found))}.`
         : `${tooShortText(found)}. Use --set duration=${found.needs_s}s`;
     case 'growing':
       return `${overloadText(found.backlog)} ${consequenceText(found)}`;
@@ -36,7 +38,7 @@ export function steadinessText(found: SteadinessResult): string {
 /** Like {@link steadinessText}, without the option that lengthens runs that are too short. */
 export function steadinessFact(found: SteadinessResult): string {
   if (found.kind !== 'too short') return steadinessText(found);
-  return 'backlog' in found ? capitalised(unclearTrendFact(found)) : tooShortText(found);
+  return 'backlog' in found ? capital(unclearTrendFact(found)) : tooShortText(found);
 }
 
 /** Says how a backlog grows, as the predicate of a sentence. */
@@ -128,8 +130,6 @@ const nameOf = ({ group, resource, servers, isAwaited }: BacklogResult): string 
 
 const ratesOf = ({ offered_per_s, completed_per_s, isAwaited }: BacklogResult): string =>
   `${formatRate(offered_per_s)} are offered, and ${formatRate(completed_per_s)} are completed${isAwaited === undefined ? '' : ' on all nodes together'}`;
-
-const capitalised = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
 
 /** Describes a saturated resource, for example `all of its 96 threads are busy`. */
 function busy({ resource, servers = Infinity, isThrottled }: GrowingBacklog): string {

@@ -163,8 +163,8 @@ export const isSameOperation = (a: Operation, b: Operation): boolean =>
   (a.client === b.client &&
     a.sequence === b.sequence &&
     a.f === b.f &&
-    same(a.key, b.key) &&
-    same(a.value, b.value));
+    isSameValue(a.key, b.key) &&
+    isSameValue(a.value, b.value));
 
 /** Sends a client the outcome of its operation. `token` is the session token to pass to `ctx.ok`. */
 export function respondWithOutcome(
@@ -196,7 +196,7 @@ function change({ data }: Machine, { f, key, value }: Operation): Outcome {
   const old = data.get(place) ?? null;
   if (f === 'cas') {
     const [expected, wanted] = value as readonly [Json, Json];
-    if (!same(old, expected)) return MISMATCH;
+    if (!isSameValue(old, expected)) return MISMATCH;
     data.set(place, wanted);
     return WRITTEN;
   }
@@ -215,7 +215,7 @@ function remember({ sessions }: Machine, operation: Operation, outcome: Outcome)
   }
 }
 
-const same = (a: Json, b: Json): boolean =>
+export const isSameValue = (a: Json, b: Json): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

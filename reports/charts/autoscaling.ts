@@ -12,7 +12,7 @@ import { group } from './marks.js';
 import { brief, counted, number, seconds, short } from './text.js';
 import { FAILING, INK, OKABE_ITO } from './theme.js';
 import { boundsOf, verdictTitle } from './verdicts.js';
-import { type Line, type Panel, windowPanels } from './windows.js';
+import { lineOf, type Panel, windowPanels } from './windows.js';
 
 const GROUPS_MAX = 3;
 const GAP_LABEL_WIDTH = 56;
@@ -124,13 +124,6 @@ function gapLayers(
     },
   ]);
 }
-
-const lineOf = (name: string, color: string, step: number, values: readonly (number | null)[]): Line => ({
-  name,
-  color,
-  step,
-  points: values.map((value, i) => ({ time_s: tidy(i * step, 12), value })),
-});
 
 const shading = ({ missed, duration_s }: SizeCourse): Spec[] =>
   group(missed, { x: timeScale([0, duration_s], 'from_s'), x2: { field: 'to_s' } }, [

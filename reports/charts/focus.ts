@@ -109,7 +109,7 @@ export function windowsDuring({ step_s }: Diagram, [from, to]: Span): Span {
 
 export function meanIn(values: readonly number[], windows: Span): number {
   const within = values.slice(...windows);
-  return sumOf(within, (value) => value) / Math.max(1, within.length);
+  return sumOf(within) / Math.max(1, within.length);
 }
 
 /** The busiest and the least busy node in these windows, if they differ markedly. */

@@ -10,7 +10,7 @@ import { notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
 import { counted, seconds, short } from './text.js';
 import { FAILING, OKABE_ITO } from './theme.js';
-import { type Line, type Panel, windowPanels } from './windows.js';
+import { lineOf, type Panel, windowPanels } from './windows.js';
 
 const GROUPS_MAX = 3;
 
@@ -70,15 +70,13 @@ function findingOf({ group: name, kills, memory: { peak_bytes, limit_bytes } }: 
 
 function panelOf({ group: name, kills, memory: own }: Use, span: Span, height: number): Panel {
   const { step_s: step, peaks, means, limit_bytes } = own;
-  const lineOf = (label: string, color: string, values: typeof peaks): Line => ({
-    name: label,
-    color,
-    step,
-    points: values.map((bytes, i) => ({
-      time_s: tidy(i * step, 12),
-      value: bytes && tidy(bytes / MEBIBYTE, 5),
-    })),
-  });
+  const inMebibytes = (label: string, color: string, values: typeof peaks) =>
+    lineOf(
+      label,
+      color,
+      step,
+      values.map((bytes) => bytes && tidy(bytes / MEBIBYTE, 5)),
+    );
   const marks = (): Spec[] =>
     group(
       kills.map(({ time_s }) => ({ time_s })),
@@ -89,7 +87,7 @@ function panelOf({ group: name, kills, memory: own }: Use, span: Span, height: n
     title: `${short(name, 12)} (MiB)`,
     unit: 'count',
     height,
-    lines: [lineOf('fullest node', OKABE_ITO.blue, peaks), lineOf('mean', OKABE_ITO.sky, means)],
+    lines: [inMebibytes('fullest node', OKABE_ITO.blue, peaks), inMebibytes('mean', OKABE_ITO.sky, means)],
     bounds:
       limit_bytes === null
         ? []

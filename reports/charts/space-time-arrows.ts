@@ -2,6 +2,7 @@
 
 import type { Span } from '../../src/analysis/results/chart.js';
 import type { MessageRow } from '../../src/analysis/results/result.js';
+import { median } from '../../src/kernel/collect.js';
 import { atMost, seconds } from './text.js';
 
 export interface Grid {
@@ -40,7 +41,7 @@ export function medianLatency(messages: readonly MessageRow[]): number {
   const times = messages.flatMap((message) =>
     message.received_s === null ? [] : [message.received_s - message.sent_s],
   );
-  return times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
+  return median(times);
 }
 
 /** Converts messages to lines between lanes. */

@@ -12,6 +12,7 @@ import { isSteps } from '../../src/analysis/history/transaction.js';
 import type { OperationRow } from '../../src/analysis/results/result.js';
 import type { Provenance } from '../../src/analysis/results/sweep.js';
 import type { Json } from '../../src/kernel/json.js';
+import { short } from '../../src/kernel/text.js';
 
 /** Formatters for counts (`20 runs`), quantile names (`p99.9`) and percentages (`4.2 %`). */
 export {
@@ -19,7 +20,7 @@ export {
   formatQuantile as quantileName,
   formatShare as percent,
 } from '../../src/analysis/format.js';
-export { listed } from '../../src/kernel/text.js';
+export { listed, short } from '../../src/kernel/text.js';
 
 /** Three significant digits with thousands separators: `0.0123`, `41.2`, `1,230`. */
 export function number(value: number): string {
@@ -99,11 +100,6 @@ export function source({ scenario, seeds, version }: Source): string {
 export type Source = Pick<Provenance, 'scenario' | 'version'> & {
   readonly seeds: readonly string[] | string;
 };
-
-/** Cuts the text to `length` characters. */
-export function short(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
-}
 
 /**
  * Shortens names to `length` characters by cutting out the middle, because names usually differ at the ends. Names that

@@ -3,7 +3,9 @@
  *
  * Colours are those of M. Okabe and K. Ito, "Color Universal Design" (2008).
  */
+
 import type { Spec } from '../../src/analysis/results/chart.js';
+import { sumOf } from '../../src/kernel/collect.js';
 
 /** The bundled font; Verdana as a fallback has similar proportions. */
 export const FONT = 'DejaVu Sans, Verdana, sans-serif';
@@ -80,7 +82,7 @@ const CHARACTER_WIDTHS: readonly (readonly [RegExp, number])[] = [
 /** Upper estimate of a text's width in pixels, to place labels. */
 export function textWidth(text: string, fontSize: number, weight: 'normal' | 'bold' = 'normal'): number {
   const widths = [...text].map((each) => CHARACTER_WIDTHS.find(([set]) => set.test(each))?.[1] ?? 1);
-  return widths.reduce((a, b) => a + b, 0) * fontSize * (weight === 'bold' ? 1.15 : 1);
+  return sumOf(widths) * fontSize * (weight === 'bold' ? 1.15 : 1);
 }
 
 /** A sequential colour scale that also works in greyscale: ColorBrewer's YlGnBu (C. Brewer, 2002). */

@@ -2,12 +2,11 @@
 
 import type { Chart, Span } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { tidy } from './axes.js';
 import { notDrawn, runFrame } from './frame.js';
 import { wholePercent } from './system/labels.js';
 import { short } from './text.js';
 import { OKABE_ITO } from './theme.js';
-import { type Line, type Panel, windowPanels } from './windows.js';
+import { lineOf, type Panel, windowPanels } from './windows.js';
 
 const GROUPS_MAX = 3;
 
@@ -53,19 +52,13 @@ const findingOf = ({ name, share, utilisation }: Throttled): string =>
   `${name} uses ${wholePercent(utilisation)} of its CPU limit, and is throttled in ${wholePercent(share)} of the periods`;
 
 function panelOf({ name, shares, utilisations }: Throttled, step: number, height: number): Panel {
-  const lineOf = (label: string, color: string, values: readonly (number | null)[]): Line => ({
-    name: label,
-    color,
-    step,
-    points: values.map((value, i) => ({ time_s: tidy(i * step, 12), value })),
-  });
   return {
     title: short(name, 20),
     unit: 'ratio',
     height,
     lines: [
-      lineOf('CPU limit used', OKABE_ITO.blue, utilisations),
-      lineOf('periods throttled', OKABE_ITO.vermillion, shares),
+      lineOf('CPU limit used', OKABE_ITO.blue, step, utilisations),
+      lineOf('periods throttled', OKABE_ITO.vermillion, step, shares),
     ],
   };
 }

@@ -3,7 +3,7 @@
 import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { groupedBy, median, sumOf } from '../../src/kernel/collect.js';
 import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors, isOfErrors } from './error-rate.js';
 import { frame, notDrawn, runFrame, sentences } from './frame.js';
 import { number, seconds, short, shortNames } from './text.js';
@@ -143,7 +143,6 @@ function finding(
   // End the baseline at the fault, so that a gradual decline after the fault does not lower it.
   const until_s = fault_s > inner[0]!.time_s ? Math.min(fault_s, low.time_s) : low.time_s;
   const before = inner.filter(({ time_s }) => time_s < until_s).map(({ value }) => value);
-  const median = (values: number[]) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
   const [usual, earlier] = [median(inner.map(({ value }) => value)), median(before)];
   if (low.value < (1 - CHANGE_MIN) * earlier) {
     // The drop began after the last window that still had the earlier throughput.

@@ -36,6 +36,19 @@ export interface Line {
   readonly zeroUntil_s?: number;
 }
 
+/** A line with one value for each `step` seconds from the start of the run. */
+export const lineOf = (
+  name: string,
+  color: string,
+  step: number,
+  values: readonly (number | null)[],
+): Line => ({
+  name,
+  color,
+  step,
+  points: values.map((value, i) => ({ time_s: tidy(i * step, 12), value })),
+});
+
 /** `value` replaces the bound if the panel shows the complement of the metric. */
 interface PanelBound {
   readonly metric: Pick<BoundedSeries['metric'], 'bound' | 'unit' | 'better'>;

@@ -246,7 +246,7 @@ export function mainResource(points: readonly SweepPoint[]): string | undefined 
     .map(([name, rows]) => {
       const values = rows.map(({ value }) => value!).sort((a, b) => a - b);
       const change = values.at(-1)! - values[0]!;
-      const mean = sumOf(values, (value) => value) / values.length;
+      const mean = sumOf(values) / values.length;
       return { name, mean, highest: values.at(-1)!, change: change < CHANGE_MIN ? 0 : change };
     });
   const ranked = [...groupedBy(candidates, ({ name }) => name.split(' ')[0]).values()]

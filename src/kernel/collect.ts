@@ -76,6 +76,9 @@ export function groupedBy<K, T>(items: Iterable<T>, nameOf: (item: T) => K): Map
   return lists;
 }
 
+/** Compares numbers, including infinite ones, or texts without regard to the locale. */
+export const ascending = <T extends number | string>(a: T, b: T): number => (a < b ? -1 : a > b ? 1 : 0);
+
 /** Compares operations or spans by start. */
 export const byStart = (a: { readonly start: number }, b: { readonly start: number }): number =>
   a.start - b.start;
@@ -112,8 +115,16 @@ export function joined(
   return apart;
 }
 
-export const sumOf = <T>(items: readonly T[], metric: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + metric(item), 0);
+/** Adds numbers, or a metric of each item, in the given order. */
+export function sumOf(values: readonly number[]): number;
+export function sumOf<T>(items: readonly T[], metric: (item: T) => number): number;
+export function sumOf<T>(items: readonly T[], metric: (item: T) => number = Number): number {
+  return items.reduce((sum, item) => sum + metric(item), 0);
+}
+
+/** The middle value, or the upper of the two middle values; 0 without values. */
+export const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 
 /** Stores a value and returns it: `map.get(key) ?? put(map, key, create())`. */
 export function put<K, V>(map: Map<K, V>, key: K, value: V): V {

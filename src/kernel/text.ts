@@ -22,6 +22,10 @@ export function listed(items: readonly string[], max = Infinity, conjunction = '
 export const firstFew = (items: readonly string[], max: number): string =>
   items.length > max ? listed(items, max) : items.join(', ');
 
+/** Cuts the text to `length` characters. */
+export const short = (text: string, length: number): string =>
+  text.length <= length ? text : `${text.slice(0, length - 1)}…`;
+
 /** Quotes a word for a shell if necessary. */
 export function quoted(word: string): string {
   if (/^[\w@%+=:,./-]+$/.test(word) && !word.startsWith('-')) return word;

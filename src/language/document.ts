@@ -51,6 +51,20 @@ export interface Entry {
   readonly value: Node;
 }
 
+/** The entries of a mapping. Any other node has none. */
+export const entriesIn = (node: Node | undefined): readonly Entry[] =>
+  node?.kind === 'map' ? node.entries : [];
+
+/** The value of a key, if the node is a mapping that has this key. */
+export const childOf = (node: Node | undefined, key: string): Node | undefined =>
+  entriesIn(node).find((entry) => entry.key === key)?.value;
+
+/** A copy of a mapping with other values. Any other node is returned unchanged. */
+export const mapValues = (node: Node, change: (value: Node, key: string) => Node): Node =>
+  node.kind === 'map'
+    ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value, entry.key) })) }
+    : node;
+
 export interface FoundProblem extends QuantityProblem {
   readonly offset: number;
 }

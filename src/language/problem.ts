@@ -1,4 +1,5 @@
 /** Problems in a scenario file: position, what was expected, and what was found. Returned as data, never thrown. */
+import { ascending } from '../kernel/collect.js';
 import type { QuantityProblem } from './quantity.js';
 
 export interface Problem {
@@ -46,10 +47,8 @@ export function byPosition(a: Problem, b: Problem): number {
   return (
     a.line - b.line ||
     a.column - b.column ||
-    compareText(a.path, b.path) ||
-    compareText(a.expected, b.expected) ||
-    compareText(a.received, b.received)
+    ascending(a.path, b.path) ||
+    ascending(a.expected, b.expected) ||
+    ascending(a.received, b.received)
   );
 }
-
-const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

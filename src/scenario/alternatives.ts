@@ -8,7 +8,7 @@
  *
  * `--set mode=quorum` then applies all settings of that alternative. This file only looks up alternatives by name.
  */
-import type { Entry, FoundProblem, Node } from '../language/document.js';
+import { childOf, type Entry, entriesIn, type FoundProblem, type Node } from '../language/document.js';
 import { isNull, received } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 
@@ -18,24 +18,17 @@ export type Choice =
 
 /** Returns the settings of a named alternative, or `undefined` if the file has no alternatives under this key. */
 export function chosenAlternative(root: Node, sweepKey: string, name: Node): Choice | undefined {
-  const alternatives = entryOf(entryOf(root, 'sweep'), sweepKey);
+  const alternatives = childOf(childOf(root, 'sweep'), sweepKey);
   if (alternatives?.kind !== 'map') return undefined;
   const names = alternatives.entries.map(({ key }) => key);
   const text = name.kind === 'scalar' ? name.text : '';
   const chosen = alternatives.entries.find(({ key }) => key === text);
-  if (chosen !== undefined) return { ok: true, settings: settingsOf(chosen.value) };
+  if (chosen !== undefined) return { ok: true, settings: entriesIn(chosen.value) };
   const expected = `an alternative: ${oneOf(names, names.length)}`;
   const hint = text === '' ? undefined : didYouMean(text, names);
   const problem = { offset: name.offset, expected, received: received(name), hint };
   return { ok: false, problem };
 }
 
-/** Returns the settings of an alternative, or an empty list if the node is not a mapping. */
-export const settingsOf = (alternative: Node): readonly Entry[] =>
-  alternative.kind === 'map' ? alternative.entries : [];
-
 /** Whether the YAML node can be an alternative. An empty alternative leaves the file unchanged. */
 export const isAlternative = (node: Node): boolean => node.kind === 'map' || isNull(node);
-
-const entryOf = (node: Node | undefined, key: string): Node | undefined =>
-  node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;

@@ -1,6 +1,5 @@
 /** Which paths of a scenario file the user and the experiments change. */
-import type { Node } from '../language/document.js';
-import { settingsOf } from './alternatives.js';
+import { type Entry, entriesIn, type Node } from '../language/document.js';
 import type { Setting } from './settings.js';
 
 /** The paths that something changes after the file was written. */
@@ -29,13 +28,13 @@ export function changesIn(
   edited: readonly string[],
   currentPath: (path: string) => string,
 ): Changes {
-  const below = (entries: ReturnType<typeof settingsOf>, name: string) =>
-    entries.flatMap(({ key, value }) => (key === name ? settingsOf(value) : []));
-  const keysOf = (entries: ReturnType<typeof settingsOf>) => entries.map(({ key }) => currentPath(key));
-  const top = roots.flatMap((root) => settingsOf(root));
+  const below = (entries: readonly Entry[], name: string) =>
+    entries.flatMap(({ key, value }) => (key === name ? entriesIn(value) : []));
+  const keysOf = (entries: readonly Entry[]) => entries.map(({ key }) => currentPath(key));
+  const top = roots.flatMap((root) => entriesIn(root));
   const sweep = below(top, 'sweep');
   const alternativesIn = (entries: typeof sweep) =>
-    entries.flatMap(({ value }) => settingsOf(value)).flatMap(({ value }) => settingsOf(value));
+    entries.flatMap(({ value }) => entriesIn(value)).flatMap(({ value }) => entriesIn(value));
   const stated = settings.flatMap(({ path, isStated }) => (isStated ? currentPath(path) : []));
   const set = settings.flatMap(({ path, isStated }) => (isStated ? [] : path));
   const chosen = alternativesIn(sweep.filter(({ key }) => set.includes(key)));

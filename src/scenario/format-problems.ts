@@ -10,6 +10,7 @@
  *
  * The output is at most 80 columns wide.
  */
+import { short } from '../kernel/text.js';
 import type { Problem } from '../language/problem.js';
 
 const WIDTH = 80;
@@ -28,7 +29,7 @@ function formatProblem(problem: Problem, source: string | undefined): string {
   const path = printable(problem.path);
   if (problem.setting !== undefined) return formatSetting(problem, problem.setting);
   const place = `${printable(problem.file)}:${line}:${column}`;
-  const head = path === '' ? place : `${place}: ${shortened(path, Math.max(10, WIDTH - place.length - 2))}`;
+  const head = path === '' ? place : `${place}: ${short(path, Math.max(10, WIDTH - place.length - 2))}`;
   return [head, ...excerpt(source, `  ${line} | `, '| ', column), ...details(problem)].join('\n');
 }
 
@@ -36,7 +37,7 @@ function formatProblem(problem: Problem, source: string | undefined): string {
 function formatSetting(problem: Problem, setting: string): string {
   const file = printable(problem.file);
   const path = printable(problem.path);
-  const head = path === '' ? file : `${file}: ${shortened(path, Math.max(10, WIDTH - file.length - 2))}`;
+  const head = path === '' ? file : `${file}: ${short(path, Math.max(10, WIDTH - file.length - 2))}`;
   return [head, ...excerpt(setting, '  ', '', problem.column), ...details(problem)].join('\n');
 }
 
@@ -87,11 +88,8 @@ function wrapped(text: string, width: number): readonly string[] {
     if (joined.length <= width) line = joined;
     else {
       if (line !== '') lines.push(line);
-      line = shortened(word, width);
+      line = short(word, width);
     }
   }
   return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
-
-const shortened = (text: string, width: number): string =>
-  text.length <= width ? text : `${text.slice(0, width - 1)}…`;

@@ -7,7 +7,7 @@
 
 import * as z from 'zod';
 import type { ReadFile } from '../language/data-file.js';
-import { type Node, readDocument } from '../language/document.js';
+import { childOf, type Node, readDocument } from '../language/document.js';
 import { byPosition, type Problem } from '../language/problem.js';
 import {
   createParseContext,
@@ -159,7 +159,7 @@ const currentPathIn = (root: Node, path: string, { renames = [], models }: Parse
 function sweepOf(context: FileContext, root: Node, options: ParseOptions): readonly SweptPath[] {
   const check: Check = (path, value, offset) =>
     readWith(context, root, { path, value, offset }, options).problems;
-  return readSweep(context, sectionOf(root, 'sweep'), check);
+  return readSweep(context, childOf(root, 'sweep'), check);
 }
 
 /**
@@ -181,11 +181,8 @@ function huntOf(
   };
   const textAt = (path: string) => textIn(root, path) ?? textIn(current, currentPathIn(root, path, options));
   const around = { scenario, variants, models, textAt, check: settings.length === 0 ? check : undefined };
-  return readHunt(context, sectionOf(current, 'hunt'), around);
+  return readHunt(context, childOf(current, 'hunt'), around);
 }
-
-const sectionOf = (root: Node, name: string): Node | undefined =>
-  root.kind === 'map' ? root.entries.find(({ key }) => key === name)?.value : undefined;
 
 interface Replacement {
   readonly path: string;

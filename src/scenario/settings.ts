@@ -10,7 +10,7 @@
  * if its value is the whole group, so that a misspelt name is an error. The value `null` removes a group.
  */
 
-import { type Entry, type FoundProblem, type Node, readDocument } from '../language/document.js';
+import { type Entry, entriesIn, type FoundProblem, type Node, readDocument } from '../language/document.js';
 import { isNull, join, quoted, received } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
@@ -294,7 +294,7 @@ function putAt(node: Node, steps: readonly Step[], path: string, value: Node): N
       `${what} is ${received(node)}`,
     );
   }
-  const entries = node.kind === 'map' ? node.entries : [];
+  const entries = entriesIn(node);
   const index = entries.findIndex(({ key }) => key === step.key);
   const isGroup = SECTIONS_OF_GROUPS.includes(path) && rest.length === 0;
   if (isGroup && index >= 0 && isNull(value))

@@ -1,7 +1,7 @@
 /** The clock that all client groups with daily traffic share: the length of a day, and the time at which a run starts. */
 import { greatest, sumOf } from '../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
-import { DAY, type Daily, dailyRate, nextPeak } from '../language/arrivals/daily.js';
+import { DAY, type Daily, dailyRate, nextPeak, timeNotation } from '../language/arrivals/daily.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 
 interface Timed {
@@ -50,8 +50,7 @@ export function timeOfDay(clients: readonly ClientGroup[], at: Instant): Duratio
 export function clockText(clients: readonly ClientGroup[], at: Instant, precision: Duration): string {
   const unit = (precision / dailyIn(clients)[0]!.day!) * DAY < 600 * SECOND ? 1 : 60;
   const seconds = (Math.round(timeOfDay(clients, at)! / SECOND / unit) * unit) % (DAY / SECOND);
-  const parts = [seconds / 3600, (seconds / 60) % 60, ...(seconds % 60 === 0 ? [] : [seconds % 60])];
-  return parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':');
+  return timeNotation(seconds * SECOND);
 }
 
 export const totalRate = (all: readonly Daily[], at: Instant): number =>

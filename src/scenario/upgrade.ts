@@ -4,7 +4,7 @@
  * It runs after settings and sweep values have been put into the document, so they may use deprecated names too.
  */
 
-import type { Entry, Node } from '../language/document.js';
+import { type Entry, entriesIn, mapValues, type Node } from '../language/document.js';
 import { join, type PathProblem, quoted } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
@@ -229,12 +229,5 @@ const measureRenames = (renames: readonly Rename[], model: AnyModel | undefined)
 
 const ofKind = <K extends Rename['kind']>(renames: readonly Rename[], kind: K): readonly Of<K>[] =>
   renames.filter((rename): rename is Of<K> => rename.kind === kind);
-
-const entriesIn = (node: Node | undefined): readonly Entry[] => (node?.kind === 'map' ? node.entries : []);
-
-const mapValues = (node: Node, change: (value: Node, key: string) => Node): Node =>
-  node.kind === 'map'
-    ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value, entry.key) })) }
-    : node;
 
 const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');

@@ -69,5 +69,5 @@ function varianceOf(windows: readonly Window[]): number {
     return (difference * difference) / (1 / window.count + 1 / before.count);
   });
   const ratio = ratioOf(windows);
-  return Math.max(ratio * (1 - ratio), sumOf(squares, (square) => square) / squares.length);
+  return Math.max(ratio * (1 - ratio), sumOf(squares) / squares.length);
 }

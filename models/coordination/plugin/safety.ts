@@ -54,7 +54,8 @@ function checkExclusion(group: string, run: Evidence): Evaluation {
   const grants = history.held.filter(({ service }) => service === group).length;
   if (grants === 0) return nothingChecked(`no node held a lock of ${group}`);
   const overlaps = overlapsOf(run, group);
-  if (overlaps.length === 0) return evaluation('pass', `no overlap in ${counted(grants, 'grant')}`, grants);
+  if (overlaps.length === 0)
+    return evaluation('pass', `no overlap in ${formatCount(grants, 'grant')}`, grants);
   const { first, second } = overlaps[0]!;
   const both =
     Math.min(...[first, second].map(({ to, crashedAt }) => to ?? crashedAt ?? Infinity)) - second.from;
@@ -64,7 +65,7 @@ function checkExclusion(group: string, run: Evidence): Evaluation {
     heldText(second),
     ...faultsText(faultsBehind(run, first, second, second.from)),
   ].join(' ');
-  const observed = `${formatCount(overlaps.length)} of ${counted(grants, 'grant')} overlapped another`;
+  const observed = `${formatCount(overlaps.length)} of ${formatCount(grants, 'grant')} overlapped another`;
   return evaluation('fail', observed, grants, { reason, at: second.from });
 }
 
@@ -76,8 +77,8 @@ function checkOrder(group: string, run: Evidence): Evaluation {
       `${group} accepted no write with a fencing token. Write to it while holding a lock of a service that issues tokens`,
     );
   if (stale.length === 0) {
-    const rejections = rejected === 0 ? '' : `, ${counted(rejected, 'stale request')} rejected`;
-    return evaluation('pass', `${counted(writes, 'write')} in token order${rejections}`, writes);
+    const rejections = rejected === 0 ? '' : `, ${formatCount(rejected, 'stale request')} rejected`;
+    return evaluation('pass', `${formatCount(writes, 'write')} in token order${rejections}`, writes);
   }
   const { write, after, old, next } = firstStaleWrite(run, group)!;
   const isSameKey = JSON.stringify(write.key) === JSON.stringify(after.key);
@@ -86,7 +87,7 @@ function checkOrder(group: string, run: Evidence): Evaluation {
     ...[old, next].flatMap((each) => (each === undefined ? [] : heldText(each))),
     ...(old === undefined ? [] : faultsText(faultsBehind(run, old, next, write.at))),
   ].join(' ');
-  const observed = `${formatCount(stale.length)} of ${counted(writes, 'write')} had a stale token`;
+  const observed = `${formatCount(stale.length)} of ${formatCount(writes, 'write')} had a stale token`;
   return evaluation('fail', observed, writes, { reason, at: write.at });
 }
 
@@ -106,6 +107,3 @@ function faultsText(faults: RunRecord['faults']): readonly string[] {
     ? []
     : [`${texts.length === 1 ? 'Fault' : 'Faults'} in that time: ${texts.join(', ')}.`];
 }
-
-const counted = (count: number, noun: string): string =>
-  `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;

@@ -3,7 +3,7 @@
  *
  * Indices start at 1; a lookup outside the log returns `undefined` or term -1.
  */
-import { objectList } from '../../../src/model/index.js';
+import { countHolding, objectList } from '../../../src/model/index.js';
 import type { Entry } from './messages.js';
 
 export interface Log {
@@ -49,14 +49,7 @@ export function entriesFrom(log: Log, index: number, max: number): readonly Entr
 
 /** Returns the first index whose term is at least `term`, or the last index plus 1 if there is none. */
 export function firstOfTerm(log: Log, term: number): number {
-  let low = 0;
-  let high = log.entries.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (log.entries[middle]!.term >= term) high = middle;
-    else low = middle + 1;
-  }
-  return log.snapshotIndex + 1 + low;
+  return log.snapshotIndex + 1 + countHolding(log.entries.length, (i) => log.entries[i]!.term < term);
 }
 
 /** The last index whose term is `term`, or -1. */

@@ -95,7 +95,7 @@ function appendConfig(state: State, config: Config, ctx: Ctx): void {
   replicate(state, ctx);
 }
 
-const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
+export const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
 /** Resolves a list of node ids or names to members of the group. Returns `undefined` if the list is invalid. */

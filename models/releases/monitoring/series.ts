@@ -1,16 +1,9 @@
 /** Models how Prometheus 2.42 stores and reads a counter or a gauge, and how it estimates a quantile from a histogram. */
-import type { Duration, Instant } from '../../../src/model/index.js';
+import { countHolding, type Duration, type Instant } from '../../../src/model/index.js';
 
 /** The index of the first item that is not below `value`, in an ascending list. */
-function firstAtLeast(items: readonly number[], value: number): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (items[middle]! < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const firstAtLeast = (items: readonly number[], value: number): number =>
+  countHolding(items.length, (i) => items[i]! < value);
 
 export class Series {
   private readonly times: Instant[] = [];

@@ -7,7 +7,9 @@
  * invocation is placed just after the process's previous completion, so that it never causes a false violation. In a
  * history with only completions, each event is both invocation and completion.
  */
+
 import { byStart } from '../../kernel/collect.js';
+import { isSameJson } from '../../kernel/json.js';
 import { formatCount } from '../format.js';
 import type { HistoryEvent, Json } from './history.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
@@ -153,7 +155,7 @@ function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryW
 const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
   one.time === other.time &&
   one.f === other.f &&
-  isSame(one.value, other.value) &&
+  isSameJson(one.value, other.value) &&
   (one.time !== 0 || !JSON.stringify(one.value).includes('null'));
 
 /** Removes and returns the operation that an event completes; `undefined` if there is none. */
@@ -184,7 +186,7 @@ function takeOnSameKey({ open }: Session, event: HistoryEvent): Draft | undefine
   const keyOf = ({ extra, value }: HistoryEvent): Json =>
     extra?.key ?? (Array.isArray(value) ? value[0] : null);
   const invocation = open.length === 1 ? open[0]!.invocation : undefined;
-  return invocation?.f === event.f && isSame(keyOf(invocation), keyOf(event)) ? open.pop() : undefined;
+  return invocation?.f === event.f && isSameJson(keyOf(invocation), keyOf(event)) ? open.pop() : undefined;
 }
 
 /** Removes and returns an open operation that has the same name as the event but a different value. */
@@ -224,9 +226,6 @@ function matchesInvocation(invoked: Json, reported: Json): boolean {
     matchesInvocation(each as Json, response[name] ?? null),
   );
 }
-
-const isSame = (a: Json, b: Json): boolean =>
-  a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
 /**
  * Detects whether a process has already recorded the same completion. For events without a value, only the last

@@ -3,7 +3,7 @@
  *
  * The same code serves single runs and merged metrics, so that their values are comparable.
  */
-import { greatest } from '../../kernel/collect.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import { formatCount, formatQuantile, formatRatio } from '../format.js';
 import {
@@ -278,7 +278,7 @@ function measureStation(
       return exact(served / (time / 1e9), arrivals, undefined);
     case 'dropped': {
       if (arrivals === 0) return { kind: 'nothing', reason: noCustomers };
-      const dropped = [...station.dropped.values()].reduce((sum, each) => sum + each, 0);
+      const dropped = sumOf([...station.dropped.values()]);
       return exact(dropped / arrivals, arrivals, dropped);
     }
     default:

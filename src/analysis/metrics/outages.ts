@@ -14,7 +14,7 @@
  *   outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
  */
-import { groupedBy } from '../../kernel/collect.js';
+import { groupedBy, median } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { type Classifier, classifier, type KeyClass } from '../../language/keys/classes.js';
 import { hasResponse, type Operation } from '../history/history.js';
@@ -168,9 +168,4 @@ function doublings(count: number): number {
   let bits = 0;
   for (let reach = 1; reach < count; reach *= 2) bits++;
   return bits;
-}
-
-/** The median; 0 without values. */
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }

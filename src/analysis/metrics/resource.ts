@@ -148,7 +148,7 @@ function ofStation(station: StationMetrics): ResourceMetrics {
     busiestVersion: busiestVersionOf(station),
     offered: arrivals,
     completed: served,
-    rejected: [...dropped.values()].reduce((sum, each) => sum + each, 0),
+    rejected: sumOf([...dropped.values()]),
     waiting: areas.waiting,
     busy: (imbalance * areas.busy) / servers,
     busiest: (station.busiestBusy * nodes) / servers,
@@ -176,6 +176,6 @@ export function utilisationsOf(
 ): number[] {
   const overall = utilisationOf(resource) ?? 0;
   const busy = wholeWindows(timing, resource.windows).map((each) => each.busy / (each.capacity ?? 1) || 0);
-  const total = sumOf(busy, (each) => each);
+  const total = sumOf(busy);
   return total === 0 ? [] : busy.map((each) => Math.min(1, (overall * each * busy.length) / total));
 }

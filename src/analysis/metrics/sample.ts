@@ -4,6 +4,7 @@
  * Count, mean and maximum stay exact, and a quantile is at most 0.8 % too high. Unlike a latency histogram, a sample can
  * hold negative and fractional values.
  */
+import { sumOf } from '../../kernel/collect.js';
 import { highWord } from '../../kernel/math/bits.js';
 import { BEYOND_MIN } from './histogram.js';
 
@@ -81,7 +82,7 @@ export const sizeOf = ({ values, bins = [], unfinished = 0 }: Sample): number =>
 
 /** The mean of the finished work; `NaN` if there is none. */
 export function sampleMean(sample: Sample): number {
-  const exact = sample.values.reduce((total, value) => total + value, 0);
+  const exact = sumOf(sample.values);
   return (sample.bins ?? []).reduce((total, { sum }) => total + sum, exact) / sizeOf(finishedOf(sample));
 }
 

@@ -50,7 +50,7 @@ export function countsOfValues(sample: Sample): RunCounts | undefined {
   const { values, bins = [] } = sample;
   if (values.some((value) => value !== 0 && value !== 1)) return undefined;
   const windows = groupsOf(values, Math.min(BATCHES, values.length)).map((group) => ({
-    part: sumOf(group, (value) => value),
+    part: sumOf(group),
     count: group.length,
   }));
   const part = sumOf(windows, (window) => window.part) + sumOf(bins, ({ sum }) => sum);

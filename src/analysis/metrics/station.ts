@@ -175,7 +175,7 @@ export function isImbalanced({
 }: StationMetrics): boolean {
   if (areas.busy === 0 || counts.isAveraged) return false;
   const factor = (busiestBusy * nodes) / areas.busy;
-  const runs = sumOf([...busiestNodes.values()], (count) => count);
+  const runs = sumOf([...busiestNodes.values()]);
   const byChance = 1 + CHANCE / Math.sqrt(counts.arrivals / (runs * nodes));
   const isMarked = factor > IMBALANCE_FACTOR && factor > byChance;
   const hasIdle = counts.idleNodes > 0 && counts.arrivals > CHANCE * CHANCE * runs * nodes;

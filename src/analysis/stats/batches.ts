@@ -10,6 +10,7 @@
  * 2011). For waiting times in an M/M/1 queue at load 0.8 with 20,000 customers, the 95 % interval contains the true mean
  * in 94.7 % of runs, compared with 92 % without the correction. With 5,000 customers, the coverage is only 90 %.
  */
+import { sumOf } from '../../kernel/collect.js';
 import { normalQuantile } from '../../kernel/math.js';
 import { CONFIDENCE, type Interval } from './interval.js';
 import { skewedInterval } from './skewness.js';
@@ -99,7 +100,7 @@ const deviationsOf = (
  * Source: Fishman, "Grouping observations in digital simulation", Management Science 24 (1978).
  */
 export function neighbourCorrelation(values: readonly number[]): number {
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const mean = sumOf(values) / values.length;
   const squares = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
   const steps = values.reduce((sum, value, i) => {
     const step = i === 0 ? 0 : value - values[i - 1]!;

@@ -6,6 +6,7 @@
  */
 
 import { sumOf } from '../../kernel/collect.js';
+import { mean } from './interval.js';
 
 /** The lengths of a queue in one period, as sums over all runs. */
 export interface QueueSeries {
@@ -80,8 +81,8 @@ export function addLengths(
   series.squares += sumOf(changes, (change) => change * change);
   series.first += levels[0]!;
   series.last += levels.at(-1)!;
-  series.before += meanOf(lengths.slice(0, Math.min(from, to / 3, Math.max(1, disturbed))));
-  series.within += meanOf(examined);
+  series.before += mean(lengths.slice(0, Math.min(from, to / 3, Math.max(1, disturbed))));
+  series.within += mean(examined);
   if (lastEmpty < 0) series.neverEmpty += 1;
   if (lastEmpty < Math.floor((2 * examined.length) / 3)) series.neverEmptyLate += 1;
 }
@@ -143,8 +144,5 @@ function errorOf({ changes, squares, first, last }: QueueSeries): number {
 function levelsOf(lengths: readonly number[]): readonly number[] {
   const count = Math.min(LEVELS_MAX, lengths.length);
   const start = (level: number) => Math.floor((level * lengths.length) / count);
-  return Array.from({ length: count }, (_, level) => meanOf(lengths.slice(start(level), start(level + 1))));
+  return Array.from({ length: count }, (_, level) => mean(lengths.slice(start(level), start(level + 1))));
 }
-
-const meanOf = (lengths: readonly number[]): number =>
-  sumOf(lengths, (length) => length) / Math.max(1, lengths.length);

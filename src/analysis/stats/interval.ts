@@ -4,6 +4,7 @@
  * Runs with different seeds are independent, so standard statistics apply to them, but not to the operations within a
  * run. Values are in seed order, which also determines the order of summation.
  */
+import { sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { studentQuantile } from './student.js';
 
@@ -51,5 +52,5 @@ export function sectionedInterval(
 
 /** The mean, summed in the given order; 0 without values. */
 export function mean(values: readonly number[]): number {
-  return values.length === 0 ? 0 : values.reduce((sum, value) => sum + value, 0) / values.length;
+  return values.length === 0 ? 0 : sumOf(values) / values.length;
 }

@@ -7,6 +7,7 @@
  *
  * Source: David & Nagaraja, Order Statistics, 3rd ed. (2003), §7.1.
  */
+import { sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { CONFIDENCE, type Interval } from './interval.js';
 
@@ -81,7 +82,7 @@ function binomialTerms(n: number, q: number): { first: number; terms: readonly n
   }
   const terms = [...below.toReversed(), 1, ...above];
   // Sum from both ends inwards, so that small terms are added first.
-  const total = sum(below.toReversed()) + 1 + sum(above.toReversed());
+  const total = sumOf(below.toReversed()) + 1 + sumOf(above.toReversed());
   return { first: mode - below.length, terms: terms.map((term) => term / total) };
 }
 
@@ -94,8 +95,4 @@ function atMost(terms: readonly number[], most: number): { count: number; sum: n
     count++;
   }
   return { count, sum };
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

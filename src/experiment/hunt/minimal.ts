@@ -4,6 +4,7 @@
  * The file expects only what failed, and begins with a comment about its origin.
  */
 
+import { formatCount } from '../../analysis/format.js';
 import type { CaseSize, Minimal } from '../../analysis/results/hunt.js';
 import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
@@ -136,10 +137,8 @@ export function minimalText(
   return `${comment.join('\n')}\n${text}`;
 }
 
-const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? '' : 's'}`;
-
 export const sizeText = ({ faults, operations }: CaseSize): string =>
-  `${counted(faults, 'fault')} and ${counted(operations, 'operation')}`;
+  `${formatCount(faults, 'fault')} and ${formatCount(operations, 'operation')}`;
 
 /** States every change of the design. The list is empty if there is none. */
 export const designTexts = ({ settings, removed }: Pick<Minimal, 'settings' | 'removed'>): string[] => [

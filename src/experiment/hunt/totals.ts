@@ -8,6 +8,7 @@
 import { conditionName } from '../../analysis/format.js';
 import type { ConditionCoverage, FaultCoverage, HuntResult } from '../../analysis/results/hunt.js';
 import { withSqlErrors } from '../../analysis/results/sql-errors.js';
+import { ascending } from '../../kernel/collect.js';
 import { NO_ACTIVITY } from './activity.js';
 import { sumOfSuccesses } from './successes.js';
 
@@ -80,7 +81,7 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
     sum: () => ({
       expectations: [...expectations.values()],
       conditions: [...conditions.values()].toSorted(
-        (a, b) => byText(a.group, b.group) || byText(a.condition, b.condition),
+        (a, b) => ascending(a.group, b.group) || ascending(a.condition, b.condition),
       ),
       faults: [...faults.values()].toSorted(byKind),
       inconclusive: inconclusive.toSorted((a, b) => place(a.seed) - place(b.seed)),
@@ -108,15 +109,15 @@ function together(a: During, b: During): During {
   return [...seeds].map(([kind, count]) => ({ kind, seeds: count })).toSorted(byKind);
 }
 
-const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-const byKind = (a: { readonly kind: string }, b: { readonly kind: string }): number => byText(a.kind, b.kind);
+const byKind = (a: { readonly kind: string }, b: { readonly kind: string }): number =>
+  ascending(a.kind, b.kind);
 
 /** Keeps the first explanation in alphabetical order, so that the sum does not depend on the order of the runs. */
 const withChecksOf =
   (added: Checks) =>
   (known: Checks): Checks => {
     const checked = known.checked + added.checked;
-    const [tooShort] = [known, added].flatMap((each) => each.tooShort ?? []).sort(byText);
+    const [tooShort] = [known, added].flatMap((each) => each.tooShort ?? []).sort(ascending);
     const skippedRuns = (known.skippedRuns ?? 0) + (added.skippedRuns ?? 0);
     return {
       expectation: known.expectation,

@@ -3,6 +3,7 @@
  *
  * The packages that they import must be installed in the worker's working directory; `foretell` itself always is.
  */
+
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -19,6 +20,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { init, parse } from 'es-module-lexer';
 import type { ModelFiles } from '../../scenario/source.js';
 import { typeScriptNames } from '../files/typescript-hooks.js';
+import { inPackage } from '../files/version.js';
 import { BUNDLE_SUFFIX, bundleOf } from '../programs/bundle.js';
 
 export interface Modules {
@@ -86,7 +88,7 @@ export function createModuleFolder(): string {
   // Node searches the inner node_modules first, so `foretell` always resolves to this installation.
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
   mkdirSync(join(folder, 'sent/node_modules'), { recursive: true });
-  symlinkSync(packageFolder(), join(folder, 'sent/node_modules/foretell'), 'junction');
+  symlinkSync(inPackage('.'), join(folder, 'sent/node_modules/foretell'), 'junction');
   return folder;
 }
 
@@ -110,11 +112,4 @@ function inside(folder: string, file: string): string {
   const path = resolve(folder, file);
   if (path.startsWith(folder + sep)) return path;
   throw new Error(`a submitted module has a path outside its folder: ${file}`);
-}
-
-/** The folder of this package. */
-function packageFolder(): string {
-  let folder = dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(join(folder, 'package.json'))) folder = dirname(folder);
-  return folder;
 }

@@ -1,6 +1,8 @@
 /** Collects latencies and start times, and reduces them to the numbers of a measurement. */
+
 import { formatDuration, formatQuantile } from '../../analysis/format.js';
 import { valuesNeeded } from '../../analysis/metrics/histogram.js';
+import { sumOf } from '../../kernel/collect.js';
 import { exp, log, normalQuantile } from '../../kernel/math.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Measurement, Quantile, RatePoint } from '../found.js';
@@ -77,7 +79,7 @@ export function arrivalsOf(times: readonly number[]): Pick<Measurement, 'rate' |
   const values = isCoarse
     ? countsOf(sorted, (time) => time - first).slice(1, -1)
     : Array.from(sorted.subarray(1), (time, i) => time - sorted[i]!);
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const mean = sumOf(values) / values.length;
   const variance = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / values.length;
   const dispersion = variance / (isCoarse ? mean : mean * mean);
   return {

@@ -73,5 +73,5 @@ function totalOf(containers: readonly Container[], key: keyof typeof KINDS, gues
         ? `limits the ${name} of its containers separately, to ${listed(stated.map(print))}. The simulation lets the service use their sum.`
         : `limits the ${name} of only some of its containers, to ${listed(stated.map(print))}. The simulation has no such limit.`,
     });
-  return { requests: requests || undefined, limits: isLimited ? sumOf(stated, (limit) => limit) : undefined };
+  return { requests: requests || undefined, limits: isLimited ? sumOf(stated) : undefined };
 }

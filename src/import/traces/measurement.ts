@@ -19,7 +19,7 @@ export function arrivalsOf(times: readonly Instant[]) {
   const all = Array.from(sorted.subarray(1), (time, i) => time - sorted[i]!);
   const longest = Math.max(SECOND, PAUSE * quantileOf(all, 0.9));
   const gaps = all.filter((gap) => gap <= longest);
-  const time = sumOf(gaps, (gap) => gap);
+  const time = sumOf(gaps);
   if (time === 0) return undefined;
   const mean = time / gaps.length;
   const variation = Math.sqrt(sumOf(gaps, (gap) => (gap - mean) * (gap - mean)) / gaps.length) / mean;
@@ -30,8 +30,7 @@ export function arrivalsOf(times: readonly Instant[]) {
 }
 
 /** The number of requests that the average arrival of an entry stands for. */
-export const weightOf = ({ arrivals, mix }: Entry): number =>
-  sumOf([...mix.values()], (count) => count) / arrivals.length;
+export const weightOf = ({ arrivals, mix }: Entry): number => sumOf([...mix.values()]) / arrivals.length;
 
 function measurementOf(entry: Entry, source: string): Measurement {
   const { arrivals, latencies, failed } = entry;
@@ -45,7 +44,7 @@ function measurementOf(entry: Entry, source: string): Measurement {
     requests: arrivals.length,
     failed,
     includesFailures: false,
-    mean: latencies.length === 0 ? undefined : sumOf(latencies, (each) => each) / latencies.length,
+    mean: latencies.length === 0 ? undefined : sumOf(latencies) / latencies.length,
     quantiles: known.map((quantile) => ({ quantile, value: quantileOf(latencies, quantile) })),
   };
 }

@@ -111,7 +111,7 @@ function branchesOf(own: readonly Slot[], all: readonly Pattern[]): readonly Pat
       visits,
     );
   if (byKey.size > BRANCHES_MAX) {
-    const callsOf = ({ counts }: Pattern) => sumOf(counts, (count) => count);
+    const callsOf = ({ counts }: Pattern) => sumOf(counts);
     const sorted = [...byKey.values()].sort((a, b) => callsOf(a) - callsOf(b));
     const total = sumOf(sorted, ({ visits }) => visits);
     const bins = Array.from({ length: BRANCHES_MAX }, (): Pattern[] => []);

@@ -63,7 +63,7 @@ export class Topics {
       while (isTaken()) broker.name += `-${broker.broker}`;
       const most = greatest(topic.subscriptions.values(), ({ messages }) => messages);
       if (most === undefined) continue;
-      const unmatched = sumOf([...most.unmatched.values()], (count) => count);
+      const unmatched = sumOf([...most.unmatched.values()]);
       const untraced = Math.min(most.messages - topic.published, unmatched);
       if (untraced <= UNTRACED_MIN * most.messages) continue;
       topic.published += untraced;

@@ -1,7 +1,9 @@
 /**
  * Writes the steps of the traced operations. A service's cores in the draft decide whether its time is work or waiting.
  */
+
 import { formatCount, formatDuration } from '../../analysis/format.js';
+import { mean } from '../../analysis/stats/interval.js';
 import { greatest, groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
@@ -10,8 +12,6 @@ import { callSteps } from './structure.js';
 import { type Operation, type Slot, type System, servicesOf } from './system.js';
 import { timeoutOf, toleranceOf } from './write-groups.js';
 import { runsPerMessage } from './write-messaging.js';
-
-const meanOf = (values: readonly number[]) => sumOf(values, (value) => value) / values.length;
 
 export function writeSteps(draft: Draft, system: System): void {
   for (const service of servicesOf(system).filter(({ broker }) => broker === undefined)) {
@@ -32,7 +32,7 @@ export function writeSteps(draft: Draft, system: System): void {
       for (const reason of guessesAbout(operation, system)) draft.guess(firstStepOf(operation), reason);
     if (!(cores > 0)) continue;
     const computing = operations.filter((each) => isTraced(each) && !isWaiting(each, cores));
-    const main = greatest(computing, ({ selfTimes }) => sumOf(selfTimes, (time) => time));
+    const main = greatest(computing, ({ selfTimes }) => sumOf(selfTimes));
     if (main !== undefined)
       draft.guess(firstStepOf(main), `The time of ${name} outside its calls is assumed to be CPU time.`);
   }
@@ -93,12 +93,12 @@ function timeSteps(step: string, remark: string, { ok, failed, censored }: Times
     const cut = limits.length > 0 ? `; ${formatCount(limits.length)} more cut short by a timeout` : '';
     return new Commented(
       `${step} ${time}`,
-      `${values.length === 0 ? '' : `mean ${formatDuration(meanOf(values))}, `}${comment}${cut}`,
+      `${values.length === 0 ? '' : `mean ${formatDuration(mean(values))}, `}${comment}${cut}`,
     );
   };
-  if (!(failed.length >= 3 && 2 * meanOf(failed) < meanOf(ok)))
+  if (!(failed.length >= 3 && 2 * mean(failed) < mean(ok)))
     return { first: written([...ok, ...failed], censored, remark), rest: [] };
-  const later = (values: readonly Duration[], by = meanOf(failed)) =>
+  const later = (values: readonly Duration[], by = mean(failed)) =>
     values.map((value) => Math.max(0, value - by));
   return {
     first: written(failed, [], 'the time of a failure'),
@@ -169,7 +169,7 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
  * Whether the operation's time is waiting rather than CPU work, because it does not slow down when all cores are busy.
  */
 function isWaiting({ selfTimes, starts, durations, instances }: Operation, cores: number): boolean {
-  if (!(cores > 0) || selfTimes.length === 0 || 2 * meanOf(selfTimes) < meanOf(durations)) return false;
+  if (!(cores > 0) || selfTimes.length === 0 || 2 * mean(selfTimes) < mean(durations)) return false;
   const [crowded, alone]: [number[], number[]] = [[], []];
   for (const visits of groupedBy(numbersFrom(0, starts.length), (i) => instances[i]).values()) {
     let ends: number[] = [];
@@ -179,5 +179,5 @@ function isWaiting({ selfTimes, starts, durations, instances }: Operation, cores
       ends.push(starts[i]! + durations[i]!);
     }
   }
-  return crowded.length >= 20 && meanOf(crowded) < 1.25 * meanOf(alone);
+  return crowded.length >= 20 && mean(crowded) < 1.25 * mean(alone);
 }

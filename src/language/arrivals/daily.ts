@@ -142,7 +142,7 @@ function readTimeOfDay(given: Expression): Read<Duration> {
 }
 
 /** Formats a time of day exactly. */
-function timeNotation(time: Duration): string {
+export function timeNotation(time: Duration): string {
   if (time % SECOND !== 0) return durationNotation(time);
   const seconds = time / SECOND;
   const parts = [seconds / 3600, (seconds / 60) % 60, ...(seconds % 60 === 0 ? [] : [seconds % 60])];

@@ -2,6 +2,7 @@
  * Empirical distribution of measured samples, interpolated linearly between neighbours (Law, Simulation Modeling and
  * Analysis, §6.2.4; definition 7 of Hyndman & Fan 1996). It never exceeds the largest sample, so it has no tail.
  */
+import { countHolding } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { andThen } from '../arguments.js';
 import { valuesOf } from '../data-file.js';
@@ -53,16 +54,8 @@ function empiricalLaw(samples: readonly number[]): Law {
 }
 
 /** Returns the last index whose value is at most x. Requires values[0] <= x. */
-function lastAtMost(values: Float64Array, x: number): number {
-  let low = 0;
-  let high = values.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >>> 1;
-    if (values[middle]! <= x) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
+const lastAtMost = (values: Float64Array, x: number): number =>
+  countHolding(values.length - 1, (i) => values[i + 1]! <= x);
 
 /** Computes the moments of an equally weighted mixture of uniform distributions between neighbouring samples. */
 function sampleMoments(values: Float64Array): { mean: number; variance: number } {

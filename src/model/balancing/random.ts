@@ -3,8 +3,8 @@
  *
  * M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS 12(10), 2001.
  */
+import { countHolding } from '../../kernel/collect.js';
 import { type Candidate, isBusier, type Picker } from './picker.js';
-import { firstWhere } from './ranking.js';
 
 /** How often to sample from all servers before falling back to the slower method of listing the allowed servers. */
 const DRAWS_MAX = 4;
@@ -62,5 +62,5 @@ function byWeight<S extends Candidate>(servers: readonly S[]): (uniform: number)
   });
   if (total > 0 && servers.every(({ weight }) => weight === servers[0]!.weight))
     return (uniform) => servers[Math.floor(uniform * servers.length)];
-  return (uniform) => servers[firstWhere(ends.length, (i) => ends[i]! > uniform * total)];
+  return (uniform) => servers[countHolding(ends.length, (i) => ends[i]! <= uniform * total)];
 }

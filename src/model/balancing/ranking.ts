@@ -1,9 +1,5 @@
-/**
- * Keeps servers sorted by a key. Servers with equal keys are in the order in which their keys were set.
- *
- * Each key has a linked list of servers. The cost of an update therefore depends only on the number of distinct keys,
- * which is small when the keys are connection counts.
- */
+/** An ordered set of servers, for balancers that choose the least busy one. */
+import { countHolding } from '../../kernel/collect.js';
 
 interface Bucket {
   readonly key: number;
@@ -13,6 +9,12 @@ interface Bucket {
 
 export const NO_SERVER = -1;
 
+/**
+ * Keeps servers sorted by a key. Servers with equal keys are in the order in which their keys were set.
+ *
+ * Each key has a linked list of servers. The cost of an update therefore depends only on the number of distinct keys,
+ * which is small when the keys are connection counts.
+ */
 export class Ranking {
   /** The buckets in ascending order of their keys. No bucket is empty. */
   private readonly buckets: Bucket[] = [];
@@ -66,18 +68,6 @@ export class Ranking {
   }
 
   private search(key: number): number {
-    return firstWhere(this.buckets.length, (at) => this.buckets[at]!.key >= key);
+    return countHolding(this.buckets.length, (at) => this.buckets[at]!.key < key);
   }
-}
-
-/** Returns the first index at which the condition holds, or `length` if there is none. Uses binary search. */
-export function firstWhere(length: number, holds: (index: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -1,8 +1,10 @@
 /** The objectives of disaster recovery: `rpo` bounds the loss of data, and `rto` bounds the time to recover. */
+
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { recoveryTime } from '../../analysis/check/recovery-time.js';
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { hasResponse } from '../../analysis/history/history.js';
+import { sumOf } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { andThen, quantityOf } from '../../language/arguments.js';
 import { describe, fail, ok, readExpression } from '../../language/expression.js';
@@ -69,7 +71,7 @@ export const rpo: ExpectationKeyword<Objective> = {
     const [span] = valuesOf(DATA_LOSS);
     if (span === undefined)
       return nothingChecked(`${objective.of} acknowledged no write, or did not survive the fault`);
-    const lost = valuesOf(LOST_WRITES).reduce((sum, each) => sum + each, 0);
+    const lost = sumOf(valuesOf(LOST_WRITES));
     return evaluated(objective, span, `${formatDuration(span)} (${formatCount(lost, 'write')} lost)`);
   },
 };

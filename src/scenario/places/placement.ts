@@ -1,4 +1,5 @@
 /** Reads and prints the key `placement` of node groups and client groups. */
+import { sumOf } from '../../kernel/collect.js';
 import type { Node } from '../../language/document.js';
 import { notation, percentNotation } from '../../language/quantity-format.js';
 import { isNull, join, quoted, readFields, received } from '../../language/section.js';
@@ -93,7 +94,7 @@ export function readClientPlacement(context: ScenarioContext, placed: Placed): P
   );
   const shares = placement.places.flatMap((place) => values[place] ?? []);
   if (shares.length < items.length) return undefined;
-  const sum = shares.reduce((total, share) => total + share, 0);
+  const sum = sumOf(shares);
   const total = percentNotation(sum);
   if (Math.abs(sum - 1) > SHARE_TOLERANCE)
     context.report(node, path, { expected: 'shares that add up to 100%', received: total, hint: undefined });
@@ -200,6 +201,6 @@ export function printPlacement(
 export function printClientPlacement({ places: all, shares }: Placement, count: number) {
   const places = all.slice(0, count);
   if (places.length === 1 || shares === undefined) return places.length === 1 ? places[0] : places;
-  const total = count < all.length ? shares.slice(0, count).reduce((sum, share) => sum + share, 0) : 1;
+  const total = count < all.length ? sumOf(shares.slice(0, count)) : 1;
   return Object.fromEntries(places.map((place, i) => [place, notation('ratio', shares[i]! / total)]));
 }

@@ -9,7 +9,14 @@
  * entry such as `api-eu` in the file overrides values of one copy.
  */
 import { cached } from '../../kernel/cached.js';
-import type { Entry, FoundProblem, Node } from '../../language/document.js';
+import {
+  childOf,
+  type Entry,
+  entriesIn,
+  type FoundProblem,
+  mapValues,
+  type Node,
+} from '../../language/document.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
 import {
   createParseContext,
@@ -22,7 +29,6 @@ import {
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
-import { settingsOf as entriesIn } from '../alternatives.js';
 import { stackFields } from './fields.js';
 import { needsPlace } from './needs-place.js';
 
@@ -41,15 +47,9 @@ type Renaming = ReadonlyMap<string, readonly string[]>;
 
 const SECTIONS = ['nodes', 'clients'];
 
-const child = (node: Node | undefined, key: string): Node | undefined =>
-  node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
 const itemsIn = (node: Node | undefined): readonly Node[] =>
   node === undefined ? [] : node.kind === 'list' ? node.items : [node];
 const textOf = (node: Node | undefined): string => (node?.kind === 'scalar' ? node.text : '');
-const withValues = (node: Node, change: (value: Node, key: string) => Node): Node =>
-  node.kind === 'map'
-    ? { ...node, entries: node.entries.map((each) => ({ ...each, value: change(each.value, each.key) })) }
-    : node;
 
 /** The names of all copies, each with the name of its original. Errors are reported when the stacks are expanded. */
 export const copiesIn = cached(
@@ -102,8 +102,8 @@ export function expandStacks(context: ParseContext, root: Node, models: Models):
       ]);
       // An override may refer to a callee by its original name or by the name of its copy.
       const callsRenamed = (group: Node) =>
-        withValues(group, (value, name) => (name === 'calls' ? renamedKeys(value, own) : value));
-      const override = child(section, key);
+        mapValues(group, (value, name) => (name === 'calls' ? renamedKeys(value, own) : value));
+      const override = childOf(section, key);
       const group = placed(
         merged(callsRenamed(entry.value), override && callsRenamed(override)),
         place,
@@ -112,7 +112,7 @@ export function expandStacks(context: ParseContext, root: Node, models: Models):
       return { ...entry, key, value: renamedGroup(group, own, models) };
     });
   };
-  return withValues(root, (value, key) => {
+  return mapValues(root, (value, key) => {
     if (SECTIONS.includes(key) && value.kind === 'map')
       return { ...value, entries: value.entries.flatMap((each) => expandGroup(each, value)) };
     if ((key !== 'expect' && key !== 'observe') || value.kind !== 'list') return value;
@@ -121,10 +121,10 @@ export function expandStacks(context: ParseContext, root: Node, models: Models):
 }
 
 function readStacks(context: ParseContext, root: Node): readonly Stack[] {
-  const section = child(root, 'stacks');
+  const section = childOf(root, 'stacks');
   if (section === undefined) return [];
   const unused = new Set(
-    SECTIONS.flatMap((key) => entriesIn(child(root, key) ?? section).map((entry) => entry.key)),
+    SECTIONS.flatMap((key) => entriesIn(childOf(root, key) ?? section).map((entry) => entry.key)),
   );
   const known = [...unused];
   return entriesOf(context, section, 'stacks', 'stacks by name').flatMap(({ key, keyOffset, value }) => {
@@ -163,54 +163,54 @@ function merged(base: Node, override: Node | undefined): Node {
   if (base.kind !== 'map' || override.kind !== 'map') return override;
   const kept = base.entries.map((entry) => ({
     ...entry,
-    value: merged(entry.value, child(override, entry.key)),
+    value: merged(entry.value, childOf(override, entry.key)),
   }));
   return {
     ...base,
-    entries: [...kept, ...override.entries.filter(({ key }) => child(base, key) === undefined)],
+    entries: [...kept, ...override.entries.filter(({ key }) => childOf(base, key) === undefined)],
   };
 }
 
 /** Assigns a copy to its region or zone, unless the group has its own placement or needs none. */
 function placed(group: Node, place: Node | undefined, models: Models): Node {
   const adding = (map: Node, key: string): Node =>
-    map.kind !== 'map' || child(map, key) !== undefined
+    map.kind !== 'map' || childOf(map, key) !== undefined
       ? map
       : { ...map, entries: [...map.entries, { key, keyOffset: place!.offset, value: place! }] };
   const isPlaced =
-    child(group, 'placement') !== undefined || needsPlace(models.get(textOf(child(group, 'model'))));
+    childOf(group, 'placement') !== undefined || needsPlace(models.get(textOf(childOf(group, 'model'))));
   if (place === undefined || !isPlaced) return group;
-  const isClient = child(group, 'target') !== undefined;
+  const isClient = childOf(group, 'target') !== undefined;
   return adding(
-    withValues(group, (value, key) => (key === 'placement' && !isClient ? adding(value, 'in') : value)),
+    mapValues(group, (value, key) => (key === 'placement' && !isClient ? adding(value, 'in') : value)),
     'placement',
   );
 }
 
 function renamedGroup(group: Node, names: Renaming, models: Models): Node {
-  const specs: ParamsSpec = models.get(textOf(child(group, 'model')))?.params ?? {};
+  const specs: ParamsSpec = models.get(textOf(childOf(group, 'model')))?.params ?? {};
   const params = (node: Node) =>
-    withValues(node, (value, name) => {
+    mapValues(node, (value, name) => {
       const kind = Object.hasOwn(specs, name) ? specs[name]!.kind : undefined;
       if (kind === 'nodes') return listed(value, names);
       if (kind === 'routes') return renamedKeys(value, names);
       // The keys of a mapping of steps are operations, and the first word of a step is its keyword.
       if (kind === 'steps')
         return value.kind === 'map'
-          ? withValues(value, (each) => words(each, names, AFTER_KEYWORD))
+          ? mapValues(value, (each) => words(each, names, AFTER_KEYWORD))
           : words(value, names, AFTER_KEYWORD);
       return kind === 'structured' ? words(value, names) : value;
     });
-  return withValues(group, (value, key) => {
+  return mapValues(group, (value, key) => {
     if (key === 'params') return params(value);
     if (key === 'versions')
-      return withValues(value, (version) =>
-        withValues(version, (each, name) => (name === 'params' ? params(each) : each)),
+      return mapValues(value, (version) =>
+        mapValues(version, (each, name) => (name === 'params' ? params(each) : each)),
       );
     if (key === 'calls')
       return renamedKeys(
-        withValues(value, (policy) =>
-          withValues(policy, (each, name) => (name === 'fallback' ? words(each, names) : each)),
+        mapValues(value, (policy) =>
+          mapValues(policy, (each, name) => (name === 'fallback' ? words(each, names) : each)),
         ),
         names,
       );

@@ -1,6 +1,6 @@
 /** Reads the key `calls` of a node group, which holds one call policy for each group that it calls. */
 
-import type { Entry, Node } from '../../language/document.js';
+import { childOf, type Entry, type Node } from '../../language/document.js';
 import { entriesOf, join, quoted, readFields, type Section } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { ParamSpec } from '../../model/params.js';
@@ -114,7 +114,7 @@ const NAMING: readonly ParamSpec['kind'][] = ['nodes', 'routes', 'steps'];
 
 /** Returns the fields of a call policy, with the argument defaults of the library that its key `like` names. */
 export function fieldsFor<F>(section: Node, fields: F): F {
-  const like = section.kind === 'map' ? section.entries.find(({ key }) => key === 'like')?.value : undefined;
+  const like = childOf(section, 'like');
   const program = like?.kind === 'scalar' ? programOf(like.text) : undefined;
   return program === undefined ? fields : { ...fields, ...fieldsLike(program) };
 }

@@ -1,5 +1,5 @@
 /** Reads the key `connections` of a node group. */
-import type { Node } from '../../language/document.js';
+import { childOf, type Node } from '../../language/document.js';
 import { join, readFields } from '../../language/section.js';
 import { connectionLimit } from '../../model/connections.js';
 import { forwards } from '../../model/extensions.js';
@@ -70,6 +70,3 @@ export function reportUnconnected(
       );
   }
 }
-
-const childOf = (node: Node | undefined, name: string): Node | undefined =>
-  node?.kind === 'map' ? node.entries.find(({ key }) => key === name)?.value : undefined;

@@ -1,6 +1,6 @@
 /** Reads the top-level key `operations`, which declares operation names as reads or writes. */
 
-import type { Node } from '../../language/document.js';
+import { entriesIn, type Node } from '../../language/document.js';
 import { entriesOf, join, type ParseContext, plain, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
@@ -54,7 +54,7 @@ export function checkDeclaredOperations(
   used: ReadonlySet<string> | undefined,
 ): void {
   const isVaried = context.varied.some((path) => MAY_CHANGE_SENT.test(path));
-  for (const { key: f, keyOffset } of node?.kind === 'map' ? node.entries : []) {
+  for (const { key: f, keyOffset } of entriesIn(node)) {
     if (!Object.hasOwn(declared, f)) continue;
     const report = (expected: string, hint: string) =>
       context.reportAt(keyOffset, join(PATH, f), { expected, received: quoted(f), hint });

@@ -1,5 +1,5 @@
 /** Follows requests through the groups that pass them on, such as gateways, load balancers and queues. */
-import type { Node } from '../../language/document.js';
+import { childOf, type Node } from '../../language/document.js';
 import { join, type ParseContext } from '../../language/section.js';
 import { delivers, forwards } from '../../model/extensions.js';
 import type { OperationKinds } from '../../model/operations.js';
@@ -74,7 +74,7 @@ export function checkForwardingLoops(
     const last = path.at(-1)!;
     const { param } = forwarders.get(last)!.next[0]!;
     const params = paramsOf(last);
-    const value = params?.kind === 'map' ? params.entries.find(({ key }) => key === param)?.value : undefined;
+    const value = childOf(params, param);
     context.reportAt((value ?? params)?.offset ?? 0, join(join(join('nodes', last), 'params'), param), {
       expected: 'a group that leads to a server',
       received: `a forwarding loop: ${[...path.slice(path.indexOf(at)), at].join(' → ')}`,

@@ -1,5 +1,5 @@
 /** Connects client groups with the classes of keys: the setting `keyClass`, and names that would be ambiguous. */
-import type { Node } from '../../language/document.js';
+import { entriesIn, type Node } from '../../language/document.js';
 import { keysOfClass, unknownKeyClass } from '../../language/keys/classes.js';
 import { type Keys, printKeys } from '../../language/keys/index.js';
 import { join, type ParseContext, type Section } from '../../language/section.js';
@@ -39,7 +39,7 @@ export function readClientKeys(
 
 /** Reports key classes that share a name with another part of a group, because `users.NAME` would be ambiguous. */
 export function checkKeyClassNames(context: ParseContext, node: Node | undefined, groups: Groups): void {
-  for (const { key, keyOffset } of node?.kind === 'map' ? node.entries : []) {
+  for (const { key, keyOffset } of entriesIn(node)) {
     const [meaning] = [...groups.values()].flatMap(({ name, operations, regions, versions }) =>
       Object.entries({ 'an operation': operations, 'a region': regions, 'a version': versions }).flatMap(
         ([what, names]) => (names?.includes(key) ? `${what} of ${name}` : []),
@@ -62,7 +62,7 @@ export function checkEmptyKeyClasses(
 ): void {
   const empty = emptyKeyClasses(clients, context.keyClasses);
   const used = [...new Set(clients.flatMap(({ keys }) => (keys === undefined ? [] : printKeys(keys))))];
-  for (const { key, value } of node?.kind === 'map' ? node.entries : [])
+  for (const { key, value } of entriesIn(node))
     if (empty.includes(key))
       reportNoEffect(context, value, join('keyClasses', key), {
         needs: `a class that has a key in ${used.join(' or ')}`,

@@ -1,5 +1,5 @@
 /** Reads the key `runtime.memory` of a node group, and checks the leaks of its versions. */
-import type { Node } from '../../language/document.js';
+import { childOf, type Node } from '../../language/document.js';
 import { printMemory } from '../../language/pod-quantity.js';
 import { join, readFields, received, type Section } from '../../language/section.js';
 import { hostsNodes } from '../../model/control-plane.js';
@@ -78,9 +78,6 @@ export function checkLeakOfVersion(
       causes: [`nodes.${name}.runtime`],
     });
 }
-
-const childOf = (node: Node | undefined, key: string): Node | undefined =>
-  node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
 
 /** What other groups must know about the memory of a group before it has been read. */
 export function sketchMemory(section: Section<AllFields['node']>): Group['memory'] {

@@ -1,5 +1,5 @@
 /** Reads what the nodes of a group run: the keys `model`, `code` and `env`, and the `driver` of clients. */
-import type { Node } from '../../language/document.js';
+import { entriesIn, type Node } from '../../language/document.js';
 import { entriesOf, join, plain, quoted, received, type Section } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
@@ -80,7 +80,7 @@ export function readEnv(
     if (env) context.report(env, join(path, 'env'), { expected: 'no env', received: 'env', hint });
     return undefined;
   }
-  for (const { key, keyOffset } of calls?.kind === 'map' ? calls.entries : [])
+  for (const { key, keyOffset } of entriesIn(calls))
     if (groups.get(key)?.model?.program !== undefined)
       context.reportAt(keyOffset, join(join(path, 'calls'), key), {
         expected: 'a group that runs a model',

@@ -1,11 +1,10 @@
 /** Reads the key `price` of a node group. */
 import type { Currency } from '../../analysis/cost.js';
-import type { Node } from '../../language/document.js';
+import { childOf, type Node } from '../../language/document.js';
 import { join, readFields, received } from '../../language/section.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Amounts } from '../../sim/pods/resources.js';
-import { settingsOf } from '../alternatives.js';
 import type { ScenarioContext } from '../fields.js';
 import { PRICE_KEYS, type Price, priceFields, TRAFFIC_KEYS, trafficFields } from '../price.js';
 import { isInfrastructure } from '../resized.js';
@@ -14,7 +13,7 @@ import { isInfrastructure } from '../resized.js';
 export type TrafficPrices = Partial<Pick<Price, (typeof TRAFFIC_KEYS)[number]>>;
 
 export function readTrafficPrices(context: ScenarioContext, network: Node | undefined): TrafficPrices {
-  const node = network && settingsOf(network).find(({ key }) => key === 'price')?.value;
+  const node = childOf(network, 'price');
   if (node === undefined) return {};
   const read = readFields(context, node, 'network.price', trafficFields, node.offset);
   const { betweenZones, betweenRegions } = read.values;

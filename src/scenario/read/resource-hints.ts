@@ -1,5 +1,5 @@
 /** Hints for amounts of CPU and memory that are written outside the key `resources`. */
-import type { Entry, Node } from '../../language/document.js';
+import { type Entry, entriesIn, type Node } from '../../language/document.js';
 import { printCpu, printMemory, readCpu, readMemory } from '../../language/pod-quantity.js';
 import { CORES } from '../../sim/pods/resources.js';
 
@@ -35,7 +35,7 @@ export function resourceHint({ key, value }: Entry): string | undefined {
 /** The hints for the keys of a node group. */
 export const resourceHints = (group: Node): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    (group.kind === 'map' ? group.entries : []).flatMap((entry) => {
+    entriesIn(group).flatMap((entry) => {
       const hint = resourceHint(entry);
       return hint === undefined ? [] : [[entry.key, hint]];
     }),

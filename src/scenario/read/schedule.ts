@@ -1,6 +1,6 @@
 /** Reads the `schedule` of a client group, which takes the place of its arrivals and operations. */
 import type { Json } from '../../kernel/json.js';
-import type { Node } from '../../language/document.js';
+import { childOf, type Node } from '../../language/document.js';
 import {
   itemsOf,
   join,
@@ -31,7 +31,7 @@ const EXAMPLE = '- { at: 10ms, f: write, key: 0, value: 1 }';
 /** The operations that a schedule names, or `undefined` if it names none. {@link readSchedule} reports the errors. */
 export function scheduledOperations(node: Node): ClientGroup['operations'] | undefined {
   const names = (node.kind === 'list' ? node.items : []).flatMap((item) => {
-    const f = item.kind === 'map' ? item.entries.find(({ key }) => key === 'f')?.value : undefined;
+    const f = childOf(item, 'f');
     return f?.kind === 'scalar' ? f.text : [];
   });
   return names.length === 0 ? undefined : sharesOf(names);

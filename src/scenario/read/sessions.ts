@@ -1,5 +1,5 @@
 /** Rules for client groups with `sessions`. */
-import type { Node } from '../../language/document.js';
+import { childOf, type Node } from '../../language/document.js';
 import { join, received, type Section } from '../../language/section.js';
 import { holdsSessions, OPEN_SESSION } from '../../model/connections.js';
 import { isOfSessions } from '../../sim/calls/connection.js';
@@ -17,8 +17,7 @@ type ClientSection = Section<AllFields['client']>;
  * default each has a key of its own.
  */
 export function withSessions<F extends AllFields['client']>(node: Node, fields: F): F {
-  const sessions =
-    node.kind === 'map' ? node.entries.find(({ key }) => key === 'sessions')?.value : undefined;
+  const sessions = childOf(node, 'sessions');
   if (sessions === undefined) return fields;
   const count = sessions.kind === 'scalar' ? fields.sessions.safeParse(sessions.value).data : undefined;
   return {

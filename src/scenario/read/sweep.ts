@@ -9,7 +9,13 @@
  * The last line defines two named alternatives. `foretell run` does not sweep, but it still checks that the file is
  * valid with each value.
  */
-import { type Entry, type FoundProblem, type Node, readDocument } from '../../language/document.js';
+import {
+  type Entry,
+  entriesIn,
+  type FoundProblem,
+  type Node,
+  readDocument,
+} from '../../language/document.js';
 import {
   entriesOf,
   isNull,
@@ -19,7 +25,7 @@ import {
   quoted,
   received,
 } from '../../language/section.js';
-import { isAlternative, settingsOf } from '../alternatives.js';
+import { isAlternative } from '../alternatives.js';
 import type { ScenarioContext } from '../fields.js';
 import { moved } from '../settings.js';
 import { MOST_VALUES, parseValues } from '../sweep-values.js';
@@ -104,7 +110,7 @@ const WORD = /^[A-Za-z][\w -]*$/;
 
 /** Returns the name of each alternative as a YAML scalar, or an empty list if any alternative is invalid. */
 function namesOf(context: ScenarioContext, value: Node, path: string, here: string): readonly Node[] {
-  const alternatives = settingsOf(value);
+  const alternatives = entriesIn(value);
   if (Object.hasOwn(context.fields.top, path) || SECTIONS.includes(path) || !WORD.test(path)) {
     const hint = 'put named alternatives under a new key, such as mode';
     context.report(value, here, { expected: VALUES, received: received(value), hint });
@@ -133,7 +139,7 @@ function checkAlternative(context: ScenarioContext, { key, keyOffset, value }: E
     context.report(value, here, { expected, received: received(value), hint: undefined });
     return false;
   }
-  const wrong = settingsOf(value).find((each) => NOT_SWEPT.has(each.key));
+  const wrong = entriesIn(value).find((each) => NOT_SWEPT.has(each.key));
   if (wrong !== undefined) context.reportAt(wrong.keyOffset, join(here, wrong.key), notSwept(wrong.key));
   return wrong === undefined;
 }

@@ -1,6 +1,6 @@
 /** Reads the key `versions` of a node group. */
 
-import type { Entry, Node } from '../../language/document.js';
+import { type Entry, entriesIn, type Node } from '../../language/document.js';
 import { entriesOf, join, quoted, readFields, type Section } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { FIRST_VERSION } from '../../model/control-plane.js';
@@ -15,8 +15,6 @@ import { reportNoEffect } from './no-effect.js';
 import { readParams, visible } from './params.js';
 
 type NodeSection = Section<AllFields['node']>;
-
-const entriesIn = (node: Node | undefined): readonly Entry[] => (node?.kind === 'map' ? node.entries : []);
 
 /** The names of all versions, or `undefined` if the group has only the first. */
 export function versionNames(section: NodeSection): readonly string[] | undefined {

@@ -5,7 +5,7 @@
  */
 
 import type * as z from 'zod';
-import type { Json } from '../../kernel/json.js';
+import { isSameJson, type Json } from '../../kernel/json.js';
 import { rounderAbove } from '../../kernel/samples.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
@@ -254,7 +254,7 @@ export const fieldsLike = (program: Program): PolicyFields =>
 
 /** Returns the properties that the policy sets to a non-default value. */
 export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
-  KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key]));
+  KEYS.filter((key) => policy[key] !== undefined && !isSameJson(policy[key]!, defaults[key]));
 
 /** Prints a policy in scenario syntax, omitting default values. If `like` names a library, its defaults are omitted. */
 export function printPolicy(
@@ -291,6 +291,3 @@ export function* shrinkPolicies(
 
 /** Complexity of a policy: the number of ways to simplify its values. */
 export const weightOfPolicy = (policy: Partial<Policy>): number => [...shrinkPolicies(policy)].length;
-
-const isSame = (a: Policy[keyof Policy], b: Policy[keyof Policy] | undefined): boolean =>
-  a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));

@@ -1,11 +1,12 @@
 /** Delay: nodes handle messages, timers and job completions late and one at a time. */
+import { sumOf } from '../../kernel/collect.js';
 import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { compileDraw } from '../world/draw.js';
 import { delay as delayNode, endDelay } from '../world/lifecycle.js';
 import { generateDelay } from './generate/links.js';
 import { generateTargets } from './generate/nodes.js';
-import { hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
+import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 import { constantOf, weightOfDraw } from './shrink/constants.js';
 
 export interface Delay extends OnNodes {
@@ -34,7 +35,7 @@ export const delay = hitsNodes<Delay>({
     return {
       nodes: ids(nodes),
       unit: 'messages and timers delayed',
-      affected: () => sum(effects.map(({ affected }) => affected)),
+      affected: () => sumOf(effects, ({ affected }) => affected),
       end: () => {
         for (const node of nodes) endDelay(world, node);
       },

@@ -1,6 +1,7 @@
 /** Disk faults: syncs are slow or never complete, records are lost at the next restart. */
 
 import { weighted } from '../../kernel/choose.js';
+import { sumOf } from '../../kernel/collect.js';
 import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { field } from '../../language/field.js';
@@ -10,7 +11,7 @@ import { compileDraw } from '../world/draw.js';
 import { lostRecords } from './crash.js';
 import { generateDelay, generateShare } from './generate/links.js';
 import { generateTargets } from './generate/nodes.js';
-import { hasModel, hitsNodes, ids, type OnNodes, remember, sum } from './hits-nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
 import { constantOf, weightOfDraw } from './shrink/constants.js';
 
 export interface DiskFault extends OnNodes {
@@ -62,7 +63,7 @@ export const disk = hitsNodes<DiskFault>({
     return {
       nodes: ids(nodes),
       unit: corrupt > 0 ? 'records lost' : 'syncs slowed or refused',
-      affected: () => sum(effects.map(({ syncs, records }) => (corrupt > 0 ? records : syncs))),
+      affected: () => sumOf(effects, ({ syncs, records }) => (corrupt > 0 ? records : syncs)),
       settledAt: () =>
         waiting.some(({ node, incarnation }) => node.incarnation === incarnation) ? Infinity : 0,
       end: () => {

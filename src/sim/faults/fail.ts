@@ -1,11 +1,12 @@
 /** Failing requests: nodes respond to a share of their requests with an error. */
+import { sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import { byDefault, field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
 import { failRequests, stopFailing } from '../world/lifecycle.js';
 import { generateShare } from './generate/links.js';
 import { generateTargets } from './generate/nodes.js';
-import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 
 const ERRORS = {
   error: 'internal error',
@@ -74,7 +75,7 @@ export const fail = hitsNodes<Fail>({
     return {
       nodes: ids(nodes),
       unit: 'requests failed',
-      affected: () => sum(effects.map(({ affected }) => affected)),
+      affected: () => sumOf(effects, ({ affected }) => affected),
       end: () => {
         nodes.forEach((node, i) => {
           stopFailing(node, effects[i]!);

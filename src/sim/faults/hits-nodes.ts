@@ -104,7 +104,6 @@ export function applyEffect<Value>(
 
 export const hasModel = (node: Node): boolean => node.group.model !== undefined;
 export const ids = (nodes: readonly Node[]) => mapped(nodes, (node) => node.id);
-export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
 /** Pairs each node with its current incarnation number, so that a later restart can be detected. */
 export const remember = (nodes: readonly Node[]) =>

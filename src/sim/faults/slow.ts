@@ -1,10 +1,12 @@
 /** Slow nodes: their jobs and disk syncs take several times as long. Timers and clocks are not affected. */
+
 import { spread } from '../../kernel/choose.js';
+import { sumOf } from '../../kernel/collect.js';
 import { roundedDown } from '../../kernel/samples.js';
 import { field } from '../../language/field.js';
 import { slowDown, speedUp } from '../world/lifecycle.js';
 import { generateTargets } from './generate/nodes.js';
-import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 
 export interface Slow extends OnNodes {
   readonly kind: 'slow';
@@ -41,7 +43,7 @@ export const slow = hitsNodes<Slow>({
     return {
       nodes: ids(nodes),
       unit: 'jobs and disk syncs slowed',
-      affected: () => (by === 1 ? 0 : sum(effects.map(({ affected }) => affected))),
+      affected: () => (by === 1 ? 0 : sumOf(effects, ({ affected }) => affected)),
       end: () => {
         nodes.forEach((node, i) => {
           speedUp(world, node, effects[i]!);

@@ -3,6 +3,7 @@
  *
  * Sessions are numbered in the order of their keys, so the receivers of a push are one range of numbers.
  */
+import { countHolding } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Keys, keyPicker } from '../../language/keys/index.js';
 import type { Route } from './routes.js';
@@ -37,13 +38,7 @@ export class SessionTable {
 
   /** The number of the first session whose key is not below `key`. */
   firstOf(key: number): number {
-    let [low, high] = [0, this.count];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.key[middle]! < key) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countHolding(this.count, (i) => this.key[i]! < key);
   }
 
   join(session: number, route: Route): void {

@@ -247,10 +247,7 @@ function meanPath(
     left -= count;
   }
   // Scale the sampled hops so that they add up to the exact total.
-  const scale = ratio(
-    total,
-    sumOf([...sums.values()], (time) => time),
-  );
+  const scale = ratio(total, sumOf([...sums.values()]));
   const hops = [...sums].map(([hop, time]) => ({
     ...hop,
     mean_ms: (time * scale) / operations / MILLISECOND,

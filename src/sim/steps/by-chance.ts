@@ -3,6 +3,7 @@
  */
 
 import { drawFrom, hashOf } from '../../kernel/hash.js';
+import { entriesIn } from '../../language/document.js';
 import { fail, ok } from '../../language/expression.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { parseShare, printShare, type Share } from '../../language/sample.js';
@@ -73,7 +74,7 @@ export const byChance: StepKeyword<ByChance> = {
 /** Reads a mapping of shares, or a list of them. */
 function waysOf({ inside, path, context, steps }: Phrase): ByChance['ways'] | undefined {
   const maps = inside.kind === 'list' ? inside.items : [inside];
-  const entries = maps.flatMap((each) => (each.kind === 'map' ? each.entries : []));
+  const entries = maps.flatMap(entriesIn);
   if (entries.length === 0 || maps.some(({ kind }) => kind !== 'map')) {
     context.report(inside, path, { expected: EXAMPLE, received: 'no shares', hint: undefined });
     return undefined;

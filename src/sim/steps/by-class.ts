@@ -1,5 +1,6 @@
 /** The step `by class` takes the branch for the class of the request's key. */
 
+import { entriesIn } from '../../language/document.js';
 import { fail, ok } from '../../language/expression.js';
 import { unknownKeyClass } from '../../language/keys/classes.js';
 import { join, received } from '../../language/section.js';
@@ -22,7 +23,7 @@ export const byClass: StepKeyword<ByClass> = {
   inside: true,
   read({ text, inside, path, context, steps }) {
     const alone = text((args) => (args === '' ? ok(true) : fail({ offset: 0 }, EXAMPLE, args)));
-    const entries = inside.kind === 'map' ? inside.entries : [];
+    const entries = entriesIn(inside);
     if (entries.length === 0)
       context.report(inside, path, { expected: EXAMPLE, received: received(inside), hint: undefined });
     const ways = entries.flatMap(({ key: name, keyOffset, value }) => {

@@ -1,5 +1,5 @@
 /** Parses the steps of a scenario file. */
-import type { Node } from '../../language/document.js';
+import { entriesIn, type Node } from '../../language/document.js';
 import { join, type ParseContext, received } from '../../language/section.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Groups } from '../declared-groups.js';
@@ -47,7 +47,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     return steps && inOrderOf(steps);
   }
   if (node.kind === 'map' && node.entries.length !== 1) return wrong('one step per list item');
-  const [entry] = node.kind === 'map' ? node.entries : [];
+  const [entry] = entriesIn(node);
   const written = entry?.key ?? (node.kind === 'scalar' ? node.text : '');
   const keywords = [...STEPS, ...((context.keywords.step ?? []) as readonly AnyStep[])];
   const keyword = keywords.findLast((each) => beginsWith(written, each));

@@ -8,7 +8,7 @@ import type { Reported } from '../../analysis/history/history.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
-import { mapped } from '../../kernel/collect.js';
+import { mapped, sumOf } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
@@ -375,7 +375,7 @@ function clientPicker(
     .slice(0, members.length)
     .map((place) => members.flatMap((id, i) => (nameOf(id) === place ? i : [])));
   const weights = clients.map((_, i) => shares?.[i] ?? 1);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const total = sumOf(weights);
   return () => {
     let [rest, place] = [draw() * total, 0];
     for (; place < clients.length - 1 && rest >= weights[place]!; place++) rest -= weights[place]!;

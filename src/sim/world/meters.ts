@@ -1,7 +1,7 @@
 /** Implements `ctx.meter`: adds up what the nodes of a group report about one resource. */
 import { emptyResource, type ResourceMetrics } from '../../analysis/metrics/resource.js';
 import { type Windowed, windowCount } from '../../analysis/metrics/windows.js';
-import { put } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import { Fifo } from '../../kernel/fifo.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
@@ -167,8 +167,7 @@ class Total {
     const { clock, warmUp, duration } = this.timing;
     const all = nodes.map((node) => node.busyArea());
     const size = this.group.changes?.meanSize();
-    const mean =
-      all.reduce((sum, each) => sum + each, 0) / (size || Math.max(this.group.members.length, nodes.length));
+    const mean = sumOf(all) / (size || Math.max(this.group.members.length, nodes.length));
     // In a group that changes size, the node with the largest total is merely the one that has existed longest.
     const isAveraged = this.group.changes?.keepsNodes() === false;
     const areas = size === undefined ? all : isAveraged ? [mean] : [mean, ...all];

@@ -107,7 +107,7 @@ export function probe(
   const from = Math.max(...flows.map(({ clients }) => clients.from));
   const load = sumOf(flows, ({ rate }) => rate);
   const rate = Math.min(Math.max(LOAD_SHARE * load, RATE_MIN), RATE_MAX, load);
-  const span = Math.min(sumOf(counts, (count) => count) / rate, DURATION_MAX);
+  const span = Math.min(sumOf(counts) / rate, DURATION_MAX);
   const clients = flows.map(({ clients: { transactions: _, ...group }, f }, i): ClientGroup => {
     // The order of the keys differs between pilot runs, so that only routing by key sends a key to the same node again.
     const keys = Array.from({ length: counts[i]! }, (_, n) => i * KEYS_PER_FLOW + n);

@@ -1,5 +1,5 @@
 /** Computes the steady state of every cache node: the load on each key, and the characteristic time of the node. */
-import { exp, log } from '../../../../src/model/index.js';
+import { countHolding, exp, log } from '../../../../src/model/index.js';
 import { groupedBy, put, sumOf } from '../../../../src/plugin.js';
 import { entriesMax, policyOf } from '../../../kit/cache.js';
 import {
@@ -61,7 +61,7 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
       const missing = states.map(
         (at, node) => lookups[node]! * missRatio(at.loads.get(space)![band]!, at.lifetime(space)),
       );
-      return (share * sumOf(missing, (each) => each)) / sumOf(lookups, (each) => each);
+      return (share * sumOf(missing)) / sumOf(lookups);
     }, 1);
 
   function streamsOf(uses: readonly Use[], node: number, band: number): Lookups[] {
@@ -180,12 +180,5 @@ function solve(occupancy: (time: number) => number, capacity: number): number {
 }
 
 /** The index of the first number in an ascending list that exceeds `value`, or the length of the list. */
-export function firstAbove(ascending: readonly number[], value: number): number {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (value < ascending[middle]!) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
+export const firstAbove = (ascending: readonly number[], value: number): number =>
+  countHolding(ascending.length, (i) => ascending[i]! <= value);

@@ -97,7 +97,7 @@ function usageOf(group: NodeGroup, { missing, hitting, plain }: Probes, isSticky
       else for (const node of visits.flatMap(nodesOf)) counts[node]!++;
       // Sticky callers choose different nodes in each run, so give every node the mean load of the chosen nodes.
       const used = isSticky ? Math.max(1, counts.filter((each) => each > 0).length) : count;
-      const mean = sumOf(counts, (each) => each) / used;
+      const mean = sumOf(counts) / used;
       const isEven =
         isSticky || counts.every((each) => Math.abs(each - mean) <= DEVIATIONS * Math.sqrt(mean) + 1);
       return counts.map((each) => (passing * (isEven ? mean : each)) / missing.sent[flow]!);

@@ -2,11 +2,13 @@
  * Checks the invariants about committed entries: the commit rule (§5.4.2), state machine safety (§5.4.3), the durability
  * of acknowledged entries, the leader's search for the last common entry (§5.3), and snapshots (§7).
  */
+
 import type { NodeId } from '../../../../src/model/index.js';
+import { keyInData } from '../../key-value.js';
 import type { Config, Entry } from '../messages.js';
 import type { Peer, State } from '../state.js';
 import { checkLeadersHold } from './elections.js';
-import { enter, isWrittenAgain, keyOf, matches, show } from './ledger.js';
+import { enter, isWrittenAgain, matches, show } from './ledger.js';
 import {
   describe,
   endOf,
@@ -122,7 +124,7 @@ export function checkApplied(tracker: Tracker, seen: Seen, state: State): Found 
   for (let index = Math.min(state.lastApplied, committed.length); index > seen.lastApplied; index--) {
     const { entry, after } = committed[index - 1]!;
     if (entry.command.kind !== 'operation' || entry.command.f === 'read') continue;
-    const key = keyOf(entry.command.key);
+    const key = keyInData(entry.command.key);
     if (isWrittenAgain(tracker.ledger, key, index, state.lastApplied)) continue;
     tracker.checked['state-machine-safety'] += 1;
     const actual = state.machine.data.get(key) ?? null;

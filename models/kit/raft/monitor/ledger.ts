@@ -6,7 +6,7 @@
  */
 
 import { type Json, objectList } from '../../../../src/model/index.js';
-import type { Operation } from '../../key-value.js';
+import { isSameValue, keyInData, type Operation } from '../../key-value.js';
 import type { Entry } from '../messages.js';
 
 export interface Committed {
@@ -57,7 +57,7 @@ export function enter(ledger: Ledger, entry: Entry, inTerm: number): void {
 export function isWrittenAgain({ committed }: Ledger, key: Json, index: number, last: number): boolean {
   for (let at = index; at < last && at < committed.length; at++) {
     const { command } = committed[at]!.entry;
-    if (command.kind === 'operation' && command.f !== 'read' && keyOf(command.key) === key) return true;
+    if (command.kind === 'operation' && command.f !== 'read' && keyInData(command.key) === key) return true;
   }
   return false;
 }
@@ -69,7 +69,7 @@ function applied(ledger: Ledger, entry: Entry): Value | undefined {
     passesFence(ledger, command);
     return undefined;
   }
-  const key = keyOf(command.key);
+  const key = keyInData(command.key);
   const before = ledger.values.get(key);
   if ((ledger.sessions.get(command.client) ?? 0) >= command.sequence) return before;
   if (!passesFence(ledger, command)) return before;
@@ -97,7 +97,7 @@ function changed(
   if (f === 'cas') {
     const [expected, wanted] = input as readonly [Json, Json];
     const now = before === undefined ? null : before.list === undefined ? before.value : before.list;
-    return isEqual(now, expected) ? single(key, index, wanted) : before;
+    return isSameValue(now, expected) ? single(key, index, wanted) : before;
   }
   if (before !== undefined && before.list === undefined && before.value !== null) return before;
   const list = (before?.list ?? []) as Json[];
@@ -111,20 +111,14 @@ function single(key: Json, index: number, value: Json): Value {
   return { key, index, value: null, list, length: list.length };
 }
 
-export const keyOf = (key: Json): Json =>
-  typeof key === 'object' && key !== null ? JSON.stringify(key) : key;
-
 /** Whether a replica's value equals this one. Lists are compared by length and last element, because they only grow. */
 export function matches(expected: Value | undefined, actual: Json): boolean {
   if (expected === undefined) return actual === null;
   const { list, length } = expected;
-  if (list === undefined) return isEqual(actual, expected.value);
+  if (list === undefined) return isSameValue(actual, expected.value);
   if (!Array.isArray(actual) || actual.length !== length) return false;
-  return length === 0 || isEqual(actual[length - 1], list[length - 1]!);
+  return length === 0 || isSameValue(actual[length - 1], list[length - 1]!);
 }
-
-const isEqual = (a: Json, b: Json): boolean =>
-  a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
 export const show = (value: Value | undefined): string => {
   if (value === undefined) return 'nothing';

@@ -3,7 +3,7 @@
  *
  * Usually only new entries are checked. The whole log is compared with the monitor's copy periodically.
  */
-import type { NodeId } from '../../../../src/model/index.js';
+import { isSameSet } from '../membership.js';
 import type { Config, Entry } from '../messages.js';
 import type { State } from '../state.js';
 import { describe, type Found, isSame, type Seen, type Tracker, type Variant } from './tracker.js';
@@ -171,9 +171,9 @@ function checkConfig(tracker: Tracker, seen: Seen, state: State, entry: Entry, n
   if (change === undefined) return undefined;
   const before = change.config;
   tracker.checked['membership-by-joint'] += 1;
-  const fromOld = before.outgoing.length === 0 && sameSet(next.outgoing, before.voters);
+  const fromOld = before.outgoing.length === 0 && isSameSet(next.outgoing, before.voters);
   const toNew =
-    before.outgoing.length > 0 && next.outgoing.length === 0 && sameSet(next.voters, before.voters);
+    before.outgoing.length > 0 && next.outgoing.length === 0 && isSameSet(next.voters, before.voters);
   const isOwn = state.role === 'leader' && entry.term === state.term;
   if (toNew && isOwn && change.index > state.commitIndex) {
     return {
@@ -205,6 +205,3 @@ function checkConfigInForce(tracker: Tracker, seen: Seen, state: State): Found {
     explanation: `${tracker.name(seen.id)} uses the configuration from index ${latest.index}, which is not in its log.`,
   };
 }
-
-const sameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
-  a.length === b.length && a.every((id) => b.includes(id));

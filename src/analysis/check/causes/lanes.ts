@@ -5,6 +5,7 @@
  * time after its invocation, so it is not ordered before the rest of its session. It therefore ends its lane, and the
  * session continues in a new lane.
  */
+import { sumOf } from '../../../kernel/collect.js';
 import { NONE, type SessionHistory } from '../sessions/history.js';
 
 /** An ordering constraint between two operations that does not come from session order. */
@@ -58,7 +59,7 @@ export function lanesOf(history: SessionHistory, happened: Uint8Array): Lanes {
 
 /** Adds lanes of auxiliary nodes, which are numbered from `nodes` on. `lengths` has the node count of each new lane. */
 export function withAuxiliaryLanes(all: Lanes, lengths: readonly number[]): Lanes {
-  const nodes = all.nodes + lengths.reduce((sum, length) => sum + length, 0);
+  const nodes = all.nodes + sumOf(lengths);
   const lane = new Int32Array(nodes);
   const place = new Int32Array(nodes);
   lane.set(all.lane);

@@ -3,7 +3,7 @@
  * that mix the states before and after a transfer (read skew), and lost transfers. As in Jepsen, each read is checked
  * in turn for unknown accounts, missing balances, a wrong total, and negative balances unless allowed.
  */
-import { byStart, groupedBy } from '../../../kernel/collect.js';
+import { byStart, groupedBy, sumOf } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';
 import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
@@ -73,7 +73,7 @@ function errorOf(op: Operation, { accounts, total }: Expected, negative: boolean
   if (sum !== total) return { type: 'wrong-total', op, badness: Math.abs(sum - total), what: { total: sum } };
   const below = balances.map(([, balance]) => balance as number).filter((balance) => balance < 0);
   if (negative || below.length === 0) return undefined;
-  const badness = -below.reduce((a, b) => a + b, 0);
+  const badness = -sumOf(below);
   return { type: 'negative-value', op, badness, what: { negative: below } };
 }
 

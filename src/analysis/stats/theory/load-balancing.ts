@@ -7,6 +7,7 @@
  * M. Harchol-Balter, A. Scheller-Wolf, M. Velednitsky, S. Zbarsky, "Redundancy-d: the power of d choices for
  * redundancy", Operations Research 65 (2017), theorem 1.
  */
+import { sumOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { exp, log } from '../../../kernel/math.js';
 import { mmc } from './mmc.js';
@@ -36,7 +37,7 @@ export function powerOfChoices(
     return { ...alone, name: 'power of 1 choice' };
   }
   const shares = sharesAtLeast(load, choices);
-  const system = shares.slice(1).reduce((sum, s) => sum + s, 0);
+  const system = sumOf(shares.slice(1));
   // A customer joins a queue of at least k if all its d choices have that length: s(k)^d.
   const joins = shares.map((s) => power(s, choices));
   const tail = (t: number) => {

@@ -6,6 +6,7 @@
  * They are computed by convolution (J. P. Buzen, Communications of the ACM 16, 1973), which avoids the subtractions that
  * make MVA numerically unstable for several servers. Each station's weights are normalised to prevent overflow.
  */
+import { sumOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { count, ofStation, perSecond, type Theory, time } from './prediction.js';
 
@@ -115,7 +116,7 @@ function weightsOf(
   for (let n = mode; n > 0; n--)
     weights[n - 1] = load === 0 ? 0 : (weights[n]! * Math.min(n, servers)) / load;
   for (let n = mode; n < customers; n++) weights[n + 1] = (weights[n]! * load) / Math.min(n + 1, servers);
-  const sum = weights.reduce((total, weight) => total + weight, 0);
+  const sum = sumOf(weights);
   return weights.map((weight) => weight / sum);
 }
 

@@ -6,6 +6,7 @@
  * the last queue may have several servers (P. J. Burke, Operations Research 17, 1969). Each time consists of
  * exponential phases, and so does their sum; its tail is computed by uniformisation.
  */
+import { sumOf } from '../../../kernel/collect.js';
 import { mmcMeans } from './mmc.js';
 import { quantileOfTail } from './root.js';
 import { poisson } from './weights.js';
@@ -89,7 +90,7 @@ function survival(phases: readonly Phase[], fastest: number): (m: number) => num
         at[i] = at[i]! - leaves;
         enter(i + 1, leaves);
       }
-      known.push(at.reduce((sum, p) => sum + p, 0));
+      known.push(sumOf(at));
     }
     return known[m]!;
   };

@@ -5,6 +5,7 @@
 
 import { formatCount, formatDuration, trimZeros } from '../../../analysis/format.js';
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
+import { sumOf } from '../../../kernel/collect.js';
 import {
   roundedDown,
   rounderAbove,
@@ -196,7 +197,7 @@ function mixWithout(operations: ClientGroup['operations'], gone: string): Client
   const rest = operations.filter(({ f }) => f !== gone);
   const total = rest.reduce((sum, { weight }) => sum + weight, 0);
   const percents = rest.map(({ weight }) => (total > 0 ? Math.floor((weight / total) * 100) : 0));
-  const left = 100 - percents.reduce((sum, percent) => sum + percent, 0);
+  const left = 100 - sumOf(percents);
   return rest.map(({ f }, i) => ({ f, weight: (percents[i]! + (i === 0 ? left : 0)) / 100 }));
 }
 

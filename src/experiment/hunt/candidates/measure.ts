@@ -10,6 +10,7 @@
  */
 
 import { sumOf } from '../../../kernel/collect.js';
+import { isSameJson } from '../../../kernel/json.js';
 import { digitsOf } from '../../../kernel/samples.js';
 import { END_OF_TIME, type Instant } from '../../../kernel/time.js';
 import type { Distribution } from '../../../language/distributions/index.js';
@@ -96,7 +97,7 @@ export function changedParams(
   defaults: Readonly<Record<string, ParamSetting>> | undefined,
 ): readonly string[] {
   return Object.keys(params).filter(
-    (name) => defaults !== undefined && !sameSetting(params[name]!, defaults[name]!),
+    (name) => defaults !== undefined && !isSameJson(params[name]!, defaults[name]!),
   );
 }
 
@@ -127,9 +128,6 @@ function operationsOf(scenario: Scenario): Measure {
     sumOf(clients, ({ from, until }) => until - from),
   ];
 }
-
-const sameSetting = (a: ParamSetting, b: ParamSetting): boolean =>
-  a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
 const bulkOf = (plan: readonly Fault[], end: Instant): Measure => [
   plan.length,

@@ -7,6 +7,7 @@
 
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
 import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import type { Arrivals, SingleArrivals } from '../../../language/arrivals/index.js';
 import type { Keys } from '../../../language/keys/index.js';
@@ -83,10 +84,10 @@ function drawMix(choose: Choose, operations: ClientGroup['operations']): ClientG
   const missing =
     operations.length > 2 && chance(choose, 0.25) ? choose.integer(0, operations.length - 1) : -1;
   const weights = operations.map((_, i) => (i === missing ? 0 : choose.integer(5, 100)));
-  const sum = weights.reduce((total, weight) => total + weight, 0);
+  const sum = sumOf(weights);
   const percents = weights.map((weight) => Math.floor((weight * 100) / sum));
   const most = percents.indexOf(Math.max(...percents));
-  percents[most]! += 100 - percents.reduce((total, percent) => total + percent, 0);
+  percents[most]! += 100 - sumOf(percents);
   return operations.map(({ f }, i) => ({ f, weight: percents[i]! / 100 }));
 }
 

@@ -50,9 +50,7 @@ export function startSources(scenario: Scenario, system: System): readonly Start
     );
     return (placement?.places ?? [undefined]).map((place, i, { length }): Started => {
       const share =
-        placement?.shares === undefined
-          ? 1 / length
-          : placement.shares[i]! / sumOf(placement.shares, (each) => each);
+        placement?.shares === undefined ? 1 / length : placement.shares[i]! / sumOf(placement.shares);
       const own = place === undefined ? undefined : { ...placement, places: [place], shares: undefined };
       const from = {
         name,

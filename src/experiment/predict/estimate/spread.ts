@@ -1,4 +1,5 @@
 /** How work is spread over the nodes of a group. The node with the busiest key is treated as the primary. */
+import { sumOf } from '../../../kernel/collect.js';
 import { exp, log, pow } from '../../../kernel/math.js';
 import type { Busiest, Nodes } from '../../../model/demand.js';
 import type { Balance } from '../../../model/policy.js';
@@ -46,9 +47,7 @@ export function nodesFor({ kind }: Balance, isRead: boolean): Nodes {
 /** Corrects an even spread for algorithms that give one node more than its share. */
 export function skewed(balance: Balance, callers: number, nodes: number): Spread | undefined {
   const weights = balance.kind === 'weighted' ? balance.weights : [];
-  const busiest =
-    affinityOf(balance, callers)?.(nodes) ??
-    Math.max(...weights) / weights.reduce((sum, weight) => sum + weight, 0);
+  const busiest = affinityOf(balance, callers)?.(nodes) ?? Math.max(...weights) / sumOf(weights);
   return withBusiest(busiest, nodes);
 }
 

@@ -15,7 +15,7 @@ export function auditConservation(world: World, clients: readonly Clients[]): re
   const violations: ViolationRecord[] = [];
   if (world.stopped !== undefined) return violations;
   const audit = ({ of, entered, ended, pending }: Balance, at = 0): void => {
-    if (entered === sumOf(Object.values(ended), (count) => count) + pending) return;
+    if (entered === sumOf(Object.values(ended)) + pending) return;
     const parts = Object.entries(ended).map(([outcome, count]) => `${count} ${outcome}`);
     const explanation = `${entered} ${of} entered, but ${parts.join(', ')} and ${pending} pending were counted`;
     const { name, group } = nodes[at]!;

@@ -131,5 +131,5 @@ function misfitOf(levels: readonly Simulated[], noise?: readonly Simulated[]): n
     const upper = squares.filter((_, i) => (rows[i]!.quantile ?? 1) >= 0.5);
     return mean(upper.length > 0 ? upper : squares);
   });
-  return sumOf(misfits, (each) => each);
+  return sumOf(misfits);
 }

@@ -1,5 +1,7 @@
 /** `foretell worker`: executes runs that other machines submit with `--on`. */
+
 import { availableParallelism } from 'node:os';
+import { formatCount } from '../../../analysis/format.js';
 import { LOCK_MS, startWorker } from '../../fleet/worker.js';
 import { EXIT } from '../exit.js';
 
@@ -24,7 +26,7 @@ export async function worker({
     (line) => process.stderr.write(`${line}\n`),
   );
   process.stderr.write(
-    `waiting for runs in the queue ${started.queue}, with ${jobs} thread${jobs === 1 ? '' : 's'}; press Ctrl-C to stop\n`,
+    `waiting for runs in the queue ${started.queue}, with ${formatCount(jobs, 'thread')}; press Ctrl-C to stop\n`,
   );
   await new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());

@@ -1,5 +1,7 @@
 /** The load slider. It scales the arrival rates of all clients, or the number of clients in a closed loop. */
+
 import { number } from '../../../../reports/charts/text.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { numbersIn, textOf } from '../../../scenario/vary.js';
 import { byId, html, refill } from '../dom.js';
@@ -16,7 +18,7 @@ export function createLoad(change: Change): (outline: Pick<Outline, 'load' | 'pe
     shown = JSON.stringify(load);
     const isRate = load.some(({ value }) => ratesIn(value).length > 0);
     const peaks = load.map(({ value }) => (isRate ? Math.max(0, ...ratesIn(value)) : Number(value)));
-    const total = Number(peaks.reduce((sum, peak) => sum + peak, 0).toPrecision(6));
+    const total = Number(sumOf(peaks).toPrecision(6));
     const hasPeak = load.some(({ value }) => ratesIn(value).length > 1);
     const label = peakFactor ? 'Mean load' : hasPeak ? 'Peak load' : 'Load';
     const peak = (to: number) => (peakFactor ? `, peak ${number(to * peakFactor)}/s` : '');

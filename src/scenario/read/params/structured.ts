@@ -1,7 +1,7 @@
 /** Reads a parameter of the kind `structured` with the model's own function. */
 
 import type { Json } from '../../../kernel/json.js';
-import { type Node, readDocument } from '../../../language/document.js';
+import { entriesIn, type Node, readDocument } from '../../../language/document.js';
 import { unknownKeyClass } from '../../../language/keys/classes.js';
 import { expandSuffix } from '../../../language/large-number.js';
 import { readCpu, readMemory } from '../../../language/pod-quantity.js';
@@ -98,7 +98,7 @@ class Value implements Given {
 
   byKeyClass() {
     const { node, place, reading } = this;
-    for (const { key, keyOffset } of node?.kind === 'map' ? node.entries : []) {
+    for (const { key, keyOffset } of entriesIn(node)) {
       const problem = unknownKeyClass(reading.context.keyClasses, key);
       if (problem === undefined) continue;
       reading.context.reportAt(place.file ? place.at.offset : keyOffset, join(place.path, key), problem);

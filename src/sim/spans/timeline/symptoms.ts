@@ -139,7 +139,7 @@ function saturationOf(gauge: Gauge, episode: Episode, at: string, where: string)
   const start = episode.first * full.width;
   const up = weight - gauge.downtime(start, start + weight);
   const mean = ratio(overall * weight, up);
-  const used = sumOf([...gauge.used.subarray(episode.first, episode.last + 1)], (time) => time);
+  const used = sumOf([...gauge.used.subarray(episode.first, episode.last + 1)]);
   const utilisation = Number(Math.min(1, ratio(used, up)).toFixed(2));
   const usage = { ...(size > 0 && { utilisation }), queueMax: peak };
   if (sizes !== undefined) {

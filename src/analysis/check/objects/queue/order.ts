@@ -10,6 +10,7 @@
  * so any cycle in these constraints contains a cycle of two values. Such a cycle is an overtaking, which `patterns.ts`
  * has ruled out. The values can therefore be sorted, and each operation is then placed as early as possible.
  */
+import { ascending } from '../../../../kernel/collect.js';
 import { invariant } from '../../../../kernel/invariant.js';
 import type { Operation } from '../../../history/history.js';
 import type { Item, Pairing } from './pairing.js';
@@ -135,7 +136,7 @@ function createGate(
 ): () => void {
   const sorted = (key: (item: Item) => number) => {
     const keys = Float64Array.from(items, key);
-    return Array.from(items.keys()).sort((a, b) => compare(keys[a]!, keys[b]!));
+    return Array.from(items.keys()).sort((a, b) => ascending(keys[a]!, keys[b]!));
   };
   const byStart = sorted(start);
   const byEnd = sorted(end);
@@ -149,6 +150,3 @@ function createGate(
     }
   };
 }
-
-/** Compares numbers that may be infinite. */
-const compare = (a: number, b: number) => (a < b ? -1 : a > b ? 1 : 0);
