@@ -43,7 +43,12 @@ export function remedyText(
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
     cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
   ].filter((text) => typeof text === 'string');
-  const loss = givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`;
+  const unrelated = remedy.evidence?.unrelated?.join(' and ');
+  const loss =
+    (unrelated === undefined
+      ? ''
+      : ` Those runs still violate ${unrelated}, as they do without the change.`) +
+    (givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`);
   const effect = effects.join('; ');
   if (breaks === undefined) return `${capital(label)}${effect && `: ${effect}`}.${loss}${inputsText(remedy)}`;
   // A screen may omit the last sentences, so the price comes first.

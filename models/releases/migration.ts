@@ -75,6 +75,7 @@ export const migration: Model<Migration> = {
       !isRead && (p.versioned ? copyDemand(p) : demand.call(p.to[0]!)),
     ],
     perSecond: (p) => p.backfillRows > 0 && demand.times(p.backfillRate, copyDemand(p)),
+    backgroundKeys: (p) => p.backfillRows,
   },
   init(durable, ctx) {
     if (ctx.self === ctx.members[0])

@@ -119,8 +119,9 @@ export function sizingFinding(result: Search): string {
   const slo = sloText(result);
   if (answer !== null && result.identicalTo !== undefined)
     return `${noEffectText(result)}. Both values meet ${slo}`;
+  const meets = result.nextCheaper?.verdict === 'inconclusive' ? 'is shown to meet' : 'meets';
   if (answer !== null)
-    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${otherValueText(result)}`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that ${meets} ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${otherValueText(result)}`;
   if (result.conflict !== undefined) return conflictText(result, result.conflict);
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);

@@ -288,4 +288,6 @@ export interface ModelDemand<P extends ParamsSpec> {
   request(params: MeansOf<P>, load: Load): Demand;
   /** The group's background work per second, such as scheduled jobs. `load.operation` is `other` for this work. */
   perSecond?(params: MeansOf<P>, load: Load): Demand;
+  /** The number of keys over which that work is spread evenly. By default, all of it has the same key. */
+  backgroundKeys?(params: MeansOf<P>): number;
 }

@@ -80,6 +80,9 @@ export const remedy = record('A change to the scenario, and its simulated effect
     runsPerFailure: numberOrNull('The runs of a hunt for one failure, or null if the hunt found none.'),
     variations: count('The number of variations of the failing run. All pass with the change.'),
     failing: count('The number of those that fail without the change.'),
+    unrelated: texts(
+      'The other expectations that failed in the hunt. Random faults also violate them without the change.',
+    ).exactOptional(),
   }).exactOptional(),
 });
 

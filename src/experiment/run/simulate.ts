@@ -23,7 +23,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { EventWatch } from '../../kernel/watched.js';
 import type { Classifier } from '../../language/keys/classes.js';
 import { isOwnKey } from '../../language/keys/own.js';
-import { pullsFrom, readsStoredValues } from '../../model/extensions.js';
+import { forwards, pullsFrom, readsStoredValues } from '../../model/extensions.js';
 import type { NodeId } from '../../model/message.js';
 import { reachedFrom } from '../../scenario/called-groups.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
@@ -474,8 +474,9 @@ function rulesOf({ groups }: World): RunRecord['rules'] {
 function recordOrders(world: World, { clients }: Scenario, { orders, ownKeysOnly }: Needs): void {
   for (const name of orders) {
     const group = world.groups.get(name);
+    const isStore = group?.model?.operations?.read !== undefined && forwards.of(group.model) === undefined;
     // If clients call the store directly, their history already records which node served each read.
-    if (group?.model?.operations?.read === undefined || clients.every(({ target }) => target === name)) {
+    if (!isStore || clients.every(({ target }) => target === name)) {
       world.orders.set(name, { group: name, reports: [] });
       continue;
     }

@@ -113,6 +113,20 @@ test.each([
   },
 );
 
+test('a remedy names the other expectations that its hunt still violates', async () => {
+  const { bench, runner } = await checksOf(PAUSED);
+  const hunter = { file: 'test', loaded: bench.load([])!, runner, eventsMax: Infinity, runs: 0 };
+  const failing = caseOf(hunter.loaded.scenario, hunter);
+  const baseline = { runsPerFailure: 1, variations: await runSeries(hunter, [failing], 1) };
+  const random = () => [failing];
+  const challenge = { changes: INBOX, variations: [failing], random, counts: () => false };
+  const { effect } = await evidenceOf(hunter, baseline, challenge);
+  const remedy = { label: 'change it', givesUp: [], ...effect } as unknown as Parameters<
+    typeof remedyText
+  >[0];
+  expect(remedyText(remedy)).toContain('Those runs still violate no-duplicates(workers)');
+});
+
 test('the advice of a hunt changes no group that shrinking has removed', async () => {
   const { design, runner } = await checksOf(PAUSED);
   const triedWithout = async (removed: readonly string[]) => {

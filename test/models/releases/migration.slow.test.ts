@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { createTotals } from '../../../src/experiment/hunt/totals.js';
+import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
 import { models, type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';
@@ -33,6 +34,15 @@ function latencies({ record }: ReturnType<typeof evaluated>, f: string, from: nu
     (each) => each.f === f && each.invokedAt > from * 1e9 && each.invokedAt < to * 1e9,
   ).map(({ invokedAt, completedAt }) => (completedAt! - invokedAt) / 1e6);
 }
+
+test('the estimate spreads the backfill over its rows', () => {
+  const read = parsed(FILE, { [`${P}.backfillRate`]: '500/s' });
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { resources } = estimate(read.scenario, models, { utilisation: 0.7, nodeAvailability: 0.999 });
+  const locks = resources.find(({ group, resource }) => group === 'new' && resource === 'row locks');
+  // Each of 100 rows gets 5 copies and half a write per second, and each holds its lock for 2 ms.
+  expect(locks!.utilisation).toBeCloseTo(5.5 * 0.002, 3);
+});
 
 const measured = ({ record }: ReturnType<typeof evaluated>, measure: string) =>
   record.measures.find(({ key }) => key === measure)!.values;
@@ -206,6 +216,21 @@ describe('hunts', () => {
     });
     return runCase(scenario, models).failures.map(({ explanation }) => explanation);
   }
+
+  test('a stale read of a replica is not blamed on the group that copied it', () => {
+    const lagging = {
+      'nodes.old.count': '2',
+      'nodes.old.params.applyTime': '10ms',
+      'nodes.data.calls.old.balance': 'read-replicas',
+      'nodes.lb': '{ model: traffic/load-balancer, params: { upstream: data } }',
+      'clients.app.target': 'lb',
+      'clients.app.keys': 'uniform(1)',
+      'clients.app.from': '4.9s',
+    };
+    const [found] = evaluated(FILE, lagging).evaluations;
+    expect(found!.verdict).toBe('fail');
+    expect(found!.reason).not.toContain('came from data');
+  });
 
   test('a late write of the backfill overwrites a newer write, unless it has a version', () => {
     expect(failuresWith(PLAIN, 'write')).toEqual([

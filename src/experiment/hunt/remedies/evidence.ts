@@ -54,10 +54,16 @@ export async function evidenceOf(
   if (failed.length > 0 || 2 * checked < runs) return refutedBy(hunted, counts);
   const failing = before.failed.length;
   const isEnough = isDuration ? runs >= needed : failing + runs / runsPerFailure >= PREVENTED_MIN;
+  const unrelated = new Set(
+    [...varied.outcomes, ...hunted.outcomes].flatMap(({ failures }) =>
+      failures.map((each) => each.signature),
+    ),
+  );
   const evidence = {
     runsPerFailure: runsPerFailure === Infinity ? null : runsPerFailure,
     variations: varied.runs,
     failing,
+    ...(unrelated.size > 0 && { unrelated: [...unrelated] }),
   };
   return { effect: { huntRuns: runs, evidence }, ...(!isEnough && { shortfall: 'rare' }) };
 }

@@ -74,10 +74,13 @@ export function startSources(scenario: Scenario, system: System): readonly Start
       };
     });
   });
-  const keys = popularityOf({ kind: 'uniform', count: 1 }, 1, scenario.keyClasses);
   const ofNodes = [...system.members.values()]
     .filter(({ model }) => model?.demand?.perSecond !== undefined)
-    .map((from) => system.start({ from, keys, hottest: 1, peak: 1, mean: 1 }));
+    .map((from) => {
+      const count = Math.max(1, from.model!.demand!.backgroundKeys?.(from.params as never) ?? 1);
+      const keys = popularityOf({ kind: 'uniform', count }, 1, scenario.keyClasses);
+      return system.start({ from, keys, hottest: hottestOf(keys), peak: 1, mean: 1 });
+    });
   const hasRate = ofClients.some(({ clients }) => !isListener(clients!));
   return [
     ...ofClients,
