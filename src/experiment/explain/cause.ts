@@ -5,11 +5,13 @@
  */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
-import { formatCount } from '../../analysis/format.js';
+import { formatCount, formatRatio } from '../../analysis/format.js';
+import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { type Cause, indirectText } from '../../analysis/results/cause.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { Result } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
+import { greatest } from '../../kernel/collect.js';
 import { firstFew, listed } from '../../kernel/text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
@@ -31,6 +33,8 @@ import { subjectOf } from './chain/subject.js';
 /** If a fault plan is longer than this, all occurrences of a repeated fault are removed together. */
 const SEPARATE_MAX = 6;
 const NAMED_MAX = 4;
+/** One run cannot tell this utilisation from a slight overload. */
+const SATURATED_MIN = 0.95;
 
 /** The run that the report shows. */
 export interface ShownRun extends Partial<Pick<Followed, 'system'>> {
@@ -77,10 +81,12 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
   const indicesOf = (some: Suspects) =>
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
   let runs = 0;
+  const controls = new Map<string, Trial>();
   const { removed, alternatives, complete } = await smallestRemoval(suspects.length, async (some) => {
     const seen = await trialOf(setup, { faults: withoutFaults(faults, indicesOf(some)) });
     if (seen === undefined) return undefined;
     runs++;
+    controls.set(some.join(), seen);
     if (symptom.isIn(seen)) return false;
     return ranToEnd(seen) && !seen.mayBeOverloaded ? true : undefined;
   });
@@ -96,7 +102,8 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
     complete,
     runs,
   };
-  const cause = { ...found, text: describe(found, symptom) };
+  const control = setup.isOverloaded && removed.length > 0 ? controls.get(removed.join()) : undefined;
+  const cause = { ...found, text: describe(found, symptom) + saturationText(control) };
   const blamed = indicesOf([...removed, ...alternatives]);
   const marked = run.record.faults.map((fault, i) =>
     complete && !blamed.has(i) ? { ...fault, incidental: true as const } : fault,
@@ -162,6 +169,16 @@ function describe(
   const on = network.length === 0 ? '' : `, on a network with ${listed(network)}`;
   const caveat = indirect ? ` ${indirectText(faults.length)}` : '';
   return `Cause: ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
+}
+
+/** A slight overload may not show as a growing backlog, and the fault would then be blamed for it. */
+function saturationText(control: Trial | undefined): string {
+  const resources = control === undefined ? [] : resourcesIn(control.summary.metrics);
+  const busiest = greatest(resources, (each) => utilisationOf(each) ?? 0);
+  const utilisation = (busiest && utilisationOf(busiest)) ?? 0;
+  return utilisation < SATURATED_MIN
+    ? ''
+    : ` That run uses ${formatRatio(utilisation, 2)} of the ${busiest!.name} of ${busiest!.group}, so it may be slightly overloaded too.`;
 }
 
 interface Setup extends Point {

@@ -79,3 +79,18 @@ clients: { app: { target: jobs, arrivals: poisson(20/s), until: 1s } }
 expect: [ at-least-once(workers) ]`;
   expect(screenOf(await advised(file, {}, { advice: false }))).toContain('in one run (all 3 runs pass)');
 });
+
+test.each([
+  [390, true],
+  [300, false],
+])('at %i of 400 requests per second, the cause has a warning of an overload: %s', async (rate, isWarned) => {
+  const text = `
+duration: 20s
+nodes: { api: { model: service, count: 4, params: { cores: 1, operations: [ compute 10ms ] } } }
+clients: { users: { target: api, arrivals: constant(${rate}/s), timeout: 1min, balance: round-robin } }
+faults: [ { at: 3s, slow: api/1, by: 2 } ]
+expect: [ p99(users) < 1s ]`;
+  const screen = screenOf(await advised(text, {}, { advice: false, runs: 1 }));
+  expect(screen).toContain('Cause: slow api/1');
+  expect(screen.includes('may be slightly overloaded too')).toBe(isWarned);
+});
