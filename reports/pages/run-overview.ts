@@ -197,7 +197,7 @@ function classRows(
     return [
       `${client}.${name}`,
       ...clientCells(of, bounded),
-      ...(hasOutage ? [cellOf(of('worst outage'))] : []),
+      ...(hasOutage ? [hasNotableOutage(rows, client) ? cellOf(of('worst outage')) : 'none'] : []),
     ];
   });
 }

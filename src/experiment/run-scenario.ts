@@ -106,8 +106,11 @@ async function advise(
   request: ScenarioRequest,
   runner: Runner,
 ): Promise<ReportData> {
-  if (!request.advice || runner.stopped || report.result.verdict !== 'fail' || report.result.notRepeated)
+  if (!request.advice || report.result.verdict !== 'fail' || report.result.notRepeated) return report;
+  if (runner.stopped) {
+    runner.report('interrupted before the search for a cause and a remedy');
     return report;
+  }
   const { isRepairable, withAdvice } = await import('./explain/interventions/advise.js');
   if (!isRepairable(report.result)) return report;
   request.onVerdict?.(report);

@@ -1,4 +1,4 @@
-/** Keeps checks of the clients' data from passing if a move between stores was not finished, or left keys behind. */
+/** Keeps checks of the clients' data from passing if a move between stores was not finished, left keys behind, or had luck. */
 import { SECOND } from '../../../src/model/index.js';
 import {
   type Evidence,
@@ -24,6 +24,11 @@ export const unfinishedMove: Family['doubts'][number] = (
     // A hunt invents scans of fresh keys, which say nothing about the keys of the file.
     const uncopied = isHunt && clients.keys.kind === 'scan' ? undefined : uncopiedText(move, clients);
     if (uncopied !== undefined) return evaluation('inconclusive', 'not decided', 0, { reason: uncopied });
+    // Each row is copied once, and its next write repairs it, so a hunt of a long move rarely sees a loss.
+    if (isHunt && !move.params.versioned && Number(move.params.backfillRows) > 0)
+      return evaluation('inconclusive', 'not decided', 0, {
+        reason: `no loss was seen, but the backfill of ${move.name} can overwrite a newer write, because it has no versions. Use --set nodes.${move.name}.params.versioned=true`,
+      });
     const [left = 0] =
       record.measures.find((each) => each.group === move.name && each.key === 'stages-left')?.values ?? [];
     // The faults of a hunt often delay a move that has enough time. Its reads of the new store still count.

@@ -202,6 +202,13 @@ describe('hunts', () => {
     expect([...reached].join()).toMatch(/a copy finds that its row has changed/);
   });
 
+  test('a hunt that sees no loss without versions does not pass', () => {
+    const outcomeOf = (settings: Settings) => runCase(evaluated(FILE, settings).scenario, models);
+    expect(outcomeOf(PLAIN).failures).toEqual([]);
+    expect(JSON.stringify(outcomeOf(PLAIN))).toContain('can overwrite a newer write');
+    expect(JSON.stringify(outcomeOf({}))).not.toContain('can overwrite a newer write');
+  });
+
   /** Runs the file with the first write of the backfill held back, while dual writes go on. */
   function failuresWith(settings: Settings, message: string) {
     const scenario = scenarioOf(HUNT, {
