@@ -4,6 +4,7 @@ import { connectionsChart } from './plugin/connections-chart.js';
 import { atLeastOncePerPeriod, atMostOncePerPeriod } from './plugin/per-period.js';
 import { products } from './plugin/products.js';
 import { admissionControl } from './plugin/proposals.js';
+import { scheduleGuarantees } from './plugin/safeguards.js';
 import { scheduledRuns } from './plugin/scheduled-runs.js';
 import { scheduledRunsChart } from './plugin/scheduled-runs-chart.js';
 import { sessionsNote } from './plugin/sessions-note.js';
@@ -15,6 +16,7 @@ export const services = defineFamily({
   expectations: [atMostOncePerPeriod, atLeastOncePerPeriod],
   observers: [scheduledRuns],
   proposals: [admissionControl],
+  safeguards: [scheduleGuarantees],
   notes: [sessionsNote],
   charts: [scheduledRunsChart, connectionsChart],
   products,

@@ -24,7 +24,8 @@ export const collapseOf = ({ stability }: LimitResult): TrialResult | undefined 
 export function stabilityFinding(result: LimitResult): string | undefined {
   const { stability } = result;
   if (stability === undefined || stability.trials.length === 0) return undefined;
-  const at = `At ${loadText(result, stability.load)}`;
+  const calm = result.hasTimedFaults ? ' and without the timed faults' : '';
+  const at = `At ${loadText(result, stability.load)}${calm}`;
   const collapse = collapseOf(result);
   if (collapse !== undefined) return `${at} it is vulnerable: it stays down after ${triggerText(collapse)}`;
   const open = stability.trials.filter(({ outcome }) => outcome === 'unknown');

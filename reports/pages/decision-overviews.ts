@@ -236,7 +236,7 @@ export const sizingOverview = (result: SizingResult): Overview => ({
 });
 
 const TIMED_FAULTS = hinted(
-  'The search for the limit includes all faults in the file. The tests for a collapse include only faults that last for the whole run',
+  'The search for the limit includes all faults in the file. The tests for a collapse include only faults that begin at 0 s and have no end',
   'Use --set faults=[] to omit all faults',
 );
 

@@ -127,6 +127,25 @@ test('a remedy names the other expectations that its hunt still violates', async
   expect(remedyText(remedy)).toContain('Those runs still violate no-duplicates(workers)');
 });
 
+test('a change that only keeps a job from succeeding is no cause of its duplicates', async () => {
+  const { result } = await advised(`
+duration: 5s
+nodes:
+  locks: { model: coordination/locks }
+  store: { model: consensus/raft, count: 3 }
+  biller:
+    model: service
+    count: 3
+    clock: { offset: "uniform(0ms, 200ms)" }
+    params:
+      schedule: { billing: 2s }
+      operations: { billing: [ "with lock(locks, wait=0s)": [ compute 20ms, call store.write ] ] }
+expect: [ at-most-once-per-period(biller.billing) ]`);
+  const { causes, closest } = result.diagnosis!;
+  expect(causes[0]![0]!.subject).toBe('the clock offset of biller');
+  expect(JSON.stringify([causes, closest])).not.toContain('electionTimeout');
+});
+
 test('the advice of a hunt changes no group that shrinking has removed', async () => {
   const { design, runner } = await checksOf(PAUSED);
   const triedWithout = async (removed: readonly string[]) => {

@@ -152,6 +152,8 @@ function ofBatches(site: Site, stated: Stated): Candidate[] {
   });
 }
 
+const BETTER_CLOCKS: Change = { role: 'environment', to: 'less', against: ['safety'] };
+
 function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: Stated): Candidate[] {
   const { name, model, count, lifecycle } = group;
   const site = { section: `nodes.${name}`, group: name, byDefault: undefined };
@@ -174,6 +176,12 @@ function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: 
       .flatMap(([key, { changes = [] }]) => (stated.values.has(`nodes.${name}.params.${key}`) ? changes : []))
       .find((each) => each.role === 'limit' && each.givesUp) ?? {};
   const disk = { ...site, key: 'disk.sync', subject: `the disk sync time of ${name}`, isDistribution: true };
+  const ofClock = (key: string) => ({
+    ...site,
+    key: `clock.${key}`,
+    subject: `the clock ${key} of ${name}`,
+    isDistribution: true,
+  });
   const ofLifecycle = (key: string) => ({
     ...site,
     key: `lifecycle.${key}`,
@@ -186,6 +194,7 @@ function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: 
       ? []
       : ofSite(size, { ...MORE_NODES, ...(givesUp && { givesUp }) }, stated)),
     ...ofSite(disk, change.work(), stated),
+    ...['offset', 'drift'].flatMap((key) => ofSite(ofClock(key), BETTER_CLOCKS, stated)),
     ...(lifecycle ? ofSection(LIFECYCLE_CHANGES, ofLifecycle, stated) : []),
     ...(lifecycle ? ofSite(ofLifecycle('preStop'), LONGER_PRE_STOP, stated) : []).map((each) =>
       withGracePeriod(each, group, stated, (preStop) => {

@@ -233,12 +233,16 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   let last: Tested[] = [];
   for (const [i, moves] of [...sizes.values()].entries()) {
     const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
-    if (confirmation !== undefined) last = [{ ...confirmation, moves }];
+    if (confirmation !== undefined) last = preventsWork(confirmation) ? [] : [{ ...confirmation, moves }];
     const mayBeTooSmall = confirmation?.shortfall === 'unconfirmed' || confirmation?.shortfall === 'timing';
     if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
   }
   return last;
 }
+
+/** A change that fails its hunt and breaks another guarantee has only kept the faulty work from being done. It explains nothing. */
+const preventsWork = (confirmation: Confirmation): boolean =>
+  failsOnlyHunt(confirmation) && confirmation.effect.breaks !== undefined;
 
 /** Without a metric, nothing shows how narrowly a duration wins its race. It is therefore changed by this factor more. */
 const DURATION_MARGIN = 1.5;
