@@ -35,8 +35,9 @@ export function remedyText(
   shown: readonly string[] = [],
   passes = 'the scenario passes',
 ): string {
-  const { label, metric, cost, success, givesUp, huntRuns, verdict, breaks } = remedy;
+  const { label, metric, cost, success, givesUp, huntRuns, verdict, breaks, settles } = remedy;
   const effects = [
+    settles !== undefined && `the backlog of ${settles} no longer grows`,
     metric && metricChangeText(metric, shown),
     huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes${evidenceText(remedy)}`,
     !metric && huntRuns === undefined && verdict === 'pass' && passes,
@@ -65,12 +66,16 @@ function evidenceText({ evidence }: Remedy): string {
   return ` (without the change, ${often} fails), as do ${variations} variations of the failing run (without it, ${failing} ${failing === 1 ? 'fails' : 'fail'})`;
 }
 
-function inputsText({ uncertainty }: Remedy): string {
+function inputsText({ uncertainty, verdict }: Remedy): string {
   if (uncertainty === undefined) return '';
-  if (uncertainty.holds) return ' This also holds at the unfavourable end of the measured inputs.';
-  const { instead } = uncertainty;
+  const { holds, unmet, instead } = uncertainty;
+  const on = unmet?.length ? ` on ${listed(unmet)}` : '';
+  const open =
+    unmet &&
+    ` With the uncertainty of the measured inputs, the scenario ${verdict === 'fail' ? 'still fails' : 'is then inconclusive'}${on}.`;
+  if (holds) return open ?? ' This also holds at the unfavourable end of the measured inputs.';
   const other = instead ? `; in that case, ${instead.label}` : ', and no larger change was confirmed there';
-  return ` This is not confirmed ${conditionText(uncertainty)}${other}.`;
+  return `${open ?? ''} The change is not confirmed ${conditionText(uncertainty)}${other}.`;
 }
 
 const INSTEAD: Partial<Record<NoValue, string>> = {

@@ -15,6 +15,7 @@ import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../src/analysi
 import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
 import { firstFew } from '../src/kernel/text.js';
 import { SECOND } from '../src/kernel/time.js';
+import { conditionText, decisiveInputText } from './measured-inputs-text.js';
 import { growthText } from './steadiness-text.js';
 
 /** The explanation alone, without the text of the expectation. A second sentence gives advice. */
@@ -45,6 +46,8 @@ export function causeText({ reason, observed, opensWith, verdict, metric }: Expe
       return `observed ${observed}, but garbage collection stops each node of ${reason.group} for about ${formatDuration(reason.pause_s * SECOND, 2)} every ${formatDuration(reason.every_s * SECOND, 2)}, which is too rare for these runs`;
     case 'inputs':
       return `the estimate is ${format(metric!.value!)}, but with the uncertainty of the measured inputs the interval is ${rangeText(reason)}, which contains the bound`;
+    case 'moved inputs':
+      return `it holds with the inputs as written, but ${reason.verdict === 'fail' ? 'fails' : 'is not shown to hold'} ${conditionText(reason)}: ${reason.explanation.replace(/\.$/, '')}`;
     case 'periods':
       return `observed ${observed}, but the runs do not cover whole periods of ${reason.job}, so the cost may be ${rangeText(reason)}`;
     case 'backlog': {
@@ -90,6 +93,8 @@ function adviceText({ reason, metric }: ExpectationResult): string | undefined {
     return `Raise the limit, ${reason.fits === undefined ? '' : 'limit the concurrency, '}or use --runs ${reason.runsNeeded}`;
   if (reason?.kind === 'backlog' && reason.durationNeeded_s !== undefined)
     return `To see whether it is released, use --set duration=${reason.durationNeeded_s}s`;
+  if (reason?.kind === 'moved inputs')
+    return `${decisiveInputText(reason)}. Measure it better, or give the design more margin`;
   if (reason?.kind === 'rare pause') return `Use --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;

@@ -35,11 +35,8 @@ export function otherAnswerText(
   format: (value: NonNullable<SearchUncertainty['unfavourable']>) => string,
 ): string {
   if (uncertainty === undefined || uncertainty.holds) return '';
-  const { unfavourable, favourable } = uncertainty;
-  if (unfavourable === null) return `; no tested value passes ${conditionText(uncertainty)}`;
-  if (favourable === undefined) return `; ${format(unfavourable)} ${conditionText(uncertainty)}`;
-  const ends = [unfavourable, favourable].sort((a, b) => a.number - b.number);
-  return `; with the uncertainty of the measured inputs, the limit is ${ends.map(format).join(' to ')}`;
+  const { unfavourable } = uncertainty;
+  return `; ${unfavourable === null ? 'no tested value passes' : format(unfavourable)} ${conditionText(uncertainty)}`;
 }
 
 const AT_END = { pass: 'also passes', fail: 'fails', inconclusive: 'is not shown to pass' } as const;

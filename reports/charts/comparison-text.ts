@@ -218,6 +218,8 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   if (row === undefined) return 'There is nothing to compare';
   const what = comparedName(row);
   if (hasNoResponse(row)) return noResponseFinding(result, row, what);
+  if (row.a_missing === 'too short' || row.b_missing === 'too short')
+    return tooShortFinding(result, row, what);
   if ([row.a_missing, row.b_missing].some((why) => why !== undefined && why !== 'too few'))
     return `The ${what}: ${sideText(row, 'a')} in A, ${sideText(row, 'b')} in B`;
   if (row.a === null || row.b === null || row.difference === null)
@@ -230,6 +232,20 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   if (row.verdict === 'lower' || row.verdict === 'higher')
     return `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}${exceptionText(result)}`;
   return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
+}
+
+/** The duration belongs in the file, because `--set` changes only design B. */
+function tooShortFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+  const needs = Math.max(
+    ...[result.a, result.b].map(({ steadiness }) =>
+      steadiness?.kind === 'too short' ? steadiness.needs_s : 0,
+    ),
+  );
+  const advice = `${needs > 0 ? `Set duration to ${needs}s` : 'Increase duration'} in ${result.a.file === result.b.file ? 'the file' : 'both files'}`;
+  const known = (['a', 'b'] as const).find((side) => row[`${side}_missing`] !== 'too short');
+  if (known === undefined) return `The runs are too short to compare the ${what}. ${advice}`;
+  const [letter, other] = known === 'a' ? 'AB' : 'BA';
+  return `The runs of ${other} are too short to measure the ${what} (in ${letter}: ${sideText(row, known)}). ${advice}`;
 }
 
 /** The clause that follows the main difference if the measured inputs put it in doubt. */

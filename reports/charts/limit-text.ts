@@ -73,7 +73,10 @@ export function limitFinding(
     failure === undefined
       ? ''
       : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
-  const range = otherAnswerText(result.uncertainty, (end) => loadText(result, end.number));
+  const range = otherAnswerText(
+    result.uncertainty,
+    (end) => `the limit may be as low as ${loadText(result, end.number)}`,
+  );
   const atPeak = daily && result.uncertainty?.unfavourable ? ' (loads at the peak)' : '';
   // The failure above the limit holds only for the inputs as written.
   return `The design ${claim} ${terms}${range === '' ? upper : range + atPeak}`;

@@ -56,7 +56,8 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
       ]
     : [];
   const remedies = advice.map((each, i) => {
-    const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';
+    const open =
+      each.verdict === 'pass' || each.uncertainty?.unmet ? '' : ' Another expectation stays inconclusive.';
     return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each) + open), options: setOptions(each) };
   });
   if (remedies.length > 0) return [...remedies, ...partial];

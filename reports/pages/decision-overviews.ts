@@ -86,7 +86,7 @@ export function comparisonOverview(result: ComparisonResult): Overview {
           fact: sentence(reasonFact(first)),
         },
   );
-  const contrasts = familyContrasts(result);
+  const families = familyFindings(result);
   return {
     topic: `How does “${b.name}” (B) differ from “${a.name}” (A)?`,
     question: questionText(result),
@@ -102,7 +102,7 @@ export function comparisonOverview(result: ComparisonResult): Overview {
     numbers: body.length === 0 ? undefined : { table: table(columns, body), noun: 'metric' },
     findings: [
       ...ifAny('Inputs', comparedInputsText(result)),
-      ...contrasts,
+      ...families.flatMap(({ contrast }) => contrast),
       aside('Designs', `A: ${a.name}; B: ${b.name}`),
       ...comparedCostRemarks(rows),
       ...reasons,
@@ -111,7 +111,7 @@ export function comparisonOverview(result: ComparisonResult): Overview {
       ),
       ...ifAny('Traffic', result.traffic),
       ...sensitivityRemarks(result.sensitivity),
-      ...familyFindings(result).filter(({ text }) => contrasts.every((each) => each.text !== text)),
+      ...families.flatMap(({ rest }) => rest),
     ],
     steps:
       result.seeds.length > 1
@@ -137,28 +137,25 @@ const labelsOf = ({ a, b }: ComparisonResult): readonly string[] => [
 ];
 
 /**
- * Lists the family findings that differ between the designs. For each, it takes the first sentence unique to a design.
+ * The families' findings, such as hit ratios, for both designs. `contrast` has the first sentence that is unique to each
+ * design, and `rest` has the other sentences.
  */
-function familyContrasts(result: ComparisonResult): Remark[] {
-  return labelsOf(result).flatMap((label) => {
-    const sides = [result.a, result.b].map(({ notes = [] }) =>
-      notes.flatMap((note) => (note.label === label ? note.text.split(/\.(?: (?=[A-Z])|$)/) : [])),
-    );
-    const texts = sides.flatMap((own, i) => {
-      const text = own.find((each) => each !== '' && !sides[1 - i]!.includes(each));
-      return text === undefined ? [] : `${'AB'[i]}: ${text}`;
-    });
-    return texts.length === 0 ? [] : remark(label, texts.join('; '));
-  });
-}
-
-/** The families' findings, such as hit ratios, for both designs. */
-function familyFindings(result: ComparisonResult): Remark[] {
+function familyFindings(result: ComparisonResult): { contrast: Remark[]; rest: Remark[] }[] {
   return labelsOf(result).map((label) => {
-    const texts = [result.a, result.b].flatMap(({ notes = [] }, i) =>
-      notes.filter((note) => note.label === label).map(({ text }) => `${'AB'[i]}: ${text}`),
+    const sides = [result.a, result.b].map(({ notes = [] }) =>
+      notes.flatMap((note) =>
+        note.label === label ? note.text.split(/\.(?: (?=[A-Z])|$)/).filter(Boolean) : [],
+      ),
     );
-    return remark(label, texts.join('; '));
+    const unique = sides.map((own, i) => own.find((each) => !sides[1 - i]!.includes(each)));
+    const remarkOf = (isContrast: boolean) => {
+      const texts = sides.flatMap((own, i) => {
+        const some = own.filter((each) => (each === unique[i]) === isContrast);
+        return some.length === 0 ? [] : `${'AB'[i]}: ${some.join('. ')}`;
+      });
+      return texts.length === 0 ? [] : [remark(label, texts.join('; '))];
+    };
+    return { contrast: remarkOf(true), rest: remarkOf(false) };
   });
 }
 

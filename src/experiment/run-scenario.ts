@@ -1,4 +1,5 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
+import type { Remedy } from '../analysis/results/advice.js';
 import type { ReportData } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
@@ -9,7 +10,6 @@ import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { addsRuns, BUDGET } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
-import type { Editable } from './explain/interventions/candidate.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
@@ -100,9 +100,14 @@ export async function runScenario(
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
 }
 
+interface Design {
+  readonly source: ScenarioFile;
+  readonly settings: readonly Setting[];
+}
+
 async function advise(
   report: ReportData,
-  design: Editable,
+  design: Design,
   request: ScenarioRequest,
   runner: Runner,
 ): Promise<ReportData> {
@@ -112,7 +117,32 @@ async function advise(
   if (!isRepairable(report.result)) return report;
   request.onVerdict?.(report);
   const { shortHuntOf } = await import('./hunt/remedies.js');
-  return withAdvice(report, design, runner, shortHuntOf(design, runner));
+  const advised = await withAdvice(report, design, runner, shortHuntOf(design, runner));
+  const advice: Remedy[] = [];
+  for (const remedy of advised.result.advice ?? [])
+    advice.push(remedy.uncertainty ? await withOwnVerdict(remedy, design, request, runner) : remedy);
+  return { ...advised, result: { ...advised.result, advice } };
+}
+
+/**
+ * Runs a remedy as the user will. A pass at the unfavourable end of the measured inputs does not imply a pass of the
+ * scenario, whose intervals also include the seeds and further directions.
+ */
+async function withOwnVerdict(
+  remedy: Remedy,
+  { source, settings: given }: Design,
+  request: ScenarioRequest,
+  runner: Runner,
+): Promise<Remedy> {
+  const settings = [...given, ...Object.entries(remedy.set).map(([path, value]) => ({ path, value }))];
+  const plain = { ...request, settings, advice: false, sensitivity: false };
+  const ran = runner.stopped
+    ? undefined
+    : await runScenario(source, await source.load(settings), plain, runner);
+  if (ran === undefined || runner.stopped || ran.result.verdict === 'pass') return remedy;
+  const { verdict, expectations } = ran.result;
+  const unmet = expectations.flatMap((each) => (each.verdict === 'pass' ? [] : each.text));
+  return { ...remedy, verdict, uncertainty: { ...remedy.uncertainty!, unmet } };
 }
 
 /** Whether the stopping rule decides the number of runs. */

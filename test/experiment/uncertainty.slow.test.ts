@@ -74,6 +74,28 @@ describe('the syntax', () => {
     expect(notes('nodes.api.count')).toContain('ignores nodes.api.params.cores');
     expect(notes('nodes.api.params.cores=1..8')).not.toContain('ignores');
   });
+
+  it('makes a search that was stopped early name that as the reason for exact inputs', () => {
+    expect(withInputNotes({ notes: [] }, scenario, [], 'The time limit').notes.join()).toContain(
+      'The time limit stopped the search before it had tested the unfavourable end',
+    );
+  });
+});
+
+describe('an expectation without an interval', () => {
+  const stall = 'faults: [ { at: 20s, for: 2s, pause: api } ]';
+
+  it.each(['no-collapse', 'max(users) < 5s'])(
+    '%s passes only if it holds at the ends too',
+    async (expectation) => {
+      const withSamples = (n: number) =>
+        run(queue(`"wait measured(exponential(10ms), n=${n})"`, `${stall}\nexpect: [ ${expectation} ]`, 70));
+      expect((await withSamples(100_000)).verdict).toBe('pass');
+      expect((await withSamples(10)).expectations).toMatchObject([
+        { verdict: 'inconclusive', reason: { kind: 'moved inputs', inputs: [{ end: 'high' }] } },
+      ]);
+    },
+  );
 });
 
 describe('intervals with measured inputs', () => {

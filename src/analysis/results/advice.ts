@@ -43,7 +43,7 @@ const change = {
 export const remedy = record('A change to the scenario, and its simulated effect.', {
   ...change,
   verdict: verdict.describe(
-    'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before.',
+    'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before, or because of measured inputs.',
   ),
   metric: record('The metric of the first failed expectation that has a value, or else a metric.', {
     name: text('The expectation without its bound.'),
@@ -53,6 +53,7 @@ export const remedy = record('A change to the scenario, and its simulated effect
     after: numberOrNull('The value with the change.'),
     runs: count('For advice, the number of seeds. Both values are from the same seeds.').exactOptional(),
   }).exactOptional(),
+  settles: text('The node group whose backlog grows without the change, but not with it.').exactOptional(),
   cost: record('The cost of the system, if the scenario has prices.', {
     unit: text('The unit, such as $/month.'),
     ...beforeAndAfter,
@@ -73,7 +74,10 @@ export const remedy = record('A change to the scenario, and its simulated effect
     {
       inputs: movedInputs,
       holds: flag('Whether the remedy is confirmed there too.'),
-      instead: record('If it is not, a larger size of it that is.', change).exactOptional(),
+      unmet: texts(
+        'The expectations that foretell run does not show to hold with the remedy. Present if the scenario then does not pass.',
+      ).exactOptional(),
+      instead: record('If it is not confirmed there, a larger size of it that is.', change).exactOptional(),
     },
   ).exactOptional(),
   evidence: record('For a safety property, how often it is violated without the change.', {

@@ -11,10 +11,12 @@ import {
   type TypeOf,
   text,
   texts,
+  verdict,
   worded,
 } from './definition.js';
 import { pauseFields } from './pods.js';
 import { growingBacklog } from './steadiness.js';
+import { movedInputs } from './uncertainty.js';
 
 const explanation = text('The explanation by the checker.');
 
@@ -78,6 +80,15 @@ export const expectationReason = z
       durationNeeded_s: number('The duration with which the runs would contain enough of these pauses.'),
     }),
     worded('inputs', 'The measured inputs are too uncertain.', { ...range }),
+    worded(
+      'moved inputs',
+      'It passes with the measured inputs as written, but not at an end of their range.',
+      {
+        inputs: movedInputs,
+        verdict: verdict.describe('The verdict at that end.'),
+        explanation,
+      },
+    ),
     worded('periods', 'The cost depends on scheduled work, and the runs do not cover whole periods of it.', {
       job: text('The group and the scheduled operation, such as cron.report.'),
       ...range,

@@ -37,15 +37,14 @@ const answer = record('The answer of the search.', {
 });
 
 export const searchUncertainty = record(
-  'The search repeated at the ends of the measured inputs. Present if inputs have sample sizes, and there is an answer.',
+  'The search repeated at the unfavourable end of the measured inputs. Present if inputs have sample sizes, and there is an answer.',
   {
     inputs: movedInputs,
-    holds: flag('Whether the answer is the same at the tested ends, within the precision of the search.'),
-    verdict: verdict.describe('The verdict of the original answer at the unfavourable end.').exactOptional(),
+    holds: flag('Whether the answer is the same there, within the precision of the search.'),
+    verdict: verdict.describe('The verdict of the original answer at its unfavourable end.').exactOptional(),
     unfavourable: answer
       .nullable()
       .describe('The answer at the unfavourable end; null if no tested value passes.'),
-    favourable: answer.describe('The answer at the opposite end. Only limit searches there.').exactOptional(),
   },
 );
 

@@ -320,8 +320,14 @@ function rowsWithMetered(results: readonly Result[]): readonly (readonly Row[])[
       )
       .map(nameOf),
   );
-  return results.map((result) => [
-    ...result.rows,
-    ...meteredRows(result).filter(({ of }) => busiest.includes(of)),
-  ]);
+  return results.map((result) => {
+    // A result may have a row of its own for such a resource, but without an interval.
+    const metered = new Map(meteredRows(result).map((row) => [keyOf(row), row]));
+    const own = result.rows.map((row) => (row.ciLow === null && metered.get(keyOf(row))) || row);
+    const known = new Set(own.map(keyOf));
+    return [
+      ...own,
+      ...[...metered.values()].filter((row) => busiest.includes(row.of) && !known.has(keyOf(row))),
+    ];
+  });
 }

@@ -14,7 +14,7 @@ import { tryFolder } from '../files/read-write.js';
 import { version } from '../files/version.js';
 import { EXIT, UsageError } from './exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from './results.js';
-import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from './runner.js';
 import { formatInOption } from './settings.js';
 import { readVaried } from './sizing.js';
 
@@ -49,7 +49,7 @@ export async function sizeSeveral(
     return cheapest && { ...cheapest, ...(await cheapestAtEnd(whole, cheapest, runner)) };
   });
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
-  const result = withInputNotes(found, loaded.scenario, varied);
+  const result = withInputNotes(found, loaded.scenario, varied, stopCause());
   const assumptions = assumptionsOf(
     loaded,
     `The search varies ${axes.map(({ parameter }) => parameter.label).join(', ')}`,

@@ -50,6 +50,10 @@ let isVerdictFinal = false;
 /** Whether any work on the verdict has been told to stop, by Ctrl-C or by a time limit. */
 export const wasCutShort = (): boolean => cutShort;
 
+/** What has cut the work short, as the subject of a sentence. */
+export const stopCause = (): string | undefined =>
+  interrupted ? 'An interrupt' : cutShort ? 'The time limit of --for' : undefined;
+
 /** Declares that only the search for a remedy remains, which may stop without cutting the result short. */
 export function markVerdictFinal(): void {
   isVerdictFinal = true;

@@ -4,13 +4,15 @@ import { remedyText } from '../../../reports/advice-text.js';
 import { comparisonFinding, mainRow } from '../../../reports/charts/comparison-text.js';
 import { limitFinding } from '../../../reports/charts/limit-text.js';
 import { sizingFinding } from '../../../reports/charts/sizing.js';
+import { comparisonOverview } from '../../../reports/pages/decision-overviews.js';
+import { strainsOfPass, unfavourableEnd } from '../../../src/experiment/explain/uncertainty/ends.js';
 import { cheapestAtEnd } from '../../../src/experiment/search/cheapest/measured-inputs.js';
 import { findCheapest } from '../../../src/experiment/search/cheapest/run.js';
 import { differenceAtEnd } from '../../../src/experiment/search/compare/measured-inputs.js';
 import { compareScenarios } from '../../../src/experiment/search/compare/run.js';
 import { runLimit } from '../../../src/experiment/search/limit/run.js';
 import { axisOf } from '../../../src/experiment/search/size/axis.js';
-import { searchAtEnds } from '../../../src/experiment/search/size/measured-inputs.js';
+import { searchAtEnd } from '../../../src/experiment/search/size/measured-inputs.js';
 import { runSizing } from '../../../src/experiment/search/size/run.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { advised, sourceOfText } from '../../support/advice.js';
@@ -20,8 +22,8 @@ const [RATE, MEAN_MS, BOUND_MS, FEW, MANY] = [100, 30, 55, 50, 500_000];
 const SLO = `mean(users) < ${BOUND_MS}ms`;
 const THREADS = 'nodes.db.params.threads';
 
-/** The 95 % confidence limits of an exponential mean from 50 samples: 2n times the mean, over chi-squared with 2n degrees. */
-const [FAST_MS, SLOW_MS] = [(100 * MEAN_MS) / 129.56, (100 * MEAN_MS) / 74.22];
+/** The upper 95 % confidence limit of an exponential mean from 50 samples: 2n times the mean, over chi-squared with 2n degrees. */
+const SLOW_MS = (100 * MEAN_MS) / 74.22;
 
 /** The mean response time of M/M/c, in ms. */
 function erlangC(servers: number, meanMs: number, rate = RATE): number {
@@ -63,7 +65,7 @@ async function size(text: string, vary = THREADS) {
   await source.load();
   const sizing = { source, fixed: [], axis: variedOf(source, vary, []), request };
   const sized = (await runSizing(sizing, runner))!;
-  return { ...sized.result, ...(await searchAtEnds(sizing, sized, false, runner)) };
+  return { ...sized.result, ...(await searchAtEnd(sizing, sized, runner)) };
 }
 
 describe('size', () => {
@@ -105,14 +107,59 @@ describe('size', () => {
   });
 });
 
-test('limit gives the loads at both confidence limits of the mean', async () => {
+test('limit gives the load at the upper confidence limit of the mean, and claims no upper end', async () => {
   const search = { source: sourceOfText(queue(time(FEW))), fixed: [], axis: undefined };
   const { result } = (await runLimit({ ...search, request: { ...request, precision: 0.03 } }, runnerOf()))!;
-  const { unfavourable, favourable } = result.uncertainty!;
+  const { unfavourable } = result.uncertainty!;
   // Allows for the precision of 3 %, and for up to 3 % between the normal and the exact confidence limits.
   expect(Math.abs(unfavourable!.number / rateFor(SLOW_MS) - 1)).toBeLessThan(0.06);
-  expect(Math.abs(favourable!.number / rateFor(FAST_MS) - 1)).toBeLessThan(0.06);
-  expect(limitFinding(result)).toMatch(/measured inputs, the limit is [\d.]+\/s to [\d.]+\/s$/);
+  expect(limitFinding(result)).toMatch(
+    /; the limit may be as low as [\d.]+\/s if db wait time is at the high/,
+  );
+});
+
+/** Two services with one thread each, and with clients of their own. */
+const pair = (first: string, second: string, more: string) => `
+duration: 45s
+warmUp: 5s
+nodes:
+  db: { model: service, params: { threads: 1, operations: [ ${first} ] } }
+  api: { model: service, params: { threads: 1, operations: [ ${second} ] } }
+network: { latency: 0s }
+clients:
+  users: { target: db, arrivals: poisson(50/s), timeout: 60s, history: false, operations: { get: 100% } }
+  others: { target: api, arrivals: poisson(50/s), timeout: 60s, history: false, operations: { get: 100% } }
+${more}`;
+
+test('the unfavourable end may lie at a resource that only several inputs together make the bottleneck', async () => {
+  // db is 75 % busy, and at most 80 %. api is 54 % busy, 72 % with one input moved, and 86 % with all nine.
+  const steps = Array.from({ length: 9 }, () => `"wait ${time(2, 1.2)}"`).join();
+  const loaded = await sourceOfText(pair(`"wait ${time(1000, 15)}"`, steps, '')).load();
+  const question = { designs: [{ ...loaded, name: 'a' }], seeds: ['1'], strainsOf: strainsOfPass };
+  const { inputs } = (await unfavourableEnd(question, runnerOf()))!;
+  expect(inputs.at(-1)!.label).toBe('db wait time');
+});
+
+test('a search finds the unfavourable end again at its new answer', async () => {
+  // With one thread, db is the worst at its end. With two, the time of api remains, which no thread of db shortens.
+  const text = pair(
+    `"wait ${time(10, 12)}"`,
+    `"wait ${time(50, 10)}"`,
+    'expect: [ mean(users) < 55ms, mean(others) < 30ms ]',
+  );
+  const { answer, uncertainty } = await size(text);
+  expect(answer?.number).toBe(1);
+  expect(uncertainty).toMatchObject({ unfavourable: null, inputs: [{ label: 'api wait time' }, {}] });
+});
+
+test('a remedy for a backlog speaks of it, and says if the inputs leave the scenario inconclusive', async () => {
+  const text = pair(`"wait ${time(MANY, 25)}"`, `"wait ${time(50, 10)}"`, 'expect: [ mean(others) < 38ms ]');
+  const [remedy] = (await advised(text)).result.advice!;
+  const pasted = (await advised(text, remedy!.set)).result;
+  expect([pasted.verdict, remedy!.verdict]).toEqual(['inconclusive', 'inconclusive']);
+  expect(remedyText(remedy!)).toMatch(
+    /: the backlog of db no longer grows\. .* inconclusive on mean\(others\)/,
+  );
 });
 
 describe('compare', () => {
@@ -162,4 +209,25 @@ test('a remedy that misses the bound at the slow end names the size that meets i
   });
   expect(remedyText(few)).toContain('not confirmed if db wait time is at the high end');
   expect(many.uncertainty?.holds).toBe(true);
+});
+
+test('compare states a CPU limit once, and the duration that its runs need', async () => {
+  const sideOf = async (count: number) => ({
+    name: `${count} nodes`,
+    file: 'a.yaml',
+    settings: [],
+    loaded: await sourceOfText(`
+duration: 40s
+warmUp: 5s
+nodes:
+  api: { model: service, count: ${count}, resources: { limits: { cpu: 500m } }, params: { cores: 2, operations: [ compute exponential(20ms) ] } }
+clients: { users: { target: api, arrivals: poisson(30/s), operations: { read: 100% }, balance: round-robin, history: false } }
+expect: [ p99(users) < 600ms ]`).load(),
+  });
+  const result = (await compareScenarios([await sideOf(3), await sideOf(2)], {}, runnerOf()))!;
+  expect(result.rows.filter(({ of }) => of === 'api CPU limit')).toMatchObject([{ verdict: 'higher' }]);
+  expect(JSON.stringify(comparisonOverview(result).findings).match(/"Throttled"/g)).toHaveLength(1);
+  expect(comparisonFinding(result)).toMatch(
+    /^The runs are too short to compare .* Set duration to \d+s in the file$/,
+  );
 });

@@ -153,10 +153,18 @@ function trialsOf(setup: Setup): Trials {
   const { events, seeds } = screen.base.observation;
   const { runsMin, runsMax } = SEARCH_BUDGET;
   const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
-  const subject = { ...clues, failed: [subjectOf(result.expectations, clues.failed)].filter((i) => i >= 0) };
+  // A growing backlog leaves bounds undecided that it does not affect. Their metrics say nothing about a remedy.
+  const missed = clues.failed.filter((i) => usedBy(result.expectations[i]!) > 1);
+  const subject = { ...clues, failed: [subjectOf(result.expectations, missed)].filter((i) => i >= 0) };
+  const growing = result.reasons.find((each) => each.kind === 'growing backlog')?.backlog;
   const compared = (before: Observation, after: Observation): Effect => {
     const { metric, ...effect } = effectOf(before, after, subject);
-    return { ...effect, ...(metric && { metric: { ...metric, runs: after.seeds.length } }) };
+    const isSettled = after.reasons.every(({ kind }) => kind === 'expectation');
+    return {
+      ...effect,
+      ...(metric && { metric: { ...metric, runs: after.seeds.length } }),
+      ...(growing && isSettled && { settles: growing.group }),
+    };
   };
   let relapses = 0;
   const times = faultTimesOf(bench, clues, events);

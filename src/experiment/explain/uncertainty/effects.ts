@@ -6,14 +6,18 @@
  * metric is a monotonic function of a weighted sum of the errors, even a steep one such as latency near saturation. Random
  * resamples would need hundreds of runs for the same two points. All runs use the seeds of the ordinary runs.
  *
+ * An expectation without such an interval, such as `no-collapse` or a bound on a maximum, is checked in these runs instead.
+ *
  * Source: the first-order reliability method in its inverse form (Der Kiureghian, Zhang and Li, J. Eng. Mech. 120, 1994).
  */
 
 import { measure } from '../../../analysis/metrics/measure.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../../analysis/metrics/metrics.js';
-import type { MetricResult } from '../../../analysis/results/result.js';
+import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
+import { isViolated } from '../../../analysis/results/subject.js';
+import type { MovedInput } from '../../../analysis/results/uncertainty.js';
 import { sumOf } from '../../../kernel/collect.js';
-import { log } from '../../../kernel/math.js';
+import { exp, log } from '../../../kernel/math.js';
 import { evaluateBound } from '../../../scenario/expectations/bound.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
@@ -21,6 +25,7 @@ import { evaluateMeasured, metricsIn } from '../../../scenario/expectations/meas
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { meanOverRuns } from '../../evaluate/bounds/per-run.js';
+import { createEvaluator } from '../../evaluate/evaluator.js';
 import { metricsOf } from '../../evaluate/statistics/statistics.js';
 import { trackSteadiness } from '../../evaluate/steadiness.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -42,9 +47,17 @@ export interface Effect {
   readonly shares: readonly number[];
 }
 
+/** A position of the inputs at which an expectation is not met, and its result there. */
+export interface Relapse {
+  readonly inputs: readonly MovedInput[];
+  readonly result: ExpectationResult;
+}
+
 export interface InputEffects {
   readonly inputs: readonly MeasuredInput[];
   readonly effects: readonly Effect[];
+  /** For each expectation that has no effect, by its index: where it is not met, if anywhere. */
+  readonly relapses: ReadonlyMap<number, Relapse | undefined>;
   /** The number of additional runs. */
   readonly runs: number;
   /** The worst steadiness among the runs at the ends of the intervals. */
@@ -56,7 +69,19 @@ interface Runs {
   readonly each: readonly RunSummary[];
 }
 
-interface Target extends Pick<Effect, 'of' | 'isRelative'> {
+/** What the runs at one position of the inputs have shown. */
+interface Position {
+  readonly z: readonly number[];
+  readonly state: string;
+  /** The change of each target. */
+  readonly changes: readonly number[];
+  /** For each expectation, its result if the move has broken it. */
+  readonly unmet: readonly (ExpectationResult | undefined)[];
+}
+
+interface Target extends Pick<Effect, 'isRelative'> {
+  /** A number is the index of an expectation without an interval. Its value only gives a direction. */
+  readonly of: Effect['of'] | number;
   /** Whether extra runs may be simulated along this metric's own gradient. */
   readonly leads: boolean;
   /** `Infinity` if the metric falls on a failed operation, and `NaN` if it has no value. */
@@ -93,12 +118,13 @@ export async function inputEffects(
   };
   /** Simulates each position with the seeds of `base`, and returns the change of every target. */
   const changesAt = async (positions: readonly (readonly number[])[], base: readonly RunSummary[]) => {
-    const variants = positions.map((z) => ({ ...point, scenario: withInputsAt(scenario, z) }));
+    const variants = positions.map((z) => ({ ...point, z, scenario: withInputsAt(scenario, z) }));
     const seeds = base.map(({ seed }) => seed);
     const collect = () => collectFinished(({ summary }) => summary);
     const plan = { label: `${point.name}: input uncertainty`, variants, seeds, collect };
     const before = valuesOf(base);
-    const found = [];
+    const checkedBefore = checkedIn(point, base);
+    const found: Position[] = [];
     for await (const { variant, collector, runs: count, isComplete } of runVariants(plan, runner)) {
       const runs = collector.values;
       if (runs.length < count || runs.at(-1)!.stopped !== undefined) return undefined;
@@ -106,6 +132,11 @@ export async function inputEffects(
       const tracker = trackSteadiness(variant.scenario, theoryOf(variant.scenario, models, []).loads);
       for (const run of runs) tracker.add(run.metrics, run.deployments);
       found.push({
+        z: variant.z,
+        // These seeds are fewer than those of the verdict, so they may miss a bound with the inputs as written too.
+        unmet: checkedIn(variant, runs).map((each, i) =>
+          isUnmet(each) && !isUnmet(checkedBefore[i]!) ? each : undefined,
+        ),
         state: tracker.steadiness.kind,
         changes: valuesOf(runs).map((x, t) => x - before[t]! || 0),
       });
@@ -131,33 +162,71 @@ export async function inputEffects(
   if (ends === undefined) return undefined;
   const state = (['growing', 'too short'] as const).find((kind) => ends.some((end) => end.state === kind));
 
-  const effects = targets.map(({ of, isRelative }, t): Effect => {
-    const cosines = positions.map((z) => Math.abs(dot(z, units[t]!)) / Z);
-    const changes = ends.map((end, i) => {
-      const change = end.changes[t]!;
-      // The durations of a saturated system depend only on the length of the run.
-      if (end.state === 'growing' && isRelative && change > log(SATURATED_FACTOR)) return Infinity;
-      return cosines[i]! >= ALIGNED ? change / cosines[i]! : change;
-    });
-    // If no runs were simulated along a metric's gradient, extrapolate the metric linearly.
-    const linear = cosines.some((each) => each >= ALIGNED)
-      ? 0
-      : Z * Math.sqrt(dot(gradients[t]!, gradients[t]!));
-    const down = Math.max(linear, ...changes.map((change) => -change));
-    return { of, isRelative, down, up: Math.max(linear, ...changes), shares: units[t]!.map((x) => x * x) };
-  });
-  return {
-    inputs,
-    effects,
-    runs: inputs.length + positions.length * nominal.length,
-    ends: state ?? 'steady',
-  };
+  const effects: Effect[] = [];
+  const relapses = new Map<number, Relapse | undefined>();
+  for (const [t, { of, isRelative }] of targets.entries()) {
+    if (typeof of !== 'number') {
+      effects.push({ of, isRelative, ...spreadOf(t, isRelative, gradients[t]!, ends) });
+      continue;
+    }
+    // A single run misses a bound on a maximum by chance, so it counts only if no end lies along that gradient.
+    const hasEnd = directions.some((each) => Math.abs(dot(each, units[t]!)) >= ALIGNED);
+    const tested = hasEnd && boundedBy(scenario.expect[of]!) ? ends : [...alone, ...ends];
+    const unmet = tested.filter((each) => each.unmet[of]);
+    const worst = unmet.find((each) => each.unmet[of]!.verdict === 'fail') ?? unmet[0];
+    relapses.set(of, worst && { inputs: movedInputs(inputs, worst.z), result: worst.unmet[of]! });
+  }
+  const runs = inputs.length + positions.length * nominal.length;
+  return { inputs, effects, relapses, runs, ends: state ?? 'steady' };
 }
+
+/** How far the target with index `t` moves at the ends. */
+function spreadOf(t: number, isRelative: boolean, gradient: readonly number[], ends: readonly Position[]) {
+  const unit = unitOf(gradient);
+  const cosines = ends.map(({ z }) => Math.abs(dot(z, unit)) / Z);
+  const changes = ends.map((end, i) => {
+    const change = end.changes[t]!;
+    // The durations of a saturated system depend only on the length of the run.
+    if (end.state === 'growing' && isRelative && change > log(SATURATED_FACTOR)) return Infinity;
+    return cosines[i]! >= ALIGNED ? change / cosines[i]! : change;
+  });
+  // If no runs were simulated along a metric's gradient, extrapolate the metric linearly.
+  const linear = cosines.some((each) => each >= ALIGNED) ? 0 : Z * Math.sqrt(dot(gradient, gradient));
+  const down = Math.max(linear, ...changes.map((change) => -change));
+  return { down, up: Math.max(linear, ...changes), shares: unit.map((x) => x * x) };
+}
+
+function checkedIn({ scenario, models }: Point, runs: readonly RunSummary[]): readonly ExpectationResult[] {
+  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
+  for (const summary of runs) evaluator.add({ kind: 'finished', summary });
+  return evaluator.expectations();
+}
+
+/** A value within its bound counts as met even if these few runs cannot prove that. */
+const isUnmet = ({ verdict, metric, reason }: ExpectationResult): boolean =>
+  verdict !== 'pass' &&
+  (metric === undefined ||
+    isViolated(metric) ||
+    !(reason?.kind === 'close' || reason?.kind === 'too few' || reason?.kind === 'too short'));
+
+/** Describes a position. The input that moves most comes first. */
+export const movedInputs = (inputs: readonly MeasuredInput[], z: readonly number[]): readonly MovedInput[] =>
+  inputs
+    .map(
+      ({ label, samples, error }, i): MovedInput => ({
+        label,
+        samples,
+        share: (z[i]! * z[i]!) / (Z * Z),
+        end: z[i]! < 0 ? 'low' : 'high',
+        ...(error !== undefined && { factor: exp(z[i]! * error) }),
+      }),
+    )
+    .sort((a, b) => b.share - a.share);
 
 /** A duration that rises by less than this factor while a backlog grows does not depend on that backlog. */
 const SATURATED_FACTOR = 1.1;
 
-const dot = (a: readonly number[], b: readonly number[]): number =>
+export const dot = (a: readonly number[], b: readonly number[]): number =>
   sumOf([...a.keys()], (i) => a[i]! * b[i]!);
 
 /** The vector of length 1 in this direction, or zeros. Infinite components outweigh all others. */
@@ -193,7 +262,10 @@ function targetsOf(scenario: Scenario): readonly Target[] {
     });
   const bounded = scenario.expect.flatMap((expectation, i): Target[] => {
     const metric = boundedBy(expectation);
-    if (metric === undefined || metric.isMaximum) return [];
+    if (metric === undefined || metric.isMaximum) {
+      const read = ({ each }: Runs) => sumOf(each, (run) => run.evaluations[i]?.value ?? 0);
+      return [{ of: i, isRelative: false, leads: true, read }];
+    }
     const isRelative = metric.unit === 'duration';
     const read = (runs: Runs) => {
       const value = (pooledValue(expectation, i, runs) ?? Number.NaN) / UNITS[metric.unit].scale;
@@ -201,7 +273,12 @@ function targetsOf(scenario: Scenario): readonly Target[] {
     };
     return [{ of: metric.name, isRelative, leads: true, read }];
   });
-  return [...ofClients.filter(({ leads }) => leads), ...bounded, ...ofClients.filter(({ leads }) => !leads)];
+  const isChecked = ({ of }: Target) => Number(typeof of === 'number');
+  return [
+    ...ofClients.filter(({ leads }) => leads),
+    ...bounded.sort((a, b) => isChecked(a) - isChecked(b)),
+    ...ofClients.filter(({ leads }) => !leads),
+  ];
 }
 
 function pooledValue(expectation: Expectation, index: number, { merged, each }: Runs): number | undefined {

@@ -3,11 +3,13 @@
  *
  * The ends are those of `effects.ts`: all inputs move together by 1.96 standard errors, along the gradient of a metric.
  * Each metric has its own gradient, and a gradient misleads if two inputs saturate different resources. So every
- * gradient is simulated, and competes with the runs in which one input has moved alone.
+ * gradient is simulated, and competes with the runs in which one input has moved alone. The gradients include that of each
+ * busy resource, because its inputs may together make it the bottleneck although no metric depends much on them yet.
  */
+import { resourcesIn, utilisationOf } from '../../../analysis/metrics/resource.js';
 import type { MovedInput } from '../../../analysis/results/uncertainty.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
-import { exp, log1p } from '../../../kernel/math.js';
+import { log1p } from '../../../kernel/math.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { createEvaluator } from '../../evaluate/evaluator.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -16,7 +18,7 @@ import type { Runner } from '../../run/runs.js';
 import { collectFinished, runVariants } from '../../run/variants.js';
 import { observationOf } from '../interventions/observation.js';
 import { usedBy } from '../interventions/score.js';
-import { unitOf, Z } from './effects.js';
+import { dot, movedInputs, unitOf, Z } from './effects.js';
 import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
 
 /** By how many standard errors each input moves, by its `id`. */
@@ -44,6 +46,10 @@ export interface Question {
 
 /** Maximum number of seeds for each position. More than one is used only if a metric needs a larger sample. */
 const SEEDS_MAX = 8;
+/** The gradient of a resource is simulated if the inputs can raise its utilisation to this. */
+const BUSY = 0.5;
+/** Two directions count as one if the cosine of their angle is at least this. */
+const SAME = 0.98;
 
 /** Returns `undefined` if there are no measured inputs, or if a run is lost or interrupted. */
 export async function unfavourableEnd(question: Question, runner: Runner): Promise<End | undefined> {
@@ -60,29 +66,49 @@ export async function unfavourableEnd(question: Question, runner: Runner): Promi
     const all = await simulated(moved, seeds, runner);
     const { length } = designs;
     return (
-      all && positions.map((z, i) => ({ z, strains: strainsOf(all.slice(i * length, (i + 1) * length)) }))
+      all &&
+      positions.map((z, i) => {
+        const own = all.slice(i * length, (i + 1) * length);
+        return { z, strains: strainsOf(own), loads: loadsOf(own) };
+      })
     );
   };
 
   const steps = inputs.map(({ isFull }) => (isFull ? -Z : Z));
   const alone = await observe(steps.map((step, i) => steps.map((_, k) => (k === i ? step : 0))));
   if (alone === undefined) return undefined;
-  const gradients = strainsOf(base).map((before, claim) =>
-    alone.map(({ strains }, i) => {
-      const slope = (log1p(strains[claim]!) - log1p(before)) / steps[i]! || 0;
+  const gradientOf = (before: number, after: (moved: NonNullable<typeof alone>[number]) => number) =>
+    alone.map((moved, i) => {
+      const slope = (log1p(after(moved)) - log1p(before)) / steps[i]! || 0;
       return inputs[i]!.isFull ? Math.min(0, slope) : slope;
-    }),
-  );
-  const together = await observe(
-    gradients.filter((each) => each.some((x) => x !== 0)).map((each) => unitOf(each).map((x) => Z * x)),
-  );
+    });
+  const ofClaims = strainsOf(base).map((before, i) => gradientOf(before, ({ strains }) => strains[i]!));
+  const ofResources = [...loadsOf(base)].flatMap(([key, before]) => {
+    const gradient = gradientOf(before, ({ loads }) => loads.get(key) ?? before);
+    return log1p(before) + Z * Math.sqrt(dot(gradient, gradient)) < log1p(BUSY) ? [] : [gradient];
+  });
+  const positions: (readonly number[])[] = [];
+  for (const unit of [...ofClaims, ...ofResources].map(unitOf))
+    if (dot(unit, unit) > 0 && positions.every((z) => dot(z, unit) < SAME * Z))
+      positions.push(unit.map((x) => Z * x));
+  const together = await observe(positions);
   if (together === undefined) return undefined;
   const { z } = greatest([...together, ...alone], ({ strains }) => sumOf(strains, weightOf))!;
-  return {
-    shift: shiftOf(z),
-    inputs: inputs.map((input, i) => movedInput(input, z[i]!)).sort((a, b) => b.share - a.share),
-  };
+  return { shift: shiftOf(z), inputs: movedInputs(inputs, z) };
 }
+
+export const isSameEnd = (a: End, b: End): boolean =>
+  sumOf([...a.shift], ([id, z]) => z * (b.shift.get(id) ?? 0)) >= SAME * Z * Z;
+
+/** The utilisation of each resource of each design in its first run. */
+const loadsOf = (designs: readonly Simulated[]): ReadonlyMap<string, number> =>
+  new Map(
+    designs.flatMap(({ runs }, i) =>
+      resourcesIn(runs[0]!.summary.metrics).map(
+        (each) => [`${i} ${each.group} ${each.name}`, utilisationOf(each) ?? 0] as const,
+      ),
+    ),
+  );
 
 /** A copy of a loaded scenario whose inputs have moved. */
 export function movedBy<L extends { readonly scenario: Scenario }>(shift: Shift, loaded: L): L {
@@ -107,14 +133,6 @@ export function strainsOfPass([design]: readonly Simulated[]): readonly number[]
 
 /** The tightest claims decide. A maximum would let a tight claim that no input affects hide all others. */
 const weightOf = (strain: number): number => strain * strain * strain * strain || 0;
-
-const movedInput = ({ label, samples, error }: MeasuredInput, z: number): MovedInput => ({
-  label,
-  samples,
-  share: (z * z) / (Z * Z),
-  end: z < 0 ? 'low' : 'high',
-  ...(error !== undefined && { factor: exp(z * error) }),
-});
 
 /** The runs with the inputs as written, on the fewest seeds that measure every claim. */
 async function baseOf({ designs, seeds, strainsOf }: Question, runner: Runner) {

@@ -54,16 +54,27 @@ const EXACT =
   'This answer treats the measured inputs as exact; foretell run includes their sampling error in its intervals';
 
 /** The warnings of a command that uses only the nominal inputs. */
-export const inputNotes = (scenario: Scenario, varied: readonly string[] = []): readonly string[] => [
+export const inputNotes = (
+  scenario: Scenario,
+  varied: readonly string[] = [],
+  exact = EXACT,
+): readonly string[] => [
   ...unknownNotes(scenario, varied),
-  ...(measuredInputs(scenario).length > 0 ? [EXACT] : []),
+  ...(measuredInputs(scenario).length > 0 ? [exact] : []),
 ];
 
-/** Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes. */
+/**
+ * Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes.
+ *
+ * @param stoppedBy what has stopped the search early, as the subject of a sentence
+ */
 export function withInputNotes<
   R extends { readonly notes?: readonly string[]; readonly uncertainty?: object },
->(result: R, scenario: Scenario, vary: readonly string[]): R {
+>(result: R, scenario: Scenario, vary: readonly string[], stoppedBy?: string): R {
   const varied = vary.map((text) => text.split('=')[0]!.trim());
-  const notes = (result.uncertainty ? unknownNotes : inputNotes)(scenario, varied);
+  const exact =
+    stoppedBy &&
+    `${stoppedBy} stopped the search before it had tested the unfavourable end of the measured inputs, so this answer treats them as exact`;
+  const notes = result.uncertainty ? unknownNotes(scenario, varied) : inputNotes(scenario, varied, exact);
   return notes.length === 0 ? result : { ...result, notes: [...notes, ...(result.notes ?? [])] };
 }

@@ -13,7 +13,7 @@ import { exp, log } from '../../../kernel/math.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { formatResult } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Effect, InputEffects } from './effects.js';
+import type { Effect, InputEffects, Relapse } from './effects.js';
 
 type Estimate = Pick<Row, 'value' | 'unit' | 'ciLow' | 'ciHigh'>;
 
@@ -32,7 +32,11 @@ export function widen(
   const named = (name: string | undefined) => found.effects.find(({ of }) => of === name);
   const effectOf = (row: Row) =>
     named(expectations.find(({ metric }) => metric && isRowOf(metric, row))?.metric?.name) ?? ofRow(row);
-  const rechecked = expectations.map((each, i) => recheck(each, named(each.metric?.name), scenario, i));
+  const rechecked = expectations.map((each, i) =>
+    found.relapses.has(i)
+      ? withRelapse(each, found.relapses.get(i))
+      : recheck(each, named(each.metric?.name), scenario, i),
+  );
   const valued = rows.filter((row) => row.value !== null && effectOf(row)?.shares.some((share) => share > 0));
   const doubted = rechecked.find((each, i) => each.verdict !== expectations[i]!.verdict)?.metric;
   // Rank the inputs by a mean, whose gradient is least noisy, unless a bound on another kind of metric is undecided.
@@ -97,6 +101,19 @@ function recheck(
   return { ...result, verdict: 'inconclusive', reason };
 }
 
+/** A pass becomes inconclusive if plausible inputs break the expectation. */
+function withRelapse(own: ExpectationResult, relapse: Relapse | undefined): ExpectationResult {
+  if (own.verdict !== 'pass' || relapse === undefined) return own;
+  const { verdict, reason, observed } = relapse.result;
+  const explanation = reason && 'explanation' in reason ? reason.explanation : observed;
+  const { isUnconfirmed: _, ...rest } = own;
+  return {
+    ...rest,
+    verdict: 'inconclusive',
+    reason: { kind: 'moved inputs', inputs: relapse.inputs, verdict, explanation },
+  };
+}
+
 const ENDS = {
   steady: '',
   'too short':
@@ -109,14 +126,18 @@ const NAMED_MAX = 2;
 const MORE_TO_HALVE = 3;
 
 function describe(
-  { inputs, runs, ends }: InputEffects,
+  { inputs, runs, ends, relapses }: InputEffects,
   row: Row | undefined,
   effect: Effect | undefined,
 ): Uncertainty {
   const ranked = inputs
     .map(({ label, samples }, i) => ({ label, samples, share: effect?.shares[i] ?? 0 }))
     .sort((a, b) => b.share - a.share);
-  const head = `Intervals include the sampling error of ${formatCount(inputs.length, 'measured input')}.`;
+  const checked =
+    relapses.size === 0
+      ? ''
+      : ' Expectations without such an interval were also checked at the ends of the inputs’ ranges.';
+  const head = `Intervals include the sampling error of ${formatCount(inputs.length, 'measured input')}.${checked}`;
   const facts = { runs, ends, inputs: ranked };
   if (row === undefined || effect === undefined) return { ...facts, text: head + ENDS[ends] };
   const name =

@@ -28,7 +28,7 @@ import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axi
 import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
-import { searchAtEnds } from '../size/measured-inputs.js';
+import { searchAtEnd } from '../size/measured-inputs.js';
 import { type TestedValue, verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { createLaboratory } from './laboratory.js';
@@ -89,7 +89,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   let result: LimitResult = {
     ...found,
     ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
-    ...(await searchAtEnds(ofLoad ? economical(sizing) : sizing, sized, isKnown, runner)),
+    ...(await searchAtEnd(ofLoad ? economical(sizing) : sizing, sized, runner)),
     kind: 'limit',
     rerun: found.rerun + flagsOf(search.request),
     notes: [

@@ -15,7 +15,7 @@ import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
-import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from '../runner.js';
 import { availabilityOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
@@ -55,6 +55,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     { ...found.result, notes: [...notes, ...found.result.notes!] },
     scenario,
     vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary],
+    stopCause(),
   );
   const loaded = await source.load(found.fixed);
   const assumptions = assumptionsOf(loaded, `The search varies ${result.parameter.label}`);

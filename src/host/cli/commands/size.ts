@@ -4,7 +4,7 @@ import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
-import { searchAtEnds } from '../../../experiment/search/size/measured-inputs.js';
+import { searchAtEnd } from '../../../experiment/search/size/measured-inputs.js';
 import { runSizing } from '../../../experiment/search/size/run.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
@@ -13,7 +13,7 @@ import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
-import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from '../runner.js';
 import { availabilityOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
@@ -49,7 +49,7 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
       );
     });
     if (worst === undefined) return undefined;
-    const atEnd = await searchAtEnds(worst.sizing, worst, false, runner);
+    const atEnd = await searchAtEnd(worst.sizing, worst, runner);
     const found = { ...worst, result: { ...worst.result, ...atEnd } };
     if (!options.sensitivity) return found;
     const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
@@ -59,7 +59,7 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
   const { undecided, interrupted } = sized;
-  const result = withInputNotes(sized.result, scenario, varied);
+  const result = withInputNotes(sized.result, scenario, varied, stopCause());
   const assumptions = assumptionsOf(
     await source.load(sized.sizing.fixed),
     `The search varies ${result.parameter.label}`,
