@@ -131,7 +131,11 @@ export async function searchRemedies(
 }
 
 const isRemedy = ({ shortfall }: Confirmation): boolean => shortfall === undefined;
-const failsOnlyHunt = ({ shortfall }: Confirmation): boolean => shortfall === 'hunt';
+const failsOnlyHunt = (tested: Confirmation): boolean => tested.shortfall === 'hunt' && !preventsWork(tested);
+
+/** A change that is no remedy and breaks another guarantee has only kept the faulty work from being done. It explains nothing. */
+const preventsWork = (tested: Confirmation): boolean =>
+  !isRemedy(tested) && tested.effect.breaks !== undefined;
 
 /** Fresh seeds may use this much more than the allowance, which one seed has kept. */
 const TIGHTNESS_MAX = 1.15;
@@ -233,16 +237,12 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   let last: Tested[] = [];
   for (const [i, moves] of [...sizes.values()].entries()) {
     const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
-    if (confirmation !== undefined) last = preventsWork(confirmation) ? [] : [{ ...confirmation, moves }];
+    if (confirmation !== undefined) last = [{ ...confirmation, moves }];
     const mayBeTooSmall = confirmation?.shortfall === 'unconfirmed' || confirmation?.shortfall === 'timing';
     if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
   }
   return last;
 }
-
-/** A change that fails its hunt and breaks another guarantee has only kept the faulty work from being done. It explains nothing. */
-const preventsWork = (confirmation: Confirmation): boolean =>
-  failsOnlyHunt(confirmation) && confirmation.effect.breaks !== undefined;
 
 /** Without a metric, nothing shows how narrowly a duration wins its race. It is therefore changed by this factor more. */
 const DURATION_MARGIN = 1.5;
@@ -333,8 +333,8 @@ const betterFirst = (a: Tested, b: Tested): number =>
   Number(a.effect.breaks !== undefined) - Number(b.effect.breaks !== undefined) ||
   simplerFirst(a.moves, b.moves, costDifference(a.effect.cost?.after, b.effect.cost?.after));
 
-const provesCause = ({ shortfall }: Confirmation): boolean =>
-  shortfall === undefined || shortfall === 'hunt' || shortfall === 'rare' || shortfall === 'harms';
+const provesCause = (tested: Confirmation): boolean =>
+  [undefined, 'hunt', 'rare', 'harms'].includes(tested.shortfall) && !preventsWork(tested);
 
 /** Faster work, less load or a faster network only moves the work away from the fault, if a hunt finds the violation again. */
 const dodges = (tested: Tested): boolean =>
@@ -384,7 +384,7 @@ async function closestOf(
   search: Search,
   trials: Trials,
 ): Promise<Tested | undefined> {
-  if (tested.length > 0) return tested.find(provesCause) ?? tested[0];
+  if (tested.length > 0) return tested.find(provesCause) ?? tested.find((each) => !preventsWork(each));
   const undecided = undecidedOf(search, trials);
   if (undecided) return undecided;
   const movesMetric = ({ observation }: Attempt) => {
