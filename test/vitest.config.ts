@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { compiled } from './support/compiled.js';
+import { LONG_LIVED } from './support/node-flags.js';
 
 /** The timeout stops only tests that hang, because everything takes ten times as long on a busy machine. */
 const HANGS_MS = 3_600_000;
@@ -17,14 +18,7 @@ export default defineConfig({
     env: { FORETELL_NO_ADVICE: '1' },
     testTimeout: HANGS_MS,
     hookTimeout: HANGS_MS,
-    // Simulations make short-lived objects, so a larger young generation saves collections.
-    // With pretenuring, one test with a backlog would make all later tests allocate requests in the old generation.
-    execArgv: [
-      '--min-semi-space-size=32',
-      '--max-semi-space-size=32',
-      '--single-threaded-gc',
-      '--no-allocation-site-pretenuring',
-    ],
+    execArgv: LONG_LIVED,
     setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts'],
     projects: [
       // Files share a process and its modules, because reloading them for each file would take as long as the tests.

@@ -1,14 +1,15 @@
 /**
- * Runs the installed `foretell` for tests that issue many commands. All commands share one process, because starting a
- * process takes longer than most commands.
+ * Runs the built `foretell` for tests. The commands of all files in a worker share one process, because starting a
+ * process and compiling the simulator take longer than most commands.
  *
- * Users' model modules stay loaded. Tests of signals, pipes and process exit start their own process.
+ * Users' model modules stay loaded. Commands use threads only if `--jobs` asks for them. Tests of signals, pipes and
+ * process exit start their own process.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
+import { LONG_LIVED } from './node-flags.js';
 import { readLine } from './read-line.mjs';
 
 const HOST = new URL('foretell.mjs', import.meta.url).pathname;
@@ -22,21 +23,22 @@ export interface Done {
   readonly stderr: string;
 }
 
+let host: ReturnType<typeof start> | undefined;
+
 /** Returns a function that executes commands in this folder. It throws if a command ends the shared process. */
 export function foretellIn(folder: string): (...args: readonly string[]) => Done {
-  let host: ReturnType<typeof start> | undefined;
-  const stop = () => {
-    if (host !== undefined) for (const pipe of [host.requests, host.responses]) closeSync(pipe);
-    host = undefined;
-  };
-  afterAll(stop);
   return (...args) => {
-    host ??= start(folder);
-    writeFileSync(host.requests, `${JSON.stringify(args)}\n`);
+    host ??= start();
+    writeFileSync(host.requests, `${JSON.stringify({ folder, env: process.env, args })}\n`);
     const line = readLine(host.responses);
-    if (line !== undefined) return JSON.parse(line) as Done;
-    stop();
-    throw new Error(`foretell ${args.join(' ')} ended its process`);
+    const done = line === undefined ? undefined : (JSON.parse(line) as Done);
+    // A process prints each warning only once, so a later test would miss it.
+    if (done === undefined || done.stderr.includes('warning:')) {
+      for (const pipe of [host.requests, host.responses]) closeSync(pipe);
+      host = undefined;
+    }
+    if (done === undefined) throw new Error(`foretell ${args.join(' ')} ended its process`);
+    return done;
   };
 }
 
@@ -50,11 +52,11 @@ export function verboseForetellIn(folder: string): ReturnType<typeof foretellIn>
 }
 
 /** Starts the shared process. It exits when its pipes close, so it also exits if the test process is killed. */
-function start(folder: string) {
+function start() {
   const pipes = mkdtempSync(join(tmpdir(), 'foretell-pipes-'));
   const [requests, responses] = [join(pipes, 'requests'), join(pipes, 'answers')];
   spawnSync('mkfifo', [requests, responses]);
-  spawn('node', [SHORT_LIVED, HOST, requests, responses], { cwd: folder, stdio: 'ignore' }).unref();
+  spawn('node', [...LONG_LIVED, HOST, requests, responses], { stdio: 'ignore' }).unref();
   const opened = { requests: openSync(requests, 'w'), responses: openSync(responses, 'r') };
   rmSync(pipes, { recursive: true });
   return opened;
