@@ -4,6 +4,8 @@
  * A file that is meant to fail has the comment `EXPECTED: fail`. Such files are the negative controls.
  * A file with a sweep is also run at the first and the last point, where its expectations must hold too. The exceptions
  * are designs, whose last point is the rejected alternative, and outages, whose first point is the incident.
+ *
+ * Outside `npm run campaign -- full`, a long scenario is only run as written. It is neither repeated nor swept.
  */
 
 import { readFileSync } from 'node:fs';
@@ -14,7 +16,8 @@ import { reasonText } from '../../reports/reason-text.js';
 import { BUDGET } from '../../src/experiment/evaluate/stopping.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
-import { runOne } from '../../src/experiment/run-one.js';
+import type { RunSummary } from '../../src/experiment/run/summary.js';
+import { evaluateRecord, runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { published } from '../../src/host/cli/published.js';
 import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
@@ -127,6 +130,8 @@ const BEGIN_BADLY = [
 ];
 /** In this mode a model throws if it shares a message or a disk record. The event queue must not affect the result. */
 const STRICT = { queue: 'heap', freeze: true } as const;
+/** A scenario is long if its runs have more events than this. */
+const EVENTS_MAX = effort(50_000, Infinity);
 
 const schema = JSON.parse(readFileSync(new URL('foretell.schema.json', FOLDER), 'utf8'));
 
@@ -168,17 +173,20 @@ function testScenario(file: string): void {
     const seeds = seedsOf(scenario.seed, scenario.runs ?? BUDGET.runsMax);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
     const isOpen = () => experiment.result().verdict === 'inconclusive';
+    const summaries: RunSummary[] = [];
     for (const seed of seeds) {
       if (experiment.done >= runs && (experiment.done >= experiment.needed || !isOpen())) break;
-      experiment.add(runOne(scenario, models, seed, experiment.done < RUNS ? STRICT : {}));
+      const run = evaluateRecord(scenario, models, experiment.simulate(seed), {});
+      experiment.add(run);
+      summaries.push(run.summary);
     }
-    // This repeats the displayed run with the other event queue, and throws if the two runs differ.
-    return (await experiment.concludeWithCause()).report;
+    const isLong = summaries.reduce((sum, { events }) => sum + events, 0) > EVENTS_MAX;
+    return { report: (await experiment.concludeWithCause()).report, scenario, summaries, isLong };
   });
 
-  test('has the stated verdict, and the same result when run again', async () => {
+  test('has the stated verdict', async () => {
     const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
-    const { result } = await asWritten();
+    const { result } = (await asWritten()).report;
     expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
@@ -189,6 +197,13 @@ function testScenario(file: string): void {
     expect(validate(schema, JSON.parse(JSON.stringify(published(result))), schema.$defs.result)).toEqual([]);
   });
 
+  test('has the same result when run again with the other event queue', async ({ skip }) => {
+    const { scenario, summaries, isLong } = await asWritten();
+    skip(isLong);
+    for (const { seed, digest } of summaries.slice(0, RUNS))
+      expect(runOne(scenario, models, seed, STRICT).summary.digest).toBe(digest);
+  });
+
   test('can be passed between threads unchanged', () => {
     const scenario = scenarioOf(file);
     const copy = structuredClone(withoutKeywords(scenario));
@@ -196,7 +211,7 @@ function testScenario(file: string): void {
   });
 
   test('prints at most 25 lines if it passes, and at most 40 otherwise', async () => {
-    const report = await asWritten();
+    const { report } = await asWritten();
     const written = { report: `out/${file}/seed-1-runs-1-01234567/report.html` };
     const output = summary(
       { ...report, result: { ...report.result, files: written } },
@@ -210,15 +225,15 @@ function testScenario(file: string): void {
   const ends: Settings[] = [0, -1].map((at) =>
     Object.fromEntries(swept.map(({ path, values }) => [path, values.at(at)!])),
   );
-  test.each(swept.length === 0 ? [] : ends)(
+  test.for(swept.length === 0 ? [] : ends)(
     'has the expected verdict at an end of its sweep: %j',
-    async (settings) => {
+    async (settings, { skip }) => {
+      const { report, isLong } = await asWritten();
       const at = { ...fewer, ...settings };
       const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
-      const { verdict, reasons } =
-        isAsWritten && few <= (parsed.scenario.runs ?? few)
-          ? (await asWritten()).result
-          : decidedPoint(file, at, few);
+      const isKnown = isAsWritten && few <= (parsed.scenario.runs ?? few);
+      skip(isLong && !isKnown);
+      const { verdict, reasons } = isKnown ? report.result : decidedPoint(file, at, few);
       expect({ verdict, reasons: reasons.map(reasonText) }).toEqual(
         outcomeAt(file, settings === ends[0] ? 'first' : 'last'),
       );
