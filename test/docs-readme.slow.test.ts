@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { blocksOf, matchesPrinted, runAll } from './support/documents.js';
 import { effort } from './support/effort.js';
-import { projectOutside } from './support/outside.js';
+import { projectOutside, projectWithoutCode } from './support/outside.js';
 import { ROOT } from './support/repository.js';
 
 /** A row of the table of classics: its topic and its command. */
@@ -22,7 +22,7 @@ describe('the README', () => {
     const commands = first!.text.split('\n').map((line) => line.replace(/\s*#.*/, ''));
     expect(commands).toEqual(['npm install && npm start', 'npm install && npm test', '']);
     expect(readFileSync(join(ROOT, '.ci/run'), 'utf8')).toMatch(
-      /^npm install && npm test\nnpm run test:slow$/m,
+      /^npm install && npm test\nwait .*\nnpm run test:slow$/m,
     );
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
     // The build step of `npm start` is skipped: `npm test` has already built, and other tests are using dist/.
@@ -49,10 +49,12 @@ describe('the README', () => {
   });
 
   test('the command of each classic works, and only the asynchronous failover fails', () => {
-    symlinkSync(join(ROOT, 'scenarios'), join(project.folder, 'scenarios'));
+    const clone = projectWithoutCode();
+    onTestFinished(clone.remove);
+    symlinkSync(join(ROOT, 'scenarios'), join(clone.folder, 'scenarios'));
     const codes = [...readme.matchAll(CLASSIC)].map(([, topic, command]) => {
       const cheaply = command!.startsWith('npx foretell run') ? ' --jobs 1 --no-report' : '';
-      return [topic, project.run(command + cheaply).code];
+      return [topic, clone.run(command + cheaply).code];
     });
     expect(Object.fromEntries(codes)).toEqual({
       Raft: 0,
@@ -65,7 +67,9 @@ describe('the README', () => {
   });
 
   test('its console blocks match the real output, and its property test passes only with the fix', () => {
-    const ran = runAll('README.md', project, { hasReports: true });
+    // The search for a remedy takes over a minute. `docs.slow.test.ts` checks one for a smaller design.
+    const shorter = { 'daily(440/s': '--no-advice --no-report --runs 1' };
+    const ran = runAll('README.md', project, { hasReports: true, shorter });
     expect(ran.map(({ code }) => code)).toEqual([0, 1, 0, 1]);
     for (const { output, printed } of ran)
       expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);

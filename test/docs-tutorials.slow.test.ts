@@ -4,12 +4,10 @@
  */
 import { afterAll, describe, expect, test } from 'vitest';
 import { mismatches, runAll, unwrapped } from './support/documents.js';
-import { projectOutside } from './support/outside.js';
-
-const WITHOUT = ['fast-check', 'vitest'];
+import { projectOutside, projectWithoutCode } from './support/outside.js';
 
 describe('the tutorial on sizing', () => {
-  const project = projectOutside({ without: WITHOUT });
+  const project = projectWithoutCode();
   afterAll(project.remove);
   const ran = runAll('docs/tutorials/size-a-service.md', project);
 

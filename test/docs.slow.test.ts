@@ -11,7 +11,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parseValues } from '../src/scenario/sweep-values.js';
 import { blocksOf, matchesPrinted, mismatches, type Ran, runAll } from './support/documents.js';
 import { foretellIn } from './support/foretell.js';
-import { projectOutside } from './support/outside.js';
+import { projectOutside, projectWithoutCode } from './support/outside.js';
 import { files, load, type Settings, urlOf } from './support/small-scenario.js';
 
 const ROOT = new URL('..', import.meta.url).pathname;
@@ -68,7 +68,10 @@ test.each([
   ['transaction-workloads', /\(write\s+skew\)|G2-item/],
   ['sagas', /ledger\s+charged/],
 ])('the guide %s prints what it shows, and ends with a violation', (guide, violation) => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const project =
+    guide === 'transaction-workloads'
+      ? projectOutside({ without: ['fast-check', 'vitest'] })
+      : projectWithoutCode();
   const ran = runAll(`docs/how-to/${guide}.md`, project);
   project.remove();
   for (const { printed, output } of ran)
@@ -132,7 +135,7 @@ describe('the page on histories', () => {
 });
 
 test('the guide to daily traffic prints what it shows', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const project = projectWithoutCode();
   const [{ printed, output }] = runAll('docs/how-to/daily-traffic.md', project) as [Ran];
   project.remove();
   expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -141,7 +144,7 @@ test('the guide to daily traffic prints what it shows', () => {
 test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate'])(
   'the guide to %s prints what it shows',
   (guide) => {
-    const project = projectOutside({ without: ['fast-check', 'vitest'] });
+    const project = projectWithoutCode();
     const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project, { hasReports: true }) as [Ran];
     project.remove();
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -149,7 +152,7 @@ test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate'])(
 );
 
 test('the guide to cost prints what it shows', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const project = projectWithoutCode();
   const ran = runAll('docs/how-to/cost.md', project);
   project.remove();
   expect(ran.map(({ code }) => code)).toEqual([0, 0]);
@@ -158,7 +161,7 @@ test('the guide to cost prints what it shows', () => {
 });
 
 test('the guide to pods prints what it shows', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const project = projectWithoutCode();
   const ran = runAll('docs/how-to/size-pods.md', project);
   project.remove();
   expect(ran.map(({ code }) => code)).toEqual([1, 0]);
@@ -167,7 +170,7 @@ test('the guide to pods prints what it shows', () => {
 });
 
 test('the guide to miss-ratio curves prints what it shows', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const project = projectWithoutCode();
   const ran = runAll('docs/how-to/size-a-cache.md', project);
   project.remove();
   expect(ran.map(({ code }) => code)).toEqual([0, 0, 0]);
@@ -249,7 +252,7 @@ test('the gallery has one picture for each design (run npm run gallery)', () => 
 });
 
 test('the remedy that the guide to failing designs shows makes its scenario pass', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const project = projectWithoutCode();
   const ran = runAll('docs/how-to/fix-a-failing-design.md', project);
   project.remove();
   expect(mismatches(ran)).toEqual([]);

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { effort } from './effort.js';
-import type { Project } from './outside.js';
+import { type Project, WITH_ADVICE } from './outside.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 
@@ -45,34 +45,40 @@ function cheaply(command: string, hasReports: boolean): string {
   return `${command} --jobs 1${hasReports || command.includes('--no-report') ? '' : ' --no-report'}`;
 }
 
-/** Runs the commands of a console block as they are printed. */
-export function runConsole(block: Block, { run }: Project, hasReports = effort(false, true)): readonly Ran[] {
+interface Options {
+  readonly hasReports?: boolean;
+  /**
+   * Options that shorten the commands that contain a text. Only the first line of their output is then compared with
+   * the document. Campaigns run these commands as they are printed.
+   */
+  readonly shorter?: Readonly<Record<string, string>>;
+}
+
+/** Runs the commands of a console block. */
+function runConsole(block: Block, { run }: Project, options: Options): readonly Ran[] {
+  const { hasReports = effort(false, true), shorter = {} } = options;
   return block.text
     .split(/^\$ /m)
     .slice(1)
     .map((part) => {
-      const [command, ...printed] = part.split('\n');
+      const [command = '', ...lines] = part.split('\n');
+      const added = Object.entries(effort(shorter, {})).find(([text]) => command.includes(text))?.[1];
+      const printed = added === undefined ? lines : [lines[0], '…'];
       // Tests turn the search for a remedy off, unless the document shows its findings.
-      const prefix = printed.some((line) => /^ *(Bottleneck|Next|Or):/.test(line))
-        ? 'env -u FORETELL_NO_ADVICE '
-        : '';
+      const prefix = lines.some((line) => /^ *(Bottleneck|Next|Or):/.test(line)) ? WITH_ADVICE : '';
       return {
-        command: command!,
-        ...run(prefix + cheaply(command!, hasReports)),
+        command,
+        ...run(prefix + cheaply(added === undefined ? command : `${command} ${added}`, hasReports)),
         printed: printed.join('\n'),
       };
     });
 }
 
-export function runAll(
-  path: string,
-  project: Project,
-  { hasReports }: { hasReports?: boolean } = {},
-): readonly Ran[] {
+export function runAll(path: string, project: Project, options: Options = {}): readonly Ran[] {
   return blocksOf(path).flatMap((block) => {
     if (block.file !== undefined)
       writeFileSync(join(project.folder, block.file), block.text, { flag: block.isAppended ? 'a' : 'w' });
-    return block.language === 'console' ? runConsole(block, project, hasReports) : [];
+    return block.language === 'console' ? runConsole(block, project, options) : [];
   });
 }
 

@@ -26,10 +26,10 @@ export interface Done {
 let host: ReturnType<typeof start> | undefined;
 
 /** Returns a function that executes commands in this folder. It throws if a command ends the shared process. */
-export function foretellIn(folder: string): (...args: readonly string[]) => Done {
+export function foretellIn(folder: string, env = process.env): (...args: readonly string[]) => Done {
   return (...args) => {
     host ??= start();
-    writeFileSync(host.requests, `${JSON.stringify({ folder, env: process.env, args })}\n`);
+    writeFileSync(host.requests, `${JSON.stringify({ folder, env, args })}\n`);
     const line = readLine(host.responses);
     const done = line === undefined ? undefined : (JSON.parse(line) as Done);
     // A process prints each warning only once, so a later test would miss it.

@@ -13,12 +13,15 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { SHORT_LIVED } from './foretell.js';
+import { foretellIn, SHORT_LIVED } from './foretell.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const MAIN = 'dist/bundle/cli.js';
 /** Only searches run long enough for inlining to repay its compilation. */
 const SHORT_COMMAND = /^foretell (?!size|limit|sweep)/;
+
+/** The beginning of a command line that searches for remedies. */
+export const WITH_ADVICE = 'env -u FORETELL_NO_ADVICE ';
 
 export interface Project {
   readonly folder: string;
@@ -58,6 +61,25 @@ export function projectOutside({ type = 'commonjs', without = [], isPacked = fal
     '-c',
     line.replace(/^npx /, '').replace(SHORT_COMMAND, shortLived),
   ]);
+}
+
+/**
+ * Creates an empty folder in which the shared process of `foretell.ts` runs the commands, which is about twice as fast.
+ * It cannot run other commands than `npx foretell`, or load modules that import the package.
+ */
+export function projectWithoutCode(): Project {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-outside-')));
+  return {
+    folder,
+    run(line) {
+      const [prefix, rest] = line.split('npx foretell ');
+      const args = execFileSync('bash', ['-c', `printf '%s\\0' ${rest}`], { encoding: 'utf8' }).split('\0');
+      const env = prefix === WITH_ADVICE ? { ...QUIET, FORETELL_NO_ADVICE: undefined } : QUIET;
+      const { status, stdout, stderr } = foretellIn(folder, env)(...args.slice(0, -1));
+      return { code: status, output: stdout + stderr };
+    },
+    remove: () => rmSync(folder, { recursive: true, force: true }),
+  };
 }
 
 /** A project in an existing folder. `argumentsOf` returns the arguments with which bash runs a command line. */
