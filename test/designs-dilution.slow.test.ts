@@ -1,4 +1,7 @@
-/** A variant of a design that fails during a fault still fails if the run is ten times as long. */
+/**
+ * A variant of a design that fails during a fault still fails if the run is ten times as long.
+ * Only campaigns make these runs. `experiment/stopping.slow.test.ts` has a small case.
+ */
 import { describe, expect, test } from 'vitest';
 import { createEvaluator } from '../src/experiment/evaluate/evaluator.js';
 import { seedsOf } from '../src/experiment/run/simulate.js';
@@ -52,27 +55,33 @@ function resultsOf(scenario: Scenario, bound: string, runsMax = 16) {
   return { all, decided: all[index]! };
 }
 
-describe('the example of the README with 10 % more load, in a run that is ten times as long', () => {
-  const WHOLE_RUN = 'p99(users) < 600ms';
-  /** No warning is given for a metric that also has a bound in every window. Reads are 98 % of the requests. */
-  const UNGUARDED = 'p99(users.read) < 600ms';
-  const results = once(() => {
-    const bounds = [WHOLE_RUN, UNGUARDED, ...scenarioOf(EXAMPLE).expect.map(({ text }) => text)];
-    const scenario = lengthened(EXAMPLE, 10, { ...BUSIER, expect: JSON.stringify(bounds) });
-    return resultsOf(scenario, `${WHOLE_RUN} in every`, 1);
-  });
+describe.runIf(effort(false, true))(
+  'the example of the README with 10 % more load, in a run that is ten times as long',
+  () => {
+    const WHOLE_RUN = 'p99(users) < 600ms';
+    /** No warning is given for a metric that also has a bound in every window. Reads are 98 % of the requests. */
+    const UNGUARDED = 'p99(users.read) < 600ms';
+    const results = once(() => {
+      const bounds = [WHOLE_RUN, UNGUARDED, ...scenarioOf(EXAMPLE).expect.map(({ text }) => text)];
+      const scenario = lengthened(EXAMPLE, 10, { ...BUSIER, expect: JSON.stringify(bounds) });
+      return resultsOf(scenario, `${WHOLE_RUN} in every`, 1);
+    });
 
-  test('fails', () => {
-    expect(results().decided.verdict).toBe('fail');
-  });
+    test('fails', () => {
+      expect(results().decided.verdict).toBe('fail');
+    });
 
-  test('negative control: a bound on the whole run passes, with a warning if its metric has no other bound', () => {
-    const [guarded, unguarded] = results().all;
-    expect([guarded!.verdict, guarded!.dilution]).toEqual(['pass', undefined]);
-    expect(unguarded).toMatchObject({ verdict: 'pass', dilution: { faults: ['crash redis at 15s for 2s'] } });
-    expect(unguarded!.dilution!.value).toBeGreaterThan(600);
-  });
-});
+    test('negative control: a bound on the whole run passes, with a warning if its metric has no other bound', () => {
+      const [guarded, unguarded] = results().all;
+      expect([guarded!.verdict, guarded!.dilution]).toEqual(['pass', undefined]);
+      expect(unguarded).toMatchObject({
+        verdict: 'pass',
+        dilution: { faults: ['crash redis at 15s for 2s'] },
+      });
+      expect(unguarded!.dilution!.value).toBeGreaterThan(600);
+    });
+  },
+);
 
 test('every design with a timed fault has a failing variant', () => {
   const timed = shipped.filter(

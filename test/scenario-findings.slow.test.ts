@@ -20,6 +20,8 @@ interface Finding {
   readonly at: Settings;
   readonly expect: readonly string[];
   readonly runs?: number;
+  /** Whether only campaigns check the finding, because it needs many events. */
+  readonly isLong?: true;
   /** The backlog that is the only reason for failure, if the design is overloaded on purpose. */
   readonly overload?: object;
 }
@@ -38,6 +40,7 @@ const FINDINGS: readonly Finding[] = [
     at: { [USERS]: 'poisson(90/s)' },
     expect: ['p99(users) > 350ms', 'p99(users) < 600ms'],
     runs: 50,
+    isLong: true,
   },
   {
     file: 'queueing/variability.yaml',
@@ -65,6 +68,7 @@ const FINDINGS: readonly Finding[] = [
     at: { 'nodes.root.params.fanOut': '2000' },
     expect: ['p75(users) < 40ms', 'p89(users) > 1s'],
     runs: 3,
+    isLong: true,
   },
   {
     file: 'queueing/priority.yaml',
@@ -132,15 +136,18 @@ const FINDINGS: readonly Finding[] = [
   },
 ];
 
-test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, overload }) => {
-  const { verdict, reasons } = pointOf(file, at, { runs, expect: expected });
-  expect({ verdict, reasons }).toMatchObject(
-    overload === undefined
-      ? { verdict: 'pass', reasons: [] }
-      : { verdict: 'fail', reasons: [{ kind: 'growing backlog', backlog: overload }] },
-  );
-  expect(reasons).not.toHaveProperty('0.backlog.queueLimit');
-});
+test.each(FINDINGS.filter(({ isLong }) => effort(!isLong, true)))(
+  '$file: $says',
+  ({ file, at, expect: expected, runs = RUNS, overload }) => {
+    const { verdict, reasons } = pointOf(file, at, { runs, expect: expected });
+    expect({ verdict, reasons }).toMatchObject(
+      overload === undefined
+        ? { verdict: 'pass', reasons: [] }
+        : { verdict: 'fail', reasons: [{ kind: 'growing backlog', backlog: overload }] },
+    );
+    expect(reasons).not.toHaveProperty('0.backlog.queueLimit');
+  },
+);
 
 test('negative control: a false finding fails', () => {
   const expectations = ['p99(users) < 45ms', 'utilisation(server) > 60%'];

@@ -21,7 +21,7 @@ import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js
 const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
 /** A search for the limit takes about ten seconds, so only campaigns search every system. */
 const searched = numbers.filter((number) => number % effort(bottlenecks.length, 1) === 0);
-const faulty = numbers.filter((number) => number % effort(3, 1) === 0);
+const faulty = numbers.filter((number) => number % effort(9, 1) === 0);
 const MISSES_MAX = effort(0, 2);
 const EXCESSES_MAX = effort(0, 1);
 

@@ -23,6 +23,8 @@ function resultOf(command: string) {
   return JSON.parse(output);
 }
 
+const withThreads = (command: string) => resultOf(`${command} --jobs 2 --no-report`);
+
 test('the guide runs, sweeps and hunts, with a passing and a failing verdict', () => {
   expect(COMMANDS.map(({ command, verdict }) => `${command.split(' ')[2]} ${verdict}`)).toEqual([
     'run pass',
@@ -34,9 +36,9 @@ test('the guide runs, sweeps and hunts, with a passing and a failing verdict', (
 
 describe.each(COMMANDS)('$command', ({ command, verdict }) => {
   test('has the printed verdict, and the same result with one thread and with two', () => {
-    const [one, two] = [1, 2].map((jobs) => resultOf(`${command} --jobs ${jobs}`));
-    expect(one.verdict).toBe(verdict);
-    expect(two).toEqual(one);
+    const two = withThreads(command);
+    expect(two.verdict).toBe(verdict);
+    expect(resultOf(`${command} --jobs 1 --no-report`)).toEqual(two);
   });
 });
 

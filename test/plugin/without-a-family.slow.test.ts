@@ -7,6 +7,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { effort } from '../support/effort.js';
 import { QUIET } from '../support/outside.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
@@ -61,6 +62,7 @@ report: [backlog]
     expect(output).toContain(path);
 });
 
-test('the remaining code compiles', () => {
+// In the test suite, the bundle and `import-rules.test.ts` show that no module imports the missing families.
+test.runIf(effort(false, true))('the remaining code compiles', () => {
   expect(run('npm run -s tsc && node src/host/declarations.js')).toEqual({ status: 0, output: '' });
 });

@@ -6,6 +6,7 @@
  *     npm run campaign -- zoo --only lease reads   selects the mutants whose names contain all of these words
  *     npm run campaign -- zoo --clean 10000        runs this many seeds of each hunt on the unmodified models; none may fail
  *     npm run campaign -- zoo --jobs 2             sets the number of processes (default: one per core)
+ *     npm run campaign -- zoo --tries 100          shrinks each failure with at most this many runs
  *     npm run campaign -- zoo --catalogue FILE     reads the mutants from this file
  *
  * Exits with 1 if a mutant is missed, or found by a checker that is not among the expected ones.
@@ -36,6 +37,7 @@ const { values: options, positionals } = parseArgs({
     clean: { type: 'string' },
     jobs: { type: 'string', default: String(availableParallelism()) },
     campaigns: { type: 'string' },
+    tries: { type: 'string' },
     catalogue: { type: 'string' },
     /** Used by child processes. `i/n` hunts every n-th mutant from the i-th, and prints the results as JSON lines. */
     part: { type: 'string' },
@@ -44,7 +46,7 @@ const { values: options, positionals } = parseArgs({
 
 const CAMPAIGNS = Number(options.campaigns ?? (options.quick ? 1 : 20));
 /** The maximum number of runs for shrinking one failure. */
-const TRIES_MAX = options.quick ? 30 : 1000;
+const TRIES_MAX = Number(options.tries ?? (options.quick ? 30 : 1000));
 /** `--quick` skips the mutants whose seed budget exceeds this number. */
 const SEEDS_MAX = options.quick ? 4000 : Infinity;
 /** The distance between the first seeds of consecutive campaigns. */

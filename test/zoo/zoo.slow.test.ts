@@ -32,9 +32,19 @@ function catalogueOf(mutants: readonly Mutant[]): string {
   return path;
 }
 
-/** Hunts these mutants once each. */
+/** Hunts these mutants once each. No test here examines the minimal cases, so the failures are not shrunk. */
 function zoo(mutants: readonly Mutant[]) {
-  const args = [SHORT_LIVED, ZOO, '--quick', '--jobs', '1', '--catalogue', catalogueOf(mutants)];
+  const args = [
+    SHORT_LIVED,
+    ZOO,
+    '--quick',
+    '--tries',
+    '0',
+    '--jobs',
+    '1',
+    '--catalogue',
+    catalogueOf(mutants),
+  ];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   return { status, out: stdout, err: stderr };
 }

@@ -211,7 +211,7 @@ describe.each([
 ])('the outage %s, without its faults', (name, fix) => {
   const text = readFileSync(`${ROOT}scenarios/outages/${name}.yaml`, 'utf8');
 
-  test('is vulnerable', () => {
+  test.runIf(effort(name === 'canva-2024', true))('is vulnerable', () => {
     expect(stable(text, { faults: '[]' }).verdict).toBe('fail');
   });
 

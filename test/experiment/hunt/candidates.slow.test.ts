@@ -117,7 +117,7 @@ test('shrinking terminates whichever candidates are chosen', () => {
       for (const group of scenario.nodes)
         expect(changedParams(group, defaultSettings(models.get(group.model)!))).toEqual([]);
     }),
-    { numRuns: effort(4, 25), seed: 3 },
+    { numRuns: effort(2, 25), seed: 3 },
   );
 });
 

@@ -68,7 +68,7 @@ describe('Paxos whose acceptors keep their promise when they accept', () => {
     expect(signaturesOf(minimal, modelsWith('none'))).toEqual([]);
   });
 
-  test('is made explicit in several regions too', () => {
+  test.runIf(effort(false, true))('is made explicit in several regions too', () => {
     const regions = '{ us: { rtt: { eu: 40ms } }, eu: {} }';
     const set = { regions, 'nodes.db.placement': '[us, eu]', 'clients.app.placement': 'us' };
     const minimal = minimalOf(

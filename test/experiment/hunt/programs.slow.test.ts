@@ -12,7 +12,7 @@ cpSync(new URL('../../../scenarios/programs', import.meta.url), project.folder, 
 cpSync(new URL('../../zoo/programs', import.meta.url), inProject('zoo'), { recursive: true });
 
 function hunt(args: string) {
-  const { code, output } = project.run(`foretell hunt ${args} --jobs 1`);
+  const { code, output } = project.run(`foretell hunt ${args} --jobs 1 --no-report`);
   return { code, text: output.replace(/\s+/g, ' ') };
 }
 
@@ -31,7 +31,7 @@ test.each(['IGNORE_FETCH_ABORT', 'ALLOW_STALE_ON_FETCH_ABORT'])('the hunt passes
 });
 
 test('the race in the express service is found, and its fix passes', () => {
-  const { code, text } = hunt('express.yaml');
+  const { code, text } = hunt(effort('express.yaml --no-shrink', 'express.yaml'));
   expect(text).toMatch(/web\/\d gets 200 \w+ for GET db\/\d \(delayed by/);
   expect([code, hunt('express.yaml --runs 20 --set nodes.web.env.FORGET_LOADS=true').code]).toEqual([1, 0]);
 });

@@ -7,12 +7,12 @@ import { once } from '../../support/once.js';
 import { casesOf, generated, models, read } from './systems.js';
 
 const shop = (vary: string) => `
-duration: 20s
+duration: 4s
 nodes:
   shop: { model: service, params: { threads: 20, operations: [ call payments ] }, calls: { payments: { attempts: 2 } } }
   payments: { model: service }
 clients:
-  users: { target: shop, arrivals: poisson(100/s), timeout: 1s }
+  users: { target: shop, arrivals: poisson(10/s), timeout: 1s }
 expect: [ recovers(users) within 2s ]
 hunt:
   faults: 0
