@@ -146,6 +146,20 @@ expect: [ at-most-once-per-period(biller.billing) ]`);
   expect(JSON.stringify([causes, closest])).not.toContain('electionTimeout');
 });
 
+test('a backoff that moves a duplicate beyond the end of the run is no cause', async () => {
+  const { result } = await advised(`
+duration: 4s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: render, maxDeliveries: 4, backoff: 100ms } }
+  render: { model: service, params: { operations: [ call printer.print ] }, calls: { printer: { timeout: 600ms } } }
+  printer: { model: service, params: { operations: [ wait 80ms ] } }
+clients: { users: { target: jobs, arrivals: constant(5/s), operations: { order: 100% } } }
+faults: [ { at: 1s, for: 1200ms, pause: printer } ]
+expect: [ no-duplicates(render) ]`);
+  expect(result.diagnosis!.tried).toContain('the backoff of jobs');
+  expect(JSON.stringify(result.diagnosis!.causes)).not.toContain('backoff');
+});
+
 test('the advice of a hunt changes no group that shrinking has removed', async () => {
   const { design, runner } = await checksOf(PAUSED);
   const triedWithout = async (removed: readonly string[]) => {

@@ -3,6 +3,7 @@
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
@@ -17,6 +18,7 @@ import { type Bench, createBench } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
 import { type FaultTimes, faultTimesOf, type Relapse } from './fault-times.js';
+import { totalDuration } from './ladder.js';
 import { remedyAtEnd } from './measured-inputs.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
@@ -308,20 +310,28 @@ export function isNeedless(before: Observation, after: Observation, { failed, is
 
 /** A resource that is this busy may be using up a buffer. One run that is this many times as long shows whether it is. */
 const LASTING = { utilisation: 0.97, factor: 5 };
+/** A wait of this share of the run can move a violation beyond its end. The run is lengthened by at most `factorMax`. */
+const WAITING = { share: 0.1, factorMax: 20 };
 
-/** Tests whether a change only postpones the failure beyond the end of the run, as a larger burst or queue can. */
+/** Tests whether a change only postpones the failure beyond the end of the run, as a larger burst, queue or backoff can. */
 async function laterShortfallOf(
   changes: readonly Setting[],
   { pressures, seeds }: Observation,
   { bench, clues, screen }: Setup,
 ): Promise<Confirmation['shortfall']> {
-  if (clues.isOfSafety || pressures.every(({ utilisation }) => utilisation < LASTING.utilisation))
-    return undefined;
-  const longer = [
-    ...changes,
-    { path: 'duration', value: durationNotation(LASTING.factor * clues.scenario.duration) },
-  ];
+  const { duration } = clues.scenario;
+  const wait = sumOf(changes, ({ value }) => totalDuration(value));
+  const mayPostpone = clues.isOfSafety
+    ? wait >= WAITING.share * duration
+    : pressures.some(({ utilisation }) => utilisation >= LASTING.utilisation);
+  if (!mayPostpone) return undefined;
+  const length = clues.isOfSafety
+    ? Math.min(duration + 2 * wait, WAITING.factorMax * duration)
+    : LASTING.factor * duration;
+  const longer = [...changes, { path: 'duration', value: durationNotation(length) }];
   const [later] = screen.accepts(longer) ? await bench.observe([longer], seeds.slice(0, 1)) : [];
+  if (clues.isOfSafety)
+    return clues.failed.some((i) => later?.expectations[i]?.verdict === 'fail') ? 'postpones' : undefined;
   // A rate or a count may change with the duration alone.
   const bounds = later?.expectations.filter(
     ({ metric }, i) => clues.failed.includes(i) && (metric?.unit === 'ms' || metric?.unit === 'ratio'),
