@@ -2,6 +2,7 @@
 
 import type { Reason } from '../../src/analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety, isPending } from '../../src/analysis/results/reason-kinds.js';
+import { isOftenViolated, isViolated } from '../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { causeText, dilutionTexts } from '../expectation-reason.js';
 import { reasonFact, reasonText } from '../reason-text.js';
@@ -55,6 +56,9 @@ export function briefReason(
   if (main.kind === 'expectation' && shown?.verdict !== step.verdict) return main.expectation.text;
   if (shown?.reason?.kind === 'near limit') return 'memory is close to its limit';
   if (shown?.reason?.kind === 'rare pause') return 'runs too short for garbage collection';
+  const metric = main.kind === 'expectation' ? shown?.metric : undefined;
+  if (metric?.violating && isOftenViolated(metric) && !isViolated(metric))
+    return `violated in ${metric.violating.runs} of ${metric.violating.of} runs`;
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { measures } from '../../../reports/charts/measures.js';
+import { briefReason } from '../../../reports/charts/step-text.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { advised } from '../../support/advice.js';
@@ -93,4 +94,13 @@ expect: [ p99(users) < 1s ]`;
   const screen = screenOf(await advised(text, {}, { advice: false, runs: 1 }));
   expect(screen).toContain('Cause: slow api/1');
   expect(screen.includes('may be slightly overloaded too')).toBe(isWarned);
+});
+
+test('a step of a search that fails with its mean within the bound says how many runs violate it', async () => {
+  const below = async (ms: number) =>
+    (await reportOf({ duration: '3s', runs: '16', expect: `[max(app) < ${ms}ms]` })).result;
+  const result = await below(Math.ceil((await below(1)).expectations[0]!.metric!.value!));
+  const { text, metric } = result.expectations[0]!;
+  expect(metric!.value).toBeLessThan(metric!.bound);
+  expect(briefReason({ ...result, observed: '' }, { slo: text })).toMatch(/^violated in \d+ of 16 runs$/);
 });
