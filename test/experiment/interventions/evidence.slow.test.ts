@@ -9,6 +9,7 @@ import { caseOf, runSeries, seedsFrom } from '../../../src/experiment/hunt/remed
 import { evidenceOf } from '../../../src/experiment/hunt/remedies/evidence.js';
 import { adviseHunt, shortHuntOf } from '../../../src/experiment/hunt/remedies.js';
 import { advised, remedyPaths, sourceOfText } from '../../support/advice.js';
+import { effort } from '../../support/effort.js';
 import { runnerOf } from '../../support/runner.js';
 
 /** The worker pauses after its write, and the message is delivered again. */
@@ -159,6 +160,30 @@ expect: [ no-duplicates(render) ]`);
   expect(result.diagnosis!.tried).toContain('the backoff of jobs');
   expect(JSON.stringify(result.diagnosis!.causes)).not.toContain('backoff');
 });
+
+test.runIf(effort(false, true))(
+  'retries that leave the data loss as it is are no partial remedy',
+  async () => {
+    const { result } = await advised(`
+duration: 20s
+regions: { us: { rtt: { eu: 80ms } }, eu: {} }
+nodes:
+  ingest: { model: regions/dns, params: { upstream: [api-us, api-eu], ttl: 2s, checkInterval: 1s, checkTimeout: 1s } }
+  api-us: { model: service, placement: us, params: { operations: [ call db ] } }
+  api-eu: { model: service, placement: eu, params: { operations: [ call db ] } }
+  db: { model: database, count: 2, placement: [us, eu], params: { failoverAfter: 5s, applyTime: 1ms } }
+clients:
+  scorer: { target: ingest, placement: us, arrivals: poisson(60/s), operations: { write: 100% }, keys: uniform(50), timeout: 1s }
+faults:
+  - { at: 4s, for: 2s, partition: isolate(region(eu)) }
+  - { at: 5.9s, outage: region(us) }
+expect:
+  - rpo(db) < 1s
+  - rto(scorer) < 10s`);
+    expect(result.diagnosis!.tried).toContain('the attempts of scorer → ingest');
+    expect(JSON.stringify(result.diagnosis!.closest ?? {})).not.toContain('attempts');
+  },
+);
 
 test('the advice of a hunt changes no group that shrinking has removed', async () => {
   const { design, runner } = await checksOf(PAUSED);

@@ -3,6 +3,7 @@
 import { costDifference } from '../../../analysis/cost.js';
 import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advice.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
+import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { changesDuration } from './ladder.js';
@@ -95,7 +96,7 @@ export async function searchRemedies(
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), search, trials)));
   const remedies = withoutNarrow(tested.filter(isRemedy)).sort(betterFirst);
   const closest =
-    remedies.length === 0 ? await closestOf(tested, search, trials) : tested.find(failsOnlyHunt);
+    remedies.length === 0 ? await closestOf(tested, search, trials, clues) : tested.find(failsOnlyHunt);
   const tried = [
     ...new Set(
       search.attempts.flatMap(({ moves }) => moves.map(({ candidate }) => candidate.factor.subject)),
@@ -383,23 +384,18 @@ async function closestOf(
   tested: readonly Tested[],
   search: Search,
   trials: Trials,
+  clues: Clues,
 ): Promise<Tested | undefined> {
-  if (tested.length > 0) return tested.find(provesCause) ?? tested.find((each) => !preventsWork(each));
+  const isUseless = (each: Tested) =>
+    preventsWork(each) || (clues.isOfSafety && each.shortfall === 'postpones');
+  if (tested.length > 0) return tested.find(provesCause) ?? tested.find((each) => !isUseless(each));
   const undecided = undecidedOf(search, trials);
   if (undecided) return undecided;
-  const movesMetric = ({ observation }: Attempt) => {
-    const [before, after] = [trials.base.observation, observation].map(({ expectations }) =>
-      sumOf(expectations, (each) => Math.max(0, usedBy(each) - 1)),
-    );
-    return (
-      after! <= (1 - GAIN_MIN) * before! ||
-      observation.missed < (1 - GAIN_MIN) * trials.base.observation.missed
-    );
-  };
+  const helpOf = helpIn(clues, trials);
   const helpful = search.attempts.filter(
-    (each) => each.isMet || (!each.isHarmful && movesMetric(each) && gainOf(each, trials.base) >= GAIN_MIN),
+    (each) => each.isMet || (!each.isHarmful && helpOf(each) >= GAIN_MIN),
   );
-  const best = greatest(helpful, (each) => gainOf(each, trials.base) - GAIN_MIN * each.moves.length);
+  const best = greatest(helpful, (each) => helpOf(each) - GAIN_MIN * each.moves.length);
   if (best === undefined || trials.isStopped()) return undefined;
   if (best.isMet)
     return {
@@ -410,13 +406,32 @@ async function closestOf(
   const { moves, observation } = await smallest(
     best,
     search,
-    (each) => !each.isHarmful && gainOf(each, trials.base) >= (1 - GAIN_LOSS_MAX) * gainOf(best, trials.base),
+    (each) => !each.isHarmful && helpOf(each) >= (1 - GAIN_LOSS_MAX) * helpOf(best),
   );
   return {
     moves,
     effect: trials.effectOf(observation),
     shortfall: 'misses',
     remaining: remainingIn(observation),
+  };
+}
+
+/** Returns a function that tells how much of the failure a variant removes, from 0 to 1. */
+function helpIn({ scenario, failed }: Clues, { base }: Trials): (attempt: Attempt) => number {
+  const excessOf = ({ expectations }: Observation) =>
+    sumOf(failed, (i) => Math.max(0, usedBy(expectations[i]!) - 1));
+  const before = excessOf(base.observation);
+  const isOfClients = failed.some((i) =>
+    scenario.clients.some(({ name }) => name === groupOf(scenario.expect[i]!)),
+  );
+  return (attempt) => {
+    const { observation, isMet } = attempt;
+    if (isMet || before === 0) return gainOf(attempt, base);
+    const drop = 1 - excessOf(observation) / before;
+    // Fewer failed operations are no help to a bound on a store or a queue.
+    if (!isOfClients) return drop;
+    const missesLess = observation.missed < (1 - GAIN_MIN) * base.observation.missed;
+    return drop >= GAIN_MIN || missesLess ? gainOf(attempt, base) : 0;
   };
 }
 
