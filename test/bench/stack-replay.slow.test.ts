@@ -53,7 +53,9 @@ test.each(repairsIn(results))(
   'the remedy for $experiment.name has its measured outcome',
   ({ experiment, remedy, after }) => {
     const changes = { ...experiment.changes, ...remedy!.set };
-    expect(replayed({ ...experiment, changes }, 3).slo).toBe(after!.slo);
+    expect(replayed({ ...experiment, changes }, experiment.asksCollapse ? undefined : RUNS).slo).toBe(
+      after!.slo,
+    );
   },
 );
 
