@@ -128,7 +128,7 @@ function conditionsText(results: Results): string {
     `The import had ${requests.toLocaleString('en')} traces. The programs were ${programs.join(', ')}.`,
     strains.length === 0
       ? []
-      : `They used at most ${worst('ownCores')} of ${cores} cores, including the load generator, whose lateness had a p99 of at most ${worst('latenessMsP99')} ms.`,
+      : `They used at most ${worst('ownCores')} of ${cores} cores, including the load generator. It sent 99 % of its requests within ${worst('latenessMsP99')} ms of their scheduled time.`,
     all.flatMap(([key, { invalid }]) =>
       invalid ? `The measurement \`${key}\` is invalid: ${invalid}.` : [],
     ),
