@@ -26,8 +26,8 @@ export interface Visit {
   lookup?: number;
   /** Set if the lookup was followed by storing a fresh value. */
   filled?: Sample;
-  /** Set if the request carried a value. The response may echo that value, so it must not be used as a sample. */
-  hasInput?: true;
+  /** Set if the response echoes the value that the request carried. It is then no sample of the responses for other keys. */
+  isEcho?: true;
   readonly deleted: Set<number>;
   readonly written: Set<number>;
 }
@@ -156,9 +156,17 @@ export function probe(
     .flatMap((group) => group.operations)
     .filter(({ input }) => input !== null);
   for (const keys of [...visits.values()].flatMap((spaces) => [...spaces.values()]))
-    for (const visit of operations.flatMap(({ key }) => keys.get(key as number) ?? [])) visit.hasInput = true;
+    for (const { key, input } of operations) {
+      const visit = keys.get(key as number);
+      if (visit !== undefined && contains(visit.filled?.value, JSON.stringify(input))) visit.isEcho = true;
+    }
   return { visits, behaviours, sent };
 }
+
+/** Whether a value, or any part of it, has this JSON text. */
+const contains = (value: unknown, text: string): boolean =>
+  JSON.stringify(value) === text ||
+  (typeof value === 'object' && value !== null && Object.values(value).some((part) => contains(part, text)));
 
 const withFewAttempts = (group: NodeGroup): NodeGroup => ({
   ...group,

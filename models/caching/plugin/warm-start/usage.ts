@@ -161,7 +161,7 @@ const byFlow = ({ visits, sent }: Probed, group: string) =>
 function samplesOf({ visits }: Probed, group: string): Map<string, readonly Sample[]> {
   const samples = new Map<string, readonly Sample[]>();
   for (const [space, keys] of visits.get(group) ?? []) {
-    const own = [...keys.values()].flatMap(({ filled, hasInput }) => (hasInput ? [] : (filled ?? [])));
+    const own = [...keys.values()].flatMap(({ filled, isEcho }) => (isEcho ? [] : (filled ?? [])));
     if (own.length > 0) samples.set(space, own.slice(-SAMPLES_MAX));
   }
   return samples;

@@ -1,4 +1,4 @@
-/** A cache also starts warm if its clients have sessions, and if its callers push messages. */
+/** A cache also starts warm if its clients have sessions, if its callers push messages, and if only writes look up its keys. */
 import { expect, test } from 'vitest';
 import { evaluated } from '../../support/evaluated.js';
 
@@ -21,4 +21,23 @@ test.each([
   ['cold', 'fail'],
 ])('with a %s start, a bound on the hit ratio of the first second must %s', (start, verdict) => {
   expect(evaluated(SYSTEM, { 'nodes.cache.params.start': start }).verdicts).toEqual([verdict]);
+});
+
+const PAYMENTS = `duration: 2s
+nodes:
+  api: { model: service, params: { operations: [call accounts.read, call ledger.write] } }
+  accounts: { model: caching/cache, params: { upstream: db, capacity: unlimited } }
+  db: { model: database }
+  ledger: { model: database }
+clients:
+  users: { target: api, keys: uniform(5k), arrivals: poisson(200/s), operations: { write: 100% } }
+expect:
+  - mean(accounts.hit) > 50%
+`;
+
+test.each([
+  ['warm', 'pass'],
+  ['cold', 'fail'],
+])('with a %s start, a bound on the look-ups of writes must %s', (start, verdict) => {
+  expect(evaluated(PAYMENTS, { 'nodes.accounts.params.start': start }).verdicts).toEqual([verdict]);
 });
