@@ -67,6 +67,9 @@ const databaseDemand = (p: MeansOf<typeof params>, load: Load): Demand => [
   p.queueLimit === 0 &&
     load.pooledConnections() > p.maxConnections &&
     demand.ignores('idle pool connections that count towards maxConnections'),
+  p.migration?.backfill !== undefined &&
+    load.nodes > 1 &&
+    demand.ignores('the replication of a backfill', { prices: ['transfer'] }),
   ignoredContention(p),
   served(p, load),
 ];

@@ -176,6 +176,9 @@ export function consumerDemand(p: Consumer, load: Load): Demand {
       demand.ignores('the time for which a consumer waits for the commit of a batch', {
         resources: [resource, 'handlers'],
       }),
+    commit &&
+      roundTrips > 0 &&
+      demand.ignores('that the wait for a commit is not billed as execution', { prices: ['execution'] }),
     demand.oneOf([
       [share, demand.use(resource, 1, 0, { per: 'group', during: work })],
       [1 - share, work],

@@ -229,7 +229,9 @@ function nodeLines(
 ): Line[] {
   const own = resources.filter(({ nodesOf }) => nodesOf === name);
   const most = Math.max(...own.map(({ nodesNeeded }) => nodesNeeded ?? Infinity));
-  const decisive = own.find(({ nodesNeeded }) => (nodesNeeded ?? Infinity) === most);
+  const needing = own.filter(({ nodesNeeded }) => (nodesNeeded ?? Infinity) === most);
+  // More nodes do not relieve a key, so it explains the size only if nothing else does.
+  const decisive = needing.find(({ scope }) => scope !== 'key') ?? needing[0];
   if (decisive === undefined || (nodes === 1 && most === 1 && resources[0]!.nodesOf !== name)) return [];
   const { group, scope, utilisation, affinity } = decisive;
   const resource = group === name ? decisive.resource : `${group} ${decisive.resource}`;

@@ -51,6 +51,23 @@ test('a resource that a model has but leaves out of its demand is listed', () =>
   expect(listed(CUSTOM, { demand: { request: () => demand.call('db') } })).toEqual(['api cores']);
 });
 
+test('sessions list the groups on their way only if a deploy can close them', () => {
+  const sessions = { 'clients.users.sessions': '100' };
+  expect(listed(sessions)).toEqual([]);
+  const deploy = '{ model: releases/rollout, params: { group: web, version: v2, at: 1s } }';
+  expect(listed({ ...sessions, 'nodes.web.versions': '{ v2: {} }', 'nodes.deploy': deploy })).toEqual(
+    expect.arrayContaining(['web *', 'api *', 'db *']),
+  );
+});
+
+test('the requests that a group receives are not listed for what it ignores, unless a closed loop sends them', () => {
+  const priced = { ...CUSTOM, 'nodes.api.price.request': '$1/million' };
+  const rough = { demand: { request: () => [demand.ignores('its work', 'all'), demand.call('db')] } };
+  expect(listed(priced, rough)).toContain('db requests');
+  expect(listed(priced, rough)).not.toContain('api requests');
+  expect(listed({ ...priced, 'clients.users.arrivals': 'closed(20ms)' }, rough)).toContain('api requests');
+});
+
 test('the text names every listed item with its reason', () => {
   const result = estimateOf({ 'clients.users.arrivals': 'poisson(50/s)' });
   expect(estimateText(result, { width: 200, color: false })).toContain(

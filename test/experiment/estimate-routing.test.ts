@@ -1,7 +1,7 @@
 /** `foretell estimate` with uneven keys, with resources that grow with another group, and with loops. */
 import { expect, test } from 'vitest';
 import { estimateText } from '../../reports/pages/estimate-page.js';
-import { estimateResult } from '../../src/analysis/results/estimate.js';
+import { type EstimateResult, estimateResult } from '../../src/analysis/results/estimate.js';
 import { estimated } from '../generator/estimated.js';
 
 const service = (operations: unknown, count = 1, params = {}) => ({
@@ -124,4 +124,27 @@ test.each([
     leaf,
   });
   expect(resources[0]!.utilisation).toBeCloseTo((load * calls * 0.001) / 4, 9);
+});
+
+test('the node of one sticky client may be in any zone, and the transfer between zones is listed for that reason', () => {
+  const [sticky, even] = ['sticky', 'round-robin'].map((balance) =>
+    estimated(
+      JSON.stringify({
+        regions: { us: { zones: 2 } },
+        network: { price: { betweenZones: '$1/GB' } },
+        nodes: { api: service(['call db'], 2), db: service(['wait 1ms']) },
+        clients: { users: { target: 'api', arrivals: 'poisson(10/s)', balance } },
+      }),
+    ),
+  );
+  const costsOf = ({ groups }: EstimateResult) => groups.map(({ costs }) => costs[0]!.perMonth);
+  expect(Math.min(...costsOf(even!))).toBeGreaterThan(0);
+  expect(costsOf(sticky!)).toEqual(costsOf(even!));
+  expect([sticky, even].map((each) => each!.omitted.map(({ group }) => group))).toEqual([['api', 'db'], []]);
+});
+
+test('the cost counts no more requests than maxOperations allows', () => {
+  const api = { ...service(['wait 1ms']), price: { request: '$1/million' } };
+  const [few, more] = [10, 20].map((maxOperations) => of({ api }, { maxOperations }).groups[0]!.costs[0]!);
+  expect(more!.perMonth).toBeCloseTo(2 * few!.perMonth, 9);
 });

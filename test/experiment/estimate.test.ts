@@ -79,7 +79,9 @@ describe('load', () => {
 
   test('what the estimate ignores is listed by name', () => {
     const { ignored } = of({ api: service(['wait 1ms']) }, { maxOperations: 10, attempts: 3 });
-    expect(ignored).toEqual(expect.arrayContaining(['maxOperations (users)', 'retries (users)']));
+    expect(ignored).toEqual(
+      expect.arrayContaining(['that maxOperations ends the peak load (users)', 'retries (users)']),
+    );
   });
 
   test('scheduled work takes capacity, but does not grow with the load', () => {

@@ -177,7 +177,7 @@ function ignoredIn(
     (each) => !isListener(each),
   )) {
     if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name, 'all');
-    else if (maxOperations < Infinity) system.ignore('maxOperations', name);
+    else if (maxOperations < Infinity) system.ignore('that maxOperations ends the peak load', name);
     if (['shifting', 'scan', 'trace'].includes(keys.kind))
       system.ignore('the order and popularity of keys', name);
     if ('keyword' in arrivals) system.ignore('custom arrivals', name, 'all');

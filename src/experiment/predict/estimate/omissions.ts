@@ -9,6 +9,7 @@ import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DISTRIBUTIONS, mean } from '../../../language/distributions/index.js';
+import { keyBands } from '../../../language/keys/index.js';
 import { scalable } from '../../../model/control-plane.js';
 import { pullsFrom } from '../../../model/extensions.js';
 import type { ParamsSpec } from '../../../model/params.js';
@@ -103,15 +104,21 @@ function gapsOf(
   return gaps.flatMap((gap) => (gap ? { ...gap, group } : []));
 }
 
-/** Hit ratios are those of the steady state. A run starts in that state only if the reads of clients fill the cache. */
-function coldCaches({ clients, warmUp }: Scenario, { visits, kinds }: System): Gap[] {
-  const reads = ({ source }: Visit) =>
+/**
+ * Hit ratios are those of the steady state. A run starts in that state only if clients fill the cache, outside
+ * transactions and with keys of a fixed popularity.
+ */
+function coldCaches({ clients, warmUp }: Scenario, { visits }: System): Gap[] {
+  const fills = ({ source }: Visit) =>
     clients.some(
-      ({ name, operations }) => name === source.from.name && operations.some(({ f }) => kinds.isRead(f)),
+      ({ name, keys, operations, transactions }) =>
+        name === source.from.name &&
+        keyBands(keys) !== undefined &&
+        operations.some(({ f }) => transactions?.[f] === undefined),
     );
   const lookUps = visits.filter(({ tally }) => tally.caches.some(({ start }) => start !== undefined));
   const isWarm = (visit: Visit) =>
-    reads(visit) &&
+    fills(visit) &&
     visit.tally.caches.every(({ start }) => start === 'warm' || (start === 'auto' && warmUp > 0));
   const cold = lookUps.filter(
     ({ group }) => !lookUps.some((other) => other.group === group && isWarm(other)),
@@ -159,7 +166,8 @@ function affectedBy(
   if (affects === 'all')
     return [...loadedBy(group, system, scenario)].flatMap((each) => [
       resource(each, null),
-      ...costs(each, ['request', 'execution', 'transfer']),
+      ...costs(each, each === group && hasKnownRequests(group, system, scenario) ? [] : ['request']),
+      ...costs(each, ['execution', 'transfer']),
       ...waitingFor(each),
     ]);
   const { group: owner = group, resources = [], prices = [] } = affects;
@@ -168,6 +176,18 @@ function affectedBy(
     ...costs(owner, prices),
     ...(resources.length > 0 && prices.includes('execution') ? waitingFor(owner) : []),
   ];
+}
+
+/** Whether the requests that a group receives are independent of what it does. They are not if it can cause them itself. */
+function hasKnownRequests(group: string, system: System, scenario: Scenario): boolean {
+  const member = system.members.get(group);
+  if (member?.model?.demand === undefined || member.nodes > 1) return false;
+  // A closed loop sends fewer requests to a group that is slower.
+  if (scenario.clients.some(({ arrivals }) => arrivals.kind === 'closed')) return false;
+  const behind = loadedBy(group, system, scenario);
+  return !system.visits.some(
+    (visit) => behind.has(visit.group.name) && visit.tally.calls.some(({ to }) => to.group === member),
+  );
 }
 
 /** A group, and all groups that get work from it, directly or through others. */

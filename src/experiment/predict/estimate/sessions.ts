@@ -39,7 +39,12 @@ export function holdSessions(sessions: Sessions, at: DemandPosition): void {
     const there = positionAt(at, group, { times: share, spread: EVENLY });
     holdConnections(there, count, holders.includes(group.name) ? spec.memory : 0, 'by requests');
   }
-  at.system.ignore('reconnect storms', '');
+  // The sessions of a node that is replaced or removed connect again, which adds work along their whole way.
+  const isReplaced = sessions.hops.some(
+    ({ group }) => group.stated!.versions !== undefined || group.nodesMin !== undefined,
+  );
+  if (isReplaced) at.system.ignore('reconnect storms', at.visit.group.name, 'all');
+  else at.system.ignore('reconnect storms', '');
 }
 
 /** The demand of a visit, with the handshake in front if it opens a session. Without steps for that, none run. */

@@ -156,8 +156,9 @@ function ratesOf(clients: ClientGroup, { warmUp, duration }: Scenario, peakAt: n
   }
   const at = (instant: number) => (isActive(clients, instant) ? (rateOf(arrivals, instant) ?? 0) : 0);
   const instants = numbersFrom(0, INSTANTS).map((i) => warmUp + ((i + 0.5) * (duration - warmUp)) / INSTANTS);
+  const unlimited = arrivals.kind === 'daily' ? arrivals.mean : sumOf(instants, at) / INSTANTS;
   return {
     peak: at(peakAt),
-    mean: arrivals.kind === 'daily' ? arrivals.mean : sumOf(instants, at) / INSTANTS,
+    mean: Math.min(unlimited, (clients.maxOperations * SECOND) / (duration - warmUp)),
   };
 }

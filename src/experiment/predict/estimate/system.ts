@@ -69,6 +69,13 @@ import {
 
 type Call = Extract<DemandNode, { kind: 'call' }>;
 
+/** `skew` is that of the receivers of a message. */
+interface Route {
+  readonly prefer?: Prefer;
+  readonly burst?: number;
+  readonly skew?: Skew | undefined;
+}
+
 /** Something ignored that can change some of the results. `group` is the group that ignores it. */
 export interface Gap {
   readonly what: string;
@@ -103,6 +110,13 @@ const isPartitioned = ({ tally: { uses } }: Visit) =>
   uses.length > 0 && uses.every(({ busiest }) => busiest !== undefined);
 
 const latencyOf = (path: Path, burst: number) => (burst > 1 ? path.slowest(burst) : path.latency);
+
+/** Names the node at one end of a path if a run chooses it, so that it may be in any zone of its group. */
+function chosenNode({ model, nodes }: Member, end: End, skew: Skew | undefined): string | undefined {
+  if (nodes === 1) return undefined;
+  if (electsLeader.of(model) === true) return 'an elected leader';
+  return skew?.affinity === 'sticky' && end !== 'all' ? 'the node of a sticky caller' : undefined;
+}
 
 /** The nodes that a call needs, unless the callee states them. */
 function needOf(to: Member, nodes: Nodes, { balance }: Policy): Need {
@@ -269,17 +283,12 @@ export class System implements Surroundings {
     const awaited: Awaited = [callee];
     at.awaited.push(awaited);
     const servers = isAtPrimary && nodes !== 'every' ? spreadOf('primary', 0) : spread;
-    const route = { prefer: policy.prefer, burst };
+    const route = { prefer: policy.prefer, burst, skew: servers === spread ? busiest : undefined };
+    const routeBack = { ...route, skew: at.busiest };
     const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, servers, route);
-    const reply = {
-      ...at,
-      times,
-      spread: servers,
-      awaited,
-      busiest: servers === spread ? busiest : undefined,
-    };
+    const reply = { ...at, times, spread: servers, awaited, busiest: route.skew };
     const responseSize = bytes === 0 ? 0 : (to.stated?.price?.responseSize ?? bytes);
-    const back = this.send(responseSize, reply, to, from, at.spread, route);
+    const back = this.send(responseSize, reply, to, from, at.spread, routeBack);
     const inTime = timeUntil(callee.outcome, policy.timeout);
     if (times > 0 && inTime < time * (1 - ROUNDING) && (from.model !== undefined || policy.attempts > 1))
       this.gaps.push({ what: 'calls that time out, and their repetition', group: from.name, affects: 'all' });
@@ -287,7 +296,7 @@ export class System implements Surroundings {
     const handshake = this.connect(policy, { ...at, awaited }, callee, times, there + back);
     if (handshake.roundTrips > 0) {
       this.send(handshake.roundTrips * MESSAGE_BYTES, { ...at, awaited }, from, to, servers, route);
-      this.send(handshake.roundTrips * MESSAGE_BYTES, reply, to, from, at.spread, route);
+      this.send(handshake.roundTrips * MESSAGE_BYTES, reply, to, from, at.spread, routeBack);
     }
     // A calling node stops waiting at its timeout and frees its resources. For clients, the full latency is reported.
     const total = handshake.time + there + slowest * (from.model === undefined ? time : inTime) + back;
@@ -346,16 +355,14 @@ export class System implements Surroundings {
     from: Member,
     to: Member,
     receivers: Spread,
-    { prefer, burst = 0 }: { readonly prefer?: Prefer; readonly burst?: number } = {},
+    { prefer, burst = 0, skew }: Route = {},
   ): number {
     const isAnyPair = from === to && endOf(at.spread) === 'all';
     const ends = [endOf(at.spread), isAnyPair ? 'all' : endOf(receivers)] as const;
-    const isElected = [from, to].some(({ model, nodes }) => nodes > 1 && electsLeader.of(model) === true);
-    const path = this.path(from, to, prefer, isElected ? undefined : ends);
-    if (isElected && at.times > 0 && from !== to && !ends.every((end) => end === 'all'))
-      this.ignore('the place of an elected leader', from.name, {
-        prices: ['betweenZones', 'betweenRegions'],
-      });
+    const chosen = chosenNode(from, ends[0], at.busiest) ?? chosenNode(to, ends[1], skew);
+    const path = this.path(from, to, prefer, chosen === undefined ? ends : undefined);
+    if (chosen !== undefined && at.times > 0 && from !== to && !ends.every((end) => end === 'all'))
+      this.ignore(`the place of ${chosen}`, from.name, { prices: ['betweenZones', 'betweenRegions'] });
     const { bandwidth, betweenZones, betweenRegions } = path;
     const amount = bytes * at.times * totalOf(at.spread, from.nodes) * totalOf(receivers, to.nodes);
     for (const [what, share] of [
