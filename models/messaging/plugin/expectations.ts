@@ -72,8 +72,8 @@ const expectation = (
     andThen(readClauses(subject.rest, clauses), (read) =>
       ok({ kind: name, text: subject.text, ...selected(subject), ...read }),
     ),
-  evaluate: (options, { record, scenario }) =>
-    evaluateDelivery(name, options, ofKeyClass(options, record, scenario)),
+  evaluate: (options, { record, scenario, isHunt }) =>
+    evaluateDelivery(name, options, ofKeyClass(options, record, scenario), isHunt),
   summary: 'one run',
   ...(name === 'no-duplicates' && { countsWrites: true }),
   // Add a margin of 25 %, because messages that a fault has delayed arrive after the fault has ended.
