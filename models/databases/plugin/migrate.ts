@@ -1,4 +1,5 @@
 /** The fault `migrate`, which starts the migration of a database, and the notes and proposals about migrations. */
+
 import { formatDuration, type Instant, MILLISECOND } from '../../../src/model/index.js';
 import {
   applyEffect,
@@ -9,6 +10,7 @@ import {
   type OnNodes,
   type Proposer,
 } from '../../../src/plugin.js';
+import { structuredIn } from '../../kit/structured.js';
 import { LONG, missedHolds } from '../database/migration/holds.js';
 import type { Alter, Backfill, MigrationSettings } from '../database/migration/settings.js';
 import { migrationTool, type Tool } from '../database/migration/types.js';
@@ -74,10 +76,8 @@ export const migrate = hitsNodes<Migrate>({
   draw: () => undefined,
 });
 
-function migrationOf({ model, params }: NodeGroup): MigrationSettings | undefined {
-  const setting = model === database.name ? params.migration : undefined;
-  return typeof setting === 'object' && 'value' in setting ? (setting.value as MigrationSettings) : undefined;
-}
+const migrationOf = (group: NodeGroup): MigrationSettings | undefined =>
+  group.model === database.name ? structuredIn(group, 'migration') : undefined;
 
 /** Warns of a migration that never starts, and of one whose end the run does not show. */
 export const migrationNotes: NoteWriter = ({ nodes, faults, duration }, { rows, jobs }) =>

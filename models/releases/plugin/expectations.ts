@@ -1,4 +1,5 @@
 /** Expectations about alerts: `pages within 5min` and `no-pages`. */
+
 import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
 import {
@@ -19,6 +20,7 @@ import {
   readWithin,
   WHOLE_SYSTEM,
 } from '../../../src/plugin.js';
+import { structuredIn } from '../../kit/structured.js';
 import { alertEvents, releaseEvents } from '../channels.js';
 import { type Alert, MONITORING } from '../monitoring/params.js';
 
@@ -54,8 +56,7 @@ const SHARED = {
 /** The times at which the selected alerts began to fire, or `undefined` if the scenario has no such alert. */
 function pagesIn({ group, alert }: OfAlerts, { record, scenario }: Evidence) {
   const isSelected = (name: string) => group === WHOLE_SYSTEM || name === group;
-  const hasAlerts = ({ params: { alerts } }: NodeGroup) =>
-    typeof alerts === 'object' && 'value' in alerts && (alerts.value as readonly Alert[] | undefined)?.length;
+  const hasAlerts = (each: NodeGroup) => structuredIn<readonly Alert[]>(each, 'alerts')?.length;
   if (!scenario.nodes?.some((each) => each.model === MONITORING && isSelected(each.name) && hasAlerts(each)))
     return undefined;
   return eventsOf(record, alertEvents).flatMap(({ at, group: source, event }) =>

@@ -1,6 +1,8 @@
 /** Finds the rollouts and the alerts of a scenario. */
+
 import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import type { NodeGroup, Scenario } from '../../../src/plugin.js';
+import { structuredIn } from '../../kit/structured.js';
 import { type Alert, MONITORING } from '../monitoring/params.js';
 import { FIRST_RELEASE, type Params } from '../rollout/params.js';
 import { rollout } from '../rollout.js';
@@ -14,12 +16,6 @@ export interface RolloutGroup {
   readonly at: readonly Instant[];
   readonly stages: readonly number[];
   readonly hasGate: boolean;
-}
-
-/** The value of a structured parameter. */
-function structuredIn<T>({ params }: NodeGroup, name: string): T | undefined {
-  const setting = params[name];
-  return typeof setting === 'object' && 'value' in setting ? (setting.value as T | undefined) : undefined;
 }
 
 export const rolloutsOf = ({ nodes }: Scenario): readonly RolloutGroup[] =>

@@ -1,4 +1,5 @@
 /** Expectations about how often a scheduled operation runs in each period, over all nodes of its group. */
+
 import { formatCount, formatInstant, listed } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration, type Instant, MILLISECOND } from '../../../src/model/index.js';
 import {
@@ -17,6 +18,7 @@ import {
   resultOf,
 } from '../../../src/plugin.js';
 import type { Guard, Schedule } from '../../kit/schedule.js';
+import { structuredIn } from '../../kit/structured.js';
 import { type ScheduledRun, scheduledRuns } from './scheduled-runs.js';
 
 export interface PerPeriod extends ExpectationData {
@@ -159,8 +161,9 @@ export function jobOf(
     record,
   }: Pick<Evidence, 'record'> & { readonly scenario: Pick<Evidence['scenario'], 'nodes' | 'warmUp'> },
 ): Job | undefined {
-  const { schedule, operations } = scenario.nodes?.find(({ name }) => name === group)?.params ?? {};
-  const length = (schedule as { readonly value?: Schedule } | undefined)?.value?.[f];
+  const params = scenario.nodes?.find(({ name }) => name === group)?.params ?? {};
+  const { operations } = params;
+  const length = structuredIn<Schedule>({ params }, 'schedule')?.[f];
   if (length === undefined || typeof operations !== 'object' || !('steps' in operations)) return undefined;
   const of = (name: string) => operations.steps.find(({ operation }) => operation === name)?.steps;
   const guard = [...allSteps(of(f) ?? of('other') ?? [])]

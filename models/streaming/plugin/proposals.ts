@@ -1,5 +1,7 @@
 /** Proposes changes that involve a log and another group. */
+
 import { groupsNamed, type Proposer } from '../../../src/plugin.js';
+import { structuredIn } from '../../kit/structured.js';
 import { consumer } from '../consumer.js';
 import { type Params, topicsOf } from '../log/params.js';
 
@@ -26,9 +28,10 @@ export const morePartitions: Proposer = ({ nodes }) =>
   nodes.flatMap(({ name, model, count, params }) => {
     if (model !== consumer.name) return [];
     const log = nodes.find((each) => each.name === groupsNamed(params.log!)[0])!;
-    const given = valueIn<Params['topics']>(log.params.topics);
+    const given = structuredIn<Params['topics']>(log, 'topics');
     const topics = topicsOf({ topics: given, partitions: Number(log.params.partitions) });
-    const topic = topics.find((each) => each.name === valueIn<string[]>(params.subscribe)?.[0]) ?? topics[0]!;
+    const topic =
+      topics.find((each) => each.name === structuredIn<string[]>({ params }, 'subscribe')?.[0]) ?? topics[0]!;
     const path = `nodes.${log.name}.params.${given === undefined ? 'partitions' : `topics.${topic.name}`}`;
     const handlers = Number(params.handlers);
     return FACTORS.flatMap((factor) => {
@@ -61,5 +64,3 @@ export const morePartitions: Proposer = ({ nodes }) =>
       return consumers > count ? [withHandlers, withConsumers] : [withHandlers];
     });
   });
-
-const valueIn = <Value>(setting: unknown) => (setting as { value?: Value } | undefined)?.value;
