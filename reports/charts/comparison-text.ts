@@ -1,5 +1,5 @@
 /** Selects the metrics of a comparison, and writes its labels and its main finding. */
-import { currencyOf } from '../../src/analysis/cost.js';
+import { currencyOf, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import { formatMissing } from '../../src/analysis/format.js';
 import type { ExpectationResult, MetricResult } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
@@ -52,6 +52,8 @@ const BUSY_MIN = 0.01;
 export const isBusy = ({ metric, a, b }: ComparedRow): boolean =>
   metric === 'utilisation' && Math.max(a ?? 0, b ?? 0) >= BUSY_MIN;
 
+const isCost = ({ unit }: ComparedRow): boolean => currencyOf(unit) !== undefined;
+
 /** Whether the runs show that the designs differ in this metric. */
 export const isShown = (row: ComparedRow | undefined): boolean =>
   row?.verdict === 'lower' || row?.verdict === 'higher';
@@ -75,7 +77,6 @@ function differingRow(result: ComparisonResult): ComparedRow | undefined {
     sides
       .flat()
       .flatMap((each) => ((verdict ?? each.verdict) === each.verdict ? rowOf(result, each.metric)! : []));
-  const isCost = ({ unit }: ComparedRow) => currencyOf(unit) !== undefined;
   const overall = result.rows.filter(({ operation }) => operation === 'all');
   const latencies = (wanted: number) =>
     overall.filter(({ metric, quantile }) => metric === 'latency' && quantile === wanted);
@@ -96,11 +97,29 @@ function effectOf({ metric, a, b, ciLow, ciHigh }: ComparedRow): number {
   return Math.min(Math.abs(ciLow), Math.abs(ciHigh)) / scale;
 }
 
-/** Chooses the metric for the headline. If no metric differs or has a bound, it chooses a p99 that has paired runs. */
+/**
+ * Chooses the metric for the headline. The total cost is chosen only if it differs, and the performance was compared and
+ * does not. A metric that could not be compared stays, because its finding says how to compare it.
+ */
 export function mainRow(result: ComparisonResult): ComparedRow | undefined {
-  const differing = differingRow(result);
-  if (differing !== undefined) return differing;
-  const { rows } = result;
+  const row = differingRow(result) ?? usualRow(result);
+  const cost = result.rows.find((each) => each.of === WHOLE_SYSTEM && isCost(each));
+  return row?.verdict === 'no difference shown' && isShown(cost) && !hasOtherVerdicts(result, row)
+    ? cost
+    : row;
+}
+
+/** Whether a bound on this metric has another verdict in each design. */
+const hasOtherVerdicts = ({ a, b }: ComparisonResult, row: ComparedRow): boolean =>
+  (a.expectations ?? []).some(
+    (each) =>
+      each.metric &&
+      isRowOf(each.metric, row) &&
+      counterpart(each, b.expectations ?? [])?.verdict !== each.verdict,
+  );
+
+/** A p99 that has paired runs, for designs in which no metric differs or has a bound. */
+function usualRow({ rows }: ComparisonResult): ComparedRow | undefined {
   const paired = rows.filter((row) => row.pairs.length > 0 || hasNoResponse(row));
   const candidates = paired.length > 0 ? paired : rows;
   return (
