@@ -6,8 +6,9 @@
  * the case still fails in the same way.
  */
 
-import { reachedFrom } from '../../scenario/called-groups.js';
-import type { ParamSetting, Scenario } from '../../scenario/scenario.js';
+import { consumerParamsOf } from '../../model/extensions.js';
+import { groupsNamed, pullersOf, reachedFrom } from '../../scenario/called-groups.js';
+import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
 import { shapeOf } from '../explain/chain/leaves.js';
@@ -55,6 +56,7 @@ export function simplerDesign(
   if (original === undefined || needed.length === 0) return shrunk;
   let best = { scenario: frozen, digest: original.digest };
   const failsAlike = (candidate: Scenario): boolean => {
+    if (needsConsumers(frozen) && losesConsumers(frozen, candidate, models)) return false;
     const evidence = evidenceOf(candidate, models, signature, options);
     if (evidence === undefined || !isAlike(evidence, original)) return false;
     // A parameter may switch off the very mechanism that is flawed, so it is reset only if the run does not depend on it.
@@ -73,6 +75,21 @@ export function simplerDesign(
     goOn: (count) => count < TRIES_MAX && goOn(shrunk.tried + count),
   });
   return { scenario, tried: shrunk.tried + tried, finished: finished && shrunk.finished };
+}
+
+/** A queue that nobody reads fills up and delivers nothing, which alone violates any expectation of progress. */
+const needsConsumers = (scenario: Scenario): boolean =>
+  !isAboutSafety(scenario) || scenario.expect.some(({ kind }) => kind === 'eventually');
+
+/** Whether a queue or a log remains, but none of its consumers. */
+function losesConsumers(before: Scenario, after: Scenario, models: Models): boolean {
+  const isRead = (scenario: Scenario, { name, model, params }: NodeGroup) =>
+    pullersOf(scenario, name).length > 0 ||
+    consumerParamsOf(models.get(model)).some((param) => groupsNamed(params[param]!).length > 0);
+  return after.nodes.some(
+    (group) =>
+      !isRead(after, group) && before.nodes.some((each) => each.name === group.name && isRead(before, each)),
+  );
 }
 
 /** Removes each fault, the unreliability of the network, or all of these together with the concurrency of clients. */

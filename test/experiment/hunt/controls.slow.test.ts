@@ -67,3 +67,18 @@ test('a group shrinks early only to three nodes, and only for a failure of safet
   expect(tried({ 'nodes.db.count': '3' })).toEqual([]);
   expect(tried({ expect: '[progress(app) within 1s]' })).toEqual([]);
 });
+
+test('a queue that is full because its consumer is slow keeps that consumer', () => {
+  const read = parsed(`
+duration: 3s
+nodes:
+  orders: { model: messaging/queue, params: { consumers: billing, queueLimit: 120, overflow: reject-publish } }
+  billing: { model: service, params: { operations: [wait 3s] } }
+clients: { shop: { target: orders, arrivals: constant(100/s), operations: { publish: 100% }, timeout: 150ms } }
+expect: [progress(shop) within 1s]
+hunt: { faults: 0..0, network: as-is, workload: as-is }`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const found = { signature: 'progress(shop) within 1s', seeds: ['1'] };
+  const { scenario } = minimise(createCases([read.scenario], read.hunt, models), models, found);
+  expect(scenario.nodes.map(({ name }) => name)).toEqual(['orders', 'billing']);
+});
