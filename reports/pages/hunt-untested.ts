@@ -9,6 +9,8 @@ import { remark } from './overview.js';
 import type { Remark } from './page.js';
 
 const NAMES_MAX = 4;
+/** The factor by which the suggested hunt is longer. */
+const LONGER = 10;
 
 /** The reasons why a kind of fault never hit a group, in the order in which they are shown. */
 const REASONS: Readonly<Record<NonNullable<Unexercised['why']>, string>> = {
@@ -51,7 +53,7 @@ export function untestedRemarks({ unexercised = [], expectations, seeds }: HuntR
 }
 
 /** By the rule of three, no failure in n seeds bounds the share of failing seeds by 3/n, with 95 % confidence. */
-export function furtherRemarks({ verdict, seeds }: HuntResult): Remark[] {
+export function furtherRemarks({ verdict, seeds, shard }: HuntResult): Remark[] {
   const oneIn = Math.floor(seeds.done / 3);
   if (verdict !== 'pass' || oneIn < 2) return [];
   const rate = formatCount(Number(oneIn.toPrecision(2)));
@@ -61,9 +63,16 @@ export function furtherRemarks({ verdict, seeds }: HuntResult): Remark[] {
       label: 'Further',
       text: `${fact} Before a release, search for longer.`,
       fact,
-      options: `--runs ${10 * seeds.done}`,
+      options: longerOptions(seeds, shard?.of ?? 1),
     },
   ];
+}
+
+/** A hunt ends at the first limit that it reaches, so every limit that it had must allow the longer search. */
+function longerOptions({ done, requested, timeLimit_s }: HuntResult['seeds'], shards: number): string {
+  const runs = requested === null ? [] : `--runs ${Math.max(requested, LONGER * done * shards)}`;
+  const time = timeLimit_s === undefined ? [] : `--for ${Math.ceil(LONGER * timeLimit_s)}s`;
+  return [runs, time].flat().join(' ');
 }
 
 /** Names the groups that lack the same kinds together, as in `crash or pause fault hit web or db`. */

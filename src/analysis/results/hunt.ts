@@ -181,6 +181,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
     requested: count('Seeds of the whole hunt.')
       .nullable()
       .describe('Number of seeds of the whole hunt; null if limited by time.'),
+    timeLimit_s: number('The time limit that --for set, if any.').exactOptional(),
   }),
   interrupted: mark('Present if the hunt was interrupted before all seeds were run.'),
   ignored: list(

@@ -140,6 +140,7 @@ export async function runHunt(
         ...(interrupted && { interrupted: true }),
         shard: shard ? { ...shard, rerunAll: commandFor() } : null,
         requested: count === SEEDS_MAX ? null : count,
+        ...(request.for !== undefined && { timeLimit_s: request.for / 1000 }),
       }),
   };
 }

@@ -50,6 +50,7 @@ export type Surroundings = Pick<
 > & {
   readonly first: string;
   readonly requested: number | null;
+  readonly timeLimit_s?: number;
   readonly minimals: ReadonlyMap<string, Minimal>;
 };
 
@@ -133,7 +134,7 @@ export function createHunt(
         found.push({ ...failure, seeds: [...seeds], digest: outcome.digest });
       }
     },
-    result({ first, requested, minimals, ...surroundings }) {
+    result({ first, requested, timeLimit_s, minimals, ...surroundings }) {
       const { outlasted, ...counted } = totals.sum();
       const { conditions } = counted;
       const names = required === 'all' ? conditions.map(conditionName) : required;
@@ -145,7 +146,7 @@ export function createHunt(
         ...surroundings,
         ...counted,
         ...(ignored.length > 0 && { ignored }),
-        seeds: { first, done, requested },
+        seeds: { first, done, requested, ...(timeLimit_s !== undefined && { timeLimit_s }) },
         digest,
         failures: found.map(({ signature, explanation, seeds }) => ({
           signature,

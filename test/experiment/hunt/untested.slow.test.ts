@@ -1,7 +1,7 @@
 /** What a hunt says about its limits: the parts that it never exercised, and an assumption that may be missing. */
 import { describe, expect, test } from 'vitest';
 import { warningsOf } from '../../../reports/pages/hunt-text.js';
-import { lostMemoryRemarks, untestedRemarks } from '../../../reports/pages/hunt-untested.js';
+import { furtherRemarks, lostMemoryRemarks, untestedRemarks } from '../../../reports/pages/hunt-untested.js';
 import type { HuntResult, Minimal } from '../../../src/analysis/results/hunt.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
@@ -102,4 +102,13 @@ describe('a hunt that passes', () => {
       'No crash, pause, partition or clock fault hit store (the duration leaves no time before the fault-free end). No duplicate fault hit store (network.duplicate is not set).',
     ]);
   });
+});
+
+test.each([
+  [{ requested: 90 }, '--runs 900'],
+  [{ requested: null, timeLimit_s: 30 }, '--for 300s'],
+  [{ requested: 5000, timeLimit_s: 30 }, '--runs 5000 --for 300s'],
+])('the options for a longer hunt raise each limit that would end it: %j', (limits, options) => {
+  const result = { verdict: 'pass', shard: null, seeds: { first: '1', done: 90, ...limits } } as HuntResult;
+  expect(furtherRemarks(result)).toMatchObject([{ options }]);
 });
