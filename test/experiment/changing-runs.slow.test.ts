@@ -49,7 +49,9 @@ test('a queue that follows a load ramp is not a growing backlog, and is exhauste
   const scenario = scenarioOf('outages/slack-2021', { 'nodes.autoscaler.params.min': '8' });
   const result = followed(scenario);
   expect(result).toMatchObject({ verdict: 'pass', steadiness: { kind: 'changing' } });
-  expect(result.system!.timeline.find(({ kind }) => kind === 'full')!.text).toContain('intermittently');
+  expect(result.system!.timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
+    /exhausted [1-4]?\d(\.\d)? % of the time/,
+  );
 });
 
 test('spent burst credits are the answer, in place of the backlog that stands for them', () => {

@@ -65,6 +65,17 @@ test('clients that leave during their own peak do not count as still affected', 
   expect(kinds(seen).at(-1)).toBe('recovered');
 });
 
+test('servers that are all busy for only a part of an episode are reported with that share of the time', () => {
+  const { timeline } = followed(
+    { a: station({ servers: 4, service: 'exponential(5ms)' }) },
+    { arrivals: 'poisson(100/s)' },
+    { duration: '20s', faults: [{ at: '5s', for: '10s', slow: 'a', by: 6.8 }] },
+  );
+  expect(firstFull(timeline)!.text).toMatch(
+    /exhausted [5-8]\d % of the time: utilisation is \d\d % on average/,
+  );
+});
+
 test('one overloaded node of four is named, although their mean is low', () => {
   const { timeline, nodes } = followed(
     { a: station({ service: '150ms' }, { count: 4 }) },

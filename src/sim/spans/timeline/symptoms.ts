@@ -18,8 +18,9 @@ export interface Symptom
   extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'resource' | 'nodes' | 'usage'>,
     Omit<Episode, keyof Range> {}
 
-/** A resource that is full for less than this share of an episode is saturated only intermittently. */
+/** A text gives the share of the time in which a resource is full, unless that share and its utilisation reach these values. */
 const MOSTLY = 0.5;
+const UTILISATION_MIN = 0.95;
 /** The number of further failing operations that a text names. */
 const OTHERS_MAX = 2;
 
@@ -151,10 +152,11 @@ function saturationOf(gauge: Gauge, episode: Episode, at: string, where: string)
   if (size === 0)
     return { text: `Requests queue at ${at}${where} ${percent(mean)} of the time${rest}`, usage };
   // An episode can join several periods of saturation, with spare capacity between them.
-  const often = mean < MOSTLY ? ' intermittently' : '';
+  const isPartly = mean < MOSTLY || utilisation < UTILISATION_MIN;
+  const [often, onAverage] = isPartly ? [` ${percent(mean)} of the time`, ' on average'] : ['', ''];
   const state = /s( in |$)/.test(name) ? 'are exhausted' : size === 1 ? 'is saturated' : 'is exhausted';
   const capacity = `capacity: ${formatCount(size)}${where === '' ? '' : ' per node'}`;
-  const text = `The ${name} of ${at} ${state}${often}${where}: utilisation is ${percent(utilisation)} (${capacity})${rest}`;
+  const text = `The ${name} of ${at} ${state}${often}${where}: utilisation is ${percent(utilisation)}${onAverage} (${capacity})${rest}`;
   return { text, usage };
 }
 
