@@ -74,6 +74,7 @@ const store: Model<Raft> = {
   selectors: leaderSelectors(({ term }: State) => term),
   contents: ({ machine }) => entriesOf(machine),
   replicas,
+  quorum: (_, voters) => majorityOf(voters),
   assumes,
   admin,
   sometimes,

@@ -133,6 +133,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   },
   bytes,
   contents,
+  quorum: ({ r, w }) => Math.max(r, w),
   assumes,
   traits: [quorumSystem(quorums)],
   sometimes,

@@ -55,8 +55,11 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
       : []),
     ...causeRemarks(result, ofOneRun(episode && since(episode))),
   ];
+  // A lost quorum that nobody noticed is left to the timeline.
+  const quorum = (isFailed || impact !== undefined) && firstOf('no quorum');
   const all: readonly (readonly [string, string | false | undefined])[] = [
     ['Evidence', evidence],
+    ['Quorum', quorum && ofOneRun(since(quorum, quorum.until_s))],
     ['Restarts', restarts],
     ['Per year', yearly && yearlyText(yearly)],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],

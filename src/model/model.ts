@@ -358,6 +358,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly contents?: (state: T['state']) => unknown;
   /** Returns the nodes that currently hold a replica, by default all. Spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
+  /** The number of replicas that must reach each other for all operations to succeed. Reports say when fewer did. */
+  readonly quorum?: (params: Context<T>['params'], replicas: number) => number;
   /** The real code that the nodes run. Foretell sets it for a file that a scenario names as `code` or `driver`. */
   readonly program?: Program;
   /** Creates the monitor that checks the group's invariants. It is called once per run. */

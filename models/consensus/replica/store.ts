@@ -49,6 +49,7 @@ export function replicatedStore<T extends Monitored>(
     rules: ['agreement'],
     selectors: leaderSelectors(term),
     contents: ({ machine }: Replica) => entriesOf(machine),
+    quorum: (_, replicas) => majorityOf(replicas),
     monitor,
     demand: {
       request: (_, load) => leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: 'log', exchange }),

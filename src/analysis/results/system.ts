@@ -168,11 +168,12 @@ const event = record('An event.', {
     },
   ).exactOptional(),
   kind: oneOf(
-    'The kind of event. "killed" means that processes run out of memory or crash by themselves. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
+    'The kind of event. "killed" means that processes run out of memory or crash by themselves. "no quorum" means that too few replicas are up and connected. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
     [
       'fault',
       'load',
       'killed',
+      'no quorum',
       'slow',
       'full',
       'backlog',

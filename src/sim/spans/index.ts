@@ -24,6 +24,7 @@ import { Ledger } from './ledger.js';
 import { type Load, loadOf, type NodeLoad, nodeLoadsOf } from './loads.js';
 import { edgeMetrics, nodeMetrics } from './metrics.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
+import { Quorums } from './quorums.js';
 import { Sample } from './sample.js';
 import { triggersOf } from './timeline/triggers.js';
 import { type Control, type Records, timelineOf } from './timeline.js';
@@ -63,6 +64,7 @@ export class Spans implements Observer {
   private readonly ledger: Ledger;
   private readonly operations: Operations;
   private readonly sample: Sample | undefined;
+  private readonly quorums: Quorums;
 
   constructor(
     private readonly world: WorldView,
@@ -72,6 +74,7 @@ export class Spans implements Observer {
     const period = { warmUp: scenario.warmUp, duration: scenario.duration };
     this.sample = follow === 'spans' ? new Sample() : undefined;
     this.ledger = new Ledger(period);
+    this.quorums = new Quorums(world);
     this.operations = new Operations(period, this.sample);
     this.requests = new Visits(world, this.ledger, this.sample);
     this.journeys = new Journeys(world, period, this.requests, new Operations(period, this.sample));
@@ -101,6 +104,10 @@ export class Spans implements Observer {
   restarted(node: Node): void {
     for (const { downtimes } of this.gaugesOf(node))
       if (downtimes.length > 0) downtimes.at(-1)!.to = this.world.kernel.now;
+  }
+
+  reachChanged(): void {
+    this.quorums.check();
   }
 
   private gaugesOf({ name, group }: Node): readonly Gauge[] {
@@ -175,7 +182,8 @@ export class Spans implements Observer {
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
     const records = { ...closed, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
-    const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, controlUntil);
+    const events = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, controlUntil);
+    const timeline = this.quorums.addedTo(events, end);
     const windowed = { duration: scenario.duration, step: records.step };
     const loads = edges.map((edge) => loadOf(edge, windowed));
     const named = new Set(timeline.flatMap(({ usage }) => usage?.node ?? []));

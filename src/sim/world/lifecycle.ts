@@ -64,6 +64,7 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
     startTasks(world, node);
   });
   node.group.changes?.started(node);
+  world.spans?.reachChanged();
 }
 
 /**
@@ -94,6 +95,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.cpu?.restart();
   world.meters.crash(node.id);
   world.spans?.crashed(node);
+  world.spans?.reachChanged();
   // The spans of the requests have ended by now, so that traces do not take a reset for the node's response.
   world.callers.calls.reset(node.id);
   world.observers?.changed(node);
@@ -133,6 +135,7 @@ export function pause(world: LifecyclePort, node: Node): void {
   node.cpu?.changed();
   world.inboxes.interrupt(node.inbox);
   node.group.monitor?.paused?.(node.id, world.kernel.now);
+  world.spans?.reachChanged();
   world.observers?.changed(node);
 }
 
@@ -143,6 +146,7 @@ export function resume(world: LifecyclePort, node: Node): void {
   setMode(node, 'up');
   node.workedAt += world.kernel.now - node.pausedAt;
   node.group.monitor?.resumed?.(node.id, world.kernel.now);
+  world.spans?.reachChanged();
   world.observers?.changed(node);
   node.cpu?.changed();
   world.stations.thaw(node);

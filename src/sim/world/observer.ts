@@ -20,6 +20,8 @@ export interface Observer {
   station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
   restarted(node: Node): void;
+  /** A node has started, crashed, paused or resumed, or a partition has begun or ended. */
+  reachChanged(): void;
 }
 
 export interface RequestObserver {

@@ -13,7 +13,7 @@ import type { WatchFor } from './resource/watch.js';
 import type { Tracer } from './trace.js';
 
 /** The parts of the world that an observer may read. `kernel` is not yet set when the observer is created. */
-export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups'>;
+export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups' | 'network'>;
 
 export interface WorldOptions {
   readonly seed: string;
