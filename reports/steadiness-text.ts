@@ -63,9 +63,9 @@ export function growingReasonText({ backlog, explanation }: ReasonOf<'growing ba
 const livelockText = (backlog: GrowingBacklog): string =>
   `the backlog of ${nameOf(backlog)} does not drain: ${backlog.group} repeats the same work, and completed none of it in the last ${formatDuration(backlog.livelock_s! * SECOND, 2)}`;
 
-export const unclearTrendFact = ({ backlog, duration_s, day_s }: UnclearTrend): string =>
+export const unclearTrendFact = ({ backlog, duration_s, day_s, mayBeUnbounded }: UnclearTrend): string =>
   day_s === undefined
-    ? `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and may grow without bound: ${ratesOf(backlog)}`
+    ? `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and ${mayBeUnbounded ? 'may grow without bound' : 'the run does not show whether it drains'}: ${ratesOf(backlog)}`
     : `the backlog of ${nameOf(backlog)} is ${formatNumber(backlog.to)} after ${seconds(duration_s)}, and the run ends before it has drained`;
 
 export function unclearTrendText(trend: UnclearTrend): string {
@@ -110,14 +110,15 @@ function overloadText(backlog: GrowingBacklog): string {
 function consequenceText({ backlog, change, runs }: Extract<SteadinessResult, { kind: 'growing' }>): string {
   if (backlog.idleAt !== undefined) return IF_HELD;
   if (backlog.isAtPeak) return AFTER_PEAK;
+  const further = backlog.queueLimit === undefined ? IF_BOUNDED : ONCE_FULL;
   // This queue is not a station, so its backlog does not necessarily affect client latencies.
-  if (backlog.servers === undefined) return IF_BOUNDED;
+  if (backlog.servers === undefined) return further;
   if (backlog.isAwaited === false) return 'Successful operations do not wait for it.';
   const times =
     change === undefined
       ? 'Latencies are not reported, because they depend on the run length.'
       : `Latencies describe only ${theseRuns(runs)}, because ${changeText(change)}.`;
-  return backlog.isCertain ? times : `${times} ${backlog.queueLimit === undefined ? IF_BOUNDED : ONCE_FULL}`;
+  return backlog.isCertain ? times : `${times} ${further}`;
 }
 
 const changeText = ({ kind, group }: PlannedChange): string =>

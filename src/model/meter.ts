@@ -13,6 +13,8 @@ export interface MeterSpec {
   readonly capacity?: number;
   /** For a rate limit, instead of `capacity`: the allowed completions per second for each key. */
   readonly rate?: number;
+  /** The largest length that the queue of one node can reach. Omit it if the queue is unlimited. */
+  readonly queueLimit?: number;
   /** Set if the group takes its work from this queue, instead of receiving requests. */
   readonly isInput?: true;
   /** The number of items that a node serves together. A shorter queue is a batch that is filling, and not a backlog. */

@@ -35,7 +35,7 @@ export function openMeters(
     meterOf(spec),
     ...classes.map((keyClass) => meterOf({ ...spec, name: `${spec.name} of class ${keyClass}`, keyClass })),
   ];
-  const queues = byClass({ name: 'queue' });
+  const queues = byClass({ name: 'queue', queueLimit: params.queueLimit * subscriptions });
   const limit = params.maxUnackedPerKey;
   const keyLimits = limit < Infinity ? byClass({ name: 'per-key limit', capacity: limit }) : [];
   const bySubscription = Array.from({ length: subscriptions }, () => 0);

@@ -45,6 +45,8 @@ export interface ResourceMetrics {
   readonly isRate: boolean;
   /** Set if the units are bytes of memory. Their use is not proportional to the load, and nothing waits for them. */
   readonly isMemory?: true | undefined;
+  /** See `MeterSpec.queueLimit`. For a station, see `StationMetrics.queueLimit`. */
+  readonly queueLimit?: number | undefined;
   /** See `MeterSpec.isInput`. */
   readonly isInput?: true | undefined;
   /** See `MeterSpec.keyClass`. */
@@ -85,9 +87,12 @@ export interface ResourceMetrics {
 const SUMS = ['time', 'offered', 'completed', 'rejected', 'waiting', 'busy', 'busiest'] as const;
 
 export function emptyResource(
-  of: Pick<ResourceMetrics, 'group' | 'name' | 'capacity' | 'isRate' | 'isMemory' | 'isInput' | 'keyClass'>,
+  of: Pick<
+    ResourceMetrics,
+    'group' | 'name' | 'capacity' | 'isRate' | 'isMemory' | 'isInput' | 'keyClass' | 'queueLimit'
+  >,
 ): ResourceMetrics {
-  const { group, name, capacity, isRate, isMemory, isInput, keyClass } = of;
+  const { group, name, capacity, isRate, isMemory, isInput, keyClass, queueLimit = Infinity } = of;
   const sums = { time: 0, offered: 0, completed: 0, rejected: 0, waiting: 0, busy: 0, busiest: 0 };
   return {
     group,
@@ -97,6 +102,7 @@ export function emptyResource(
     ...(isMemory && { isMemory }),
     ...(isInput && { isInput }),
     ...(keyClass && { keyClass }),
+    ...(queueLimit < Infinity && { queueLimit }),
     ...sums,
     windows: [],
   };

@@ -47,7 +47,7 @@ export const growingBacklog = record('A backlog that grows.', {
   ).exactOptional(),
   isAtPeak: flag('Whether the runs cover only a peak of daily traffic, after which the backlog may drain.'),
   isCertain: flag('Whether the growth follows from the rates in the scenario.'),
-  queueLimit: number('The limit of the queue per node, if it has one and is not yet full.').exactOptional(),
+  queueLimit: number('The limit of the queue per node, if it has one.').exactOptional(),
 });
 
 const runs = count('Number of runs.');
@@ -61,6 +61,9 @@ export const unclearTrend = record('A backlog whose trend only longer runs can s
   backlog,
   ...lengths,
   isChanging: flag('Whether the load or the faults change until near the end of the run.'),
+  mayBeUnbounded: flag(
+    'Set unless a limit, the number of clients or a disturbance that has ended accounts for the backlog.',
+  ).exactOptional(),
   day_s: number('The length of a day, if the scenario has daily traffic.').exactOptional(),
 });
 

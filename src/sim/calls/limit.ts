@@ -62,7 +62,7 @@ export function createPool<W extends object>(
   if (data.kind === 'none') return undefined;
   if (data.kind !== 'pool') return adaptivePool(data, uniform, port);
   const { size, queueLimit } = data;
-  const meter = port.meter({ name: poolNameOf(port.group, false), capacity: size });
+  const meter = port.meter({ name: poolNameOf(port.group, false), capacity: size, queueLimit });
   return new FixedPool(size, queueLimit, meter);
 }
 

@@ -94,7 +94,7 @@ class Total {
 
   constructor(
     private readonly group: MeteredNode['group'],
-    { name, capacity = Infinity, rate, isInput, keyClass, batchSize }: MeterSpec,
+    { name, capacity = Infinity, rate, isInput, keyClass, batchSize, queueLimit }: MeterSpec,
     readonly timing: Timing,
   ) {
     this.batchSize = batchSize;
@@ -105,6 +105,7 @@ class Total {
       isRate: rate !== undefined,
       isInput,
       keyClass,
+      queueLimit,
     });
     for (let i = 0; i < windowCount(timing); i++)
       this.metrics.windows.push({ waiting: 0, busy: 0, offered: 0, completed: 0, dropped: 0 });

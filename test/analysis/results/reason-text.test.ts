@@ -22,7 +22,14 @@ test.each<[Reason, RegExp]>([
   [{ kind: 'growing backlog', backlog: { ...BACKLOG, queueLimit: 5000 } }, /limit of 5,000/],
   [{ kind: 'growing backlog', backlog: { ...BACKLOG, isAtPeak: true } }, /daily peak/],
   [
-    { kind: 'unclear backlog', backlog: BACKLOG, duration_s: 30, needs_s: 240, isChanging: false },
+    {
+      kind: 'unclear backlog',
+      backlog: BACKLOG,
+      duration_s: 30,
+      needs_s: 240,
+      isChanging: false,
+      mayBeUnbounded: true,
+    },
     /may grow .*--set duration=240s$/,
   ],
   [{ kind: 'warm-up', isLate: true }, /MSER-5.* middle .* longer run/],

@@ -33,6 +33,8 @@ export interface BacklogSums
   > {
   /** The units that work waits for, or `Infinity` if the resource has none. */
   readonly servers: number;
+  /** The largest length of the queue per node, or `Infinity`. */
+  queueLimit: number;
   /** The time integral of their utilisation. */
   busy: number;
   /** The sum over the runs of their mean utilisation in `period`. */
@@ -65,8 +67,9 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     addWindows(totals.get(input.group) ?? put(totals, input.group, []), queueLengthsOf(input, step));
   for (const resource of resources) {
     const key = stationKey(resource.group, resource.name);
-    const queues = resource.busiestNode === undefined ? stations.get(key)?.nodes : 1;
-    const sums = all.get(key) ?? put(all, key, createBacklog(resource, period, queues));
+    const station = stations.get(key);
+    const queues = resource.busiestNode === undefined ? station?.nodes : 1;
+    const sums = all.get(key) ?? put(all, key, createBacklog(resource, period, queues, station?.queueLimit));
     for (const name of ['time', 'offered', 'completed', 'rejected'] as const) sums[name] += resource[name];
     sums.busy += (utilisationOf(resource) ?? 0) * resource.time;
     const late = utilisationsOf(resource, metrics).slice(...windowsIn(period, step));
@@ -74,6 +77,8 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     if (resource.isRate) sums.beyondRate += ((resource.busiest - resource.time) * resource.capacity) / SECOND;
     const lengths = queueLengthsOf(resource, step);
     addWindows(sums.lengths, lengths);
+    // Jobs that retry a full queue pile up outside it, so its limit does not bound them.
+    if (station && lengths.at(-1)! > station.nodes * station.queueLimit) sums.queueLimit = Infinity;
     sums.isRepaying &&= resource.isOnCredit === true && fallsAtEnd(lengths.slice(...windowsIn(period, step)));
     addLengths(sums.series, lengths, ...windowsIn(period, step), (period.disturbedAt ?? Infinity) / step);
     if (!resource.isInput) continue;
@@ -118,13 +123,15 @@ export function measuredTrend({ series, together }: BacklogSums): Trend {
 }
 
 /** Describes a backlog, without the facts that only a station has. */
-export function plainBacklog({ group, name, keyClass, series, period, time, ...work }: BacklogSums): Backlog {
+export function plainBacklog(sums: BacklogSums): Backlog {
+  const { group, name, keyClass, queueLimit, series, period, time, ...work } = sums;
   const runs = Math.max(1, series.runs);
   const [from, to] = [series.first / runs, series.last / runs];
   return {
     of: group,
     resource: name,
     ...(keyClass && { keyClass }),
+    queueLimit: queueLimit < Infinity ? queueLimit : undefined,
     servers: Infinity,
     allBusy: false,
     from,
@@ -143,7 +150,12 @@ function addWindows(totals: number[], lengths: readonly number[]): void {
   for (const [i, length] of lengths.entries()) totals[i] = (totals[i] ?? 0) + length;
 }
 
-function createBacklog(resource: ResourceMetrics, period: Period, queues = 1): BacklogSums {
+function createBacklog(
+  resource: ResourceMetrics,
+  period: Period,
+  queues = 1,
+  queueLimit = resource.queueLimit ?? Infinity,
+): BacklogSums {
   const { group, name, keyClass, capacity, isMemory } = resource;
   const servers = isMemory || capacity === 0 ? Infinity : capacity;
   const counts = {
@@ -160,6 +172,7 @@ function createBacklog(resource: ResourceMetrics, period: Period, queues = 1): B
     group,
     name,
     keyClass,
+    queueLimit,
     servers,
     period,
     series,

@@ -14,13 +14,13 @@ import { reachedFrom } from '../../../scenario/called-groups.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isInstant } from '../../../sim/faults/index.js';
 import { CORES, MACHINE_CPU } from '../../../sim/pods/resources.js';
+import { isOverBeforeEnd } from '../../run/constant-load.js';
 import { isExempt } from '../../run/key-classes.js';
 import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
-import { queuesBefore } from './clients.js';
+import { isQueue, queuesBefore } from './clients.js';
 import { awaitedStations, type Observed, usedStations } from './observed.js';
 import {
   confirmedSaturation,
-  hasRoom,
   hasSpareServers,
   isBusy,
   isOverloaded,
@@ -50,7 +50,10 @@ export function findGrowth(observed: Observed): Growth {
   const unclear = [...(mayCatchUp ? rising : []), ...withTrend('unclear'), ...growingAtEnd(observed)];
   return {
     growing: growing.map(describe),
-    unclear: unclear.filter(matters).map(describe),
+    unclear: unclear.filter(matters).map((sums) => {
+      const backlog = describe(sums);
+      return mayBeUnbounded(observed, sums, backlog) ? { ...backlog, mayBeUnbounded: true } : backlog;
+    }),
     exempt: rising.filter((sums) => !matters(sums)).map(describe),
   };
 }
@@ -94,6 +97,8 @@ function trendAt(observed: Observed, sums: BacklogSums): Trend {
   const trend = measuredTrend(sums);
   // A slight overload first fills the bounded buffers behind a queue, such as the prefetch slots of its consumers.
   const risesLate = 2 * series.neverEmptyLate >= series.runs && rises(series);
+  // A queue that closed-loop clients fill rises at first, but only until all of them wait in it.
+  if (station === undefined && trend === 'growing' && mayHoldOnlyClients(observed, sums)) return 'unclear';
   if (station === undefined)
     return trend === 'none' && (risesLate || mayFeedSaturated(observed, sums)) ? 'unclear' : trend;
   if (stated?.bounded || stated?.load !== undefined) return 'none';
@@ -135,18 +140,36 @@ function mayFeedSaturated(observed: Observed, sums: BacklogSums): boolean {
  * change are left out. A resource that they feed stays saturated meanwhile, so it counts only if its own queue rises.
  */
 function growingAtEnd(observed: Observed): readonly BacklogSums[] {
-  const { finals, calm, scenario } = observed;
+  const { finals, scenario } = observed;
   const suspects = finals
     .flatMap(({ backlogs }) => [...backlogs.values()])
     .filter((sums) => !sums.isRepaying && !isIgnored(observed, sums))
     .filter((sums) => measuredTrend(sums) !== 'none' && exceedsClosedLoop(observed, sums));
-  const whenCalm = ({ group, name }: BacklogSums) =>
-    calm.backlogs.get(stationKey(group, name))?.series ?? emptySeries();
-  const draining = suspects.filter((each) => drains(whenCalm(each)));
+  const draining = suspects.filter((each) => drains(whenCalm(observed, each)));
   const isFed = ({ group }: BacklogSums) =>
     draining.some((each) => each.group !== group && reachedFrom(scenario.nodes, each.group).has(group));
-  return suspects.filter((each) => !draining.includes(each) && (!isFed(each) || rises(whenCalm(each))));
+  return suspects.filter(
+    (each) => !draining.includes(each) && (!isFed(each) || rises(whenCalm(observed, each))),
+  );
 }
+
+const whenCalm = ({ calm }: Observed, { group, name }: BacklogSums) =>
+  calm.backlogs.get(stationKey(group, name))?.series ?? emptySeries();
+
+/** A burst or a fault that is over explains a backlog, unless the backlog has kept rising since then. */
+function mayBeUnbounded(observed: Observed, sums: BacklogSums, { queueLimit }: Backlog): boolean {
+  if (queueLimit !== undefined || sums.rejected > 0 || mayHoldOnlyClients(observed, sums)) return false;
+  const { scenario, examined } = observed;
+  if (!isOverBeforeEnd(scenario)) return true;
+  return rises(sums.period === examined.period ? sums.series : whenCalm(observed, sums));
+}
+
+/** Whether each item in the queue may be a closed-loop client that waits. Clients do not wait for stored messages. */
+const mayHoldOnlyClients = (observed: Observed, sums: BacklogSums): boolean =>
+  observed.isClosed &&
+  sums.together.runs === 0 &&
+  !isQueue(observed.scenario, sums.group) &&
+  !exceedsClosedLoop(observed, sums);
 
 const isIgnored = ({ scenario, classes }: Observed, sums: BacklogSums): boolean =>
   isExempt(scenario, sums) || classes.bypasses(sums);
@@ -181,7 +204,7 @@ function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Bac
   const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
   if (isInLivelock(observed, sums)) return { ...backlog, livelock: sums.livelock };
   if (station === undefined) return { ...backlog, ...(!certain && idlenessOf(observed, sums)) };
-  const { servers, isHeld, isThrottled, queueLimit } = station;
+  const { servers, isHeld, isThrottled } = station;
   const isAwaited = observed.scenario.clients.some(({ name }) =>
     awaitedStations(observed, name).includes(station),
   );
@@ -192,8 +215,7 @@ function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Bac
     ...(isThrottled && { isThrottled }),
     ...shortMachinesOf(observed, sums),
     ...(isHeld === false && { isAwaited }),
-    // Jobs that retry a full queue pile up outside it, so the limit matters only while the queue has room.
-    ...(!certain && hasRoom(station, backlog.to) && { queueLimit }),
+    ...(certain && { queueLimit: undefined }),
     certain,
   };
 }

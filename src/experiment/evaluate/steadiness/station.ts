@@ -168,10 +168,6 @@ export const isSaturated = (sums: StationSums): boolean =>
 export const hasSpareServers = ({ lateBusy, lateCapacity, busiest, busy }: StationSums): boolean =>
   lateBusy > 0 && lateBusy * busiest < SPARE_MAX * lateCapacity * busy;
 
-/** Whether the queues are limited, but can hold more than this number of jobs on all nodes together. */
-export const hasRoom = ({ queueLimit, nodes }: StationSums, waiting: number): boolean =>
-  queueLimit < Infinity && waiting < nodes * queueLimit;
-
 /** At exactly 100 % load, only a queue without any variability keeps up. */
 export const isOverloaded = ({ load, variability }: LoadedQueue): boolean =>
   load >= (variability > LOAD_ROUNDING ? 1 - LOAD_ROUNDING : 1 + LOAD_ROUNDING);

@@ -75,7 +75,7 @@ export function failureOf(
   // Only two reasons for a failure remain: a growing backlog, or clients without a successful operation.
   if (bound === undefined) {
     const grows = result.steadiness.kind === 'growing';
-    const title = grows ? 'a backlog grows without bound' : 'no client operation succeeded';
+    const title = grows ? 'a backlog keeps growing' : 'no client operation succeeded';
     return { ...timeline(title, ''), reason: result.reasons[0] };
   }
   const alone =
