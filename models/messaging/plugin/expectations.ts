@@ -139,6 +139,7 @@ export const lag: ExpectationKeyword<Lag> = {
   }),
   summary: 'the longest',
   isOfStage: ({ source }) => source === undefined,
+  countsFrom: ({ source }) => source,
   isPerformance: true,
 };
 

@@ -110,8 +110,8 @@ function steadinessOf(
   const overloaded = growing.filter((each) => !isHeldBack(each));
   const fastest = greatest(overloaded.length > 0 ? overloaded : growing, ({ perSecond }) => perSecond);
   if (fastest !== undefined) {
-    const others = fastest.keyClass && { others: growing.filter((each) => each !== fastest) };
-    return { kind: 'growing', why, isAtPeak: isAtPeak(scenario), ...fastest, ...others };
+    const others = [...overloaded, ...growing.filter(isHeldBack)].filter((each) => each !== fastest);
+    return { kind: 'growing', why, isAtPeak: isAtPeak(scenario), ...fastest, others };
   }
   if (unclear[0] !== undefined) {
     const needs = roundUp(warmUp + UNCLEAR_FACTOR * span);
@@ -201,9 +201,10 @@ function trackDaily(
     const shrinks = busy.some((i) => lengths[i]! + noise < Math.max(...lengths.slice(lastPeak, i)));
     return shrinks ? 'none' : 'unclear';
   };
-  const largest = (trend: Trend) => {
+  const largestFirst = (trend: Trend) => {
     const relevant = [...all.values()].filter((sums) => !isExempt(scenario, sums)).map(overLastDay);
-    return greatest(relevant.filter((sums) => dailyTrend(sums) === trend).map(plainBacklog), ({ to }) => to);
+    const backlogs = relevant.filter((sums) => dailyTrend(sums) === trend).map(plainBacklog);
+    return backlogs.sort((a, b) => b.to - a.to);
   };
 
   return {
@@ -212,13 +213,13 @@ function trackDaily(
       addBacklogs(all, metrics, period);
     },
     steadiness() {
-      const [growing, unclear] = [largest('growing'), largest('unclear')];
-      if (growing !== undefined) return { kind: 'growing', why, isAtPeak: false, ...growing };
+      const [[growing, ...others], [unclear]] = [largestFirst('growing'), largestFirst('unclear')];
+      if (growing !== undefined) return { kind: 'growing', why, isAtPeak: false, ...growing, others };
       if (unclear === undefined) return { kind: 'changing', why };
       return { kind: 'unclear', why, needs: warmUp + 2 * day, isChanging: true, day, ...unclear };
     },
     spans() {
-      const span = largest('unclear') === undefined ? 0 : 2 * day;
+      const span = largestFirst('unclear').length === 0 ? 0 : 2 * day;
       return { start: span, steady: span };
     },
   };

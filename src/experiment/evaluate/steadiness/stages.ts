@@ -5,7 +5,13 @@
  */
 import { correlationTime } from '../../../analysis/stats/correlation.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
-import { groupsCalledBy, reachedFrom, upstreamOf } from '../../../scenario/called-groups.js';
+import {
+  groupsCalledBy,
+  pulledBy,
+  pullersOf,
+  reachedFrom,
+  upstreamOf,
+} from '../../../scenario/called-groups.js';
 import type { Measured } from '../../../scenario/expectations/measured.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -37,6 +43,35 @@ export function stageBoundsOf(scenario: Scenario): readonly StageBound[] {
     return { ...bound, path: new Set(workers.flatMap((name) => [...reachedFrom(others, name)])) };
   });
 }
+
+/**
+ * The groups at which a message can wait between its publish and its acknowledgement.
+ *
+ * @param group a broker, or a group of its consumers
+ * @param source the group whose confirmation of a write starts the clock, if the publish does not
+ */
+export function groupsOnClock(scenario: Scenario, group: string, source?: string): ReadonlySet<string> {
+  const { nodes } = scenario;
+  const own = nodes.find(({ name }) => name === group)!;
+  const [brokers, consumers] = isQueue(scenario, group)
+    ? [[group], [...groupsCalledBy(own), ...pullersOf(scenario, group)]]
+    : [[...brokersBefore(scenario, group), ...pulledBy(own, modelOf(scenario, own))], [group]];
+  // The work on a message ends at the next queue.
+  const others = nodes.filter(({ name }) => !isQueue(scenario, name));
+  const workers = consumers.flatMap((name) => [...reachedFrom(others, name)]);
+  // A group that reaches the broker only through the source does its work before the clock starts.
+  const withoutSource = { ...scenario, nodes: nodes.filter(({ name }) => name !== source) };
+  const earlier = source === undefined ? [] : [source, ...upstreamOf(withoutSource, group)];
+  return new Set([...earlier, ...brokers, ...workers.filter((name) => !isQueue(scenario, name))]);
+}
+
+/** The queues, and the stores with an outbox, that deliver to a group. A consumer is a stage too, but only calls it. */
+const brokersBefore = (scenario: Scenario, group: string): readonly string[] =>
+  scenario.nodes.flatMap((each) => {
+    const model = modelOf(scenario, each);
+    const isBroker = END_TO_END in (model?.measures ?? {}) && pulledBy(each, model).length === 0;
+    return isBroker && groupsCalledBy(each).includes(group) ? each.name : [];
+  });
 
 /** A queue that rejects more than this share of its work is often full. */
 const REJECTED_MAX = 0.01;

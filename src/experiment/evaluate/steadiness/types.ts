@@ -17,7 +17,7 @@ export type Steadiness =
       readonly kind: 'growing';
       readonly why: PlannedChange | undefined;
       readonly isAtPeak: boolean;
-      /** If the backlog belongs to one class of keys: the other backlogs that grow. */
+      /** The other backlogs that grow. Those that are held back come last. */
       readonly others?: readonly Backlog[];
     } & Backlog)
   /**
