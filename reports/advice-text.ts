@@ -1,7 +1,7 @@
 /** Puts confirmed causes and remedies into words. Every command, chart and page takes these sentences from here. */
 
 import { costDifference, currencyOf, formatMoney } from '../src/analysis/cost.js';
-import { edgeName, formatCount } from '../src/analysis/format.js';
+import { edgeName, formatCount, withLowerBound } from '../src/analysis/format.js';
 import type { Factor, Remedy } from '../src/analysis/results/advice.js';
 import type { NoValue } from '../src/analysis/results/result.js';
 import { formatRatio } from '../src/kernel/format.js';
@@ -86,17 +86,23 @@ const INSTEAD: Partial<Record<NoValue, string>> = {
 };
 
 export function metricChangeText(
-  { name, unit, before, missing, after, runs }: NonNullable<Remedy['metric']>,
+  metric: NonNullable<Remedy['metric']>,
   shown: readonly string[] = [],
 ): string | false {
+  const { name, unit, before, missing, after, runs, isBeforeLowerBound, isAfterLowerBound } = metric;
   if (after === null) return false;
   const format = formatterOf({ unit });
+  const now = withLowerBound(format(after), { isLowerBound: isAfterLowerBound });
   // These are not the runs of the answer, so the value without the change can differ from the one stated there.
   const basis = runs === undefined ? '' : ` (in a separate test of ${formatCount(runs, 'run')} each)`;
-  if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
-  if (format(before) === format(after)) return `${name} stays at ${format(after)}${basis}`;
-  const from = shown.includes(name) ? '' : ` from ${format(before)}`;
-  return `${name} ${after > before ? 'rises' : 'falls'}${from} to ${format(after)}${basis}`;
+  if (before === null) return `${name} is then ${now}${(missing && INSTEAD[missing]) ?? ''}`;
+  const old = withLowerBound(format(before), { isLowerBound: isBeforeLowerBound });
+  // The direction is unknown if the smaller value is only a lower bound.
+  if (after > before ? isBeforeLowerBound : isAfterLowerBound)
+    return `${name} is ${now} with the change and ${old} without it${basis}`;
+  if (old === now) return `${name} stays at ${now}${basis}`;
+  const from = shown.includes(name) ? '' : ` from ${old}`;
+  return `${name} ${after > before ? 'rises' : 'falls'}${from} to ${now}${basis}`;
 }
 
 export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>, same: string): string {

@@ -5,7 +5,7 @@ import type { MetricResult, ReportData } from '../../src/analysis/results/result
 import { highest, labelledAxis, tidy } from './axes.js';
 import { notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
-import { brief, MAXIMUM_REPORTED, short } from './text.js';
+import { briefValue, MAXIMUM_REPORTED, short } from './text.js';
 import { alignAt, FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
 import { type Bounded, boundsOf, intervalText, verdictTitle } from './verdicts.js';
@@ -58,7 +58,7 @@ function row({ text, verdict, observed, metric }: Bounded): Spec {
   const scale = labelledAxis([low, high], unit, WIDTH);
   const x = { ...scale, field: 'value', axis: { ...(scale.axis as Spec), grid: false } };
   const color = COLORS[verdict];
-  const shown = brief(value, unit);
+  const shown = briefValue(metric, unit);
   const align = alignAt(((value ?? low) - low) / (high - low), textWidth(shown, LABEL_SIZE) / WIDTH);
   const label = { type: 'text', y: 8, align, fontWeight: 'bold' };
   const why = metric.missing === undefined ? observed : unmeasuredText(metric.missing);

@@ -6,7 +6,16 @@ import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/ana
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { allInputsText, conditionText, decisiveInputText } from '../measured-inputs-text.js';
-import { brief, counted, joinedRange, listed, namesGroup, quantileName, quantity } from './text.js';
+import {
+  brief,
+  briefValue,
+  counted,
+  joinedRange,
+  listed,
+  namesGroup,
+  quantileName,
+  quantity,
+} from './text.js';
 
 /** Extracts the values of design A or B from a compared row, in the form of an ordinary result row. */
 export function sideOf(row: ComparedRow, side: 'a' | 'b') {
@@ -18,16 +27,21 @@ export function sideOf(row: ComparedRow, side: 'a' | 'b') {
     ...(missing !== undefined && { missing }),
     ...(at_least_ms !== undefined && { at_least_ms }),
     ...(succeeded !== undefined && { succeeded }),
+    ...(row[`${side}_isLowerBound`] && { isLowerBound: true as const }),
   };
 }
 
 /** The value of one design, such as `31.2 ms`, or the reason why it is missing. */
 export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
-  formatMissing(sideOf(row, side)) ?? brief(row[side], row.unit);
+  formatMissing(sideOf(row, side)) ?? briefValue(sideOf(row, side), row.unit);
 
 /** Whether this percentile is unknown in at least one design because too many operations failed. */
 export const hasNoResponse = (row: ComparedRow): boolean =>
   row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
+
+/** Whether the value of a design is only a lower bound, so that the size of the difference is unknown. */
+export const hasLowerBound = (row: ComparedRow): boolean =>
+  (row.a_isLowerBound ?? row.b_isLowerBound) === true;
 
 const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): ComparedRow | undefined =>
   metric && rows.find((row) => isRowOf(metric, row));
@@ -41,7 +55,7 @@ export const undecidedDifferenceTexts = (result: ComparisonResult): string[] =>
     const { a, b, verdict } = row;
     const isLarge =
       a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
-    return isLarge && verdict === 'no difference shown'
+    return isLarge && verdict === 'no difference shown' && !hasLowerBound(row)
       ? `the ${comparedName(row)} differs much between A and B, but ${counted(result.seeds.length, 'run')} cannot rule out chance`
       : [];
   });
@@ -222,6 +236,7 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
     return tooShortFinding(result, row, what);
   if ([row.a_missing, row.b_missing].some((why) => why !== undefined && why !== 'too few'))
     return `The ${what}: ${sideText(row, 'a')} in A, ${sideText(row, 'b')} in B`;
+  if (hasLowerBound(row)) return lowerBoundFinding(result, row, what);
   if (row.a === null || row.b === null || row.difference === null)
     return `Too few operations to compare the ${what}`;
   const [a, b] = [brief(row.a, row.unit), brief(row.b, row.unit)];
@@ -232,6 +247,13 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   if (row.verdict === 'lower' || row.verdict === 'higher')
     return `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}${exceptionText(result)}`;
   return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
+}
+
+function lowerBoundFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+  const [a, b] = [sideText(row, 'a'), sideText(row, 'b')];
+  return isShown(row)
+    ? `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}${exceptionText(result)}`
+    : `The ${what} is ${a} in A and ${b} in B. The runs end too early to show the difference`;
 }
 
 /** The duration belongs in the file, because `--set` changes only design B. */

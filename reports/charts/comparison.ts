@@ -1,11 +1,13 @@
 /** Charts a comparison: the most relevant metrics of two designs as bars, each with the difference and its interval. */
 
+import { withLowerBound } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { type BarColumn, barTable } from './bar-table.js';
 import {
   comparedName,
   comparisonFinding,
+  hasLowerBound,
   isBusy,
   isShown,
   mainRow,
@@ -87,7 +89,7 @@ function differenceOf(row: ComparedRow): string[] {
   const { a, b, difference, ciLow, ciHigh, unit, verdict } = row;
   const interval = ciLow === null || ciHigh === null ? [] : [`(${signedRange(ciLow, ciHigh, unit)})`];
   if (!isShown(row)) {
-    if (a === null || b === null) return [];
+    if (a === null || b === null || hasLowerBound(row)) return [];
     if (a === b && ciLow === ciHigh) return ['no difference'];
     return ciLow === null ? ['too few runs to compare'] : ['no clear difference', ...interval];
   }
@@ -113,9 +115,12 @@ function headline(result: ComparisonResult, row: ComparedRow): string {
     const where = row.a === row.b ? 'either design' : row.a === null ? 'A' : 'B';
     return `The ${what} cannot be measured in ${where}: ${(row.a === null ? a : b)!.text}`;
   }
-  const [from, to] = [row.a, row.b].map((value) => measuredText(value, row.unit));
+  const [from, to] = SIDES.map((side) =>
+    withLowerBound(measuredText(row[side]!, row.unit), sideOf(row, side)),
+  );
   if (isShown(row))
     return `B ${row.verdict === 'lower' ? 'lowers' : 'raises'} the ${what} from ${from} to ${to}`;
+  if (hasLowerBound(row)) return `The ${what} is ${from} in A and ${to} in B`;
   return row.ciLow === null
     ? `The ${what} is ${from} in A and ${to} in B, with too few runs to determine whether they differ`
     : `No significant difference in the ${what}: ${from} in A, ${to} in B`;

@@ -10,7 +10,7 @@ import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import type { Plot } from './swept-panel.js';
-import { brief, quantity, short, withUnit } from './text.js';
+import { briefValue, quantity, short, withUnit } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes, unmeasuredBands } from './unmeasured.js';
 
@@ -166,7 +166,7 @@ function labels(
     const at = points.find(({ row }) => row.x === step?.number);
     if (step === null || at === undefined) return [];
     const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
-    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? brief(step.value, unit), 44)}`;
+    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
     const distance = (box: Box) =>
       Math.max(0, box.x - at.x, at.x - box.x2) +
       Math.abs(box.y + TEXT - at.y) +

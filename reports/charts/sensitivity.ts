@@ -1,5 +1,6 @@
 /** Draws the result of `run --sensitivity`: the metric, the gain and the cost of each change. */
 
+import { withLowerBound } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Gain, Headroom } from '../../src/analysis/results/sensitivity.js';
 import { costChangeText, metricChangeText, remedyText } from '../advice-text.js';
@@ -40,10 +41,10 @@ function titleOf({ gains: [gain], savings: [saving] }: Headroom): string {
 
 function tableOf(changes: readonly Gain[], { metric, bound, gains }: Headroom): Spec {
   const { name, unit, better } = metric!;
-  const { before } = changes[0]!.metric!;
-  const valueCell = (value: number | null): BarCell => {
+  const { before, isBeforeLowerBound } = changes[0]!.metric!;
+  const valueCell = (value: number | null, isLowerBound?: true): BarCell => {
     if (value === null) return { value, text: 'no finite value' };
-    const cell = { value, text: brief(value, unit) };
+    const cell = { value, text: withLowerBound(brief(value, unit), { isLowerBound }) };
     if (bound === undefined) return cell;
     const fails = better === 'lower' ? value > bound : value < bound;
     return { ...cell, bound: { value: bound, text: brief(bound, unit), fails } };
@@ -59,7 +60,13 @@ function tableOf(changes: readonly Gain[], { metric, bound, gains }: Headroom): 
     ...changes.map((each) => costChangeText(each.cost!, 'same')),
   ];
   const columns = [
-    { heading: name, cells: [before, ...changes.map((each) => each.metric!.after)].map(valueCell) },
+    {
+      heading: name,
+      cells: [
+        valueCell(before, isBeforeLowerBound),
+        ...changes.map((each) => valueCell(each.metric!.after, each.metric!.isAfterLowerBound)),
+      ],
+    },
     { heading: 'Gain', cells: [{ value: null, text: '' }, ...changes.map(gainCell)] },
     ...(costs ? [{ heading: 'Cost', cells: costs.map((text) => ({ value: null, text })) }] : []),
   ];

@@ -11,7 +11,16 @@ import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { searchPanels } from './search-panel.js';
 import { briefReason, isOverBudget, stepText } from './step-text.js';
 import { setting } from './sweep-variants.js';
-import { brief, counted, joinedRange, listed, MAXIMUM_REPORTED, quantity, short } from './text.js';
+import {
+  brief,
+  briefValue,
+  counted,
+  joinedRange,
+  listed,
+  MAXIMUM_REPORTED,
+  quantity,
+  short,
+} from './text.js';
 
 export const sizing: Chart<Search> = {
   name: 'sizing',
@@ -136,7 +145,7 @@ export function sizingFinding(result: Search): string {
   const near =
     nearest === undefined
       ? ''
-      : `; the closest result is ${brief(nearest.value, unit)} at ${setting(parameter, nearest.number)}`;
+      : `; the closest result is ${briefValue(nearest, unit)} at ${setting(parameter, nearest.number)}`;
   const none = result.interrupted
     ? stoppedText(counted(steps.length, 'value'), result)
     : `None of the ${counted(steps.length, 'value')} tested is shown to meet ${slo}`;
@@ -179,7 +188,7 @@ function metricOf(step: SizingStep, result: Search): string {
   const { value, ciLow, ciHigh } = step;
   if (value === null || briefReason(step, result) !== undefined) return stepText(step);
   const { unit, deciding } = result;
-  const metric = `${deciding === undefined ? '' : `${metricName(result)} is `}${brief(value, unit)}`;
+  const metric = `${deciding === undefined ? '' : `${metricName(result)} is `}${briefValue(step, unit)}`;
   if (ciLow === null || ciHigh === null) return metric;
   return `${metric} (${joinedRange(brief(ciLow, unit), brief(ciHigh, unit))})`;
 }

@@ -11,7 +11,7 @@ import { smallMultiples } from './small-multiples.js';
 import { failureOf, kneeIn, type SweepFinding, standardFinding } from './sweep-finding.js';
 import { failsAt, outcomeText } from './sweep-outcomes.js';
 import { isSaturated, levelName } from './sweep-times.js';
-import { cellOf, curveOf, limitsOf } from './sweep-values.js';
+import { cellOf, curveOf, differs, limitsOf } from './sweep-values.js';
 import { isWhole, parameterTitle, pointsDone, type Variant, variantTitle } from './sweep-variants.js';
 import {
   isLogScale,
@@ -51,11 +51,23 @@ export function defineSweepChart(definition: SweepChartDefinition): Chart<SweepR
     applies: (result) => sweepView(definition, result) !== undefined,
     finding: (result) => findingOf(viewOf(result)).text,
     restates: (result) => findingOf(viewOf(result)).restates,
+    isConstant: (result) => isConstant(viewOf(result)),
     spec(result) {
       const view = viewOf(result);
       return specOf(view, findingOf(view).text);
     },
   };
+}
+
+/** Whether the metrics of the title have the same value at all points, and no bound on them fails. */
+function isConstant(view: SweepView): boolean {
+  const { panels, main, variants } = view;
+  const titled = panels.flat().filter((metric) => metric === main || metric.isInTitle);
+  const rows = titled.map(({ at }) => pointsOf(variants).map(at));
+  const isSame = rows.every(
+    (own) => own.length > 1 && own.every((row) => row?.value != null) && !differs(own),
+  );
+  return isSame && failureOf(view) === undefined;
 }
 
 /** The variants that are curves. If there are more variants than colours, the constant ones are left to the bars. */

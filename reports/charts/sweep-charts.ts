@@ -21,13 +21,10 @@ import {
   subjectName,
   subjectsOf,
 } from './sweep-times.js';
-import { extremesText, limitsOf, measuredText, type RowAt, valuesAt } from './sweep-values.js';
+import { differs, extremesText, limitsOf, measuredText, type RowAt, valuesAt } from './sweep-values.js';
 import { setting } from './sweep-variants.js';
 import { errorRate, pointsOf, type SweepView, type SweptMetric, unitOf } from './sweep-view.js';
 import { capital, MAXIMUM_REPORTED, quantity } from './text.js';
-
-/** Without confidence intervals, values that differ by less than this share count as equal. */
-const NOISE = 0.02;
 
 export const expectationByValue = defineSweepChart({
   name: 'expectation',
@@ -161,18 +158,6 @@ function measuresAt(points: readonly SweepPoint[]): SweptMetric[] {
   return all
     .sort((a, b) => a.rank - b.rank)
     .map(({ name, at, of }) => ({ name, at, heading: capital(hasOneGroup ? name : `${name} (${of})`) }));
-}
-
-/** Whether a metric differs between points. Values with overlapping confidence intervals count as equal. */
-function differs(rows: readonly (Row | undefined)[]): boolean {
-  if (new Set(rows.map((row) => row?.value)).size <= 1) return false;
-  const [lows, highs] = [rows.map((row) => row?.ciLow ?? null), rows.map((row) => row?.ciHigh ?? null)];
-  if (![...lows, ...highs].includes(null))
-    return Math.max(...lows.map(Number)) > Math.min(...highs.map(Number));
-  const [first = 0, ...others] = rows.map((row) => row?.value ?? 0);
-  return (
-    rows[0]?.unit === 'ratio' || others.some((value) => Math.abs(value - first) > NOISE * Math.abs(first))
-  );
 }
 
 /** The name of a measure can be any phrase, so it cannot be the subject of a verb. */

@@ -6,7 +6,7 @@ import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.j
 import { groupedBy } from '../../src/kernel/collect.js';
 import { firstReasonText } from '../reason-text.js';
 import { variantsAlone, varyingParameters } from './sweep-variants.js';
-import { brief, counted, listed } from './text.js';
+import { briefValue, counted, listed } from './text.js';
 
 /** Longer lists of variants, of expectations and of distinct failures are abbreviated. */
 const [VARIANTS_MAX, EXPECTATIONS_MAX, FAILURES_MAX] = [3, 2, 3];
@@ -75,4 +75,4 @@ export function variantsAnswer(result: SweepResult): string | undefined {
 }
 
 const withValue = ({ text, metric }: ExpectationResult): string =>
-  metric?.value == null ? text : `${text} (${brief(metric.value, metric.unit)})`;
+  metric?.value == null ? text : `${text} (${briefValue(metric, metric.unit)})`;

@@ -1,5 +1,6 @@
 /** Reads a metric at the points of a sweep together with its bound, and describes how it differs between variants. */
 
+import { withLowerBound } from '../../src/analysis/format.js';
 import type { ExpectationResult, MetricResult, Row } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
@@ -72,7 +73,7 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
     low,
     high,
     theory,
-    text: value === null ? unmeasuredText(row.missing) : measuredText(value, unit),
+    text: value === null ? unmeasuredText(row.missing) : withLowerBound(measuredText(value, unit), row),
     ...(bound !== undefined && {
       bound: { value: bound, text: `${sign} ${brief(bound, unit)}`, fails: verdict === 'fail' },
     }),
@@ -104,18 +105,34 @@ export function limitsOf(points: readonly SweepPoint[], rowAt: RowAt): Limit[] {
   return [...new Map(all.map((limit) => [limit.y, limit])).values()];
 }
 
+/** Without confidence intervals, values that differ by less than this share count as equal. */
+const NOISE = 0.02;
+
+/** Whether a metric differs between points. Values with overlapping confidence intervals count as equal. */
+export function differs(rows: readonly (Row | undefined)[]): boolean {
+  if (new Set(rows.map((row) => row?.value)).size <= 1) return false;
+  const [lows, highs] = [rows.map((row) => row?.ciLow ?? null), rows.map((row) => row?.ciHigh ?? null)];
+  if (![...lows, ...highs].includes(null))
+    return Math.max(...lows.map(Number)) > Math.min(...highs.map(Number));
+  const [first = 0, ...others] = rows.map((row) => row?.value ?? 0);
+  return (
+    rows[0]?.unit === 'ratio' || others.some((value) => Math.abs(value - first) > NOISE * Math.abs(first))
+  );
+}
+
 export interface Named {
   /** The name of a variant, for use in a sentence. */
   readonly name: string;
   readonly value: number;
+  readonly isLowerBound?: true | undefined;
 }
 
 /** The measured values of the variants at the swept value `x`, or else at their first points. */
 export const valuesAt = (variants: readonly Variant[], rowAt: RowAt, x?: number): Named[] =>
   variants.flatMap(({ fullName: name, points }) => {
     const at = points.find((each) => x === undefined || each.x === x);
-    const value = at && rowAt(at.point)?.value;
-    return value == null ? [] : [{ name, value }];
+    const row = at && rowAt(at.point);
+    return row?.value == null ? [] : [{ name, value: row.value, isLowerBound: row.isLowerBound }];
   });
 
 /** If the names of the lowest and highest variant exceed this many characters, the title names only the highest. */
@@ -126,11 +143,11 @@ function extremesOf(values: readonly Named[], unit: string): readonly [verb: 'is
   const sorted = values.toSorted((a, b) => a.value - b.value);
   const [least, most] = [sorted[0], sorted.at(-1)];
   if (least === undefined || most === undefined) return ['is', 'not measurable'];
-  const text = ({ name, value }: Named) => `${measuredText(value, unit)}${name && ` with ${name}`}`;
+  const valueText = (each: Named) => withLowerBound(measuredText(each.value, unit), each);
+  const text = (each: Named) => `${valueText(each)}${each.name && ` with ${each.name}`}`;
   if (least === most) return ['is', text(least)];
-  const lowest = measuredText(least.value, unit);
-  if (lowest === measuredText(most.value, unit))
-    return ['is', `${lowest} in ${counted(values.length, 'variant')}`];
+  const lowest = valueText(least);
+  if (lowest === valueText(most)) return ['is', `${lowest} in ${counted(values.length, 'variant')}`];
   if (least.name.length + most.name.length > NAMES_MAX) return ['ranges', `from ${lowest} to ${text(most)}`];
   if (values.length === 2) return ['is', `${text(least)} and ${text(most)}`];
   return ['ranges', `from ${text(least)} to ${text(most)}`];

@@ -7,6 +7,7 @@ import {
   formatNumber,
   formatRatio,
   trimZeros,
+  withLowerBound,
 } from '../../src/analysis/format.js';
 import { isSteps } from '../../src/analysis/history/transaction.js';
 import type { OperationRow } from '../../src/analysis/results/result.js';
@@ -53,6 +54,12 @@ export const brief = (value: number | null, unit: string): string =>
   unit === 'ms' && value !== null && value >= 1000 && value < LONG_MS
     ? `${number(value / 1000)} s`
     : quantity(value, unit);
+
+/** Like `brief`, for the value of a metric, which may be only a lower bound. */
+export const briefValue = (
+  of: { readonly value: number | null; readonly isLowerBound?: true },
+  unit: string,
+): string => (of.value === null ? brief(null, unit) : withLowerBound(brief(of.value, unit), of));
 
 /** A unit as it is written on an axis. */
 export const unitText = (unit: string): string => (unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit);

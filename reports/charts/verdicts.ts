@@ -8,7 +8,7 @@ import type {
   Result,
 } from '../../src/analysis/results/result.js';
 import { inReportOrder } from '../../src/analysis/results/subject.js';
-import { brief, capital, counted, quantileName, range } from './text.js';
+import { brief, briefValue, capital, counted, quantileName, range } from './text.js';
 
 export interface Bounded extends ExpectationResult {
   readonly metric: MetricResult;
@@ -69,7 +69,7 @@ export function verdictTitle(bounded: Bounded): string {
   const { text, verdict, observed, metric, series } = bounded;
   const { value, unit, better, missing } = metric;
   const [subject, bound] = [subjectOf(bounded), brief(metric.bound, unit)];
-  const stated = `${subject} is ${brief(value, unit)}`;
+  const stated = `${subject} is ${briefValue(metric, unit)}`;
   if (value !== null && verdict === 'pass')
     return `${stated}, ${better === 'lower' ? 'within the bound' : 'above the minimum'} of ${bound}`;
   if (value !== null && verdict === 'inconclusive')

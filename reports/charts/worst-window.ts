@@ -10,7 +10,7 @@ import { runFrame, sentences } from './frame.js';
 import { unansweredLayers } from './latency-over-time.js';
 import { lineLabels, widthBefore } from './line-labels.js';
 import { group } from './marks.js';
-import { brief, capital, seconds } from './text.js';
+import { brief, briefValue, capital, seconds } from './text.js';
 import { FAILING, INK, SERIES } from './theme.js';
 import { type Bounded, boundsOf, verdictTitle } from './verdicts.js';
 
@@ -56,7 +56,7 @@ function spec(data: ReportData): Spec {
     metric.value === null ? [] : [{ time_s: middle, value: metric.value, edge_s: worst[isLate ? 0 : 1] }];
   const text = {
     type: 'text',
-    text: `worst window: ${brief(metric.value, metric.unit)}`,
+    text: `worst window: ${briefValue(metric, metric.unit)}`,
     fontWeight: 'bold',
     align: isLate ? 'right' : 'left',
     dx: isLate ? -8 : 8,

@@ -16,6 +16,7 @@ import {
 } from '../charts/step-text.js';
 import { capital, counted, listed, quantity } from '../charts/text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
+import { columnsFor } from './csv.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { aside, basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
 import {
@@ -136,8 +137,10 @@ function designTable(designs: readonly TestedDesign[], result: CheapestResult) {
 const COLUMNS = columnsOf(testedDesign).filter((key) => key !== 'text');
 
 /** One line per tested design. */
-export const cheapestCsv = ({ parameters, designs }: CheapestResult): string =>
-  csvTable(
-    [...parameters.map(({ path }) => path), ...COLUMNS],
-    designs.map((each) => [...each.values, ...COLUMNS.map((column) => each[column])]),
+export function cheapestCsv({ parameters, designs }: CheapestResult): string {
+  const columns = columnsFor(COLUMNS, designs);
+  return csvTable(
+    [...parameters.map(({ path }) => path), ...columns],
+    designs.map((each) => [...each.values, ...columns.map((column) => each[column])]),
   );
+}

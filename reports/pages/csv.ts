@@ -17,12 +17,11 @@ import {
 
 const COLUMNS = columnsOf(row);
 
-/** Omits the column `isKeyClass` unless a row is about a class of keys. */
-const columnsFor = <C extends string>(
-  columns: readonly C[],
-  rows: readonly Pick<Row, 'isKeyClass'>[],
-): readonly C[] =>
-  rows.some(({ isKeyClass }) => isKeyClass) ? columns : columns.filter((each) => each !== 'isKeyClass');
+const RARE_MARKS: readonly string[] = ['isKeyClass', 'isLowerBound', 'a_isLowerBound', 'b_isLowerBound'];
+
+/** Omits the column of a rare mark unless a row has that mark. */
+export const columnsFor = <C extends string>(columns: readonly C[], rows: readonly object[]): readonly C[] =>
+  columns.filter((column) => !RARE_MARKS.includes(column) || rows.some((each) => column in each));
 
 export const rowsCsv = (rows: readonly Row[]): string => csvOf<Row>(columnsFor(COLUMNS, rows))(rows);
 export const cacheCsv = csvOf<CacheRow>(columnsOf(cacheRow));
@@ -73,9 +72,10 @@ const TRIED = columnsOf(sizingStep).filter((key) => key !== 'text' && key !== 'n
 
 /** One line per value tried. */
 export function sizingCsv({ parameter, steps }: Search): string {
+  const columns = columnsFor(TRIED, steps);
   return table(
-    [columnOf(parameter), ...TRIED],
-    steps.map((step) => [step.number, ...TRIED.map((column) => step[column])]),
+    [columnOf(parameter), ...columns],
+    steps.map((step) => [step.number, ...columns.map((column) => step[column])]),
   );
 }
 

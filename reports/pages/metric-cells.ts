@@ -1,7 +1,13 @@
 /** Formats a metric for a table cell: with its unit and interval, or the reason why it is missing. */
 
 import { currencyOf, formatCost } from '../../src/analysis/cost.js';
-import { formatDuration, formatMissing, formatNumber, formatRatio } from '../../src/analysis/format.js';
+import {
+  formatDuration,
+  formatMissing,
+  formatNumber,
+  formatRatio,
+  withLowerBound,
+} from '../../src/analysis/format.js';
 import { withSuccessRate } from '../../src/analysis/metrics/measure.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import { joinedRange } from '../charts/text.js';
@@ -30,7 +36,7 @@ export function intervalOf({
 }
 
 export type Measured = Pick<Row, 'value' | 'unit'> &
-  Partial<Pick<Row, 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded'>>;
+  Partial<Pick<Row, 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded' | 'isLowerBound'>>;
 
 export function measuredCell(row: Measured | undefined): Cell {
   if (row === undefined) return ABSENT_CELL;
@@ -38,7 +44,7 @@ export function measuredCell(row: Measured | undefined): Cell {
   const missing = formatMissing(row);
   if (missing !== undefined) return { text: missing, brief: formatMissing(row, 'little room')! };
   if (value === null) return ABSENT_CELL;
-  const text = metricText(value, unit);
+  const text = withLowerBound(metricText(value, unit), row);
   const shown = withSuccessRate(text, succeeded);
   return {
     text: shown,

@@ -1,6 +1,6 @@
 /** Writes the answer of a run: one sentence that says what was found, with the numbers. */
 
-import { formatBeside, formatCount } from '../../src/analysis/format.js';
+import { formatBeside, formatCount, withLowerBound } from '../../src/analysis/format.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type {
   ExpectationResult,
@@ -93,7 +93,7 @@ function split(text: string): { readonly head: string; readonly rest: string } {
 }
 
 const valueText = (metric: MetricResult): string =>
-  `${metric.name} is ${metric.isLowerBound ? 'at least ' : ''}${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${isMeanOfMaxima(metric) && !metric.window ? ' in an average run' : ''}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
+  `${metric.name} is ${withLowerBound(formatBeside(metric.value!, metric.bound, formatterOf(metric)), metric)}${isMeanOfMaxima(metric) && !metric.window ? ' in an average run' : ''}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
 
 /** The answer of a passing run names the first expectation and the tightest bound. */
 function namedIn({ expectations }: Result): ExpectationResult[] {

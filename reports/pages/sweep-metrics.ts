@@ -25,7 +25,12 @@ export interface PointMetric {
   readonly weight: number;
   readonly rowOf: (
     point: SweepPoint,
-  ) => Pick<Row, 'value' | 'unit' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded'> | undefined;
+  ) =>
+    | Pick<
+        Row,
+        'value' | 'unit' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded' | 'isLowerBound'
+      >
+    | undefined;
 }
 
 export interface PointMetrics {

@@ -44,8 +44,10 @@ export function sweepOverview(
   );
   const answered = failure === undefined ? usable[0]?.restates?.(result) : failed?.text;
   const further = usable.filter((each) => answered === undefined || each.restates?.(result) !== answered);
+  // A metric that is the same at all points says nothing about a failure at some of them.
+  const affected = further.filter((each) => !each.isConstant?.(result));
   const [answer = verdict.text, ...others] = failure
-    ? [failure, ...findings(further, result)]
+    ? [failure, ...findings(affected, result)]
     : findings([...usable.slice(0, 1), ...further], result);
   // The table has the values of a bound that fails.
   const isOfMetric = failed?.at.every(({ expectations }) =>

@@ -101,6 +101,12 @@ export function formatMissing(
   return missing;
 }
 
+/** Marks a formatted value that was still growing when a run ended, as in `at least 39.6 s`. */
+export const withLowerBound = (
+  text: string,
+  { isLowerBound }: { readonly isLowerBound?: boolean | undefined },
+): string => (isLowerBound ? `at least ${text}` : text);
+
 /** A condition as named in scenarios: `db: a snapshot is installed`. */
 export const conditionName = (of: { readonly group: string; readonly condition: string }): string =>
   `${of.group}: ${of.condition}`;

@@ -75,14 +75,15 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
       ? ''
       : ` among the messages published from ${formatInstant(start)} to ${formatInstant(start + window!)}`;
   const whose = options.namesKey ? ` for key ${JSON.stringify(longest.message.key ?? null)}` : '';
-  const observed = `longest lag ${formatBeside(value, limit, formatDuration)}${whose}${when}${excused}`;
-  if (value < limit || (inclusive && value === limit))
-    return evaluateMet(evaluation('pass', observed, waits.length, { value }), waits, limit, record);
+  const isMet = value < limit || (inclusive && value === limit);
+  const isLowerBound = !isMet && longest.to === Infinity;
+  const observed = `longest lag ${isLowerBound ? 'at least ' : ''}${formatBeside(value, limit, formatDuration)}${whose}${when}${excused}`;
+  if (isMet) return evaluateMet(evaluation('pass', observed, waits.length, { value }), waits, limit, record);
   const reason = `${observed}: ${describeWait(longest)}`;
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, waits.length, {
     value,
-    ...(longest.to === Infinity && { isLowerBound: true }),
+    ...(isLowerBound && { isLowerBound }),
     reason,
     at,
     steps: stepsOf([longest.message], record),

@@ -26,6 +26,8 @@ export interface Chart<Data = ReportData> {
   readonly finding?: (data: Data) => string;
   /** If the finding says only where an expectation holds or fails, returns the text of that expectation. */
   readonly restates?: (data: Data) => string | undefined;
+  /** Whether the finding is about a metric that the swept parameters do not affect. */
+  readonly isConstant?: (data: Data) => boolean;
   /**
    * If the chart chooses among several expectations, returns the text of the chosen one. If that expectation made the
    * run fail, the chart comes first.

@@ -35,9 +35,6 @@ export const metric = record('The metric that an expectation bounds, over all ru
     },
   ).exactOptional(),
   isRecovery: mark('Present if the metric is the recovery time of a client group.'),
-  isLowerBound: mark(
-    'Present if a run ended while its worst case was still growing, so the true value is higher.',
-  ),
   resource: text(
     'The busiest resource, if a bound on utilisation names none and could mean several.',
   ).exactOptional(),

@@ -1,5 +1,5 @@
 /** The fields that rows, expectations, comparisons and sizing results use to describe a statistic. */
-import { number, oneOf, text } from './definition.js';
+import { mark, number, oneOf, text } from './definition.js';
 
 /** Fields that qualify a value or explain why it is missing. Rows, comparisons and sizing results share them. */
 export const circumstances = {
@@ -13,6 +13,9 @@ export const circumstances = {
   succeeded: number(
     'Share of operations that succeeded. Present for a mean or maximum if some operations failed, because these statistics cover only successful operations.',
   ).exactOptional(),
+  isLowerBound: mark(
+    'Present if a run ended while its worst case was still growing, so the true value is higher.',
+  ),
 };
 
 /** Columns that identify a statistic. */

@@ -168,14 +168,16 @@ const side = record('One of the two designs.', {
   system: system.exactOptional(),
 });
 
-const { missing, at_least_ms, succeeded } = circumstances;
+const { missing, at_least_ms, succeeded, isLowerBound } = circumstances;
 
 export const comparedRow = record('One measurement of both designs. Its keys are the columns of rows.csv.', {
   ...statistic,
   unit: text('The unit, such as ms, 1/s, ratio or count.'),
   a: numberOrNull('Value of the first design.'),
   b: numberOrNull('Value of the second design.'),
-  difference: numberOrNull('The value of the second design minus the value of the first.'),
+  difference: numberOrNull(
+    'The value of the second design minus the value of the first. Null if either is missing or only a lower bound.',
+  ),
   ciLow: numberOrNull(
     'Lower end of the 95 % confidence interval of the difference. Runs are paired by seed.',
   ),
@@ -184,9 +186,11 @@ export const comparedRow = record('One measurement of both designs. Its keys are
   a_missing: missing,
   a_at_least_ms: at_least_ms,
   a_succeeded: succeeded,
+  a_isLowerBound: isLowerBound,
   b_missing: missing,
   b_at_least_ms: at_least_ms,
   b_succeeded: succeeded,
+  b_isLowerBound: isLowerBound,
   isKeyClass: row.shape.isKeyClass,
   pairs: list(
     'The values of both designs for each seed. Empty unless the metric is shown in a chart.',

@@ -176,6 +176,7 @@ function comparedRows(
   const compare = (a: Row | undefined, b: Row | undefined) => comparedRow(a, b, perRun, seeds, isKept);
   return pairs.map(([a, b]): ComparedRow => {
     const compared = compare(a, b);
+    if (compared.difference !== null && (a?.isLowerBound || b?.isLowerBound)) return ofLowerBounds(compared);
     if (a?.at_least_ms === undefined && b?.at_least_ms === undefined) return compared;
     if ((a?.value ?? a?.at_least_ms) === undefined || (b?.value ?? b?.at_least_ms) === undefined)
       return compared;
@@ -187,6 +188,13 @@ function comparedRows(
     const both = a!.value === null && b!.value === null;
     return { ...compared, verdict: both && verdict !== 'too few' ? 'no difference shown' : verdict };
   });
+}
+
+/** A lower bound can show that its design has the higher value, but not by how much, and never that it has the lower one. */
+function ofLowerBounds(row: ComparedRow): ComparedRow {
+  const isOpen = row.difference! < 0 ? row.b_isLowerBound : row.a_isLowerBound;
+  const verdict = isOpen ? 'no difference shown' : row.verdict;
+  return { ...row, difference: null, ciLow: null, ciHigh: null, verdict };
 }
 
 /** Compares an infinite value with a finite value, based on which runs of each scenario have a value. */
@@ -201,11 +209,12 @@ function byRuns(
 
 /** Returns a row's optional fields, such as `missing`, with the prefix of its side. */
 function optionalFields(row: Row | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
-  const { missing, at_least_ms, succeeded } = row ?? {};
+  const { missing, at_least_ms, succeeded, isLowerBound } = row ?? {};
   return {
     ...(missing !== undefined && { [`${side}_missing`]: missing }),
     ...(at_least_ms !== undefined && { [`${side}_at_least_ms`]: at_least_ms }),
     ...(succeeded !== undefined && { [`${side}_succeeded`]: succeeded }),
+    ...(isLowerBound && { [`${side}_isLowerBound`]: isLowerBound }),
   };
 }
 

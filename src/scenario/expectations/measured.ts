@@ -12,6 +12,7 @@ import {
   formatNumber,
   formatQuantile,
   formatRatio,
+  withLowerBound,
 } from '../../analysis/format.js';
 import { valuesNeeded } from '../../analysis/metrics/histogram.js';
 import { tooFewText } from '../../analysis/metrics/measure.js';
@@ -171,10 +172,11 @@ function evaluateDecided(
   const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
   if (!holds(expectation, value)) {
     const isLowerBound = metric.kind === 'max' && metrics.overdue?.ages.some((age) => age >= value);
-    return evaluation('fail', observed, count, {
+    const marked = withLowerBound(observed, { isLowerBound });
+    return evaluation('fail', marked, count, {
       value,
       ...(isLowerBound && { isLowerBound }),
-      reason: `observed ${observed}`,
+      reason: `observed ${marked}`,
     });
   }
   if (!restsOnOverdue(expectation, metrics)) return evaluation('pass', observed, count, { value });

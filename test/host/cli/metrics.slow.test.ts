@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { remedyText } from '../../../reports/advice-text.js';
 import { chooseSweepCharts } from '../../../reports/charts/index.js';
 import { MAXIMUM_REPORTED } from '../../../reports/charts/text.js';
 import { composeComparison } from '../../../reports/pages/decision-pages.js';
@@ -10,6 +11,7 @@ import { renderComparison, renderSweep } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { result } from '../../../src/analysis/results/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../../../src/analysis/results/sweep.js';
+import { advised } from '../../support/advice.js';
 import { leadOf } from '../../support/blocks.js';
 import { designs } from '../../support/designs.js';
 
@@ -358,4 +360,50 @@ faults: [ { at: 1s, pause: db, for: 1ms } ]
   const verdictOf = (bound: string) =>
     size(cached, '--vary', 'nodes.db.count=1..2', '--slo', `mean(cache.hit) > ${bound}`, ...FEW).status;
   expect([verdictOf('90%'), verdictOf('99.99%')]).toEqual([0, 2]);
+});
+
+/** With a prefetch of 1, the burst takes 15 s, so messages still wait when the run ends. The searches are unaffected. */
+const BURST = `
+duration: 10s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: worker, prefetch: 1 } }
+  worker: { model: service, params: { operations: [ wait 500ms ] } }
+  search: { model: service, params: { operations: [ wait 5ms ] } }
+clients:
+  searchers: { target: search, arrivals: constant(20/s), history: false }
+  nightly: { target: jobs, arrivals: constant(100/s), maxOperations: 30, operations: { job: 100% } }
+expect: [ lag(worker) < 4s ]
+`;
+const PREFETCH = 'nodes.jobs.params.prefetch';
+
+test.each([
+  ['run', []],
+  ['sweep', ['--set', `${PREFETCH}=1,8`]],
+  ['compare', ['--set', `${PREFETCH}=8`]],
+  ['size', ['--vary', `${PREFETCH}=1..2`]],
+])('%s marks every value that is only a lower bound', (command, args) => {
+  const { output } = runCommand(command, BURST, '--runs', '2', ...args);
+  expect(output).toContain('at least 9.81 s');
+  // The ends of an interval are not the value.
+  expect(output.replace(/(at least|9\.81 to) 9\.81 s/g, '')).not.toContain('9.81 s');
+});
+
+test('a remedy marks a value that is only a lower bound', async () => {
+  const [remedy] = (await advised(BURST)).result.advice!;
+  expect(remedyText(remedy!)).toContain('falls from at least 9.81 s');
+});
+
+test('compare does not call a lower bound the lower value', () => {
+  const { json } = runCommand('compare', BURST, '--runs', '3', '--set', 'duration=20s');
+  expect(comparisonResult.parse(json).rows.find(({ metric }) => metric === 'lag(worker)')).toMatchObject({
+    a_isLowerBound: true,
+    difference: null,
+    verdict: 'no difference shown',
+  });
+});
+
+test('the findings of a failing sweep omit a latency that is the same at all points', () => {
+  const { output } = runCommand('sweep', BURST, '--set', `${PREFETCH}=1,2,8`);
+  expect(output).toContain('Finding: Time from publishing');
+  expect(output).not.toMatch(/Finding: The p\d+ latency/);
 });

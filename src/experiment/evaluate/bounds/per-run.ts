@@ -7,7 +7,7 @@
  */
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
-import { formatBeside, formatCount, seedList } from '../../../analysis/format.js';
+import { formatBeside, formatCount, seedList, withLowerBound } from '../../../analysis/format.js';
 import { isOftenViolated, VIOLATING_SHARE_MAX } from '../../../analysis/results/subject.js';
 import type { WorstWindow } from '../../../analysis/results/worst-window.js';
 import { CONFIDENCE, type Interval, mean } from '../../../analysis/stats/interval.js';
@@ -226,8 +226,9 @@ function describe(
   if (value === Infinity) return `${observed} (seed ${typical.seed})${often}`;
   const { unit, bound, namesKey } = boundedBy(expectation)!;
   const { format } = UNITS[unit];
+  const isLowerBound = bySeed.some(({ evaluation }) => evaluation.isLowerBound);
   const average =
-    formatBeside(value, bound, format) +
+    withLowerBound(formatBeside(value, bound, format), { isLowerBound }) +
     spreadText(value, interval, unit === 'ratio' ? SHARES : NOT_NEGATIVE, format);
   const example =
     namesKey || expectation.kind === 'worst-key'

@@ -149,7 +149,7 @@ function countRows(runs: readonly (readonly Count[])[]): readonly Row[] {
 export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row[], runs: number): Row[] {
   const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));
   return [...new Map(own.map((metric) => [metric.name, metric])).values()].map(
-    ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, succeeded }) => ({
+    ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, succeeded, isLowerBound }) => ({
       ...row,
       value,
       unit,
@@ -159,6 +159,7 @@ export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row
       ...(missing !== undefined && { missing }),
       ...(at_least_ms !== undefined && { at_least_ms }),
       ...(succeeded !== undefined && { succeeded }),
+      ...(isLowerBound && { isLowerBound }),
     }),
   );
 }

@@ -356,6 +356,8 @@ export function effectOf(
           before: old.value,
           ...(old.missing && { missing: old.missing }),
           after: now.value,
+          ...(old.isLowerBound && { isBeforeLowerBound: true }),
+          ...(now.isLowerBound && { isAfterLowerBound: true }),
         },
       }),
     ...(before.cost &&

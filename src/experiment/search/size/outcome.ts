@@ -172,7 +172,7 @@ export function step(
   const { verdict, reasons, bounds, runs, load, busiest, failed } = evaluation;
   const bills = costsIn(evaluation.costs, WHOLE_SYSTEM);
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
-  const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
+  const { value, ciLow, ciHigh, missing, at_least_ms, succeeded, isLowerBound } = shownMetric(
     bounds[deciding]!,
     evaluation,
   );
@@ -187,6 +187,7 @@ export function step(
     ...(missing !== undefined && { missing }),
     ...(at_least_ms !== undefined && { at_least_ms }),
     ...(succeeded !== undefined && { succeeded }),
+    ...(isLowerBound && value !== null && { isLowerBound }),
     observed: bounds[deciding]!.observed,
     load,
     ...(busiest[0] && { resource: `${busiest[0].group} ${busiest[0].name}` }),

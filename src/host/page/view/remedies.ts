@@ -1,8 +1,10 @@
 /** The remedies as buttons, and the results before and after the remedy that was applied. */
+
 import { remedyText } from '../../../../reports/advice-text.js';
 import { formatterOf } from '../../../../reports/expectation-reason.js';
 import { causeRemarks } from '../../../../reports/pages/advice.js';
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
+import { withLowerBound } from '../../../analysis/format.js';
 import type { Remedy } from '../../../analysis/results/advice.js';
 import type { Result } from '../../../analysis/results/result.js';
 import { withValue } from '../../../scenario/edit.js';
@@ -35,7 +37,9 @@ function comparison({ metric, cost }: Remedy, before: Result, after: Result | un
   };
   const metricIn = ({ expectations }: Result) => {
     const { metric: found, observed } = expectations.find((each) => each.metric?.name === metric!.name) ?? {};
-    return found && found.value !== null ? formatterOf(found)(found.value) : (observed ?? '–');
+    return found && found.value !== null
+      ? withLowerBound(formatterOf(found)(found.value), found)
+      : (observed ?? '–');
   };
   const costIn = ({ rows }: Result) =>
     formatterOf(cost!)(rows.find(({ of, unit }) => of === WHOLE_SYSTEM && unit === cost!.unit)!.value!);
