@@ -84,7 +84,9 @@ export function limitFinding(
 
 /** The sentences that follow the finding. */
 export const detailTexts = (result: LimitResult): readonly string[] =>
-  [bottleneckTexts, searchInputsText, busiestText, beyondText, needsText].flatMap((of) => of(result) ?? []);
+  [bottleneckTexts, undecidedText, searchInputsText, busiestText, beyondText, needsText].flatMap(
+    (of) => of(result) ?? [],
+  );
 
 /** The lowest tested load above the limit that fails the SLO. */
 export function failureAbove(result: LimitResult): SizingStep | undefined {
@@ -114,6 +116,14 @@ export function beyondText(result: LimitResult): string | undefined {
 }
 
 export const resourceName = ({ group, resource }: Resource): string => `${group} ${resource}`;
+
+/** Says why no reruns have searched for the bottleneck, if the first failure is too far from the answer. */
+export function undecidedText(result: LimitResult): string | undefined {
+  const { answer, nextCheaper } = result;
+  if (!isOfLoad(result) || answer === null || nextCheaper?.verdict !== 'inconclusive' || isBracketed(result))
+    return undefined;
+  return `Bottleneck: It is not determined, because the loads just above ${loadText(result, answer.number)} are inconclusive`;
+}
 
 /** The observation that takes the place of a bottleneck if reruns have confirmed none. */
 export function busiestText({ bottleneck, resources }: LimitResult): string | undefined {

@@ -24,7 +24,14 @@ import {
   signed,
   undecidedDifferenceTexts,
 } from '../charts/comparison-text.js';
-import { beyondText, busiestText, failureAbove, limitFinding, needsText } from '../charts/limit-text.js';
+import {
+  beyondText,
+  busiestText,
+  failureAbove,
+  limitFinding,
+  needsText,
+  undecidedText,
+} from '../charts/limit-text.js';
 import {
   bottleneckFindings,
   distantFailureOf,
@@ -226,6 +233,7 @@ export const sizingOverview = (result: SizingResult): Overview => ({
   answer: sentence(sizingFinding(result)),
   findings: [
     ...searchFindings(result),
+    ...sloFindings(result),
     ...ifAny('Margin', isTabulated(result.nextCheaper, result) ? undefined : nextCheaperText(result)),
     ...sensitivityRemarks(result.sensitivity),
     ...ifAny('Traffic', result.traffic),
@@ -249,8 +257,10 @@ export function limitOverview(result: LimitResult): Overview {
     answer: [limitFinding(result), stabilityFinding(result) ?? []].flat().map(sentence).join(' '),
     findings: [
       ...(isUrgent ? stability : []),
+      ...ifAny('Bottleneck', undecidedText(result)),
       ...searchFindings(result),
       ...ifAny('Busiest', busiestText(result)),
+      ...sloFindings(result),
       ...(isUrgent ? [] : stability),
       ...ifAny('Margin', isTabulated(marginOf(result), result) ? undefined : beyondText(result)),
       ...ifAny('Traffic', result.traffic),
@@ -278,10 +288,13 @@ const ifAny = (label: string, text: string | undefined): Remark[] =>
   text === undefined ? [] : [remark(label, text)];
 
 const searchFindings = (result: SizingResult | LimitResult): Remark[] => [
-  ...ifAny('SLO', result.requirements?.join('; ')),
   ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
   ...ifAny('Inputs', searchInputsText(result)),
 ];
+
+/** A screen may have room for one finding only, so this restatement of the question follows what the search has found. */
+const sloFindings = ({ requirements }: SizingResult | LimitResult): Remark[] =>
+  ifAny('SLO', requirements?.join('; '));
 
 /** More runs cannot help if no value passes for a confirmed reason. */
 const searchSteps = (result: SizingResult | LimitResult): Remark[] =>

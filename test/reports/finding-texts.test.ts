@@ -1,10 +1,14 @@
 /** The sentences for findings. The tests of the experiments that produce these findings assert on their fields. */
+
 import { describe, expect, test } from 'vitest';
 import { busiestText, limitFinding } from '../../reports/charts/limit-text.js';
 import { nextCheaperText, sizingFinding } from '../../reports/charts/sizing.js';
+import { briefReason } from '../../reports/charts/step-text.js';
+import { limitOverview } from '../../reports/pages/decision-overviews.js';
 import { reasonText } from '../../reports/reason-text.js';
 import { exemptText, steadinessText } from '../../reports/steadiness-text.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
+import type { MetricResult } from '../../src/analysis/results/result.js';
 import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import { BACKLOG, TOO_SHORT, unmet } from '../support/reasons.js';
 import { sizing } from './pages/fixture-decisions.js';
@@ -28,6 +32,20 @@ describe('the finding of size', () => {
 
   test('is provisional after an interruption', () => {
     expect(nextCheaperText({ ...size, interrupted: true })).toContain('the next cheaper value tested, fails');
+  });
+
+  test.each([
+    [5, 'violated in 2 of 2 runs'],
+    [9, undefined],
+  ])('explains a failure whose interval begins at %d, with a bound of 8: %s', (ciLow, reason) => {
+    const metric = { value: 19, ciLow, ciHigh: 44, bound: 8, better: 'lower', violating: { runs: 2, of: 2 } };
+    const expectation = {
+      ...unmet('lag(workers) < 8ms', '19 ms').expectation,
+      metric: metric as MetricResult,
+    };
+    const reasons = [{ kind: 'expectation', expectation }] as const;
+    const step = { verdict: 'fail', reasons, observed: '', expectations: [expectation] } as const;
+    expect(briefReason(step, { slo: expectation.text })).toBe(reason);
   });
 
   test('calls the next value larger if the largest is sought', () => {
@@ -54,6 +72,21 @@ describe('the finding of limit', () => {
     expect(
       limitFinding({ ...limit, goal: 'largest', steps, answer: steps[0]!, nextCheaper: steps[1]! }),
     ).toMatch(text);
+  });
+
+  const confirmed = {
+    bottleneck: [{ subject: 'the cores of db', role: 'hardware' as const }],
+    relief: { at: '95/s', label: 'double the cores', runs: 2 },
+  };
+  test.each([
+    ['the confirmed bottleneck', 95, confirmed, /^The cores of db/],
+    ['the busiest resource', 95, {}, /cores of db, at 50/],
+    ['the reason why there is no bottleneck', 200, {}, /the loads just above 80\/s are inconclusive/],
+  ])('is followed by %s, and only then by the SLO', (_, fails, found, text) => {
+    const step = (number: number, verdict: SizingStep['verdict']) => ({ ...size.answer!, number, verdict });
+    const steps = [step(80, 'pass'), step(82, 'inconclusive'), step(fails, 'fail')];
+    const search = { steps, answer: steps[0]!, nextCheaper: steps[1]!, requirements: ['a', 'b'] };
+    expect(limitOverview({ ...limit, goal: 'largest', ...search, ...found }).findings[0]!.text).toMatch(text);
   });
 
   test('calls a resource the busiest if no bottleneck is confirmed', () => {
