@@ -174,7 +174,7 @@ export function panelsOf(
     };
   });
   const metrics = course.metrics.map((metric): Panel => {
-    const { name, unit, step_s, values, unanswered, bound } = metric;
+    const { name, of, unit, step_s, values, unanswered, bound } = metric;
     const alike = all.flatMap((each) => each.metrics.filter((other) => other.name === name));
     const isErrors = unit === 'ratio';
     const failed = unanswered.map((i) => tidy(i * step_s, 12));
@@ -183,7 +183,10 @@ export function panelsOf(
       title: `${prefix}${isErrors ? 'errors' : prefix ? name.replace(/\(.*| of .*/, '') : short(name, 18)}`,
       unit,
       height: isErrors ? 60 : height,
-      lines: [{ ...lineOf(name, isErrors ? FAILING : OKABE_ITO.blue, step_s, values), isFilled: isErrors }],
+      lines: [
+        { ...lineOf(of ?? name, isErrors ? FAILING : OKABE_ITO.blue, step_s, values), isFilled: isErrors },
+      ],
+      isNamed: of !== undefined,
       domain: upTo(
         alike.flatMap((each) => [...each.values, 1.2 * (each.bound ?? 0)]),
         isErrors ? 1 : Infinity,

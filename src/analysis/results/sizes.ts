@@ -21,6 +21,7 @@ const values = (about: string) =>
 
 const panel = record('One metric.', {
   name: text('The name of the metric.'),
+  of: text('For an error rate, the client group. Absent if the scenario has only one.').exactOptional(),
   unit: text('The unit: ms, ratio or count.'),
   step_s: number('Length of a window.'),
   values: values('The metric in each window.'),

@@ -57,24 +57,20 @@ function serviceLevelOf(
     return [{ ...bound, stated: isGoal && bound.during === 'always' ? each.text : undefined }];
   });
   const slow = expectations.find((each) => boundedBy(each)?.unit === 'duration');
-  const ofErrors = bounds.find(({ metric }) => metric.kind === 'availability' || metric.kind === 'errors');
-  const client = ofErrors?.of ?? clients[0]?.name;
+  const client = bounds.find(isOfErrors)?.of ?? clients[0]?.name;
   const latency =
     slow === undefined
       ? client === undefined
         ? undefined
         : percentileOf(client, 99)
       : bounds.find((each) => unitOf(each) === 'duration' && each.text === withoutWindow(slow).text);
-  const errors = ofErrors ?? (latency && { ...latency, stated: undefined });
   const metrics = [
     ...(latency === undefined
       ? queuePanels(merged)
       : slow === undefined
         ? percentilePanels(latency.of, merged)
         : [latencyPanel(latency, merged)]),
-    ...(errors ? [errorPanel(errors, merged)] : []).filter(
-      ({ values, bound }) => bound !== undefined || values.some(Boolean),
-    ),
+    ...errorPanels(bounds[0] ?? latency, bounds, clients.length > 1, merged),
   ];
   const { step, duration } = merged;
   const missed = [
@@ -148,6 +144,31 @@ function latencyPanel(shown: Shown, merged: Metrics): Panel {
     ),
     ...(shown.stated && { bound: shown.bound / UNITS.duration.scale, expectation: shown.stated }),
   };
+}
+
+const isOfErrors = ({ metric }: Shown): boolean => metric.kind === 'availability' || metric.kind === 'errors';
+
+/**
+ * The error rate of the clients that `lead` is about, if it has a bound or is above 0. The first bound on the errors of
+ * other clients is shown if there is no such panel, or if some window exceeds it.
+ */
+function errorPanels(
+  lead: Shown | undefined,
+  bounds: readonly Shown[],
+  isNamed: boolean,
+  merged: Metrics,
+): Panel[] {
+  if (lead === undefined) return [];
+  const panelsOf = (shown: Shown | undefined) =>
+    (shown ? [{ ...errorPanel(shown, merged), ...(isNamed && { of: shown.of }) }] : []).filter(
+      ({ values, bound }) => bound !== undefined || values.some(Boolean),
+    );
+  const ofErrors = bounds.filter(isOfErrors);
+  const own = panelsOf(ofErrors.find(({ of }) => of === lead.of) ?? { ...lead, stated: undefined });
+  const other = panelsOf(ofErrors.find(({ of }) => of !== lead.of)).filter(
+    ({ values, bound = 0 }) => own.length === 0 || values.some((value) => (value ?? 0) > bound),
+  );
+  return [...own, ...other];
 }
 
 function errorPanel(shown: Shown, merged: Metrics): Panel {
