@@ -45,14 +45,17 @@ export const remedy = record('A change to the scenario, and its simulated effect
   verdict: verdict.describe(
     'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before, or because of measured inputs.',
   ),
-  metric: record('The metric of the first failed expectation that has a value, or else a metric.', {
-    name: text('The expectation without its bound.'),
-    unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
-    before: numberOrNull('The value without the change, or null if it is missing or infinite.'),
-    missing: circumstances.missing,
-    after: numberOrNull('The value with the change.'),
-    runs: count('For advice, the number of seeds. Both values are from the same seeds.').exactOptional(),
-  }).exactOptional(),
+  metric: record(
+    'The metric of the first failed expectation that has a value. For a change that is not enough, a metric that it improves.',
+    {
+      name: text('The expectation without its bound.'),
+      unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
+      before: numberOrNull('The value without the change, or null if it is missing or infinite.'),
+      missing: circumstances.missing,
+      after: numberOrNull('The value with the change.'),
+      runs: count('For advice, the number of seeds. Both values are from the same seeds.').exactOptional(),
+    },
+  ).exactOptional(),
   settles: text('The node group whose backlog grows without the change, but not with it.').exactOptional(),
   cost: record('The cost of the system, if the scenario has prices.', {
     unit: text('The unit, such as $/month.'),

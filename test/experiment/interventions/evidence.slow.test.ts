@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { remedyText } from '../../../reports/advice-text.js';
 import { adviceRemarks } from '../../../reports/pages/advice.js';
 import type { HuntResult } from '../../../src/analysis/results/hunt.js';
-import { isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
+import { improvedMetric, isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
 import { caseOf, runSeries, seedsFrom } from '../../../src/experiment/hunt/remedies/cases.js';
 import { evidenceOf } from '../../../src/experiment/hunt/remedies/evidence.js';
@@ -184,6 +184,33 @@ expect:
     expect(JSON.stringify(result.diagnosis!.closest ?? {})).not.toContain('attempts');
   },
 );
+
+describe('the evidence for a partial remedy', () => {
+  const TWO_FAILURES = `
+duration: 10s
+warmUp: 0s
+nodes:
+  broken: { model: service, params: { operations: [ fail ] } }
+  api: { model: service, params: { operations: [ wait 500ms ] } }
+clients:
+  staff: { target: broken, arrivals: constant(1/s) }
+  users: { target: api, arrivals: constant(10/s) }
+expect: [ availability(staff) > 50%, p50(users) < 10ms ]`;
+
+  test('is the metric that improves, although another expectation failed first', async () => {
+    const { closest } = (await advised(TWO_FAILURES)).result.diagnosis!;
+    expect(remedyText(closest!)).toContain('p50(users) falls from 502 ms to');
+  });
+
+  test('is the share of failed operations if the percentile falls on a failure in both cases', async () => {
+    const { bench } = await checksOf(TWO_FAILURES.replace('p50(users)', 'p50(staff)'));
+    const failing = [{ path: 'nodes.api.params.operations', value: '[ fail ]' }];
+    const [before, after] = await bench.observe([failing, []], ['1']);
+    const metric = improvedMetric(before!, after!, 0, [0, 1])!;
+    expect(metric).toMatchObject({ name: 'the share of operations that fail or are too slow', before: 1 });
+    expect(metric.after).toBeCloseTo(1 / 11, 1);
+  });
+});
 
 test('the advice of a hunt changes no group that shrinking has removed', async () => {
   const { design, runner } = await checksOf(PAUSED);

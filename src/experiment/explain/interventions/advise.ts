@@ -3,7 +3,7 @@
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
-import { sumOf } from '../../../kernel/collect.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
@@ -152,15 +152,20 @@ interface Setup {
 
 function trialsOf(setup: Setup): Trials {
   const { design, bench, clues, screen, result, runner, safety } = setup;
-  const { events, seeds } = screen.base.observation;
+  const base = screen.base.observation;
+  const { events, seeds } = base;
   const { runsMin, runsMax } = SEARCH_BUDGET;
   const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
   // A growing backlog leaves bounds undecided that it does not affect. Their metrics say nothing about a remedy.
   const missed = clues.failed.filter((i) => usedBy(result.expectations[i]!) > 1);
-  const subject = { ...clues, failed: [subjectOf(result.expectations, missed)].filter((i) => i >= 0) };
+  const subject = subjectOf(result.expectations, missed);
   const growing = result.reasons.find((each) => each.kind === 'growing backlog')?.backlog;
-  const compared = (before: Observation, after: Observation): Effect => {
-    const { metric, ...effect } = effectOf(before, after, subject);
+  const compared = (before: Observation, after: Observation, evidence?: Effect['metric']): Effect => {
+    const { metric: own, ...effect } = effectOf(before, after, {
+      ...clues,
+      failed: subject < 0 ? [] : [subject],
+    });
+    const metric = evidence ?? own;
     const isSettled = after.reasons.every(({ kind }) => kind === 'expectation');
     return {
       ...effect,
@@ -173,7 +178,7 @@ function trialsOf(setup: Setup): Trials {
   const trials: Trials = {
     ...(times ? withReplays(screen, times, clues) : screen),
     isOfProperty: clues.isOfSafety || clues.failed.some((i) => isSafety(clues.scenario.expect[i]!)),
-    effectOf: (after) => compared(screen.base.observation, after),
+    effectOf: (after) => compared(base, after, improvedMetric(base, after, subject, missed)),
     ...(safety && { mayPass: safety.mayPass }),
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
       const after = await observeFresh(changes, relapses > 0, hasLarger, setup);
@@ -364,6 +369,28 @@ export function effectOf(
       failsMore(before, after) && { success: { before: 1 - before.failed, after: 1 - after.failed } }),
     seeds: after.seeds,
   };
+}
+
+/**
+ * What a partial remedy improves: the metric of the expectation `subject`, or else that of another violated bound, or else
+ * the share of good operations. That share still changes if a percentile falls on a failure with and without the change.
+ */
+export function improvedMetric(
+  before: Observation,
+  after: Observation,
+  subject: number,
+  violated: readonly number[],
+): Effect['metric'] {
+  const gainAt = (i: number) => {
+    const [old, now] = [usedBy(before.expectations[i]!), usedBy(after.expectations[i]!)];
+    return old > 1 && after.expectations[i]!.metric?.value != null ? (old - now) / (old - 1) : 0;
+  };
+  const improved = violated.filter((i) => gainAt(i) >= GAIN_MIN);
+  const best = improved.includes(subject) ? subject : greatest(improved, gainAt);
+  if (best !== undefined) return effectOf(before, after, { failed: [best], isOfSafety: false }).metric;
+  if (after.missed >= (1 - GAIN_MIN) * before.missed) return undefined;
+  const name = 'the share of operations that fail or are too slow';
+  return { name, unit: 'ratio', before: before.missed, after: after.missed };
 }
 
 /** The index of the failed expectation whose metric shows the effect of a change, or -1. */
