@@ -6,6 +6,7 @@ import { exactWindows, windowResults } from './plugin/exact-windows.js';
 import { failedDeliveries } from './plugin/failed-deliveries.js';
 import { products } from './plugin/products.js';
 import { morePartitions, promptRelay } from './plugin/proposals.js';
+import { stallingRebalances } from './plugin/rebalances.js';
 import {
   abortedTransactions,
   ineffectiveTransactions,
@@ -20,7 +21,7 @@ export const streaming = defineFamily({
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
   proposals: [morePartitions, promptRelay, useTransactions, shorterTransactions],
-  notes: [ineffectiveTransactions, abortedTransactions, failedDeliveries],
+  notes: [ineffectiveTransactions, abortedTransactions, failedDeliveries, stallingRebalances],
   observers: [windowResults],
   products,
 });
