@@ -40,7 +40,7 @@ type Scalar = string | number | boolean;
 export interface ChangeOptions {
   /** What the design loses, as a phrase that completes "This gives up …". */
   readonly givesUp?: string;
-  /** The change is tried only if the parameter has one of these values. */
+  /** The change is tried only if the parameter has one of these values. The empty string stands for no value. */
   readonly from?: readonly Scalar[];
   /** For a structured parameter, the path of the value within it, such as `disk.iops`. */
   readonly within?: string;

@@ -153,7 +153,11 @@ export const params = withChanges(definitions, {
     from: ['recreate'],
     givesUp: 'having one version at a time',
   }),
-  maxSurge: change.more('latency', { start: '25%' }),
+  maxSurge: [
+    change.more('latency'),
+    change.more('latency', { from: [0, '0%'], start: 1 }),
+    change.more('latency', { from: [''], start: '25%' }),
+  ],
   maxUnavailable: change.to(0, ['errors', 'overload', 'latency'], { with: { maxSurge: '25%' } }),
   // A search for longer times would pass by postponing the release beyond the end of the run.
   minReady: change.to('30s', ['latency', 'overload'], { from: ['0s'], givesUp: 'fast releases' }),

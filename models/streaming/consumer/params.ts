@@ -172,9 +172,11 @@ const definitions = {
 export const params = withChanges(definitions, {
   handlers: change.limit('handlers'),
   assignor: change.to('cooperative-sticky', ['latency', 'faults']),
-  staticMembership: change.to(true, 'faults'),
+  // A static member that is replaced by another node keeps its partitions until its session expires.
+  staticMembership: [change.to(true, 'faults'), change.to(false, 'faults')],
   sessionTimeout: FAILURE_TIMEOUT_CHANGES,
-  heartbeat: change.less('faults'),
+  // A rebalance lasts until every consumer has sent a heartbeat, and scaling causes rebalances without any fault.
+  heartbeat: change.less(['latency', 'faults']),
   heartbeats: change.to('background', ['latency', 'safety']),
   maxPollInterval: change.more(['latency', 'safety']),
   maxPollRecords: [change.less(['latency', 'safety']), change.more('overload')],

@@ -260,6 +260,7 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
       byDefault: printed[key],
       isDistribution: ['backoff', 'breaker', 'reconnect'].includes(key),
       isContended: feedsContention(callee, scenario, models),
+      ...(key === 'reconnect' && { weight: RECONNECT_WEIGHT }),
     });
     const all = ofSection(
       policyChanges({
@@ -294,6 +295,9 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
     ...clients.flatMap((group) => ofEdge(group.name, group.target, group, true)),
   ];
 }
+
+/** Sessions reconnect together, and their load falls on groups behind the callee, so the callee's pressure understates it. */
+const RECONNECT_WEIGHT = 3;
 
 const POLICY_NOUNS: Readonly<Record<string, string>> = {
   limit: 'connection pool',

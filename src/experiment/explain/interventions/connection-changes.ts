@@ -72,7 +72,4 @@ export const SERVER_CHANGES = {
   idle: [change.more(['errors', 'latency'])],
 };
 
-export const LONGER_DRAIN = change.more(['errors', 'latency', 'overload'], {
-  start: '10s',
-  givesUp: 'fast releases and scale-downs',
-});
+export const LONGER_DRAIN = change.more(['errors', 'latency', 'overload'], { start: '10s' });

@@ -17,6 +17,7 @@ import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import { stepsOf } from '../../../scenario/node-group.js';
+import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { addsCapacity, breaksLoop, type Candidate } from './candidate.js';
 import { totalDuration } from './ladder.js';
@@ -51,6 +52,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     pressureOf(group) > UNLIKELY ||
     clues.scenario.nodes.some((each) => each.name === group && stepsOf(each).length > 0);
   const subjects = clues.failed.map((i) => groupOf(clues.scenario.expect[i]!));
+  const replaced = replacedIn(clues.scenario);
   const ownWeight = (group: string, kind: FailureKind): number => {
     if (kind === 'safety' || kind === 'cost') return 1;
     if (kind === 'overload') return pressureOf(group);
@@ -59,6 +61,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     // With `stable`, the observed run is a healthy one, which shows little about the loop.
     if (kind === 'collapse') return Math.max(DEFAULT, pressureOf(group));
     if (kind === 'retries') return retryShare(clues, group);
+    if (kind === 'faults' && replaced.includes(group)) return 1;
     if (kind === 'faults')
       return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
     if (subjects.includes(group)) return 1;
@@ -81,14 +84,17 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   return (candidate) => {
     const { factor, against, isStated, givesUp, weight } = candidate;
     const { group, resource, role } = factor;
-    if (clues.faulted && isWaitedOut(candidate, clues, observation)) return 1;
+    const waited = waitedShare(candidate, clues, observation);
+    const isReplaced = replaced.includes(factor.callee ?? group ?? '');
+    if ((clues.faulted || isReplaced) && waited > 1 / ALIKE) return 1;
     const all = breaksLoop(candidate) ? [...against, 'collapse' as const] : against;
     const likely = Math.max(...all.map((kind) => kinds[kind] * placeWeight(factor, kind)));
     // The metrics of a model fit no kind of failure, so all of its own settings are suspects.
     const own =
       factor.callee === undefined && subjects.includes(group ?? '') && role === 'setting' ? DEFAULT : 0;
     const general = Math.max(likely, own) * weight * (isStated ? 1 : DEFAULT) * (givesUp ? GIVING_UP : 1);
-    if (!addsCapacity(candidate)) return NEIGHBOUR * general;
+    // A release stops one node after another, so a shorter timer can be waited out several times.
+    if (!addsCapacity(candidate)) return Math.max(NEIGHBOUR * general, isReplaced ? ALIKE * waited : 0);
     return resource === undefined
       ? Math.max(0.9 * weight * pressureOf(group), NEIGHBOUR * general)
       : Math.max(pressureOf(group, resource), 0.3 * general);
@@ -98,20 +104,31 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
 /** Two durations are alike if they differ by less than this factor. */
 const ALIKE = 1.5;
 
-/** Whether the candidate shortens a timer that is about as long as a duration that violates its bound. */
-function isWaitedOut(
+/**
+ * The length of the timer that a candidate shortens, as a share of a duration that violates its bound. It is 0 for other
+ * candidates, and for a timer that is too long to have expired.
+ */
+function waitedShare(
   { factor: { role, value = '' }, direction }: Candidate,
   { failed }: Clues,
   { expectations }: Observation,
-): boolean {
-  if (role !== 'setting' || direction !== 'less') return false;
+): number {
+  if (role !== 'setting' || direction !== 'less') return 0;
   const timer = totalDuration(value) / MILLISECOND;
-  return failed.some((i) => {
+  const shares = failed.map((i) => {
     const { metric } = expectations[i]!;
     const waited = metric?.unit === 'ms' ? (metric.value ?? metric.at_least_ms ?? 0) : 0;
-    return waited > (metric?.bound ?? 0) && timer < ALIKE * waited && waited < ALIKE * timer;
+    return waited > (metric?.bound ?? 0) && timer < ALIKE * waited ? timer / waited : 0;
   });
+  return Math.max(0, ...shares);
 }
+
+/** The groups whose nodes a release replaces. They lose nodes as they would in a fault, so the same settings matter. */
+const replacedIn = (scenario: Scenario): readonly string[] =>
+  scenario.nodes.flatMap((each) => {
+    const resized = resizedBy(modelOf(scenario, each), each.params);
+    return resized?.isRollout ? resized.group : [];
+  });
 
 function kindsOf(
   { scenario, failed, isOfSafety, faulted, system }: Clues,
@@ -137,7 +154,8 @@ function kindsOf(
     imbalance: 2,
     retries: 2 * Math.max(0, ...pressures.map(({ value }) => value)),
     collapse: failed.some((i) => isOfCollapse(scenario.expect[i]!)) ? 2 : 0,
-    faults: faulted === undefined ? UNLIKELY : 1,
+    // A rerun has shown that the failure needs its faults, whereas a release is only a suspect.
+    faults: faulted ? 1 : replacedIn(scenario).length > 0 ? DEFAULT : UNLIKELY,
     safety: isOfSafety || isUncovered ? 2 : 0,
     cost: Number(isOfSize),
   };

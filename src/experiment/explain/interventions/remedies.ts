@@ -239,7 +239,12 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   for (const [i, moves] of [...sizes.values()].entries()) {
     const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
-    const mayBeTooSmall = confirmation?.shortfall === 'unconfirmed' || confirmation?.shortfall === 'timing';
+    const shortfall = confirmation?.shortfall;
+    // If one seed misses a bound narrowly, shrinking can leave a size whose gain is lost in the noise of other seeds.
+    const mayBeTooSmall =
+      shortfall === 'unconfirmed' ||
+      shortfall === 'timing' ||
+      (shortfall === 'needless' && shrunk !== generous);
     if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
   }
   return last;

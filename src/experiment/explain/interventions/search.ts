@@ -11,7 +11,7 @@ import type { Setting } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { pressureAt } from './observation.js';
 import { type Clues, priorityIn } from './priority.js';
-import type { Score } from './score.js';
+import { type Score, usedBy } from './score.js';
 
 /** A candidate at one of its sizes. */
 export interface Move {
@@ -240,10 +240,11 @@ function otherSizes(
   attempts: readonly Attempt[],
   clues: Clues,
 ): Start[] {
-  const halfway = (): Start => {
-    const { factor } = last.steps[found.moves.at(-1)!.step]!;
-    return { ...startAt(parent, 1 / DECAY.useless, [last], clues), by: Math.sqrt(factor) };
-  };
+  const { factor } = last.steps[found.moves.at(-1)!.step]!;
+  const resized = (by: number): Start => ({ ...startAt(parent, 1 / DECAY.useless, [last], clues), by });
+  const halfway = () => resized(Math.sqrt(factor));
+  if (last.factor.role === 'setting' && last.direction === 'more' && outlastsRun(found, clues))
+    return [resized(factor / 2)];
   // Giving up too much capacity overloads the design, so the next try gives up less.
   if (
     last.factor.role === 'hardware' &&
@@ -266,6 +267,13 @@ function otherSizes(
     return [{ ...startAt(found, 1 / DECAY.useless, [last], clues), by: BEYOND_THRESHOLD }];
   return [startAt(found, isPromising ? 0.4 : 0.1, [last], clues)];
 }
+
+/** Whether the failed bounds hold, but the runs are too short for a verdict, as they are if they end during a long drain. */
+const outlastsRun = ({ isMet, observation: { verdict, expectations } }: Score, { failed }: Clues): boolean =>
+  !isMet &&
+  verdict === 'inconclusive' &&
+  failed.length > 0 &&
+  failed.every((i) => usedBy(expectations[i]!) <= 1);
 
 /** Whether the candidate enlarges a resource that is under pressure in this variant. */
 export function relieves(candidate: Candidate, { observation }: Score): boolean {
