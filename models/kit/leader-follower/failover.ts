@@ -15,6 +15,8 @@ import { lead, stepDown } from './leader.js';
 import { isBehind, positionOf, storeEpochs } from './state.js';
 import type { Claim, Ctx, Granted, Params, Position, State } from './types.js';
 
+const DOUBLINGS_MAX = 4;
+
 /**
  * Called when the node suspects that the leader has failed. It waits for a short random time, so that not all nodes
  * claim an epoch simultaneously.
@@ -35,7 +37,7 @@ export function onClaiming(state: State, ctx: Ctx): void {
   state.grants.clear();
   state.grants.set(state.id, positionOf(state));
   ctx.broadcast({ kind: 'claim', epoch });
-  ctx.setTimer({ kind: 'decide' }, ctx.params.electionWait);
+  ctx.setTimer({ kind: 'decide' }, ctx.params.electionWait * (1 << state.lateElections));
   armDetector(state, ctx);
 }
 
@@ -66,9 +68,13 @@ export function onClaim(state: State, { epoch, from }: Received<Claim>, ctx: Ctx
 }
 
 export function onGranted(state: State, { epoch, position, from }: Received<Granted>, ctx: Ctx): void {
-  if (state.role !== 'claimant' || epoch !== state.epoch) return;
+  if (epoch !== state.epoch || state.grants.has(from)) return;
   state.grants.set(from, position);
-  if (state.grants.size === ctx.members.length) onDecide(state, ctx);
+  if (state.role === 'claimant') {
+    if (state.grants.size === ctx.members.length) onDecide(state, ctx);
+  } else if (state.fencing && state.grants.size === majorityOf(ctx.members.length))
+    // With a fixed wait that is shorter than a round trip, no election would ever succeed.
+    state.lateElections = Math.min(DOUBLINGS_MAX, state.lateElections + 1);
 }
 
 /**
@@ -83,6 +89,7 @@ export function onDecide(state: State, ctx: Ctx): void {
     stepDown(state, undefined, ctx);
     return;
   }
+  state.lateElections = 0;
   const chosen = choose(state.grants, ctx);
   if (chosen === state.id) {
     beginToLead(state, ctx);

@@ -41,7 +41,7 @@ const definitions = {
   heartbeat: shared.heartbeat('50ms'),
   electionWait: duration(
     '20ms',
-    'Time that a candidate waits for the other nodes to report their log positions',
+    'Time that a candidate waits for the other nodes to report their log positions. It doubles, up to four times, if a majority answers too late',
   ),
   syncTimeout: duration(
     '500ms',

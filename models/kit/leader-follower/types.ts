@@ -155,6 +155,8 @@ export interface State extends DurableLog<Entry> {
   readonly pending: Map<number, Request>;
   // Used while the node is claiming an epoch.
   readonly grants: Map<NodeId, Position>;
+  /** The number of this node's last elections in which a majority answered, but too late. */
+  lateElections: number;
   // Used while the node is the leader.
   readonly peers: Map<NodeId, Peer>;
   readonly streams: Streams;

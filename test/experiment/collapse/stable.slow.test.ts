@@ -220,7 +220,17 @@ describe.each([
   });
 });
 
-test.each(effort([], [...Array(50).keys()]))(
+/** The heartbeats of this system share a link with replication. After a stall, the backlog delays them and deposes each leader. */
+const VULNERABLE = 5;
+
+test.runIf(effort(false, true))('a leader whose heartbeats wait behind its backlog is vulnerable', () => {
+  const text = JSON.stringify(systemOf(VULNERABLE, 0.8).scenario);
+  expect(stable(text).verdict).toBe('fail');
+  expect(stable(text, { 'nodes.part2.params.electionTimeout': '30s' }).verdict).toBe('pass');
+  expect(stable(text, { 'network.links': '[]' }).verdict).toBe('pass');
+});
+
+test.each(effort([], [...Array(50).keys()]).filter((number) => number !== VULNERABLE))(
   'generated system %i is not vulnerable at four fifths of its capacity',
   (number) => {
     const { scenario, title } = systemOf(number, 0.8);

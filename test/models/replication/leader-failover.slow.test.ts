@@ -1,6 +1,7 @@
 /** The cost of failovers, and that the monitor's metrics match what clients see. */
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../src/experiment/run/simulate.js';
+import { evaluated } from '../../support/evaluated.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { MS, medianMs, P, recordOf, S, succeeded } from './leader-chain-hunted.js';
 
@@ -155,4 +156,17 @@ test('all nodes converge after a failover, and the unreplicated writes of the ol
   expect(ends).toHaveLength(3);
   expect(new Set(ends).size).toBe(1);
   expect(ends[0]!.length).toBeGreaterThan(20);
+});
+
+test('a failover succeeds although a round trip takes longer than electionWait', () => {
+  const text = `duration: 10s
+warmUp: 6s
+network: { latency: 25ms }
+nodes:
+  db: { model: replication/leader-follower, count: 3, params: { electionWait: 20ms } }
+clients:
+  users: { target: db, arrivals: constant(50/s), operations: { write: 100% }, timeout: 1s, attempts: 3 }
+faults: [ { at: 1s, crash: db/1 } ]
+expect: [ availability(users) > 90% ]`;
+  expect(evaluated(text).verdicts).toEqual(['pass']);
 });
