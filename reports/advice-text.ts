@@ -49,12 +49,24 @@ export function remedyText(
     (unrelated === undefined
       ? ''
       : ` Those runs still violate ${unrelated}, as they do without the change.`) +
-    (givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`);
+    (givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`) +
+    (huntRuns === undefined ? '' : missedText(huntRuns));
   const effect = effects.join('; ');
   if (breaks === undefined) return `${capital(label)}${effect && `: ${effect}`}.${loss}${inputsText(remedy)}`;
   // A screen may omit the last sentences, so the price comes first.
   const price = `but ${breaks.expectation} then fails: ${breaks.explanation.split(/: |\.$/)[0]}`;
   return `${capital(label)}, ${price}.${effect && ` Otherwise, ${effect}.`}${loss}${inputsText(remedy)}`;
+}
+
+function missedText(huntRuns: number): string {
+  const oneIn = rarityMissed(huntRuns);
+  return oneIn === undefined ? '' : ` A flaw that fails fewer than 1 run in ${oneIn} can remain.`;
+}
+
+/** By the rule of three, no failure in n runs bounds the share of failing runs by 3/n, with 95 % confidence. Returns n/3. */
+export function rarityMissed(runs: number): string | undefined {
+  const oneIn = Math.floor(runs / 3);
+  return oneIn < 2 ? undefined : formatCount(Number(oneIn.toPrecision(2)));
 }
 
 function evidenceText({ evidence }: Remedy): string {

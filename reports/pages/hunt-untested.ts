@@ -4,7 +4,7 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { HuntResult, Minimal, Unexercised } from '../../src/analysis/results/hunt.js';
 import { groupedBy } from '../../src/kernel/collect.js';
 import { listed } from '../../src/kernel/text.js';
-import { setOptions } from '../advice-text.js';
+import { rarityMissed, setOptions } from '../advice-text.js';
 import { remark } from './overview.js';
 import type { Remark } from './page.js';
 
@@ -52,11 +52,9 @@ export function untestedRemarks({ unexercised = [], expectations, seeds }: HuntR
   );
 }
 
-/** By the rule of three, no failure in n seeds bounds the share of failing seeds by 3/n, with 95 % confidence. */
 export function furtherRemarks({ verdict, seeds, shard }: HuntResult): Remark[] {
-  const oneIn = Math.floor(seeds.done / 3);
-  if (verdict !== 'pass' || oneIn < 2) return [];
-  const rate = formatCount(Number(oneIn.toPrecision(2)));
+  const rate = rarityMissed(seeds.done);
+  if (verdict !== 'pass' || rate === undefined) return [];
   const fact = `A flaw that fails fewer than 1 in ${rate} seeds can be missed, and one that needs several faults at the right moments can be that rare.`;
   return [
     {

@@ -52,7 +52,7 @@ export const RUNS_FOR_SPREAD = 3;
 /** A single operation sets a maximum, so a few runs with a large one can dominate the mean. */
 const RUNS_FOR_MAXIMUM = 16;
 /** With fewer runs, a value must also differ from its bound by this factor. */
-const CLEAR_FACTOR = 1.5;
+export const CLEAR_FACTOR = 1.5;
 
 /** The verdict on which an experiment may stop after this many runs, or `undefined` if it must go on. */
 export function settledVerdict(

@@ -75,6 +75,7 @@ test('a change that a hunt refutes leads to a guarantee of another group', async
   expect(remedyText(report.result.advice![0]!)).toMatch(
     /a hunt of \d+ runs passes \(without the change, (1 run in \d+|nearly every run) fails\), as do 21 variations of the failing run \(without it, \d+ fails?\)/,
   );
+  expect(remedyText(report.result.advice![0]!)).toMatch(/fewer than 1 run in \d+ can remain\.$/);
   // The refuted change repeats no value of the file, and its line names the violation.
   expect(report.result.diagnosis!.closest!.set).toEqual({
     'nodes.ledger.params.isolationLevel': 'read-committed',

@@ -33,6 +33,7 @@ import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { jobPeriodOf, jobWarnings } from '../../evaluate/jobs.js';
 import { lostWorkWarnings } from '../../evaluate/lost-work.js';
 import { luckyFaultWarnings } from '../../evaluate/luck.js';
+import { nearMissWarnings, runsForNearMisses } from '../../evaluate/near-misses.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
@@ -140,7 +141,8 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
       if (longer !== undefined)
         return options.mayLengthen?.(evaluation()) === false ? done : Math.max(done, THOROUGH_RUNS);
       const isThorough = !expect.every(isStatistical) || (load ?? 1) >= NEARLY_SATURATED;
-      return Math.max(wanted, isThorough ? THOROUGH_RUNS : RUNS_FOR_SPREAD);
+      const least = isThorough ? THOROUGH_RUNS : RUNS_FOR_SPREAD;
+      return Math.max(wanted, least, runsForNearMisses(scenario, evaluator));
     },
   };
 }
@@ -228,6 +230,7 @@ const warningsOf = (scenario: Scenario, evaluator: Evaluator): string[] => [
   ...memoryWarnings(scenario, evaluator.runs),
   ...drainWarnings(scenario),
   ...placementWarnings(scenario, evaluator),
+  ...nearMissWarnings(scenario, evaluator),
 ];
 
 const hasMetric = (result: ExpectationResult): result is BoundResult => result.metric !== undefined;
