@@ -175,9 +175,7 @@ const store: Model<Database> = {
       publishes,
       subscriptions: ({ outbox, upstream }) => (outbox === 'none' ? [] : [upstream]),
       held: (nodes) =>
-        (primaryOf(nodes).length > 0 ? primaryOf(nodes) : nodes).flatMap(
-          ({ state }) => state?.contents.outbox.map(({ id }) => id) ?? [],
-        ),
+        mayPublish(nodes).flatMap(({ state }) => state?.contents.outbox.map(({ id }) => id) ?? []),
     }),
   ],
   demand: {
@@ -240,6 +238,13 @@ const primaryOf = (nodes: readonly NodeView<State>[]): readonly NodeView<State>[
     .filter(({ state }) => state?.leader !== undefined)
     .sort((a, b) => b.state!.log.term - a.state!.log.term)
     .slice(0, 1);
+
+/** The nodes whose outbox can still be published. A former primary goes on with that until it learns of its successor. */
+function mayPublish(nodes: readonly NodeView<State>[]): readonly NodeView<State>[] {
+  const [primary] = primaryOf(nodes);
+  if (primary === undefined) return nodes;
+  return nodes.filter((node) => node === primary || node.state?.relay?.isFailing === false);
+}
 
 /** Checks the invariants of replication, and measures its lag and the costs of failovers. */
 function monitor(group: MonitoredGroup<Database>): Monitor<Database> {

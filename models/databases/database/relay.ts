@@ -21,6 +21,7 @@ export function startRelay(state: State, ctx: Ctx): void {
     attempted: contents.version,
     saved: contents.published,
     capturing: false,
+    isFailing: false,
     full: { rows: 0, keys: new Set() },
   };
   if (outbox === 'poll') ctx.setTimer({ kind: 'poll' }, pollEvery);
@@ -92,7 +93,8 @@ function* publishBatch(state: State, ctx: Ctx): Process<boolean> {
       if (results[i]!.ok) ctx.measure('end-to-end', 0, { message: id });
     const unconfirmed = wave.filter((_, i) => !results[i]!.ok);
     rows = [...unconfirmed, ...rows.slice(wave.length)];
-    if (unconfirmed.length > 0) yield* ctx.sleep(backoff);
+    relay.isFailing = unconfirmed.length > 0;
+    if (relay.isFailing) yield* ctx.sleep(backoff);
     if (state.relay !== relay) return false;
   }
   contents.outbox.splice(0, length);

@@ -28,6 +28,8 @@ export interface Relay {
   /** The last position that was written to the log. */
   saved: number;
   capturing: boolean;
+  /** Whether its last attempt to publish failed. */
+  isFailing: boolean;
   /** The last rows as a full batch would group them: their number, and the keys of the current wave. */
   readonly full: { rows: number; readonly keys: Set<Json> };
 }
