@@ -11,6 +11,7 @@ import { models } from '../support/small-scenario.js';
 interface Parts {
   readonly clients?: string;
   readonly arrivals?: string;
+  readonly timeout?: string;
   readonly others?: string;
   readonly faults?: string;
   readonly duration?: string;
@@ -32,7 +33,7 @@ clients:
     target: api
     arrivals: ${parts.arrivals ?? 'poisson(240/s)'}
     operations: { request: 100% }
-    timeout: 200ms
+    timeout: ${parts.timeout ?? '200ms'}
     ${parts.clients ?? 'attempts: 4'}
   ${parts.others ?? ''}
 faults: [${parts.faults ?? SLOW}]
@@ -128,4 +129,16 @@ test('a busy system that was barely disturbed recovers for every seed', () => {
 test('checking recovery does not affect the run', () => {
   const digest = (expectations: string) => runOne(storm({ expectations }), models, '1').summary.digest;
   expect(digest(`expect: ['${EXPECTATION}']`)).toBe(digest(''));
+});
+
+test('a long healthy time does not dilute a late recovery', () => {
+  // The pause leaves 480 requests, which the spare 160 a second serve in 3 s.
+  const verdictWithin = (limit: string) =>
+    evaluated({
+      timeout: '10s',
+      faults: '{ at: 5s, for: 2s, pause: api }',
+      duration: '200s',
+      expectations: `expect: ['recovers(users) within ${limit}']`,
+    }).verdict;
+  expect([verdictWithin('2s'), verdictWithin('6s')]).toEqual(['fail', 'pass']);
 });
