@@ -79,3 +79,19 @@ test('a setting is the cause if no capacity helps', () => {
   const text = design(tiers(8, 8), 'availability(users) > 99%').replace('timeout: 5s', 'timeout: 10ms');
   expect(size(text, 'nodes.api.count=1..2').bottleneck).toMatchObject([{ role: 'setting', value: '10ms' }]);
 });
+
+test('limit names the work that holds a lock of another group', () => {
+  const nodes = `
+  api: { model: service, params: { operations: [ { "with lock(locks, name=all)": wait 15ms } ] } }
+  locks: { model: coordination/locks, disk: { sync: 0ms } }`;
+  expect(named(limit(design(nodes, 'mean(users) < 100ms')))).toEqual(['the work of api']);
+});
+
+test('limit names the bandwidth of a saturated link', () => {
+  const nodes = `
+  api: { model: service, params: { operations: [ call files ] } }
+  files: { model: service, price: { transfer: $0.01/GB, responseSize: 10KB } }`;
+  const link = 'network: { links: [ { from: files, to: api, bandwidth: 1MB/s } ] }';
+  const found = limit(design(nodes, 'mean(users) < 30ms', link));
+  expect(named(found)).toEqual(['the bandwidth from files to api']);
+});

@@ -4,6 +4,7 @@ import type { Factor } from '../../../analysis/results/advice.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
+import { groupsOf } from '../../../language/selectors/selector.js';
 import { type Change, type ChangeRole, change, type Proposal } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -23,7 +24,7 @@ import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { printPolicy } from '../../../sim/calls/policy.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { loadOf } from '../../run/load.js';
-import type { Candidate, Editable, Intervention } from './candidate.js';
+import { addsCapacity, type Candidate, type Editable, type Intervention } from './candidate.js';
 import { LONGER_DRAIN, SERVER_CHANGES } from './connection-changes.js';
 import {
   type Changes,
@@ -54,6 +55,7 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
       groupedBy(proposed, (each) => (each.factor === undefined ? each : each.subject)).values(),
       ofProposals,
     ),
+    ...ofLinks(scenario, stated),
     ...ofEnvironment(scenario, stated),
   ].flatMap((each) => withoutStated(each, stated));
 }
@@ -328,6 +330,28 @@ function ofProposals(sizes: readonly Proposal[]): Candidate {
     isStated: true,
     weight: 1,
   };
+}
+
+/** The bandwidth of each link rule that limits it. Its queue is a resource of the sender. */
+function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
+  return network.links.flatMap((rule, i) => {
+    const [[group], [receiver]] = [groupsOf(rule.from), groupsOf(rule.to)];
+    if (group === undefined || receiver === undefined) return [];
+    const site = {
+      section: `network.links.${i}`,
+      key: 'bandwidth',
+      group,
+      subject: `the bandwidth ${group === receiver ? `within ${group}` : `from ${group} to ${receiver}`}`,
+      byDefault: undefined,
+    };
+    const more: Change = {
+      role: 'hardware',
+      to: 'more',
+      against: ['overload'],
+      resource: `link to ${receiver}`,
+    };
+    return ofSite(site, more, stated).filter(addsCapacity);
+  });
 }
 
 function ofEnvironment(scenario: Scenario, stated: Stated): Candidate[] {

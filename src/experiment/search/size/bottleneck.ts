@@ -52,6 +52,8 @@ export async function bottleneckOf(
     all.filter(addsCapacity),
     hasPass || request.surviving || !clues.faulted ? [] : [faultRemoval(scenario)],
     all.filter(({ factor: { role } }) => role === 'setting' || role === 'work'),
+    // Work that holds a resource of another group, such as a lock, ranks below all settings of that group.
+    all.filter(({ factor: { role } }) => role === 'work'),
   ];
   const found = await confirmBottleneck(bench, kinds, clues, sized.result.seeds.slice(0, evaluation.runs));
   return found ? { ...found, relief: { ...found.relief, at: axis.describe(number).text } } : {};
