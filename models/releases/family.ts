@@ -8,7 +8,7 @@ import { gentlerBackfill } from './plugin/gentler-backfill.js';
 import { overwrittenRows } from './plugin/overwrites.js';
 import { pageNotes } from './plugin/page-notes.js';
 import { products } from './plugin/products.js';
-import { gatedCanary, oneNodeAtATime, soundVersions } from './plugin/proposals.js';
+import { gatedCanary, gateOnLag, oneNodeAtATime, soundVersions } from './plugin/proposals.js';
 import { releaseNotes } from './plugin/release-notes.js';
 import { rolloutChart } from './plugin/rollout-chart.js';
 import { moveWarnings, unfinishedMove } from './plugin/unfinished-move.js';
@@ -22,7 +22,7 @@ export const releases = defineFamily({
   explanations: [overwrittenRows],
   doubts: [unfinishedMove],
   notes: [moveWarnings, releaseNotes, pageNotes, warnings],
-  proposals: [soundVersions, gatedCanary, oneNodeAtATime, gentlerBackfill],
+  proposals: [soundVersions, gatedCanary, gateOnLag, oneNodeAtATime, gentlerBackfill],
   charts: [rolloutChart, dashboardChart],
   products,
 });
