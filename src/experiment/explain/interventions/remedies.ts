@@ -13,6 +13,7 @@ import { compareCosts, usedBy } from './score.js';
 import {
   type Attempt,
   canJoin,
+  contains,
   createSearch,
   extended,
   GAIN_MIN,
@@ -94,7 +95,7 @@ export async function searchRemedies(
   });
   if (!tested.some(isRemedy))
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), search, trials)));
-  const remedies = withoutNarrow(tested.filter(isRemedy)).sort(betterFirst);
+  const remedies = withoutExtensions(withoutNarrow(tested.filter(isRemedy)).sort(betterFirst));
   const closest =
     remedies.length === 0 ? await closestOf(tested, search, trials, clues) : tested.find(failsOnlyHunt);
   const tried = [
@@ -145,6 +146,17 @@ const TIGHTNESS_MAX = 1.15;
 function withoutNarrow(remedies: Tested[]): Tested[] {
   const clear = remedies.filter(({ tightness = 0 }) => tightness <= TIGHTNESS_MAX);
   return clear.length > 0 ? clear : remedies;
+}
+
+/** A remedy that contains another one adds nothing, unless it keeps a guarantee that the other one breaks. */
+function withoutExtensions(sorted: readonly Tested[]): Tested[] {
+  const extend = (whole: Tested, part: Tested) =>
+    contains(whole.moves, part.moves) &&
+    (part.effect.breaks === undefined || whole.effect.breaks !== undefined);
+  // Of two equal remedies, the first one stays.
+  return sorted.filter(
+    (each, i) => !sorted.some((other, j) => extend(each, other) && (j < i || !extend(other, each))),
+  );
 }
 
 /** Tests the variants that pass. If fresh seeds refute all of them, the search goes on. */

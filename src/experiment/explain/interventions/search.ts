@@ -182,6 +182,19 @@ export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean
     ),
   );
 
+/** Whether the whole makes every change of the part, at the same size or a larger one. */
+export const contains = (whole: readonly Move[], part: readonly Move[]): boolean =>
+  part.every(({ candidate, step }) => {
+    if (whole.some((move) => move.candidate === candidate && move.step >= step)) return true;
+    // A proposal can change the same number as another candidate does, in other steps.
+    const sign = { more: 1, less: -1, other: 0 }[candidate.direction];
+    return candidate.steps[step]!.settings.every(({ path, value }) =>
+      settingsOf(whole).some(
+        (own) => own.path === path && (own.value === value || sign * (Number(own.value) - Number(value)) > 0),
+      ),
+    );
+  });
+
 function startAt(
   { moves, observation, distance, isHarmful }: Attempt,
   weight: number,
