@@ -21,6 +21,8 @@ const FAULTS_MAX = 3;
 const PLACES_MAX = 3;
 /** A resource is named only if it is at least this busy. */
 const BUSY_MIN = 0.1;
+/** The smallest share of rejected work that is mentioned. */
+const REJECTED_MIN = 0.01;
 
 /** @param evidence further details about the failure named in the answer */
 export function findingsOf(data: ReportData, evidence: string): Remark[] {
@@ -163,9 +165,12 @@ function busiestText({ resources = [], traffic }: Result): string | false {
   const peak = Math.max(peakUtilisation, jobUtilisation);
   const when = peak === jobUtilisation ? 'during the fault' : `at the ${traffic ? 'daily ' : ''}peak`;
   const atPeak = peak === 0 ? '' : ` on average and ${formatRatio(peak, 2)} ${when}`;
+  // Rejected work adds nothing to the utilisation, so a resource can look sufficient although it was full for a while.
+  const rejected = most ? most.rejected_per_s / most.offered_per_s : 0;
+  const loss = rejected >= REJECTED_MIN ? `. It rejected ${formatRatio(rejected, 2)} of its work` : '';
   return (
     Math.max(peak, utilisation) >= BUSY_MIN &&
-    `${most!.resource} of ${most!.node ?? most!.group}, at ${formatRatio(utilisation, 2)} utilisation${atPeak}`
+    `${most!.resource} of ${most!.node ?? most!.group}, at ${formatRatio(utilisation, 2)} utilisation${atPeak}${loss}`
   );
 }
 

@@ -1,5 +1,7 @@
 /** The overview reports what was saturated, and which failures a fault does or does not explain. */
 import { describe, expect, test } from 'vitest';
+import { findingsOf } from '../../../reports/pages/run-findings.js';
+import { explained } from '../../experiment/chain/explained.js';
 import { service } from '../../sim/spans/followed.js';
 import { diagnose } from './diagnose.js';
 
@@ -108,4 +110,20 @@ test('the diagram calls a pooler a proxy, and a load balancer a balancer', async
   const { report } = await diagnose(['1'], nodes, { arrivals: 'constant(5/s)' }, { duration: '3s' });
   const kinds = Object.fromEntries(report.diagram!.groups.map(({ name, kind }) => [name, kind]));
   expect(kinds).toMatchObject({ a: 'balancer', pooler: 'proxy' });
+});
+
+test('without a traced run, the busiest resource is named with the work that it rejected', async () => {
+  const busiest = async (limit: number) => {
+    const { report } = await explained(`
+duration: 20s
+warmUp: 5s
+nodes:
+  gw: { model: traffic/gateway, params: { upstream: api, limit: ${limit} } }
+  api: { model: service, params: { operations: [ wait 1ms ] } }
+clients:
+  users: { target: gw, arrivals: constant(20/s) }`);
+    return findingsOf(report, '').find(({ label }) => label === 'Busiest')!.text;
+  };
+  expect(await busiest(10)).toMatch(/^Rate limit of gw, .*It rejected 50 % of its work/i);
+  expect(await busiest(40)).not.toContain('rejected');
 });
