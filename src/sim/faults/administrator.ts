@@ -19,6 +19,8 @@ import type { Action, Active } from './action.js';
 const NAME = '(administrator)';
 const RETRY_INTERVAL: Duration = 200 * MILLISECOND;
 const MAX_ATTEMPTS = 50;
+/** The id of a request is unique in the run. Calls count theirs from 1, and the ids of a node's own work are negative. */
+const ID_OFFSET = 2 ** 40;
 
 /** A request of a fault plan. */
 export interface AdminRequest extends Action {
@@ -44,7 +46,7 @@ export function createAdministrator(world: World): Administrator {
     count: 1,
     receive: (_, message) => {
       if (message.kind === 'reply')
-        requests[(message as Reply).id - 1]?.onReply(message as Reply, kernel.now);
+        requests[(message as Reply).id - ID_OFFSET - 1]?.onReply(message as Reply, kernel.now);
     },
   });
   const self = group.members[0]!;
@@ -62,7 +64,7 @@ export function createAdministrator(world: World): Administrator {
           const request: Request = {
             kind: 'request',
             from: self,
-            id,
+            id: ID_OFFSET + id,
             session,
             sequence,
             operationSeed: id,

@@ -133,3 +133,19 @@ expect:
     expect([verdict, cause]).toEqual(['fail', undefined]);
   });
 });
+
+test('the reply to an administrator is not attributed to the write of a client', async () => {
+  const { texts } = await explained(`
+duration: 3s
+nodes:
+  db: { model: consensus/raft, count: 3, params: { reads: stale } }
+clients:
+  writer: { target: db, arrivals: 'trace([1500ms])', operations: { write: 100% }, keys: uniform(1) }
+  reader: { target: db, balance: round-robin, arrivals: 'trace([2600ms, 2700ms, 2800ms])', operations: { read: 100% }, keys: uniform(1) }
+faults:
+  - { at: 500ms, request: leader(db), f: change-membership, nodes: others(db/3) }
+expect: [ linearizable(reader) ]`);
+  const replies = texts.join('\n').match(/to \(administrator\)\S* \(for [^;\n]*/g) ?? [];
+  expect(replies.length).toBeGreaterThan(0);
+  for (const reply of replies) expect(reply).toContain('for change-membership');
+});
