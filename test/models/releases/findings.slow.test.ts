@@ -184,6 +184,15 @@ test('with few requests, the chart shows a lower percentile, and no errors befor
   expect(errors!.lines[0]!.zeroUntil_s).toBe(41);
 });
 
+test('a percentile with a bound and too few requests is followed by a lower one without that bound', async () => {
+  const nodes = { api: apiOf(4, { v2: {} }), deploy: rolloutOf({}) };
+  const { level } = rolloutData.in((await reportOf(nodes, 'p99(users) < 1s')).report)!;
+  expect(level.metrics.map(({ name, bound }) => [name, bound])).toEqual([
+    ['p99(users)', 1000],
+    ['p90(users)', undefined],
+  ]);
+});
+
 test('the label of an event is not placed to the left of an earlier event', () => {
   const marks = [
     { from_s: 3660, label: 'v2 begins' },

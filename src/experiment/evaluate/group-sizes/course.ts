@@ -68,8 +68,8 @@ function serviceLevelOf(
     ...(latency === undefined
       ? queuePanels(merged)
       : slow === undefined
-        ? percentilePanels(latency.of, merged)
-        : [latencyPanel(latency, merged)]),
+        ? percentilePanels(latency, merged)
+        : boundedPanels(latency, merged)),
     ...errorPanels(bounds[0] ?? latency, bounds, clients.length > 1, merged),
   ];
   const { step, duration } = merged;
@@ -100,20 +100,27 @@ function slowWindows({ of, operation, metric, bound }: Bound, panel: Panel, merg
   });
 }
 
+/** The panel of a bound. If its percentile has no value in any window, a lower one follows, to which the bound does not apply. */
+function boundedPanels(shown: Shown, merged: Metrics): Panel[] {
+  const panel = latencyPanel(shown, merged);
+  if (shown.metric.kind !== 'quantile' || panel.values.some((each) => each !== null)) return [panel];
+  return [panel, ...percentilePanels(shown, merged)];
+}
+
 /** The highest percentile for which most windows have a value. There is no panel if even the median has none. */
-function percentilePanels(of: string, merged: Metrics): Panel[] {
-  const panels = [99, 90, 50].map((percent) => latencyPanel(percentileOf(of, percent), merged));
+function percentilePanels({ of, operation }: Shown, merged: Metrics): Panel[] {
+  const panels = [99, 90, 50].map((percent) => latencyPanel(percentileOf(of, percent, operation), merged));
   // A window in which too many operations failed has no value to draw, so it does not count.
   const known = panels.map(({ values, step_s }) => step_s * values.filter((each) => each !== null).length);
   return panels.filter((_, i) => known[i]! > Math.max(...known) / 2).slice(0, 1);
 }
 
-const percentileOf = (of: string, percent: number): Shown => ({
+const percentileOf = (of: string, percent: number, operation?: string): Shown => ({
   kind: 'bound',
-  text: `p${percent}(${of})`,
+  text: `p${percent}(${operation === undefined ? of : `${of}.${operation}`})`,
   metric: { kind: 'quantile', quantile: percent / 100 },
   of,
-  operation: undefined,
+  operation,
   station: undefined,
   during: 'always',
   comparison: '<',
