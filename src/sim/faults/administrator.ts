@@ -20,7 +20,7 @@ const NAME = '(administrator)';
 const RETRY_INTERVAL: Duration = 200 * MILLISECOND;
 const MAX_ATTEMPTS = 50;
 /** The id of a request is unique in the run. Calls count theirs from 1, and the ids of a node's own work are negative. */
-const ID_OFFSET = 2 ** 40;
+const ID_OFFSET = 2 ** 30;
 
 /** A request of a fault plan. */
 export interface AdminRequest extends Action {
