@@ -50,7 +50,7 @@ const meanUtilisation = (rows: readonly Window[]): number =>
 const hasQueue = (rows: readonly Window[]): boolean => peak(rows, 'waiting') >= WAITING_MIN;
 
 /**
- * The windows of each resource worth drawing. Bounded resources, the focus and bottlenecks come first, then the others by
+ * The windows of each resource that is drawn. Bounded resources, the focus and bottlenecks come first, then the others by
  * queue length and by utilisation.
  */
 function stationsOf(data: ReportData, focus?: ReturnType<typeof focusRows>): (readonly Window[])[] {
@@ -64,7 +64,8 @@ function stationsOf(data: ReportData, focus?: ReturnType<typeof focusRows>): (re
     .filter(
       (rows) => rank(rows) < first.length || hasQueue(rows) || peak(rows, 'utilisation') >= UTILISATION_MIN,
     )
-    .sort((a, b) => rank(a) - rank(b) || queue(b) - queue(a) || meanUtilisation(b) - meanUtilisation(a));
+    .sort((a, b) => rank(a) - rank(b) || queue(b) - queue(a) || meanUtilisation(b) - meanUtilisation(a))
+    .slice(0, LINES_MAX);
 }
 
 /** The windows of the resource in focus, in the run that the finding describes. They replace the mean of its group. */
@@ -128,12 +129,14 @@ function bottlenecksOf({ result, stationsOverTime: rows }: ReportData): string[]
 function finding(data: ReportData): string {
   const focus = focusRows(data);
   if (focus?.finding !== undefined) return focus.finding;
+  const drawn = stationsOf(data, focus);
+  const isConfirmed = (row: Window) =>
+    bottlenecksOf(data).includes((focus?.rows.includes(row) && focus.replaces) || row.station);
   // A bottleneck such as a CPU limit is not a station, and the idle first station of its group does not stand for it.
-  const confirmed = stationsOf(data).filter(
-    (rows) =>
-      bottlenecksOf(data).includes(rows[0]!.station) && peak(rows, 'waiting') + peak(rows, 'utilisation') > 0,
+  const confirmed = drawn.filter(
+    (rows) => isConfirmed(rows[0]!) && peak(rows, 'waiting') + peak(rows, 'utilisation') > 0,
   );
-  const stations = confirmed.length > 0 ? confirmed : stationsOf(data);
+  const stations = confirmed.length > 0 ? confirmed : drawn;
   const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
   const score = (rows: readonly Window[]) =>
     queued.length > 0 ? peak(rows, 'waiting') : meanUtilisation(rows);
@@ -153,7 +156,7 @@ function finding(data: ReportData): string {
       : `reaches ${number(worst.waiting)} ${atTime(worst)}`;
   if (worst.utilisation === null) return `The mean queue length of ${name} ${queue}`;
   if (queued.length > 0) return `Utilisation of ${name} is ${busy}, and the mean queue length ${queue}`;
-  return stations.length > 1
+  return stations.length > 1 && drawn.every((other) => score(other) <= score(rows))
     ? `Utilisation is highest for ${name}, at ${busy}`
     : `Utilisation of ${name} is ${busy}, and no queue builds up`;
 }
@@ -168,7 +171,7 @@ const focusBand = ([from_s, to_s]: Span, span: Span): Spec[] =>
 
 function spec(data: ReportData): Spec {
   const focus = focusRows(data);
-  const stations = stationsOf(data, focus).slice(0, LINES_MAX);
+  const stations = stationsOf(data, focus);
   const names = shortNames(
     stations.map((rows) => rows[0]!.station),
     NAME_LENGTH,

@@ -113,6 +113,9 @@ test('a hot shard that is not saturated is named, and has its own line', () => {
   expect(focusOf(data)).toEqual({ subject: { group: 'b', resource: 'cores', node } });
   expect(boxOf(data, 'b').texts.map(({ text }) => text)).toContain(`cores of ${node}`);
   expect(charted(data, `${node} cores`)).toBeCloseTo(utilisation!, 1);
+  expect(titleOf(stationsOverTime.spec(data))).toMatch(
+    new RegExp(`^Utilisation (of|is highest for) ${node} cores`),
+  );
 });
 
 test('a zone outage is shown with the error rate during the outage', () => {
