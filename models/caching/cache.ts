@@ -122,7 +122,11 @@ export const cache: Model<Server> = {
         demand.use('threads', p.threads, p.service),
         load.operation !== 'publish' && cached(p, load, layout),
       ];
-      return isSharded ? demand.on('key', [demand.needs(1, replicas), served]) : served;
+      // The estimate gives the hottest key to its owner alone. That matters if the key is a tenth of a node's load.
+      const isHot = replicas > 1 && load.keys.bands.some(({ each }) => each * load.nodes > 0.1);
+      const shared =
+        isHot && demand.ignores('that replicas share the requests for a hot key', { resources: 'all' });
+      return isSharded ? demand.on('key', [demand.needs(1, replicas), shared, served]) : served;
     },
   },
   init(_durable, ctx, prepared) {

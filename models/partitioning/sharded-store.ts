@@ -178,9 +178,11 @@ function shardedDemand(p: MeansOf<typeof params>, load: Load): Demand {
   const onMembers = (own: number, each: Demand) =>
     demand.partitioned((nodes) => own + (1 - own) / memberCount(nodes, p), each);
   const write = written({ ...load, nodes: members }, replicas / members);
-  const copies = demand.later(
-    demand.times(replicas - 1, demand.on('any', onMembers(0, [write, replayed(load)]))),
-  );
+  // The owner of the hottest key counts as the busiest writer, but only its other replicas replay its writes.
+  const replaying = (nodes: number) =>
+    hottest / Math.max(1, replicas - 1) + (1 - hottest) / memberCount(nodes, p);
+  const copy = [onMembers(0, write), demand.partitioned(replaying, replayed(load))];
+  const copies = demand.later(demand.times(replicas - 1, demand.on('any', copy)));
   const served = connected(load, [
     executed(load),
     !load.isRead && [write, demand.wait(load.syncTime), copies],

@@ -11,16 +11,15 @@
  * All other settings guarantee only that replicas converge once they can communicate (`converges`), given anti-entropy.
  */
 
-import { demand } from '../../src/model/index.js';
 import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
-import { connected, executed, replayed, written } from '../kit/store-demand.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
+import { leaderlessDemand } from './leaderless/demand.js';
 import { armHandoff, onHanded, onHandoff } from './leaderless/hints.js';
 import { monitor } from './leaderless/monitor.js';
 import { params } from './leaderless/params.js';
@@ -79,22 +78,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
           'false, unless hintedHandoff is true (writes on fallback nodes would otherwise never reach the replicas)',
       },
   ],
-  demand: {
-    request(p, load) {
-      const replicas = Math.min(p.replicas || Infinity, load.nodes);
-      const quorum = Math.min(replicas, load.isRead ? p.r : p.w);
-      const asked = p.sendTo === 'all' ? replicas : quorum;
-      const stored = [replayed(load), written(load, replicas / load.nodes), demand.wait(load.syncTime)];
-      const atReplica = demand.on('any', [executed(load), !load.isRead && stored]);
-      return connected(load, [
-        demand.needs(quorum, p.sloppy ? load.nodes : replicas),
-        demand.ignores('repairs, and the reads that precede writes', load.nodes > 1 ? 'all' : undefined),
-        quorum > 1 && demand.wait(load.roundTrip()),
-        atReplica,
-        demand.later(demand.times(asked - 1, atReplica)),
-      ]);
-    },
-  },
+  demand: { request: leaderlessDemand },
   init(durable, ctx) {
     const state = start(durable, ctx);
     armHandoff(state, ctx);

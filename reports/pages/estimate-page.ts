@@ -166,6 +166,7 @@ function loadLine({
   closed,
   sessions,
   latency_s,
+  hasParallelCalls,
 }: EstimateResult['clients'][number]): Line {
   if (sessions !== undefined && mean === 0) return [name, formatCount(sessions, 'session')];
   if (closed !== undefined) {
@@ -183,7 +184,8 @@ function loadLine({
   const factor =
     mean > 0 && plain(peak / mean) !== '1' ? `${rate(mean)} on average, × ${plain(peak / mean)} = ` : '';
   const senders = sessions === undefined ? '' : ` from ${formatCount(sessions, 'session')}`;
-  return [name, `${day ?? ''}${factor}${rate(peak)}${senders}; ${time(latency_s)} without queueing`];
+  const leftOut = hasParallelCalls ? 'queueing or the wait for the slowest parallel call' : 'queueing';
+  return [name, `${day ?? ''}${factor}${rate(peak)}${senders}; ${time(latency_s)} without ${leftOut}`];
 }
 
 function requestLine({ name, operations }: Group): Line {
@@ -228,6 +230,8 @@ function nodeLines(
   { resources, assumed }: EstimateResult,
 ): Line[] {
   const own = resources.filter(({ nodesOf }) => nodesOf === name);
+  const capped = own.filter(({ nodesMax }) => nodesMax !== undefined);
+  if (capped.length > 0) return capped.map((each) => capacityLine(each, assumed.utilisation));
   const most = Math.max(...own.map(({ nodesNeeded }) => nodesNeeded ?? Infinity));
   const needing = own.filter(({ nodesNeeded }) => (nodesNeeded ?? Infinity) === most);
   // More nodes do not relieve a key, so it explains the size only if nothing else does.
@@ -249,6 +253,27 @@ function nodeLines(
       [name, `${formatCount(nodesMin)} ${has}, its minimum size; ${formatCount(most)} for ${resource}${sum}`],
     ];
   return [[name, `${formatCount(most)} ${has} for ${resource}${sum}`]];
+}
+
+/** States how large a resource must be, because the model does not allow enough nodes. */
+function capacityLine(
+  { group, resource, nodesOf, nodesMax, unit, used, capacity }: EstimatedResource,
+  target: number,
+): Line {
+  const perSecond = (size: number) => `${bytes(size)}/s`;
+  const amount = {
+    servers: plain,
+    connections: plain,
+    requests: rate,
+    memory: formatBytes,
+    bytes: perSecond,
+  }[unit];
+  const exact = used / target;
+  const name = group === nodesOf ? resource : `${group} ${resource}`;
+  return [
+    nodesOf,
+    `raise ${name} from ${amount(capacity)} to ${amount(Math.ceil(exact - 1e-6))}, because the model allows at most ${formatCount(nodesMax!, 'node')}: ${amount(used)} ÷ ${percent(target)} = ${amount(exact)}`,
+  ];
 }
 
 function bandwidthLines({ name, operations, responseSize, sentPerSecond }: Group): Line[] {

@@ -82,3 +82,15 @@ test.each<Settings>([
     expect(Math.abs(calculated.utilisation / busiest - 1), estimate).toBeLessThan(0.1);
   }
 });
+
+test('the busiest replica of a leaderless store with few keys agrees with a run', () => {
+  const text = `duration: 10s
+nodes:
+  store: { model: replication/leaderless, count: 9, params: { cores: 1, service: 4ms } }
+clients:
+  users: { target: store, balance: round-robin, arrivals: constant(60/s), operations: { write: 100% }, keys: uniform(5) }
+`;
+  const [calculated] = estimated(text).resources;
+  const { busiest, time } = resourcesIn(evaluated(text).metrics).find(({ name }) => name === 'cores')!;
+  expect(Math.abs(calculated!.utilisation / (busiest / time) - 1)).toBeLessThan(0.1);
+});

@@ -148,3 +148,69 @@ test('the cost counts no more requests than maxOperations allows', () => {
   const [few, more] = [10, 20].map((maxOperations) => of({ api }, { maxOperations }).groups[0]!.costs[0]!);
   expect(more!.perMonth).toBeCloseTo(2 * few!.perMonth, 9);
 });
+
+const leaderless = (count: number, params: object = {}) => ({
+  api: { model: 'replication/leaderless', count, params: { cores: 1, service: '40ms', ...params } },
+});
+const HOT = { balance: 'round-robin', keys: 'hot(1M, 1, 90%)' };
+
+test.each([
+  ['read', {}, 1],
+  ['read', { sendTo: 'random' }, 2 / 3],
+  ['write', { conflicts: 'lww' }, 1],
+  ['write', {}, 2],
+])('each replica of a hot key in a leaderless store carries its load: %s with %j', (f, params, visits) => {
+  const { resources, ignored } = of(leaderless(9, params), { ...HOT, operations: { [f]: '100%' } });
+  expect(resources[0]!.utilisation).toBeCloseTo(10 * (0.9 + 0.1 / 3) * 0.04 * visits, 4);
+  expect(ignored.join()).not.toContain('repair');
+});
+
+test('a store needs at least as many nodes as a key has replicas', () => {
+  expect(of(leaderless(5, { service: '1ms' })).resources[0]!.nodesNeeded).toBe(3);
+});
+
+test('read repair is listed as ignored only if it is on, and there are reads and writes', () => {
+  const ignoredWith = (readRepair: string) =>
+    of(leaderless(3, { readRepair }), { operations: { read: '50%', write: '50%' } }).ignored.join();
+  expect(ignoredWith('background')).toContain('read repair');
+  expect(ignoredWith('none')).not.toContain('repair');
+});
+
+test('a replica of a hot key in a sharded store replays all of its writes', () => {
+  const api = { model: 'partitioning/sharded-store', count: 9, params: { replicas: 3, applyTime: '40ms' } };
+  const replay = of({ api }, HOT).resources.find(({ resource }) => resource === 'replay');
+  expect(replay!.utilisation).toBeCloseTo(10 * (0.9 + (0.1 * 2) / 8) * 0.04, 4);
+});
+
+test('a cache says that it ignores the replicas of a hot key', () => {
+  const api = { model: 'caching/cache', count: 3, params: { replicas: 2 } };
+  expect(of({ api }, HOT).ignored.join()).toContain('hot key');
+  expect(of({ api }, { keys: 'uniform(1M)' }).ignored.join()).not.toContain('hot key');
+});
+
+const SERVERLESS = {
+  api: { model: 'scaling/function', params: { upstream: 'instances', maxConcurrency: 10 } },
+  instances: service(['wait 1498ms'], 10),
+};
+
+test.each(['round-robin', 'sticky'])(
+  'a function needs more concurrency, not more nodes, with balance %s',
+  (balance) => {
+    const { resources, text } = of(SERVERLESS, { balance });
+    expect(resources[0]).toMatchObject({ resource: 'concurrency', nodesNeeded: null, nodesMax: 1 });
+    expect(text).toContain('raise concurrency from 10 to 22, because the model allows at most 1 node');
+  },
+);
+
+test('the availability of a function does not depend on one of its instances', () => {
+  expect(of(SERVERLESS).availability[0]!.parts.map(({ group }) => group)).toEqual(['api']);
+});
+
+test.each([
+  ['call every shards', true],
+  [{ together: ['call shards', 'call shards'] }, true],
+  ['call shards', false],
+])('the latency of %j says whether it leaves out the slowest parallel call', (step, isParallel) => {
+  const { text } = of({ api: service([step]), shards: service(['wait exponential(20ms)'], 8) });
+  expect(text.includes('without queueing or the wait for the slowest parallel call')).toBe(isParallel);
+});

@@ -18,6 +18,9 @@ export function hashOf(text: string): number {
 export const replicasOf = (members: number, replicas: number): number =>
   replicas === 0 ? members : Math.min(replicas, members);
 
+/** The index of a key's first replica. */
+export const positionOf = (slot: string, members: number): number => hashOf(slot) % members;
+
 /** The N replicas of a key, then the other nodes in the order in which they serve as fallbacks. */
 export function preference(
   slot: string,
@@ -25,7 +28,7 @@ export function preference(
   replicas: number,
 ): { readonly owners: readonly NodeId[]; readonly others: readonly NodeId[] } {
   const n = replicasOf(members.length, replicas);
-  const start = hashOf(slot) % members.length;
+  const start = positionOf(slot, members.length);
   const order = [...members.slice(start), ...members.slice(0, start)];
   return { owners: order.slice(0, n), others: order.slice(n) };
 }

@@ -18,6 +18,9 @@ const clients = record('A client group.', {
   peak: number('Requests per second at the peak of the combined load.'),
   mean: number('Requests per second, averaged over a day for daily arrivals, and otherwise over the run.'),
   latency_s: number('The mean latency without queueing.'),
+  hasParallelCalls: flag(
+    'Present if requests wait for parallel calls. The latency then leaves out the wait for the slowest of them.',
+  ).exactOptional(),
   sessions: count('The number of sessions, if the group has any.').exactOptional(),
   daily: record('Present if the arrivals state daily users.', {
     count: number('Users per day.'),
@@ -63,8 +66,11 @@ const resource = record('A limited resource. Its utilisation is rate × each ÷ 
     'The group to which nodesNeeded refers. It is the owner, unless the capacity grows with another group.',
   ),
   nodesNeeded: numberOrNull(
-    'The fewest nodes that meet the target utilisation. Null if no number of nodes does.',
+    'The fewest nodes that meet the target utilisation. Null if no number of nodes that the model allows does.',
   ),
+  nodesMax: count(
+    'The most nodes that the model allows. Present if they are too few, so that the capacity must grow instead.',
+  ).exactOptional(),
   affinity: oneOf('The balance of the callers, if each of them stays with one node.', [
     'sticky',
     'pinned',

@@ -7,6 +7,7 @@ import { mean } from '../../../language/distributions/index.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { AnyModel } from '../../../model/model.js';
 import { currencyIn } from '../../../scenario/price.js';
+import { settingProblems } from '../../../scenario/read/params.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Fault, kindOf } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
@@ -14,10 +15,10 @@ import { groupOf } from './group-totals.js';
 import { fewestNodes, type Member } from './groups.js';
 import { covers, touches } from './network.js';
 import { omissionsOf } from './omissions.js';
-import { type Loaded, resourcesOf } from './resources.js';
+import { type Loaded, reached, resourcesOf } from './resources.js';
 import { isClosed, type Started, settle, startSources } from './sources.js';
 import { System } from './system.js';
-import { merged, type Need, type Source, type Visit, withShare } from './visit.js';
+import { merged, type Need, SLOWEST_CALL, type Source, type Visit, withShare } from './visit.js';
 
 /** `factor` is the multiple of the current load at which the resource saturates. */
 type Filling = { readonly each: Loaded; readonly factor: number };
@@ -52,7 +53,7 @@ export function estimate(
   if (!isStable) system.ignore('that the calculated rates did not converge', '');
   const load = sumOf(sources, ({ root, clients, isScaled }) => (clients && isScaled ? root.source.peak : 0));
   const isScaled = among((each) => each.isScaled);
-  const resources = ranked(loaded, isScaled, assumed.utilisation);
+  const resources = ranked(loaded, system, isScaled, assumed.utilisation);
   const clients = [...groupedBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
     group === undefined ? [] : { group, parts },
   );
@@ -69,6 +70,7 @@ export function estimate(
       peak: sumOf(parts, ({ root }) => root.source.peak),
       mean: sumOf(parts, ({ root }) => root.source.mean),
       latency_s: sumOf(parts, ({ root, share }) => share * root.outcome.time) / SECOND,
+      ...(reached(parts.map(({ root }) => root)).has(SLOWEST_CALL) && { hasParallelCalls: true }),
       ...(arrivals.kind === 'daily' && arrivals.users && { daily: arrivals.users }),
       ...(arrivals.kind === 'closed' && {
         closed: { count, think_s: mean(arrivals.think) / SECOND, isSlowed: slowed < 1 },
@@ -96,6 +98,7 @@ export function estimate(
 /** Sorts the resources by the load at which they saturate. `target` is the utilisation for the nodes needed. */
 function ranked(
   loaded: readonly Loaded[],
+  system: System,
   isScaled: (source: Source) => boolean,
   target: number,
 ): EstimateResult['resources'] {
@@ -116,9 +119,38 @@ function ranked(
       }) => ({
         ...shown,
         saturatesAt: factor < Infinity ? factor : null,
-        nodesNeeded: nodesFor(target, 'peak'),
+        ...withinModel(nodesFor(target, 'peak'), shown, system),
       }),
     );
+}
+
+/** Replaces a number of nodes that the group's model refuses. If it is too large, the capacity must grow instead. */
+function withinModel(
+  needed: number | null,
+  { scope, nodesOf }: Pick<Loaded, 'scope' | 'nodesOf'>,
+  { members }: System,
+) {
+  const { model, stated } = members.get(nodesOf) ?? {};
+  if (model === undefined || stated === undefined) return { nodesNeeded: needed };
+  const nodesMax = model.countMax ?? Infinity;
+  // If the model allows one node only, a better balance of the load cannot help either.
+  if (needed === null ? nodesMax === 1 && scope !== 'key' : needed > nodesMax)
+    return { nodesNeeded: null, nodesMax };
+  const problemsAt = (count: number) => {
+    const groups = [...members.values()].map(({ name, nodes }) => ({
+      name,
+      count: name === nodesOf ? count : nodes,
+    }));
+    return settingProblems(model, stated.params, nodesOf, groups).length;
+  };
+  let nodesNeeded = needed;
+  while (
+    nodesNeeded !== null &&
+    nodesNeeded < stated.count &&
+    problemsAt(nodesNeeded) > problemsAt(stated.count)
+  )
+    nodesNeeded++;
+  return { nodesNeeded };
 }
 
 /** The availability that a client group sees, from the groups that its operations need. */

@@ -26,6 +26,8 @@ export interface Member extends Sized {
   readonly nodesMin?: number;
   /** What decides the size, if the model that resizes the group declares it. */
   readonly targets?: NonNullable<ReturnType<typeof resizedBy>>['targets'];
+  /** Whether instances start when requests need them, so that a failed one is replaced at once. */
+  readonly isOnDemand?: boolean;
   readonly machines?: SharedMachines | undefined;
 }
 
@@ -85,7 +87,11 @@ export function membersOf(
       const sizes = {
         nodes: largest(stated),
         machines: sharedBy(stated),
-        ...(range && { nodesMin: range.min ?? 0, targets: range.targets }),
+        ...(range && {
+          nodesMin: range.min ?? 0,
+          targets: range.targets,
+          isOnDemand: range.isOnDemand === true,
+        }),
       };
       return [name, { name, placement, calls, stated, model, params: Object.fromEntries(means), ...sizes }];
     }),

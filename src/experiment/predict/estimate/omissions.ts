@@ -174,7 +174,7 @@ function affectedBy(
   return [
     ...(resources === 'all' ? [null] : resources).map((name) => resource(owner, name)),
     ...costs(owner, prices),
-    ...(resources.length > 0 && prices.includes('execution') ? waitingFor(owner) : []),
+    ...(affects.resources !== undefined && prices.includes('execution') ? waitingFor(owner) : []),
   ];
 }
 

@@ -11,7 +11,7 @@ const SLACK = 1 + 1e-9;
 /** With uneven keys, one more node can raise the load of the busiest node. Sizes up to this are tried one by one. */
 const SIZES_TRIED = 64;
 
-export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNeeded'> {
+export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNeeded' | 'nodesMax'> {
   readonly isHeld: boolean;
   /** The capacity of one node, or of what the group or a key shares. */
   readonly serversPerQueue: number;

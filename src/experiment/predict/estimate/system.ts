@@ -52,6 +52,7 @@ import {
   NOTHING,
   type Outcome,
   resourceKeyOf,
+  SLOWEST_CALL,
   type Source,
   type Usage,
   type Visit,
@@ -292,7 +293,9 @@ export class System implements Surroundings {
     const inTime = timeUntil(callee.outcome, policy.timeout);
     if (times > 0 && inTime < time * (1 - ROUNDING) && (from.model !== undefined || policy.attempts > 1))
       this.gaps.push({ what: 'calls that time out, and their repetition', group: from.name, affects: 'all' });
-    const slowest = this.delays?.slowest(to, Math.max(burst, totalOf(spread, to.nodes))) ?? 1;
+    const parallel = Math.max(burst, totalOf(spread, to.nodes));
+    if (times > 0 && parallel > 1 + ROUNDING) awaited.push(SLOWEST_CALL);
+    const slowest = this.delays?.slowest(to, parallel) ?? 1;
     const handshake = this.connect(policy, { ...at, awaited }, callee, times, there + back);
     if (handshake.roundTrips > 0) {
       this.send(handshake.roundTrips * MESSAGE_BYTES, { ...at, awaited }, from, to, servers, route);
@@ -301,7 +304,8 @@ export class System implements Surroundings {
     // A calling node stops waiting at its timeout and frees its resources. For clients, the full latency is reported.
     const total = handshake.time + there + slowest * (from.model === undefined ? time : inTime) + back;
     this.applyPolicy(policy, { ...at, times: at.times * totalOf(spread, to.nodes) }, to, total, awaited);
-    const own = needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
+    const own =
+      to.isOnDemand || needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
     const required = policy.fallback.kind === 'none' ? merged([...own, ...needs], Math.max) : [];
     return { time: total, going: 1, missing, needs: required };
   }

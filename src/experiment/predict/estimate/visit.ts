@@ -61,6 +61,9 @@ export interface Tally {
 /** The resources (named by {@link resourceKeyOf}) and the requests that a piece of work waits for. */
 export type Awaited = (string | Visit | Awaited)[];
 
+/** An entry of {@link Awaited} for work that waits for the slowest of several parallel calls. */
+export const SLOWEST_CALL = 'slowest';
+
 /** Amounts of data in bytes, the number of jobs and their time in ns, and the messages to peers. */
 export type Summed = 'sent' | 'betweenZones' | 'betweenRegions' | 'stored' | 'jobs' | 'jobTime' | 'toPeers';
 

@@ -13,6 +13,7 @@ import {
   NOTHING,
   type Outcome,
   resourceKeyOf,
+  SLOWEST_CALL,
   type Usage,
   type Visit,
   withShare,
@@ -214,6 +215,7 @@ function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
   const parts = node.branches.map((branch) => walk(branch, at)).sort((a, b) => a.time - b.time);
   const { need = parts.length } = node;
   const awaited = parts.slice(0, need < 1 ? Math.ceil(need * parts.length) : need);
+  if (at.times > 0 && awaited.length > 1) at.awaited.push(SLOWEST_CALL);
   // If only some branches must succeed, no single group is required.
   const needs =
     need === parts.length && (need > 1 || node.need === undefined) ? parts.flatMap((part) => part.needs) : [];
