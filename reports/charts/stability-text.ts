@@ -32,7 +32,20 @@ export function stabilityFinding(result: LimitResult): string | undefined {
   const survived = stability.trials.filter((each) => !open.includes(each));
   const undecided = `recovery from ${triggersText(open, 'or')} is not shown`;
   if (survived.length === 0) return `${at}, ${undecided}`;
-  return `${at} it survives ${triggersText(survived, 'and')}${open.length > 0 ? `; ${undecided}` : ''}`;
+  return `${at} it survives ${triggersText(survived, 'and')}${slowRecoveryText(survived)}${open.length > 0 ? `; ${undecided}` : ''}`;
+}
+
+/** A recovery that takes more than this many times as long as its trigger is an outage of its own. */
+const SLOW_RECOVERY_FACTOR = 3;
+
+function slowRecoveryText(survived: readonly TrialResult[]): string {
+  // A trigger without a duration is compared with the others.
+  const usual = Math.max(...survived.map(({ size_s }) => size_s));
+  const slow = survived.filter(({ size_s, within_s }) => within_s > SLOW_RECOVERY_FACTOR * (size_s || usual));
+  const slowest = greatest(slow, ({ within_s }) => within_s);
+  if (slowest === undefined) return '';
+  const from = survived.length > 1 ? ` from ${triggerText({ ...slowest, size_s: null })}` : '';
+  return `, but recovery${from} takes about ${roughTime(slowest.within_s)}`;
 }
 
 /** States a duration that all triggers share only once. */
