@@ -93,7 +93,7 @@ function inputsText({ uncertainty, verdict }: Remedy): string {
 const INSTEAD: Partial<Record<NoValue, string>> = {
   growing: ' instead of growing without bound',
   timeout: ' instead of a timeout',
-  failed: ' instead of a failure',
+  failed: ', whereas work fails without the change',
   'not finished': ' instead of never finishing',
 };
 

@@ -68,7 +68,7 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   return [remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`), ...partial];
 }
 
-function shortfallText({ shortfall, unmet = [], backlog, explanation, moved }: Closest): string {
+function shortfallText({ shortfall, verdict, unmet = [], backlog, explanation, moved }: Closest): string {
   if (moved) {
     const shift = `${formatDuration(Math.abs(moved.shift_s) * SECOND)} ${moved.shift_s < 0 ? 'earlier' : 'later'}`;
     return `However, ${unmet[0]} fails again if the faults begin ${shift} (seed ${moved.seeds[0]}).`;
@@ -80,6 +80,8 @@ function shortfallText({ shortfall, unmet = [], backlog, explanation, moved }: C
         : `Nothing fails then, but ${unmet[0]} is inconclusive`;
     return `${finding}: ${explanation.replace(/\.$/, '')}.`;
   }
+  if (shortfall === 'unconfirmed' && verdict === 'fail')
+    return 'That is not enough: the scenario still fails.';
   const remaining = [
     ...unmet.map((text) => `${text} still fails`),
     ...(backlog ? [`the backlog of ${backlog.group} (${backlog.resource}) still grows`] : []),
