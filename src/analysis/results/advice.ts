@@ -47,7 +47,7 @@ export const remedy = record('A change to the scenario, and its simulated effect
     'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before, or because of measured inputs.',
   ),
   metric: record(
-    'The metric of the first failed expectation that has a value. For a change that is not enough, a metric that it improves.',
+    'The metric of the first failed expectation that has a value. It is the cost only if no other expectation failed. For a change that is not enough, a metric that it improves.',
     {
       name: text('The expectation without its bound.'),
       unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),

@@ -18,7 +18,7 @@ export function subjectOf(
   const all = [...new Map(variants.flat().map((each) => [each.text, each])).values()];
   const verdictsOf = (one: ExpectationResult) =>
     variants.flatMap((own) => counterpart(one, own)?.verdict ?? []);
-  const failing = all.filter((each) => verdictsOf(each).includes('fail'));
+  const failing = costsLast(all.filter((each) => verdictsOf(each).includes('fail')));
   const bounded = all.filter(({ metric }) => metric !== undefined);
   const spreadOf = ({ metric }: ExpectationResult) => spread(metricsLike(metric!, variants));
   return (
@@ -30,12 +30,23 @@ export function subjectOf(
   );
 }
 
-/** Whether the expectation had nothing to check while another one failed. The failure is then explained first. */
-export const isOvershadowed = (
-  all: readonly Pick<ExpectationResult, 'verdict' | 'checked'>[],
+export const isCost = ({ metric }: Pick<ExpectationResult, 'metric'>): boolean =>
+  currencyOf(metric?.unit ?? '') !== undefined;
+
+/** Moves the bounds on cost to the end. The cost of a system that does not do its work says little. */
+export const costsLast = <T extends Pick<ExpectationResult, 'metric'>>(all: readonly T[]): T[] =>
+  all.toSorted((a, b) => Number(isCost(a)) - Number(isCost(b)));
+
+/** Whether the failure of another expectation is explained first, because this one had nothing to check or bounds the cost. */
+export function isOvershadowed(
+  all: readonly Pick<ExpectationResult, 'verdict' | 'checked' | 'metric'>[],
   index: number,
-): boolean =>
-  all[index]?.checked === 0 && all.some(({ verdict, checked }) => verdict === 'fail' && checked > 0);
+): boolean {
+  const own = all[index];
+  if (own === undefined) return false;
+  const failed = all.filter(({ verdict, checked }) => verdict === 'fail' && checked > 0);
+  return own.checked === 0 ? failed.length > 0 : isCost(own) && !failed.every(isCost);
+}
 
 /** Like {@link subjectOf}, but considers only expectations that have a metric. */
 export const boundedSubjectOf = (variants: Variants, differs?: (metric: MetricResult) => boolean) =>
@@ -96,7 +107,7 @@ function spread(metrics: readonly MetricResult[]): number {
  * with the closest to its bound first.
  */
 export function inReportOrder(expectations: readonly ExpectationResult[]): ExpectationResult[] {
-  const first = expectations.filter(({ metric }) => currencyOf(metric?.unit ?? '') === undefined).slice(0, 1);
+  const first = expectations.filter((each) => !isCost(each)).slice(0, 1);
   return [...new Set([...first, ...tightestFirst(expectations), ...expectations])];
 }
 

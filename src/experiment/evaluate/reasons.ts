@@ -8,6 +8,7 @@
 import type { Reason, ReasonOf } from '../../analysis/results/reason.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
+import { costsLast } from '../../analysis/results/subject.js';
 import { type FaultRecord, isIdle, type RunRecord, type ViolationRecord } from '../../analysis/run-record.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
 import { greatest, groupedBy } from '../../kernel/collect.js';
@@ -54,7 +55,7 @@ export function outcomeOf(
     ...reasonsByCause('aborted', stopsOf(aborted)),
     ...misfitsIn(ended),
     ...leakReasons(ended),
-    ...expectations.flatMap(ofExpectation),
+    ...costsLast(expectations).flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
     ...others,
     ...idleFaults(ended),

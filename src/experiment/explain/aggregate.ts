@@ -18,6 +18,7 @@ import type {
   RunDetail,
 } from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
+import { isOvershadowed } from '../../analysis/results/subject.js';
 import type { WindowSeries } from '../../analysis/results/worst-window.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { combineDigests } from '../../kernel/digest.js';
@@ -147,7 +148,7 @@ export function createAggregate(
     },
     runToShow() {
       invariant(runs.length > 0, 'there is a run to show');
-      return mostInformative(scenario.expect, runs);
+      return mostInformative(scenario.expect, evaluator.expectations(), runs);
     },
   };
 }
@@ -266,7 +267,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     ...(traffic !== undefined && { traffic }),
     ...(widened && { uncertainty: widened.uncertainty }),
     ...sizes.fields(),
-    ...podFieldsOf(runs, mostInformative(scenario.expect, runs).seed),
+    ...podFieldsOf(runs, mostInformative(scenario.expect, expectations, runs).seed),
     ...extensionOf(scenario, runs),
     faults: faultsOf(runs),
     files: {},
@@ -309,10 +310,19 @@ const LONGER = { factor: 1.05, extra: 20 * MILLISECOND };
  * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the run with
  * the longest outage, or the first run.
  */
-function mostInformative(expectations: readonly Expectation[], runs: readonly KeptRun[]): Shown {
+function mostInformative(
+  expectations: readonly Expectation[],
+  results: Result['expectations'],
+  runs: readonly KeptRun[],
+): Shown {
+  // A failure is explained by a run that shows it, and not by one that only exceeds a budget or an undecided bound.
+  const hasFailed = results.some(({ verdict }) => verdict === 'fail');
+  const isExplained = (i: number) =>
+    !hasFailed || (results[i]!.verdict === 'fail' && !isOvershadowed(results, i));
   const broke = (run: KeptRun, bounds: boolean) =>
     run.evaluations.some(
-      ({ verdict }, i) => verdict === 'fail' && isMetric(withoutWindow(expectations[i]!)) === bounds,
+      ({ verdict }, i) =>
+        verdict === 'fail' && isExplained(i) && isMetric(withoutWindow(expectations[i]!)) === bounds,
     );
   const failed =
     runs.find((run) => run.violations.length > 0 || broke(run, false)) ??

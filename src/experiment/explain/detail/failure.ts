@@ -45,6 +45,8 @@ export function failureOf(
     (expectation, i) =>
       expectation.kind !== 'worst-key' &&
       !isMetric(withoutWindow(expectation)) &&
+      // One run can miss a bound that all runs together do not fail.
+      result.expectations[i]?.verdict === 'fail' &&
       !isOvershadowed(result.expectations, i) &&
       evaluations[i]?.verdict === 'fail',
   );

@@ -3,6 +3,7 @@
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
+import { isCost } from '../../../analysis/results/subject.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
@@ -387,7 +388,9 @@ export function improvedMetric(
     const [old, now] = [usedBy(before.expectations[i]!), usedBy(after.expectations[i]!)];
     return old > 1 && after.expectations[i]!.metric?.value != null ? (old - now) / (old - 1) : 0;
   };
-  const improved = violated.filter((i) => gainAt(i) >= GAIN_MIN);
+  const improved = violated.filter(
+    (i) => gainAt(i) >= GAIN_MIN && (i === subject || !isCost(before.expectations[i]!)),
+  );
   const best = improved.includes(subject) ? subject : greatest(improved, gainAt);
   if (best !== undefined) return effectOf(before, after, { failed: [best], isOfSafety: false }).metric;
   if (after.missed >= (1 - GAIN_MIN) * before.missed) return undefined;
@@ -397,7 +400,10 @@ export function improvedMetric(
 
 /** The index of the failed expectation whose metric shows the effect of a change, or -1. */
 function subjectOf(expectations: readonly ExpectationResult[], failed: readonly number[]): number {
-  const bounds = failed.filter((i) => expectations[i]!.metric !== undefined);
+  const isOfService = (i: number) => !isCost(expectations[i]!) && expectations[i]!.verdict === 'fail';
+  // A remedy states its cost anyway.
+  const leading = failed.some(isOfService) ? failed.filter((i) => !isCost(expectations[i]!)) : failed;
+  const bounds = leading.filter((i) => expectations[i]!.metric !== undefined);
   const clearly = bounds.filter((i) => expectations[i]!.verdict === 'fail');
   return clearly.find((i) => expectations[i]!.metric!.value !== null) ?? clearly[0] ?? bounds[0] ?? -1;
 }
