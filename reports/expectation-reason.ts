@@ -150,11 +150,14 @@ export const dilutionTexts = (expectations: readonly ExpectationResult[] = []): 
 export const earlierBacklogTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
   expectations.flatMap(({ text, earlierBacklog }) => {
     if (earlierBacklog === undefined) return [];
-    const { stage, group, resource, longest, delay_s, isGrowing } = earlierBacklog;
-    const size = isGrowing
-      ? 'keeps growing'
-      : `reaches ${formatCount(Math.round(longest), 'item')}, the arrivals of ${formatDuration(delay_s * SECOND)}`;
-    return `${text} covers only the last stage. Before it, the backlog at ${resource} of ${group} ${size}. To include that wait, bound ${stage}.end-to-end`;
+    const { stage, group, resource, longest, endToEnd_s, isGrowing } = earlierBacklog;
+    const size = isGrowing ? 'keeps growing' : `reaches ${formatCount(Math.round(longest), 'item')}`;
+    // The measurement does not show in which queue the messages wait.
+    const found =
+      endToEnd_s === null
+        ? `Before it, the backlog at ${resource} of ${group} ${size}. Whether that delays the messages was not measured`
+        : `From end to end, messages take ${isGrowing ? 'at least ' : ''}${formatDuration(endToEnd_s * SECOND)}`;
+    return `${text} covers only the last stage. ${found}. To include the earlier stages, bound ${stage}.end-to-end`;
   });
 
 const FORMATS: Readonly<Record<string, (value: number, digits?: number) => string>> = {

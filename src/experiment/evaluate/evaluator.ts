@@ -104,10 +104,7 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
       steady: isSteady(steadiness) ? scenario : undefined,
     });
     if (result.verdict === 'fail' || found.value === undefined) return result;
-    const earlierBacklog = earlierBacklogOf(expectation, found.value, scenario, {
-      ...evidence,
-      runs: runs.length,
-    });
+    const earlierBacklog = earlierBacklogOf(expectation, found.value, scenario, evidence);
     return earlierBacklog ? { ...result, earlierBacklog } : result;
   };
 

@@ -63,7 +63,7 @@ import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { recordScheduledRuns } from './simulate/scheduled-runs.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
-import { lineageOf, unpushedIn } from './simulate/stages.js';
+import { endToEndIn, lineageOf, unpushedIn } from './simulate/stages.js';
 import { withUnseenWriters } from './simulate/unseen-writers.js';
 
 export type { Models };
@@ -182,6 +182,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...(deployments.length > 0 && { deployments }),
     ...(schedules && { schedules }),
     ...unpushedIn(scenario, world),
+    ...endToEndIn(scenario, world),
     ...(misfits.length > 0 && { misfits }),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),

@@ -42,6 +42,7 @@ export interface RunSummary
     | 'costs'
     | 'schedules'
     | 'unpushed'
+    | 'endToEnd'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -110,6 +111,7 @@ export function summarise(
     ...(record.costs && { costs: record.costs }),
     ...(record.schedules && { schedules: record.schedules }),
     ...(record.unpushed && { unpushed: record.unpushed }),
+    ...(record.endToEnd && { endToEnd: record.endToEnd }),
     metrics,
     outages,
     collected,

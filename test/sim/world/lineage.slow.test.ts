@@ -209,5 +209,24 @@ test('a backlog that a fault leaves in an earlier stage is named too', () => {
   };
   const { earlierBacklog } = decided(TWO_QUEUES, settings)[0]!;
   expect(earlierBacklog).toMatchObject({ stage: 'second', group: 'first', isGrowing: false });
-  expect(earlierBacklog!.delay_s).toBeCloseTo(10, -0.5);
+  expect(earlierBacklog!.endToEnd_s).toBeCloseTo(10, -0.5);
+});
+
+test('a backlog of work that never publishes is not named', () => {
+  const text = `
+duration: 10s
+nodes:
+  cdn: { model: caching/http-proxy, params: { upstream: api, ttl: 1s } }
+  api: { model: service, params: { operations: { read: [ call db ], bid: [ publish outbid ] } }, calls: { db: { timeout: 10s } } }
+  db: { model: database }
+  outbid: { model: messaging/queue, params: { consumers: notifier } }
+  notifier: { model: service, params: { operations: [ wait 10ms ] } }
+clients:
+  viewers: { target: cdn, arrivals: constant(20/s), operations: { read: 100% }, keys: uniform(1), timeout: 10s }
+  bidders: { target: cdn, arrivals: constant(2/s), operations: { bid: 100% } }
+faults: [ { at: 3s, for: 3s, pause: db } ]
+expect: [ lag(notifier) < 1s ]`;
+  const [lag] = decided(text, {});
+  expect(lag!.verdict).toBe('pass');
+  expect(lag!.earlierBacklog).toBeUndefined();
 });

@@ -2,20 +2,16 @@
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { queueLengthsOf, type ResourceMetrics, resourcesIn } from '../../../analysis/metrics/resource.js';
 import type { EarlierBacklog } from '../../../analysis/results/expectation-reason.js';
-import { greatest } from '../../../kernel/collect.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
-import { groupsCalledBy, upstreamOf } from '../../../scenario/called-groups.js';
+import { upstreamOf } from '../../../scenario/called-groups.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { holds } from '../../../scenario/expectations/holds.js';
-import {
-  type Expectation,
-  groupOf,
-  keywordAndDataOf,
-  withoutWindow,
-} from '../../../scenario/expectations/index.js';
-import { modelOf } from '../../../scenario/model-of.js';
-import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { type Expectation, withoutWindow } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { boundedStage } from '../../run/simulate/stages.js';
+import type { RunSummary } from '../../run/summary.js';
 import type { SteadinessTracker } from '../steadiness/types.js';
 
 export const isEndToEnd = (expectation: Expectation): boolean => {
@@ -30,8 +26,8 @@ export function resourcesBefore(group: string, scenario: Scenario, merged: Metri
 }
 
 /**
- * Returns the backlog that a bound on one stage leaves out, if it grows or if the bound could not absorb its delay. The
- * delay follows from the longest queue and the mean rate, by Little's law.
+ * Returns the backlog that a bound on one stage leaves out, if the bound could not absorb the time before that stage. A
+ * queue may hold only work that never reaches the stage, so the measured time from end to end decides.
  *
  * @param value the value of the bounded metric, in ns
  */
@@ -39,31 +35,29 @@ export function earlierBacklogOf(
   expectation: Expectation,
   value: number,
   scenario: Scenario,
-  { merged, steadiness, runs }: { merged: Metrics; steadiness: SteadinessTracker; runs: number },
+  {
+    merged,
+    steadiness,
+    runs,
+  }: { merged: Metrics; steadiness: SteadinessTracker; runs: readonly Pick<RunSummary, 'endToEnd'>[] },
 ): EarlierBacklog | undefined {
   const stage = boundedStage(expectation, scenario);
   if (stage === undefined) return undefined;
+  const matters = (delay: number) => delay >= value && !holds(boundedBy(expectation)!, value + delay);
+  const times = runs.flatMap(({ endToEnd }) => endToEnd?.get(expectation.text) ?? []);
+  const whole = times.length > 0 ? sumOf(times) / times.length : undefined;
+  if (whole !== undefined && !matters(whole - value)) return undefined;
   const backlogs = resourcesBefore(stage, scenario, merged).flatMap((resource) => {
     const { group, name, offered, time } = resource;
     if (group === stage || offered === 0) return [];
     const measured = queueLengthsOf(resource, merged.step).slice(Math.floor(scenario.warmUp / merged.step));
-    const longest = Math.max(0, ...measured) / runs;
+    const longest = Math.max(0, ...measured) / runs.length;
+    // Little's law with the mean rate is too rough to report, but it ranks the queues.
     const [delay, isGrowing] = [(longest * time) / offered, steadiness.grows(group, name)];
-    if (!isGrowing && (delay < value || holds(boundedBy(expectation)!, value + delay))) return [];
-    return { stage, group, resource: name, longest, delay_s: delay / SECOND, isGrowing };
+    return isGrowing || matters(delay)
+      ? { delay, backlog: { stage, group, resource: name, longest, isGrowing } }
+      : [];
   });
-  return greatest(backlogs, ({ delay_s }) => delay_s);
-}
-
-/** The stage whose time the expectation bounds. For a group that a queue delivers to, it is that queue. */
-function boundedStage(expectation: Expectation, scenario: Scenario): string | undefined {
-  const bound = withoutWindow(expectation);
-  const name = groupOf(expectation);
-  const measuresOf = (group: NodeGroup | undefined) => modelOf(scenario, group)?.measures ?? {};
-  const stages = scenario.nodes.filter((group) => END_TO_END in measuresOf(group));
-  const own = stages.find((group) => group.name === name);
-  if (bound.kind === 'measured') return measuresOf(own)[bound.measure]?.isOfStage && name;
-  const [keyword, data] = keywordAndDataOf(bound) ?? [];
-  if (keyword?.isOfStage?.(data as never) !== true) return undefined;
-  return (own ?? stages.find((group) => groupsCalledBy(group).includes(name)))?.name;
+  const found = greatest(backlogs, ({ delay }) => delay);
+  return found && { ...found.backlog, endToEnd_s: whole === undefined ? null : whole / SECOND };
 }
