@@ -29,6 +29,8 @@ export interface Aftermath {
   readonly isRunaway?: boolean;
   /** Whether a saturated resource received more than its usual work well after the trigger. */
   readonly isAmplified?: boolean;
+  /** For a system that survives, whether extra work made a backlog last markedly longer. */
+  readonly isProlonged?: boolean;
 }
 
 /** When the first disturbance of a run began, and when the last one was over. */
@@ -57,6 +59,11 @@ const DOWN = 0.1;
 const RUNAWAY = 10;
 /** Work is amplified from this multiple of its usual rate. A retry budget stays below it. */
 const AMPLIFIED = 1.3;
+/**
+ * Extra work prolongs a backlog from this share of the backlog, and from this number of standard errors. The latter is
+ * low, because a false alarm only costs further runs.
+ */
+const PROLONGED = { share: 1 / 2, errors: 2 };
 
 /** Splits values by time window into the parts of a run. `tail` omits the first quarter of `after`. */
 type Split = <T>(windows: readonly T[]) => Record<'before' | 'after' | 'tail' | 'end', readonly T[]>;
@@ -77,16 +84,19 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
       end: after.slice(-Math.ceil(after.length / 3)),
     };
   };
-  const { groups, problem, wasDown, sent } = clientsIn(run, split);
+  const { groups, problem, wasDown, sent, load } = clientsIn(run, split);
   if (problem !== undefined) return { ...undecided(problem), wasDown };
   const queues = resourcesIn(metrics).flatMap((each) => (each.isMemory ? [] : queueOf(each, metrics, split)));
   const timeOf = (windows: number) => Math.round((first + windows) * step - over);
   const standing = queues.filter(({ endsNormal }) => !endsNormal);
   const failing = groups.filter(({ endsNormal }) => !endsNormal);
   const isAmplified = queues.some((each) => each.isAmplified);
+  // What waited for a paused node arrives at the very end of the trigger.
+  const isProlonged = queues.some((each) => prolongs(each, queues, load, Number(first * step === over)));
   if (standing.length + failing.length === 0)
     return {
       isAmplified,
+      isProlonged,
       outcome: 'recovers',
       within: timeOf(windowsToRecover([...queues, ...groups], last - first)),
       why: undefined,
@@ -103,6 +113,7 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
   if (slowest !== undefined && overloaded.every(({ endsNormal }) => endsNormal) && !slowest.isEasing)
     return {
       isAmplified,
+      isProlonged,
       outcome: 'drains',
       within: timeOf(last - first + slowest.remaining),
       why: slowest.text,
@@ -200,21 +211,26 @@ function clientsIn({ metrics, measures }: Observed, split: Split) {
     groups,
     problem,
     wasDown,
+    load: split(
+      numbersFrom(0, Math.floor(metrics.duration / metrics.step)).map((i) =>
+        sumOf(all, ({ windows }) => windows[i]!.operations),
+      ),
+    ),
     sent: sumOf(all, ({ before, after }) => operationsIn([...before, ...after])),
   };
 }
 
 function operationsOf(metrics: Metrics, split: Split, client: string, operation?: string) {
-  const parts = split(
-    windowsOf(metrics, client, operation).map(({ latency, degraded }) => ({
-      operations: countOf(latency),
-      failed: Math.min(countOf(latency), countOf(latency) - finiteCountOf(latency) + degraded),
-      degraded,
-    })),
-  );
+  const windows = windowsOf(metrics, client, operation).map(({ latency, degraded }) => ({
+    operations: countOf(latency),
+    failed: Math.min(countOf(latency), countOf(latency) - finiteCountOf(latency) + degraded),
+    degraded,
+  }));
+  const parts = split(windows);
   const fail = parts.end.some(({ degraded }) => degraded > 0) ? 'fail or are degraded' : 'fail';
   return {
     ...parts,
+    windows,
     loss: `the ${operation === undefined ? '' : `${operation} `}operations of ${client} ${fail}`,
   };
 }
@@ -242,6 +258,10 @@ interface Queue extends Signal {
   /** The mean number of arrivals in a window before the trigger. */
   readonly usual: number;
   readonly isAmplified: boolean;
+  readonly before: readonly QueueWindow[];
+  readonly after: readonly QueueWindow[];
+  /** The length up to which the queue is normal. */
+  readonly normal: number;
   /** For a queue that drains, the number of further windows that it needs. */
   readonly remaining: number;
 }
@@ -284,6 +304,9 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
     length,
     usual,
     lost,
+    before,
+    after,
+    normal,
     isAmplified: after
       .slice(1)
       .some((window) => (window.length > normal || dropsMore([window], before)) && exceeds(window, usual)),
@@ -298,6 +321,41 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
 interface QueueWindow extends Outcomes {
   readonly length: number;
   readonly change: number;
+}
+
+/**
+ * Whether a resource received more work per client operation during its backlog than while it was healthy.
+ *
+ * A loop needs only the spare capacity of the busiest node, which can be a few percent of the work of its group. The
+ * extra work is therefore compared with the backlog, and not with the usual work. As much extra work as the backlog
+ * doubles the time to a recovery.
+ *
+ * @param load the client operations in each window
+ * @param from the first window after the trigger that counts
+ */
+function prolongs(
+  queue: Queue,
+  queues: readonly Queue[],
+  load: Record<'before' | 'after', readonly number[]>,
+  from: number,
+): boolean {
+  const backlogOf = ({ after, normal }: Queue) => Math.max(0, after[from]!.length - normal);
+  const { before, after, normal, usual } = queue;
+  const back = after.findIndex(({ length }, i) => i >= from && length <= normal);
+  const until = back < 0 ? after.length : back;
+  const [operations, healthy] = [
+    sumOf(load.after.slice(from, until)),
+    sumOf([...load.before, ...load.after.slice(until)]),
+  ];
+  if (operations === 0 || healthy === 0) return false;
+  const expected = (operationsIn([...before, ...after.slice(until)]) * operations) / healthy;
+  // Work that waited in another queue is late, but not extra.
+  const late = sumOf(queues, (other) =>
+    other === queue ? 0 : backlogOf(other) * Math.max(1, usual / Math.max(1, other.usual)),
+  );
+  const extra = operationsIn(after.slice(from, until)) - expected - late;
+  const noise = PROLONGED.errors * Math.sqrt(expected * (1 + operations / healthy));
+  return extra > Math.max(noise, PROLONGED.share * backlogOf(queue));
 }
 
 /** `isOld` says that the queue grew as fast before the trigger. */

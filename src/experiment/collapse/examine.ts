@@ -74,12 +74,17 @@ export function* examine(design: Design, first: Trial, affordable = OPERATIONS_M
   if (!hasSurvived(found) || !isNarrow(found)) return found;
   const repeats = repeatsOf(design, first);
   let { stayedDown } = found;
+  let undecided: Examined | undefined;
   for (const [i, trial] of repeats.entries()) {
     const again = yield* settle(design, trial, affordable, stayedDown !== undefined);
-    if (!hasSurvived(again)) return { ...again, runs: i + 2, why: again.why + sizesText(trial) };
+    const described = { ...again, runs: i + 2, why: again.why + sizesText(trial) };
+    if (again.outcome === 'collapses') return described;
+    // A later seed may still show the collapse that this one leaves open.
+    if (!hasSurvived(again)) undecided ??= described;
     stayedDown ??= again.stayedDown;
   }
   const runs = repeats.length + 1;
+  if (undecided !== undefined) return { ...undecided, runs };
   if (stayedDown === undefined) return { ...found, runs };
   return {
     ...stayedDown,
@@ -90,8 +95,8 @@ export function* examine(design: Design, first: Trial, affordable = OPERATIONS_M
 }
 
 /** Whether a loop was at work after the trigger. Kills for lack of memory form a loop that adds no work. */
-const isNarrow = ({ stayedDown, isAmplified = false, hasKills }: Settled): boolean =>
-  stayedDown !== undefined || isAmplified || hasKills;
+const isNarrow = ({ stayedDown, isAmplified = false, isProlonged = false, hasKills }: Settled): boolean =>
+  stayedDown !== undefined || isAmplified || isProlonged || hasKills;
 
 /** New nodes have empty queues, which can end a collapse. So some repeats leave the autoscalers no room. */
 function repeatsOf(design: Design, first: Trial): readonly Trial[] {
