@@ -12,7 +12,7 @@
  * - `errors`: operations fail or time out.
  * - `overload`: a resource is saturated, or a backlog grows.
  * - `imbalance`: some nodes of a group are saturated, while others have spare capacity.
- * - `retries`: many calls are retried while a resource is saturated.
+ * - `retries`: many calls are retried or hedged while a resource is saturated.
  * - `collapse`: the system stays down after a trigger has ended. Changes against `retries` are tried then too.
  * - `faults`: the failure needs a fault.
  * - `safety`: a property such as linearizability or at-least-once delivery is violated. Hunts try only these changes.

@@ -242,3 +242,16 @@ test('a larger cache is preferred to the hardware that hides its misses', async 
   const paths = remedyPaths(await advised(file));
   expect(paths.slice(0, 2)).toEqual([['nodes.cache.params.capacity'], ['nodes.db.params.cores']]);
 });
+
+test('hedged requests that overload a slow node are the cause', async () => {
+  const report = await advised(`duration: 20s
+nodes:
+  api: { model: service, params: { operations: [ call every shards ] }, calls: { shards: { hedge: after(20ms) } } }
+  shards: { model: service, count: 2, params: { cores: 1, operations: [ compute 10ms ] } }
+clients:
+  users: { target: api, arrivals: poisson(20/s), operations: { get: 100% } }
+faults: [ { at: 0s, slow: shards/2, by: 3 } ]
+expect: [ p90(users) < 400ms ]`);
+  expect(remedyPaths(report)[0]).toEqual(['nodes.api.calls.shards.hedge']);
+  expect(report.result.diagnosis!.causes[0]).toMatchObject([{ subject: 'the hedging of api → shards' }]);
+});

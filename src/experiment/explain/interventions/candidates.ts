@@ -262,27 +262,25 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
       isContended: feedsContention(callee, scenario, models),
       ...(key === 'reconnect' && { weight: RECONNECT_WEIGHT }),
     });
-    const all = ofSection(
-      policyChanges({
-        callee: nodes.find(({ name }) => name === callee)!,
-        policy,
-        isClient,
-        isListener: clients.some((each) => each.name === group && isListener(each)),
-        isCache: modelOf(callee)?.kind === 'cache',
-        hasOtherCallees: nodes.some((each) => each.name === group && groupsCalledBy(each).length > 1),
-      }),
-      siteOf,
-      stated,
-    );
+    const changes = policyChanges({
+      callee: nodes.find(({ name }) => name === callee)!,
+      policy,
+      isClient,
+      isListener: clients.some((each) => each.name === group && isListener(each)),
+      isCache: modelOf(callee)?.kind === 'cache',
+      hasOtherCallees: nodes.some((each) => each.name === group && groupsCalledBy(each).length > 1),
+    });
     // A change that only curbs retries proves that they are the cause.
     const retries = {
       subject: `the retries of ${group} → ${callee}`,
       value: `attempts: ${printed.attempts}`,
     };
-    return all.map((each) =>
-      each.against.includes('retries') && !each.against.includes('faults')
-        ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
-        : each,
+    return Object.entries(changes).flatMap(([key, own]) =>
+      ofSection({ [key]: own }, siteOf, stated).map((each) =>
+        key !== 'hedge' && each.against.includes('retries') && !each.against.includes('faults')
+          ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
+          : each,
+      ),
     );
   };
   return [

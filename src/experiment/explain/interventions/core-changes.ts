@@ -72,7 +72,10 @@ function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edg
       }),
       change.less('errors', { givesUp: 'some of the time in which an open breaker lets the callee recover' }),
     ],
-    hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
+    hedge: [
+      change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated }),
+      ...(policy.hedge.kind === 'none' ? [] : FEWER_HEDGES),
+    ],
     // A callee whose requests slow each other down does more with fewer connections.
     limit: [change.limit(`connections to ${callee.name}`), change.less('overload')],
     keyLimit: [
@@ -107,6 +110,12 @@ const passedDeadline = ({ timeout, deadline }: Policy): Change =>
       givesUp: 'retries after a timeout',
     }),
   });
+
+/** Hedged requests multiply the load on a slow callee, as retries do. */
+const FEWER_HEDGES: readonly Change[] = [
+  change.to('none', 'retries', { givesUp: 'the protection of hedged requests against a slow response' }),
+  change.more('retries', { from: ['after'] }),
+];
 
 const ROUTING_CHANGES: Changes = {
   balance: [

@@ -182,10 +182,11 @@ function errorShare({ system }: Clues, group: string): number {
   return Math.min(1, Math.max(0, own) / Math.max(...edges.map(failures)) || 0);
 }
 
-/** The retries per call on the worst edge to a group. One in five counts fully, because a storm may be brief. */
+/** The retries and hedges per call on the worst edge to a group. One in five counts fully, because a storm may be brief. */
 function retryShare({ system }: Clues, group: string): number {
   const edges = system?.edges.filter(({ to }) => to === group);
-  return edges ? Math.min(1, 5 * Math.max(0, ...edges.map(({ retriesPerCall }) => retriesPerCall))) : DEFAULT;
+  const repeats = edges?.map(({ retriesPerCall, hedgesPerCall }) => retriesPerCall + hedgesPerCall);
+  return repeats ? Math.min(1, 5 * Math.max(0, ...repeats)) : DEFAULT;
 }
 
 /** The groups that a group calls, feeds or controls. A cache also shields the other callees of its callers. */
