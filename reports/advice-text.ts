@@ -39,7 +39,7 @@ export function remedyText(
   const effects = [
     settles !== undefined && `the backlog of ${settles} no longer grows`,
     metric && metricChangeText(metric, shown),
-    huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes${evidenceText(remedy)}`,
+    huntRuns !== undefined && evidenceText(huntRuns, remedy),
     !metric && huntRuns === undefined && verdict === 'pass' && passes,
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
     cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
@@ -50,7 +50,7 @@ export function remedyText(
       ? ''
       : ` Those runs still violate ${unrelated}, as they do without the change.`) +
     (givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`) +
-    (huntRuns === undefined ? '' : missedText(huntRuns));
+    (huntRuns === undefined || isHuntBlind(remedy) ? '' : missedText(huntRuns));
   const effect = effects.join('; ');
   if (breaks === undefined) return `${capital(label)}${effect && `: ${effect}`}.${loss}${inputsText(remedy)}`;
   // A screen may omit the last sentences, so the price comes first.
@@ -69,13 +69,24 @@ export function rarityMissed(runs: number): string | undefined {
   return oneIn < 2 ? undefined : formatCount(Number(oneIn.toPrecision(2)));
 }
 
-function evidenceText({ evidence }: Remedy): string {
-  if (evidence === undefined) return '';
+/** Whether the hunt passes without the change too. */
+const isHuntBlind = ({ evidence }: Remedy): boolean => evidence?.runsPerFailure === null;
+
+/** Quotes only the tests that fail without the change, because the others say nothing about it. */
+function evidenceText(huntRuns: number, { evidence }: Remedy): string {
+  const hunt = `a hunt of ${formatCount(huntRuns, 'run')} passes`;
+  if (evidence === undefined) return hunt;
   const { runsPerFailure, variations, failing } = evidence;
-  const every = Math.round(runsPerFailure ?? Infinity);
-  const often =
-    every === Infinity ? 'no run' : every <= 1 ? 'nearly every run' : `1 run in ${formatCount(every)}`;
-  return ` (without the change, ${often} fails), as do ${variations} variations of the failing run (without it, ${failing} ${failing === 1 ? 'fails' : 'fail'})`;
+  const varied = `${variations} variations of the failing run`;
+  const fail = `${failing} ${failing === 1 ? 'fails' : 'fail'}`;
+  if (runsPerFailure === null)
+    return failing === 0
+      ? 'the failing run passes, but no other run fails without the change'
+      : `${varied} pass (without the change, ${fail})`;
+  const every = Math.round(runsPerFailure);
+  const often = every <= 1 ? 'nearly every run' : `1 run in ${formatCount(every)}`;
+  const hunted = `${hunt} (without the change, ${often} fails)`;
+  return failing === 0 ? hunted : `${hunted}, as do ${varied} (without it, ${fail})`;
 }
 
 function inputsText({ uncertainty, verdict }: Remedy): string {

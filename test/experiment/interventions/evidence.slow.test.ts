@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { remedyText } from '../../../reports/advice-text.js';
 import { adviceRemarks } from '../../../reports/pages/advice.js';
+import type { Remedy } from '../../../src/analysis/results/advice.js';
 import type { HuntResult } from '../../../src/analysis/results/hunt.js';
 import { improvedMetric, isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
@@ -83,6 +84,20 @@ test('a change that a hunt refutes leads to a guarantee of another group', async
   expect(JSON.stringify(adviceRemarks(report.result))).toMatch(
     /still finds a violation of no-duplicates\(ledger\): \d+ of/,
   );
+});
+
+test.each([
+  [null, 7, '21 variations of the failing run pass (without the change, 7 fail).'],
+  [null, 0, 'the failing run passes, but no other run fails without the change.'],
+  [
+    5,
+    0,
+    'a hunt of 50 runs passes (without the change, 1 run in 5 fails). A flaw that fails fewer than 1 run in 16 can remain.',
+  ],
+])('a remedy quotes only the tests that fail without it (%s, %i)', (runsPerFailure, failing, text) => {
+  const evidence = { runsPerFailure, variations: 21, failing };
+  const remedy = { label: 'fix', givesUp: [], huntRuns: 50, evidence } as unknown as Remedy;
+  expect(remedyText(remedy)).toBe(`Fix: ${text}`);
 });
 
 test('a timeout that outlasts only the fault in the file fails a variation of it', async () => {
