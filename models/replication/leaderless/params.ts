@@ -118,7 +118,10 @@ export const params = withChanges(definitions, {
   conflicts: change.to('version-vector', 'safety'),
   context: change.to('quorum', 'safety'),
   readRepair: change.to('blocking', 'safety'),
-  hintedHandoff: change.to(true, ['faults', 'safety']),
+  hintedHandoff: [
+    change.to(true, ['faults', 'safety']),
+    change.to(false, 'collapse', { givesUp: 'the prompt repair of replicas that missed writes' }),
+  ],
   sloppy: [
     change.to(false, 'safety'),
     change.to(true, 'faults', { givesUp: 'the overlap of read and write quorums' }),
