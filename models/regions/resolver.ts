@@ -71,7 +71,8 @@ export const resolver: Model<Resolver> = {
   like: { [UNBOUND]: {} },
   checkParams: (p, groupsOf) => [
     rule(
-      p.upstream.length !== 1 || groupsOf('upstream').some(({ isOwn }) => isOwn),
+      p.upstream.length !== 1 ||
+        groupsOf('upstream').some(({ isOwn, model }) => isOwn || (model && !nameService.of(model))),
       'upstream',
       'one DNS record or another resolver',
     ),

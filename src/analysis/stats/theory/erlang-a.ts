@@ -11,11 +11,11 @@
  * For the sum T of these stages, exp(-theta T) has the distribution Beta(c mu / theta, j + 1), whose CDF is a sum of
  * negative binomial probabilities.
  */
-import { exp, expm1 } from '../../../kernel/math.js';
+import { exp, expm1, log } from '../../../kernel/math.js';
 import type { Mmc } from './mmc.js';
 import { count, percentiles, perSecond, type Steady, share, time } from './prediction.js';
 import { quantileOfTail } from './root.js';
-import { birthDeath, meanOf, negativeBinomial, STATES_MAX, tailsOf } from './weights.js';
+import { birthDeath, meanOf, STATES_MAX, tailsOf } from './weights.js';
 
 export interface ErlangA extends Mmc {
   /** The mean queue timeout in seconds. Timeouts are exponentially distributed. */
@@ -109,25 +109,15 @@ function stagesTail(behind: readonly number[], shape: number, patience: number):
   const tails = tailsOf(behind);
   return (t) => {
     const gone = -expm1(-t / patience);
-    const none = (shape * t) / patience; // -ln of the first probability
-    if (none < UNDERFLOW) return fromFirst(exp(-none), shape, gone, tails);
-    if ((shape * gone) / (1 - gone) > 2 * tails.length + FAR) return 0;
-    const { from, values } = negativeBinomial(shape, gone);
-    return values.reduce((sum, weight, i) => sum + weight * (tails[from + i] ?? 0), 0);
+    // The first probability can underflow, so the terms are kept as multiples of e^scale.
+    let [scale, weight, sum] = [(-shape * t) / patience, 1, 0];
+    for (let i = 0; i < tails.length; i++) {
+      sum += weight * tails[i]!;
+      weight *= (gone * (shape + i)) / (i + 1);
+      if (weight > RESCALE) [scale, weight, sum] = [scale + log(RESCALE), weight / RESCALE, sum / RESCALE];
+    }
+    return sum * exp(scale);
   };
 }
 
-/** Below e^-600, the first probability is too small to serve as the start of the recurrence. */
-const UNDERFLOW = 600;
-/** If the mode of the distribution lies this far beyond the last state, all relevant probabilities underflow to 0. */
-const FAR = 1_000_000;
-
-function fromFirst(first: number, shape: number, y: number, tails: readonly number[]): number {
-  let weight = first;
-  let sum = 0;
-  for (let i = 0; i < tails.length; i++) {
-    sum += weight * tails[i]!;
-    weight *= (y * (shape + i)) / (i + 1);
-  }
-  return sum;
-}
+const RESCALE = 1e100;

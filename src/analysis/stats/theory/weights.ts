@@ -56,19 +56,6 @@ export const poisson = (x: number): Weights =>
     (n) => n / x,
   );
 
-/**
- * Negative binomial probabilities: (shape)_n / n! · y^n (1 - y)^shape for n = 0, 1, …, where `y` in [0, 1) and
- * shape > 0 is real.
- */
-export function negativeBinomial(shape: number, y: number): Weights {
-  const mode = Math.max(0, Math.floor(((shape - 1) * y) / (1 - y)));
-  return fromMode(
-    mode,
-    (n) => (y * (shape + n)) / (n + 1),
-    (n) => n / (y * (shape + n - 1)),
-  );
-}
-
 /** `up(n)` is p(n+1) / p(n), `down(n)` is p(n-1) / p(n); both decrease away from the mode. */
 function fromMode(mode: number, up: (n: number) => number, down: (n: number) => number): Weights {
   invariant(Number.isSafeInteger(mode), 'a mode is a whole number');

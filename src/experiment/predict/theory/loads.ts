@@ -51,7 +51,7 @@ function queueOf(station: TheoryStation, { rate, operations }: Flow, ofArrivals:
   const ofServices = service === 0 ? 0 : moment('square') / (service * service) - 1;
   // Customers with a queue timeout leave, which makes room for others.
   const meanTimeout = queueTimeout === undefined ? Infinity : mean(queueTimeout);
-  const lengthAtTimeout = rate * meanTimeout + servers;
+  const lengthAtTimeout = queueTimeout === undefined ? Infinity : rate * meanTimeout + servers;
   return {
     patience: meanTimeout,
     load: snapToWhole((rate * service) / servers),

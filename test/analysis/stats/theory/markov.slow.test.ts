@@ -219,6 +219,14 @@ describe('M/M/c+M', () => {
     expectClose(statistic(theory, 'queue length'), 1000, 0.02);
     expect(statistic(theory, 'wait', { quantile: 0.99 })).toBeGreaterThan(statistic(theory, 'wait'));
   });
+
+  test('under a sixtyfold overload, a served customer waits until all but a sixtieth of its peers have left', () => {
+    const theory = erlangA(
+      { arrivals: 50, service: 60, servers: 50, patience: 120, capacity: Infinity },
+      [0.5],
+    );
+    expectClose(statistic(theory, 'wait', { quantile: 0.5 }), 120 * Math.log(60), 0.01);
+  });
 });
 
 describe('retrials', () => {
