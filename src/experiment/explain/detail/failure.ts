@@ -45,8 +45,8 @@ export function failureOf(
     (expectation, i) =>
       expectation.kind !== 'worst-key' &&
       !isMetric(withoutWindow(expectation)) &&
-      // One run can miss a bound that all runs together do not fail.
-      result.expectations[i]?.verdict === 'fail' &&
+      // One run can miss a bound that all runs together do not fail. The placeholder of a matcher has no verdicts.
+      (result.expectations[i]?.verdict ?? 'fail') === 'fail' &&
       !isOvershadowed(result.expectations, i) &&
       evaluations[i]?.verdict === 'fail',
   );
