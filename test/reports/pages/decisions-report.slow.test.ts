@@ -63,8 +63,10 @@ test('two hundred points are collapsed, and all of them are in rows.csv', async 
   const { files } = await renderSweep(hockeyStick({ loads: range(0.5, 0.49, 200) }));
   expect(String(files.get('report.html'))).toContain('<details><summary>All 200 points</summary>');
   const lines = String(files.get('rows.csv')).trim().split('\n');
+  // A rare mark has a column only if some row has that mark.
+  const unused = ['isKeyClass', 'isLowerBound'];
   expect(lines[0]).toBe(
-    ['users_arrivals_per_s', 'verdict', ...columnsOf(row).filter((each) => each !== 'isKeyClass')].join(','),
+    ['users_arrivals_per_s', 'verdict', ...columnsOf(row).filter((each) => !unused.includes(each))].join(','),
   );
   expect(new Set(lines.slice(1).map((line) => line.split(',')[0])).size).toBe(200);
   expect(String(files.get('report.html')).length).toBeLessThan(1_000_000);
