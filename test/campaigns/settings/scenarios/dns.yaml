@@ -22,5 +22,6 @@ sweep:
       faults: [ { at: 1s, request: it, f: remove-record }, { at: 2s, request: it, f: restore-record } ]
     resolver:
       nodes.it.params.ttl: 50ms
+      nodes.other: { model: regions/dns, params: { upstream: [ a ] } }
       nodes.cache: { model: regions/resolver, params: { like: unbound@1.17, upstream: it } }
       clients.app.target: cache
