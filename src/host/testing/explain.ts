@@ -8,9 +8,9 @@ import { operationText, processName, seconds } from '../../../reports/charts/tex
 import { wrap } from '../../../reports/pages/terminal-text.js';
 import { uncontrolledTexts } from '../../../reports/uncontrolled-text.js';
 import { formatCount } from '../../analysis/format.js';
-import type { OperationRow, Result } from '../../analysis/results/result.js';
+import type { OperationRow } from '../../analysis/results/result.js';
 import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
-import { failureOf } from '../../experiment/explain/detail/failure.js';
+import { failureOf, type OverallResult } from '../../experiment/explain/detail/failure.js';
 import { operationRows } from '../../experiment/explain/detail/operations.js';
 import { repeatCase } from '../../experiment/hunt/repeat.js';
 import { runCommand } from '../../experiment/run/seeds.js';
@@ -77,29 +77,21 @@ export const explainHolds = (evaluated: EvaluatedExpectation): string =>
 
 function timelineOf({ expectation, run, evaluation }: EvaluatedExpectation) {
   const { scenario, record } = run;
+  const { checked, observed } = evaluation;
   return failureOf({ ...scenario, expect: [expectation] }, record, {
     evaluations: [evaluation],
     informational: [],
-    result: failedRun(record.seed),
+    result: failedRun([{ text: expectation.text, verdict: 'fail', checked, observed, seeds: [] }]),
     replay: '',
   });
 }
 
-/** Creates a placeholder result for one failed run, as required by `failureOf`. */
-export const failedRun = (seed: string): Result => ({
-  scenario: '',
-  question: '',
-  version: '',
+/** The result of one run that fails these expectations, or else a rule that is always checked. */
+export const failedRun = (expectations: OverallResult['expectations'] = []): OverallResult => ({
   verdict: 'fail',
   reasons: [],
-  digest: '',
-  expectations: [],
-  informational: [],
-  rows: [],
   steadiness: { kind: 'steady' },
-  faults: [],
-  files: {},
-  seeds: [seed],
+  expectations,
 });
 
 /** Lists the operations involved in a failure and the faults that were active meanwhile, sorted by time. */

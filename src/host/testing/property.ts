@@ -290,11 +290,10 @@ function explainFailure(
 
 /** Explains the violation of a rule that is always checked, such as that no handler throws. */
 function ofViolation({ scenario, record }: Run, signature: string): string {
-  const result = failedRun(record.seed);
   const timeline = failureOf({ ...scenario, expect: [] }, record, {
     evaluations: [],
     informational: [],
-    result,
+    result: failedRun(),
     replay: '',
   });
   return compose([

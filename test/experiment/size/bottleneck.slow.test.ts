@@ -87,11 +87,13 @@ test('limit names the work that holds a lock of another group', () => {
   expect(named(limit(design(nodes, 'mean(users) < 100ms')))).toEqual(['the work of api']);
 });
 
-test('limit names the bandwidth of a saturated link', () => {
+test.each([
+  ['links: [ { from: files, to: api, bandwidth: 1MB/s } ]', 'the bandwidth from files to api'],
+  ['bandwidth: 1MB/s', 'the network bandwidth'],
+])('limit names the bandwidth of a saturated link: %s', (network, subject) => {
   const nodes = `
   api: { model: service, params: { operations: [ call files ] } }
   files: { model: service, price: { transfer: $0.01/GB, responseSize: 10KB } }`;
-  const link = 'network: { links: [ { from: files, to: api, bandwidth: 1MB/s } ] }';
-  const found = limit(design(nodes, 'mean(users) < 30ms', link));
-  expect(named(found)).toEqual(['the bandwidth from files to api']);
+  const found = limit(design(nodes, 'mean(users) < 30ms', `network: { ${network} }`));
+  expect(named(found)).toEqual([subject]);
 });

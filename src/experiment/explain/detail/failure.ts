@@ -6,7 +6,7 @@
  */
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import { formatInstant, seedList } from '../../../analysis/format.js';
-import type { Failure, Result, RunDetail } from '../../../analysis/results/result.js';
+import type { ExpectationResult, Failure, Result, RunDetail } from '../../../analysis/results/result.js';
 import { isOvershadowed } from '../../../analysis/results/subject.js';
 import { isIdle, type RunRecord } from '../../../analysis/run-record.js';
 import { SECOND } from '../../../kernel/time.js';
@@ -16,13 +16,20 @@ import { circumstances } from './circumstances.js';
 import { contextOf } from './context.js';
 import { operationRows } from './operations.js';
 
+/** What an explanation needs from the result over all runs. */
+export interface OverallResult extends Pick<Result, 'verdict' | 'reasons' | 'steadiness'> {
+  readonly expectations: readonly Pick<
+    ExpectationResult,
+    'text' | 'verdict' | 'checked' | 'metric' | 'observed' | 'seeds'
+  >[];
+}
+
 export interface FailureOptions {
   /** The run's evaluation of each expectation. */
   readonly evaluations: readonly Evaluation[];
   /** The evaluations of the `observe` expectations. They are explained only if nothing else failed. */
   readonly informational: readonly Evaluation[];
-  /** The result over all runs. */
-  readonly result: Result;
+  readonly result: OverallResult;
   /** The command that reproduces the failure. */
   readonly replay: Failure['replay'];
 }
@@ -45,8 +52,8 @@ export function failureOf(
     (expectation, i) =>
       expectation.kind !== 'worst-key' &&
       !isMetric(withoutWindow(expectation)) &&
-      // One run can miss a bound that all runs together do not fail. The placeholder of a matcher has no verdicts.
-      (result.expectations[i]?.verdict ?? 'fail') === 'fail' &&
+      // One run can miss a bound that all runs together do not fail.
+      result.expectations[i]?.verdict === 'fail' &&
       !isOvershadowed(result.expectations, i) &&
       evaluations[i]?.verdict === 'fail',
   );

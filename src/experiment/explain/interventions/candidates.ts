@@ -330,26 +330,27 @@ function ofProposals(sizes: readonly Proposal[]): Candidate {
   };
 }
 
-/** The bandwidth of each link rule that limits it. Its queue is a resource of the sender. */
+/** The bandwidth of the network and of each link rule, if it is limited. The queue of a link is a resource of the sender. */
 function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
-  return network.links.flatMap((rule, i) => {
+  const more: Change = { role: 'hardware', to: 'more', against: ['overload'] };
+  const all = {
+    section: 'network',
+    key: 'bandwidth',
+    subject: 'the network bandwidth',
+    byDefault: undefined,
+  };
+  const ofRules = network.links.flatMap((rule, i) => {
     const [[group], [receiver]] = [groupsOf(rule.from), groupsOf(rule.to)];
     if (group === undefined || receiver === undefined) return [];
     const site = {
+      ...all,
       section: `network.links.${i}`,
-      key: 'bandwidth',
       group,
       subject: `the bandwidth ${group === receiver ? `within ${group}` : `from ${group} to ${receiver}`}`,
-      byDefault: undefined,
     };
-    const more: Change = {
-      role: 'hardware',
-      to: 'more',
-      against: ['overload'],
-      resource: `link to ${receiver}`,
-    };
-    return ofSite(site, more, stated).filter(addsCapacity);
+    return ofSite(site, { ...more, resource: `link to ${receiver}` }, stated);
   });
+  return [...ofSite(all, more, stated), ...ofRules].filter(addsCapacity);
 }
 
 function ofEnvironment(scenario: Scenario, stated: Stated): Candidate[] {
