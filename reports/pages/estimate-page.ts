@@ -89,12 +89,25 @@ export function estimateText(
   ].join('\n')}\n`;
 }
 
+/** Why the bottleneck may be another one than the headline names. */
+function caveatOf(reached: readonly Group[]): string {
+  const names = (holds: (group: Group) => boolean) =>
+    reached
+      .filter(holds)
+      .map(({ name }) => name)
+      .join(', ');
+  const [unknown, second] = [
+    names(({ isEstimated }) => !isEstimated),
+    names(({ cache }) => cache?.hitRatio === null),
+  ];
+  return [
+    unknown && ` There is no estimate for ${unknown}, so the bottleneck may be there.`,
+    second && ` The hit ratio of ${second} is not estimated, so the load behind it may be much higher.`,
+  ].join('');
+}
+
 function headline({ resources: [first], load, clients }: EstimateResult, reached: readonly Group[]): string {
-  const unknown = reached.filter(({ isEstimated }) => !isEstimated).map(({ name }) => name);
-  const caveat =
-    unknown.length === 0
-      ? ''
-      : ` There is no estimate for ${unknown.join(', ')}, so the bottleneck may be there.`;
+  const caveat = caveatOf(reached);
   if (first === undefined || first.saturatesAt === null)
     return `The estimate finds no resource that limits the load${load > 0 ? ` of ${rate(load)}` : ''}.${caveat || ' To add one, set a limit such as cores or threads.'}`;
   const { group, resource, utilisation, saturatesAt } = first;
@@ -311,7 +324,9 @@ function cacheLines({ name, cache }: Group): Line[] {
     entriesFor90 === null || entriesFor90 <= held
       ? ''
       : `; 90 % needs ${formatCount(Number(entriesFor90.toPrecision(3)), 'key')}${entryBytes === null ? '' : ` (${bytes(entriesFor90 * entryBytes)})`}`;
-  return [[name, `hit ratio ${percent(hitRatio)}${room}${needed}`]];
+  const ratio =
+    hitRatio === null ? 'not estimated, because another cache takes the popular keys' : percent(hitRatio);
+  return [[name, `hit ratio ${ratio}${room}${needed}`]];
 }
 
 const dependsOnSize = ({ item }: Group['costs'][number]): boolean =>

@@ -1,5 +1,5 @@
 /** `foretell estimate` lists the resources and costs that it lacks, or that depend on something that it ignores. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { estimateText } from '../../reports/pages/estimate-page.js';
 import { estimate } from '../../src/experiment/predict/estimate/estimate.js';
 import { type AnyModel, demand } from '../../src/model/index.js';
@@ -107,4 +107,39 @@ test.each([0, 2])('a group that an autoscaler keeps at %i or more nodes has that
     'nodes.keda': `{ model: scaling/autoscaler, params: ${params} }`,
   });
   expect(groups.find(({ name }) => name === 'db')).toMatchObject({ nodesMin: min, nodes: 10 });
+});
+
+describe('a cache that gets only the misses of another one', () => {
+  const cache = (params: string) => `{ model: caching/cache, params: { ${params} } }`;
+  const withCaches = (steps: string, near = 'capacity: 2000') =>
+    estimateOf({
+      warmUp: '1s',
+      'clients.users.keys': 'zipf(100000, 1)',
+      'clients.users.operations': '{ read: 100% }',
+      'nodes.api.params.operations': `[ ${steps} ]`,
+      'nodes.near': cache(near),
+      'nodes.far': cache('capacity: 4000, upstream: db'),
+    });
+  const ratios = ({ groups }: ReturnType<typeof estimateOf>) =>
+    Object.fromEntries(groups.flatMap(({ name, cache }) => (cache ? [[name, cache.hitRatio]] : [])));
+  const ASIDE = 'call near, if missing: [ call far, call near.fill ]';
+
+  test.each([
+    ['cache-aside', ASIDE, undefined],
+    ['read-through', 'call near', 'capacity: 2000, upstream: far'],
+  ])('has no hit ratio, and its store is listed: %s', (_, steps, near) => {
+    const result = withCaches(steps, near);
+    expect(ratios(result)).toEqual({ near: expect.closeTo(0.57, 1), far: null });
+    expect(result.omitted).toContainEqual(expect.objectContaining({ group: 'db', name: null }));
+    expect(estimateText(result, { width: 400, color: false })).toMatch(
+      /^.*The hit ratio of far is not estimated/,
+    );
+  });
+
+  test.each([
+    ['every request asks both', 'call near, if missing: [ call near.fill ], call far', undefined],
+    ['the first has a stated hit ratio', 'call near', 'hitRatio: 50%, upstream: far'],
+  ])('control: both have a hit ratio if %s', (_, steps, near) => {
+    expect(ratios(withCaches(steps, near)).far).toBeCloseTo(0.64, 1);
+  });
 });

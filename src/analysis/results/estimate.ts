@@ -104,11 +104,13 @@ const group = record('A node group.', {
     hasReplicas: flag('Whether all copies are counted. False if the size comes from --record-size.'),
   }).nullable(),
   cache: record('Null unless the group is a cache.', {
-    hitRatio: number('The share of the look-ups that hit.'),
+    hitRatio: numberOrNull(
+      'The share of the look-ups that hit. Null if the cache gets the misses of another one.',
+    ),
     keys: number('The number of distinct keys in the workload that causes the most look-ups.'),
     entries: numberOrNull('The capacity in entries. Null if it is unlimited or unknown.'),
     entriesFor90: numberOrNull(
-      'The number of entries needed for a hit ratio of 90 % with LRU, without expiry or writes. Null if the hit ratio is stated.',
+      'The number of entries needed for a hit ratio of 90 % with LRU, without expiry or writes. Null if the hit ratio is stated or not estimated.',
     ),
     entryBytes: numberOrNull('The mean size of an entry, if it is known.'),
   }).nullable(),

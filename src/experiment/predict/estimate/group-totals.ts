@@ -13,6 +13,7 @@ import type { Member } from './groups.js';
 import { entriesFor } from './keys.js';
 import { meanSizeOf } from './mean-size.js';
 import type { Loaded } from './resources.js';
+import { behindCaches } from './second-caches.js';
 import { totalOf } from './spread.js';
 import type { System } from './system.js';
 import type { Summed, Visit } from './visit.js';
@@ -70,7 +71,7 @@ export function groupOf(
       stored === 0
         ? null
         : { writes, perDay: (stored * DAY) / SECOND, retained: finite(retained), hasReplicas: declared > 0 },
-    cache: cacheOf(own, (visit) => rateOf(visit, 'peak')),
+    cache: cacheOf(own, (visit) => rateOf(visit, 'peak'), visits),
     ...size,
     costs: costsOf(stated!, size.nodesMean, usage),
   };
@@ -81,6 +82,7 @@ const finite = (value: number | undefined) => (value !== undefined && value < In
 function cacheOf(
   visits: readonly Visit[],
   rateOf: (visit: Visit) => number,
+  all: readonly Visit[],
 ): EstimateResult['groups'][number]['cache'] {
   const lookUps = visits
     .flatMap((visit) =>
@@ -93,10 +95,11 @@ function cacheOf(
     .sort((a, b) => b.rate - a.rate);
   const [main, asked] = [lookUps[0], sumOf(lookUps, ({ rate }) => rate)];
   if (main === undefined || asked === 0) return null;
+  const isSecond = behindCaches(all).some((visit) => visits.includes(visit));
   return {
-    hitRatio: sumOf(lookUps, ({ rate, hitRatio }) => rate * hitRatio) / asked,
+    hitRatio: isSecond ? null : sumOf(lookUps, ({ rate, hitRatio }) => rate * hitRatio) / asked,
     keys: main.keys.count,
-    entriesFor90: main.entries === undefined ? null : entriesFor(main.keys, 0.9),
+    entriesFor90: main.entries === undefined || isSecond ? null : entriesFor(main.keys, 0.9),
     entries: finite(main.entries),
     entryBytes: finite(main.entryBytes),
   };

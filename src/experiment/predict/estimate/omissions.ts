@@ -22,6 +22,7 @@ import { isListener } from '../../../sim/workload/client-group.js';
 import { groupOf, PRICES } from './group-totals.js';
 import type { Member } from './groups.js';
 import { hasVisitTo, type Loaded, reached, resourcesOf } from './resources.js';
+import { behindCaches } from './second-caches.js';
 import type { Delays, Gap, System } from './system.js';
 import { resourceKeyOf, type Visit } from './visit.js';
 import type { Batches } from './walk.js';
@@ -52,7 +53,8 @@ export function omissionsOf(
   const gaps = [
     ...system.gaps,
     ...members.flatMap((member) => gapsOf(member, system, scenario, estimated)),
-    ...coldCaches(scenario, system),
+    ...ofMisses(coldCaches(scenario, system), 'the misses of a cache that starts empty in a run', system),
+    ...ofMisses(behindCaches(system.visits), 'that a cache gets only the misses of another one', system),
   ];
   const all = [
     ...gaps.flatMap((gap) => affectedBy(gap, system, scenario, estimated)),
@@ -108,7 +110,7 @@ function gapsOf(
  * Hit ratios are those of the steady state. A run starts in that state only if clients fill the cache, outside
  * transactions and with keys of a fixed popularity.
  */
-function coldCaches({ clients, warmUp }: Scenario, { visits }: System): Gap[] {
+function coldCaches({ clients, warmUp }: Scenario, { visits }: System): readonly Visit[] {
   const fills = ({ source }: Visit) =>
     clients.some(
       ({ name, keys, operations, transactions }) =>
@@ -120,18 +122,16 @@ function coldCaches({ clients, warmUp }: Scenario, { visits }: System): Gap[] {
   const isWarm = (visit: Visit) =>
     fills(visit) &&
     visit.tally.caches.every(({ start }) => start === 'warm' || (start === 'auto' && warmUp > 0));
-  const cold = lookUps.filter(
-    ({ group }) => !lookUps.some((other) => other.group === group && isWarm(other)),
-  );
+  return lookUps.filter(({ group }) => !lookUps.some((other) => other.group === group && isWarm(other)));
+}
+
+/** What depends on the hit ratio of these look-ups. */
+function ofMisses(lookUps: readonly Visit[], what: string, { visits }: System): Gap[] {
   // A cache that calls no store reports a miss to its caller, which does the additional work.
   const callers = visits.filter(({ tally }) =>
-    tally.calls.some(({ to }) => cold.includes(to) && groupsCalledBy(to.group.stated!).length === 0),
+    tally.calls.some(({ to }) => lookUps.includes(to) && groupsCalledBy(to.group.stated!).length === 0),
   );
-  return [...cold, ...callers].map(({ group }) => ({
-    what: 'the misses of a cache that starts empty in a run',
-    group: group.name,
-    affects: 'all',
-  }));
+  return [...lookUps, ...callers].map(({ group }) => ({ what, group: group.name, affects: 'all' }));
 }
 
 function affectedBy(

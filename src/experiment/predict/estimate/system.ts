@@ -280,7 +280,7 @@ export class System implements Surroundings {
     if (nodes === 'key' && (isHashed || !isPartitioned(callee)))
       noteRoughSpread(at, to, isHashed ? hashOver(to.nodes) : undefined);
     const times = at.times * totalOf(at.spread, from.nodes);
-    tally.calls.push({ to: callee, times });
+    tally.calls.push({ to: callee, times, isAfterMiss: at.isAfterMiss === true });
     const awaited: Awaited = [callee];
     at.awaited.push(awaited);
     const servers = isAtPrimary && nodes !== 'every' ? spreadOf('primary', 0) : spread;

@@ -45,7 +45,7 @@ export interface Visit {
 }
 
 export interface Tally {
-  readonly calls: { readonly to: Visit; readonly times: number }[];
+  readonly calls: { readonly to: Visit; readonly times: number; readonly isAfterMiss: boolean }[];
   readonly uses: Usage[];
   /** The uses of resources without a limit. They delay nothing, but an autoscaler can measure them. */
   readonly unlimited: Usage[];

@@ -34,6 +34,8 @@ export interface DemandPosition {
   readonly awaited: Awaited;
   /** The probability that the last result is null. */
   readonly missing: number;
+  /** Whether the position is within an `if missing` step. */
+  readonly isAfterMiss?: boolean;
   /** Within a name service, the policy that the caller has for the name. */
   readonly policy?: Partial<Policy> | undefined;
   /** Whether the position is within a job, whose time is billed on each node that does a part of it. */
@@ -105,7 +107,7 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
       return walkBatch(node, at);
     case 'if':
       if (node.last === 'failed') return NOTHING;
-      return oneOf([[at.missing, node.each]], { ...at, missing: 0 });
+      return oneOf([[at.missing, node.each]], { ...at, missing: 0, isAfterMiss: true });
     case 'answer':
       return { ...NOTHING, missing: node.missing, bytes: node.bytes, requestBytes: node.requestBytes };
     case 'end':
