@@ -56,6 +56,8 @@ test.skipIf(isCampaign).each(generatedCases(GENERATED).filter((_, number) => CHE
 
 test.runIf(isCampaign)(
   'most failures get a remedy that passes, in few runs, and no decoy is named',
+  // All cases together take longer than the timeout of other tests.
+  { timeout: Infinity },
   async () => {
     const cases = [...generatedCases(Number(ADVICE_GENERATED)), ...designCases];
     const all: Measured[] = [];
