@@ -232,7 +232,8 @@ export class Calls implements Engine {
   private restartTimeout(attempt: Attempt, timeout: Duration): void {
     const { edge, until } = attempt.operation;
     if (edge.transport!.connectTimeout === Infinity) return;
-    attempt.endsAt = Math.min(until, this.inTime(edge, timeout));
+    // A caller that was paused handles a response after the deadline.
+    attempt.endsAt = Math.max(this.kernel.now, Math.min(until, this.inTime(edge, timeout)));
     this.timeouts.moved(attempt);
   }
 

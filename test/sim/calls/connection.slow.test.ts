@@ -131,6 +131,17 @@ describe('failures', () => {
     expect(errorsOf('tcp')).toEqual(['timeout', 'timeout', 'timeout']);
   });
 
+  test('a call times out if its caller is paused during the handshake until after the deadline', () => {
+    const run = using('none', {
+      ...arriving('1s'),
+      ...faults('{ at: 1002ms, for: 500ms, pause: api }'),
+      'nodes.db': '{ model: service }',
+      'nodes.api.params.operations': '[ call db ]',
+      'nodes.api.calls': '{ db: { connection: tcp(connectTimeout=1s), deadline: 100ms } }',
+    });
+    expect([run.errors, inMs(run.latencies)]).toEqual([[expect.stringContaining('timeout')], [503]]);
+  });
+
   test('only a heartbeat ends the wait for a silent server', () => {
     const silent = {
       ...faults('{ at: 1.5s, partition: "split(app, api)" }'),
