@@ -139,6 +139,14 @@ test.each([
   expect(Math.max(...singles)).toBeGreaterThan(metric!.bound);
 });
 
+test('a worst window does not pass as soon as its mean does, if further runs may often violate it', () => {
+  // About a quarter of all runs violate this bound, but at most one of the first ten from this seed.
+  const often = service('mean(users) < 12.3ms in every 2s');
+  expect(run(often, '--seed', '300', '--runs', '10').verdict).toBe('pass');
+  expect(run(often, '--seed', '300').verdict).toBe('fail');
+  expect(run(service('mean(users) < 30ms in every 2s'))).toMatchObject({ verdict: 'pass', runs: 3 });
+});
+
 describe('a bound that passes over a long run', () => {
   const BOUND = 'p90(users) < 100ms';
   const LONG = set('duration=60s');

@@ -13,6 +13,7 @@ import type { WorstWindow } from '../../../analysis/results/worst-window.js';
 import { CONFIDENCE, type Interval, mean } from '../../../analysis/stats/interval.js';
 import { countNeeded, type ShareSample } from '../../../analysis/stats/share-interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
+import { toleranceLimits } from '../../../analysis/stats/tolerance-interval.js';
 import { worst } from '../../../analysis/verdict.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
@@ -30,6 +31,7 @@ import {
   finiteValuesOf,
   intervalTest,
   type SeedEvaluation,
+  type Standard,
   scaleOf,
   shareTest,
   type Test,
@@ -84,7 +86,11 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
     const ofValues = intervalTest(metric, finite, (confidence) => intervalAround(finite, values, confidence))(
       standard,
     );
-    return worst([hasMean, ofValues ?? 'inconclusive']);
+    const verdict = worst([hasMean, ofValues ?? 'inconclusive']);
+    const mayStop = verdict !== 'pass' || !standard.isEarly || !metric.isMaximum;
+    return mayStop || isRarelyViolated(metric, values, shareOfRuns(violating, bySeed.length), standard)
+      ? verdict
+      : 'inconclusive';
   };
   const interval = value === Infinity ? undefined : intervalAround(value, values, CONFIDENCE);
   const observed = describe(expectation, bySeed, typical, { value, interval, violating });
@@ -113,6 +119,25 @@ const shareOfRuns = (part: number, count: number): ShareSample => ({
   effect: 0,
   batches: count,
 });
+
+/**
+ * Whether the runs show that few others would violate the bound. A mean is decided long before that. The count of the
+ * violations needs about 30 runs to show it, and the spread of the values only a few if they are far from the bound.
+ */
+function isRarelyViolated(
+  metric: BoundedMetric,
+  values: readonly number[],
+  violating: ShareSample,
+  { sequential, tolerance }: Standard,
+): boolean {
+  const oneSided = { confidence: 2 * sequential - 1, sequential, tolerance };
+  if (shareTest(FEW_OF_THE_RUNS, violating)(oneSided) === 'pass') return true;
+  if (values.every((each) => each === values[0])) return true;
+  const limits = toleranceLimits(values, VIOLATING_SHARE_MAX, sequential);
+  if (limits === undefined) return false;
+  const slack = tolerance * scaleOf(metric);
+  return holds(metric, isLowerBetter(metric) ? limits.high - slack : limits.low + slack);
+}
 
 /** A maximum that too many runs violate does not pass, whatever its mean. It fails if chance cannot explain their share. */
 function withViolatingRuns(
