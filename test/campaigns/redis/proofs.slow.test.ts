@@ -8,16 +8,24 @@ import { effort } from '../../support/effort.js';
 import { ROOT } from '../../support/repository.js';
 
 const CONTROL_SEEDS = '200';
+const STEADY_CLOCK = 'nodes.cache.never=[clock]';
 
+/** Returns the output of a hunt, and prints its first sentence. */
 function hunt(file: string, ...options: string[]): string {
   const out = mkdtempSync(join(tmpdir(), 'foretell-proofs-'));
   const args = ['dist/bundle/cli.js', 'hunt', file, '--jobs', '1', '--out', out, ...options];
   const { stdout } = spawnSync('node', args, { cwd: ROOT, encoding: 'utf8' });
   rmSync(out, { recursive: true });
+  console.log(stdout.split('\n\n')[0]);
   return stdout;
 }
 
-test.runIf(effort(false, true)).each([
+function huntControl(file: string, variable: string, ...assumptions: string[]): string {
+  const settings = [`nodes.web.env.${variable}`, ...assumptions].flatMap((each) => ['--set', each]);
+  return hunt(file, '--runs', CONTROL_SEEDS, ...settings);
+}
+
+test.runIf(effort(false, true)).each<[string, string, RegExp, string, ...string[]]>([
   ['ioredis repeats INCRBY', 'scenarios/programs/ioredis.yaml', /counter\(app\) fails/, 'RESEND=false'],
   [
     'redlock returns an expired lock',
@@ -36,12 +44,14 @@ test.runIf(effort(false, true)).each([
     'test/campaigns/redis/redis-semaphore.yaml',
     /has\s+two\s+holders/,
     'OWN_DEADLINE=true',
+    STEADY_CLOCK,
   ],
   [
     'a lock of @sesamecare-oss/redlock has two holders',
     'test/campaigns/redis/sesamecare-redlock.yaml',
     /has\s+two\s+holders/,
     'CHECK_EXPIRATION=true',
+    STEADY_CLOCK,
   ],
   [
     'rate-limiter-flexible consumes points twice',
@@ -49,7 +59,16 @@ test.runIf(effort(false, true)).each([
     /counter\(app\) fails/,
     'RESEND=false',
   ],
-])('%s', (_, file, failure, control) => {
+])('%s', (_, file, failure, control, ...assumptions) => {
   expect(hunt(file)).toMatch(failure);
-  expect(hunt(file, '--runs', CONTROL_SEEDS, '--set', `nodes.web.env.${control}`)).toMatch(/^PASS/);
+  expect(huntControl(file, control, ...assumptions)).toMatch(/^PASS/);
 });
+
+test.runIf(effort(false, true))(
+  'a check in the caller does not protect against a clock jump of Redis',
+  () => {
+    const found = huntControl('test/campaigns/redis/sesamecare-redlock.yaml', 'CHECK_EXPIRATION=true');
+    expect(found).toMatch(/has\s+two\s+holders/);
+    expect(found).toMatch(/Cause: clock cache\/1 \(jump/);
+  },
+);
