@@ -14,6 +14,7 @@ import { effort } from '../../support/effort.js';
 import { ROOT } from '../../support/repository.js';
 
 const BUG_SEEDS = '200';
+const RARE_BUG_SEEDS = '1000';
 const CLEAN_SEEDS = process.env.SEEDS ?? '1000';
 const HERE = 'test/campaigns/postgres';
 
@@ -79,6 +80,9 @@ describe.runIf(effort(false, true))('with PostgreSQL', () => {
       expect(huntQueue(BUG_SEEDS, 'nodes.web.env.IGNORE_REJECTIONS=false')).toMatch(/no-exception fails/));
     test('no job expires after a repeated call of start', () =>
       expect(huntQueue(BUG_SEEDS, 'nodes.web.env.NEW_INSTANCE=false')).toMatch(/^FAIL.*and still did/));
-    test('passes with both remedies', () => expect(huntQueue(CLEAN_SEEDS)).toMatch(/^PASS/));
+    test('a worker polls late after its clock is set back', () =>
+      expect(huntQueue(RARE_BUG_SEEDS)).toMatch(/^FAIL.*and still did/));
+    test('passes with both remedies and steady clocks', () =>
+      expect(huntQueue(CLEAN_SEEDS, 'nodes.web.never=[clock]', 'nodes.db.never=[clock]')).toMatch(/^PASS/));
   });
 });
