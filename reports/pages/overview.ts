@@ -130,9 +130,13 @@ function textBlocks(overview: Overview): Block[] {
         ...(typeof each === 'string' ? { text: each } : each),
       })),
     ),
-    ...ranked(
-      'findings',
-      findings.map((each) => ({ kind: 'remark', role: 'finding', ...each })),
+    ...findings.map(
+      (each, i): Block => ({
+        kind: 'remark',
+        role: 'finding',
+        ...each,
+        priority: priorityOf(each.isEssential ? 'explanation' : 'findings', i),
+      }),
     ),
     ...ranked(
       'steps',

@@ -5,8 +5,18 @@ import type { Block } from './page.js';
 /**
  * A list whose items have falling importance. `rows` does not count the key rows of a table.
  * `decisive` has the steps of a chain without which it does not show the bug.
+ * `explanation` has the essential findings, which say what failed and why.
  */
-export type List = 'question' | 'warnings' | 'checks' | 'rows' | 'findings' | 'chain' | 'decisive' | 'steps';
+export type List =
+  | 'question'
+  | 'warnings'
+  | 'checks'
+  | 'rows'
+  | 'findings'
+  | 'explanation'
+  | 'chain'
+  | 'decisive'
+  | 'steps';
 
 /**
  * The order in which lists are shortened, each to the given number of items.
@@ -31,6 +41,7 @@ const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: nu
   ['rows', 0],
   ['steps', 1],
   ['findings', 0],
+  ['explanation', 0],
   ['checks', 0],
   ['steps', 0],
   ['warnings', 1],

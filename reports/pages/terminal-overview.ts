@@ -52,7 +52,7 @@ export function overviewLines({ title, blocks }: Page, writing: Writing): string
     sumOf(write(shown, painter(false)), ({ length }) => Math.max(1, Math.ceil(length / width)));
   const max = LINES_MAX[blocksOf(all, 'answer')[0]?.verdict ?? 'pass'];
   const essential = remarksOf(all, 'finding').findLastIndex(({ isEssential }) => isEssential);
-  // At this level, the next item to be omitted would be a part of the explanation.
+  // At this level, only the explanation is left of the findings.
   const lastResort = essential < 0 ? -1 : priorityOf('findings', essential);
   return write(
     fitted(all, (shown, level) => heightOf(shown) <= (level > lastResort ? max : EXPLAINED_LINES_MAX)),

@@ -171,12 +171,11 @@ describe('the first screen', () => {
   const screenOf = (hunt: HuntResult) => huntSummary(hunt, { ...plain, verbose: false }).replace(/\s+/g, ' ');
   const [lost] = failingHunt().failures;
 
-  test('keeps the whole explanation, the cause and six decisive steps, even if they need more than 40 lines', () => {
-    const explanation = `The first sentence${', which goes on and on'.repeat(22)}. The second one names the culprit.`;
-    const chain = Array.from({ length: 6 }, (_, rank) => ({
+  const decisiveSteps = (clauses: number) =>
+    Array.from({ length: 6 }, (_, rank) => ({
       time_s: rank,
       nodes: ['db/1'],
-      text: `db/1 takes step ${rank}${', which is long'.repeat(15)}`,
+      text: `db/1 takes step ${rank}${', which is long'.repeat(clauses)}`,
       event: '',
       effect: '',
       isWitness: false,
@@ -185,10 +184,22 @@ describe('the first screen', () => {
       rank,
       messages: [],
     }));
+
+  test('keeps the whole explanation, the cause and six decisive steps, even if they need more than 40 lines', () => {
+    const explanation = `The first sentence${', which goes on and on'.repeat(22)}. The second one names the culprit.`;
+    const chain = decisiveSteps(15);
     const minimal = { ...lost!.minimal!, explanation, chain };
     const screen = screenOf(failingHunt({ failures: [{ ...lost!, minimal }] }));
     expect(screen).toContain(`Failure: ${explanation} Cause: crash`);
     for (const { text } of chain) expect(screen).toContain(text);
+  });
+
+  test('omits decisive steps before the cause, if both do not fit in 60 lines', () => {
+    const minimal = { ...lost!.minimal!, chain: decisiveSteps(50) };
+    const hunt = failingHunt({ failures: [{ ...lost!, minimal }] });
+    expect(screenOf(hunt)).toMatch(/Failure: .* Cause: crash.* takes step 0/);
+    expect(screenOf(hunt)).not.toContain('takes step 5');
+    expect(huntSummary(hunt, { ...plain, verbose: false }).match(/\n/g)!.length).toBeLessThanOrEqual(60);
   });
 
   test('does not pass a stated rule that was violated', () => {
