@@ -176,6 +176,7 @@ export type Predictor = (
 /**
  * Computes the state in which nodes begin a run, such as the contents of a cache. It is called once per scenario, and
  * returns `undefined` if no node needs such a state. `pilot` simulates a variant of the scenario with a given seed.
+ * The lists `faults`, `expect`, `observe` and `report` of `scenario` are empty.
  */
 export type Preparer = (
   scenario: Scenario,

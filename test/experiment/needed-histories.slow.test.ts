@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { OPERATIONS_SHOWN } from '../../src/analysis/run-record.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
-import { withClockListener } from '../../src/experiment/run/simulate/clock-listener.js';
+import { type RunClock, withClockListener } from '../../src/experiment/run/simulate/clock-listener.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { models, parsed } from './queues.js';
 
@@ -86,4 +86,21 @@ test('a listener sees the simulated time advance, and does not change the run', 
   expect(withClockListener(({ now }) => times.push(now), run)).toEqual(run());
   expect(times.length).toBeGreaterThan(1);
   expect(times[1]).toBeGreaterThan(times[0]!);
+});
+
+test('a listener sees the time 0 of the scenario during the pilot runs of a warm start', () => {
+  const scenario = parsed(`
+duration: 2s
+nodes:
+  cache: { model: caching/cache, count: 3, params: { upstream: db, partitioner: none, start: warm } }
+  db: { model: service, params: { kind: store, operations: [ wait 1ms ] } }
+clients:
+  users: { target: cache, arrivals: poisson(5000/s), operations: { read: 100% }, keys: uniform(100) }`);
+  const clocks: RunClock[] = [];
+  withClockListener(
+    (clock) => clocks.push(clock),
+    () => runOne(scenario, models, '1'),
+  );
+  expect(new Set(clocks.map(({ duration }) => duration))).toEqual(new Set([scenario.duration]));
+  expect([clocks[0]!.now, clocks.at(-1)!.now > 0]).toEqual([0, true]);
 });

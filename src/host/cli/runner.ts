@@ -136,10 +136,13 @@ export async function withRunner<T>(
           ...work,
           limitMs: Math.min(work.limitMs ?? Infinity, isStopped() ? Infinity : deadline - began),
         };
+        // The time before a run leaves time 0, as in the preparation of a warm start, says nothing about its speed.
+        let preparingMs = 0;
         return {
           update(done, before = '', clocks, estimate) {
             const ms = performance.now() - began;
-            const notice = isWarned ? undefined : longRunNotice(done, ms, clocks);
+            if (clocks?.[0]?.now === 0) preparingMs = ms;
+            const notice = isWarned ? undefined : longRunNotice(done, ms - preparingMs, clocks);
             if (notice !== undefined) printLine(`${work.label}: ${notice}`);
             isWarned ||= notice !== undefined;
             line.show(

@@ -4,6 +4,7 @@ import { cached } from '../../../kernel/cached.js';
 import type { Preparation, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { isSameData } from '../same-data.js';
+import { clockListener, withClockListener } from './clock-listener.js';
 
 type Simulate = (
   scenario: Scenario,
@@ -17,7 +18,9 @@ const recent: { readonly content: unknown; readonly preparation: Preparation }[]
 
 /** Returns `undefined` if every node begins in its model's default initial state. */
 export const preparationOf = cached(
-  (scenario: Scenario, models: Models, simulate: Simulate): Preparation | undefined => {
+  (whole: Scenario, models: Models, simulate: Simulate): Preparation | undefined => {
+    // The initial state does not depend on these parts, so control runs and other fault plans can share it.
+    const scenario = { ...whole, faults: [], expect: [], observe: [], report: [] };
     const content = [{ ...scenario, stopsIfHopeless: false }, models];
     const known = recent.find((each) => isSameData(each.content, content));
     const preparation = known?.preparation ?? prepare(scenario, models, simulate);
@@ -27,8 +30,13 @@ export const preparationOf = cached(
 );
 
 function prepare(scenario: Scenario, models: Models, simulate: Simulate): Preparation | undefined {
+  const outer = clockListener();
   const pilot = (variant: Scenario, seed: string, initial: Preparation['initial']) =>
-    simulate(variant, models, { seed, preparation: { initial, facts: new Map() } }).record;
+    withClockListener(
+      // The scenario's own run has not begun. The listener may still abandon a pilot run.
+      () => outer?.({ now: 0, duration: scenario.duration }),
+      () => simulate(variant, models, { seed, preparation: { initial, facts: new Map() } }).record,
+    );
   const all = scenario.families.flatMap(({ preparations }) =>
     preparations.flatMap((preparer) => preparer(scenario, pilot) ?? []),
   );
