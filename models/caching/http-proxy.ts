@@ -22,7 +22,7 @@ import { checkParams, DEFAULTS_LIKE, params } from './http-proxy/params.js';
 import { PROGRAM_DEFAULTS } from './http-proxy/programs.js';
 import { createStore, urlOf } from './http-proxy/store.js';
 import type { Ctx, HttpProxy, State } from './http-proxy/types.js';
-import { hasPlainRatio, plainRatioTraits, unlessPlainRatio } from './plain-ratio.js';
+import { cacheTraits, hasPlainRatio, unlessPlainRatio } from './plain-ratio.js';
 
 export const httpProxy: Model<HttpProxy> = {
   name: 'caching/http-proxy',
@@ -39,7 +39,7 @@ export const httpProxy: Model<HttpProxy> = {
   follows: ['upstream'],
   callees: ['named', 'peers'],
   like: DEFAULTS_LIKE,
-  traits: plainRatioTraits,
+  traits: cacheTraits({ timeout: 'timeout' }),
   appliesWhen: unlessPlainRatio(params, ['like', 'upstream', 'timeout', 'attempts', 'cachedOperations'], {
     lockTimeout: { collapse: [true] },
     lockAge: { collapse: [true] },

@@ -5,6 +5,7 @@
 import {
   type AppliesWhen,
   type Context,
+  defaultRules,
   type Json,
   orNone,
   type ParamsSpec,
@@ -24,7 +25,19 @@ export const hitRatio = orNone(
 
 export const hasPlainRatio = (params: { readonly hitRatio?: unknown }): boolean => params.hitRatio !== NONE;
 
-export const plainRatioTraits = [readsStoredValues(hasPlainRatio)];
+/** The traits of all caches. `own` adds the rules for the parameters of one model. */
+export const cacheTraits = (own: Parameters<typeof defaultRules>[0] = {}) => [
+  readsStoredValues(hasPlainRatio),
+  defaultRules({
+    waitsFor: ['upstream', 'versionStore'],
+    needsKeys: (params, operation) =>
+      hasPlainRatio(params) || operation === 'publish'
+        ? undefined
+        : { result: 'the hit ratio', instead: 'hitRatio: 90%' },
+    inHunts: { start: 'cold' },
+    ...own,
+  }),
+];
 
 type Ctx = Pick<Context<never>, 'random' | 'storedValue'> & {
   readonly params: { readonly hitRatio: number };

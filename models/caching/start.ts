@@ -13,9 +13,9 @@ import {
 } from '../kit/cache.js';
 
 export const start = choice(
-  ['auto', 'warm', 'cold'],
-  'auto',
-  'Contents of the cache at time 0. With `warm`, the cache holds the entries that it would hold after a long time under the initial load. With `cold`, it is empty. With `auto`, it is warm if the scenario has a `warmUp`. A restart always empties a node',
+  ['warm', 'cold'],
+  'warm',
+  'Contents of the cache at time 0. With `warm`, the cache holds the entries that it would hold after a long time under the initial load. With `cold`, it is empty. The default in hunts is `cold`. A restart always empties a node',
 );
 
 /** The properties of a node that determine its steady state. */

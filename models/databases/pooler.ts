@@ -8,6 +8,7 @@ import {
   type Context,
   connectionLimit,
   type Duration,
+  defaultRules,
   demand,
   Fifo,
   forwards,
@@ -84,6 +85,7 @@ export const pooler: Model<Pooler> = {
   // The parameters define the policy towards the database, so a scenario cannot state another.
   callees: [],
   traits: [
+    defaultRules({ waitsFor: ['upstream'], timeout: 'timeout' }),
     forwards({ to: ['upstream'] }),
     scalable(true),
     connectionLimit(({ maxConnections }) => maxConnections),

@@ -11,6 +11,7 @@
  */
 
 import type { Model, Monitor, MonitoredGroup } from '../../src/model/index.js';
+import { defaultRules } from '../../src/model/index.js';
 import { nodesIn, withinGroup } from '../kit/rule.js';
 import { coolDown, merge } from './hot-keys/cool.js';
 import { countRequest } from './hot-keys/detect.js';
@@ -32,6 +33,7 @@ export const hotKeys: Model<HotKeys> = {
     'Router processes always agree on which keys are hot. Shard failures are not handled: a write without' +
     ' a response may have taken effect. Versions come from the router’s clock.',
   params,
+  traits: [defaultRules({ needsKeys: () => ({ result: 'the detection of hot keys' }) })],
   callees: ['named'],
   measures,
   rules: RULES,

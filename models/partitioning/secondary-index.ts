@@ -6,6 +6,7 @@
  * to the shards of the row and of the term.
  */
 import type { Model, NodeId, Request } from '../../src/model/index.js';
+import { defaultRules } from '../../src/model/index.js';
 import {
   type Ctx,
   measures,
@@ -26,6 +27,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
   leavesOut:
     'Transactions that span a row and its index entry. The shards (such as queueing/station) store no data and only simulate response time.',
   params,
+  traits: [defaultRules({ waitsFor: ['upstream'] })],
   callees: ['named'],
   measures,
   appliesWhen: { rows: { index: ['global'] } },

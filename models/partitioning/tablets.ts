@@ -6,6 +6,7 @@
  * time, all writes go to the last range.
  */
 import {
+  defaultRules,
   MILLISECOND,
   type Model,
   type Monitor,
@@ -39,6 +40,9 @@ export const tablets: Model<Tablets> = {
     'The servers (such as queueing/station) store no data and only simulate response time. Scans and server ' +
     'failures are not modelled. A tablet moves only when it is split or merged.',
   params,
+  traits: [
+    defaultRules({ waitsFor: ['upstream'], needsKeys: () => ({ result: 'the splitting of ranges' }) }),
+  ],
   callees: ['named'],
   measures,
   rules: RULES,

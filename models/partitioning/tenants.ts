@@ -12,6 +12,7 @@ import {
   change,
   choice,
   count,
+  defaultRules,
   duration,
   MILLISECOND,
   type Model,
@@ -72,6 +73,7 @@ export const tenants: Model<Tenants> = {
   leavesOut:
     'Quotas, moving tenants between workers, and health checks (requests keep trying workers that have failed).',
   params,
+  traits: [defaultRules({ needsKeys: () => ({ result: 'the load of each tenant' }) })],
   callees: ['named'],
   measures,
   checkParams: ({ upstream, workersPerTenant }, groupsOf) => [

@@ -8,6 +8,7 @@
 import {
   change,
   choice,
+  defaultRules,
   defineModel,
   demand,
   forwards,
@@ -61,7 +62,11 @@ export const dispatcher = defineModel({
     ' A cancellation is lost if it overtakes its request; `order: fifo` on the links prevents that.',
   params,
   follows: ['upstream'],
-  traits: [forwards({ to: ['upstream'] }), scalable(true)],
+  traits: [
+    defaultRules({ waitsFor: ['upstream'], timeout: 'timeout' }),
+    forwards({ to: ['upstream'] }),
+    scalable(true),
+  ],
   callees: ['named'],
   appliesWhen: { choices: { balance: ['power-of-d', 'redundant'] }, cancel: { balance: ['redundant'] } },
   checkParams: ({ upstream, balance, choices }, groupsOf) => [

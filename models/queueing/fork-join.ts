@@ -9,6 +9,7 @@ import {
   type Callee,
   change,
   count,
+  defaultRules,
   defineModel,
   demand,
   duration,
@@ -95,7 +96,7 @@ export const forkJoin = defineModel({
     'time to combine them. A cancellation is lost if it overtakes its request; `order: fifo` on the links' +
     ' prevents that.',
   params,
-  traits: [scalable(true)],
+  traits: [defaultRules({ waitsFor: ['upstream'], timeout: 'timeout' }), scalable(true)],
   callees: ['named'],
   checkParams: ({ upstream, fanOut, quorum, hedgeAfter, timeout }, groupsOf) => [
     withinGroup('fanOut', fanOut, nodesIn(groupsOf('upstream')), 'the number of leaf servers'),

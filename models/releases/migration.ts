@@ -7,6 +7,7 @@
 import {
   type CallResult,
   type Demand,
+  defaultRules,
   demand,
   forwards,
   type Instant,
@@ -46,7 +47,10 @@ export const migration: Model<Migration> = {
   operations: { read: 'returns the value of a key, or null', write: 'sets the value of a key' },
   params,
   callees: ['named'],
-  traits: [forwards({ to: ['from', 'to'] })],
+  traits: [
+    defaultRules({ waitsFor: ['from', 'to'], needsKeys: () => ({ result: 'the backfill' }) }),
+    forwards({ to: ['from', 'to'] }),
+  ],
   measures,
   sometimes: ({ versioned }) => [versioned && CONDITIONS.conflict, CONDITIONS.retired],
   appliesWhen: { backfillRate: { backfillRows: { above: 0 } }, maxBatch: { backfillRows: { above: 0 } } },

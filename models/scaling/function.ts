@@ -3,7 +3,15 @@
  *
  * The instances are ordinary nodes, so each has its own connection pools and caches. See docs/how-to/serverless.md.
  */
-import { demand, forwards, type Model, type Process, type Request, resizes } from '../../src/model/index.js';
+import {
+  defaultRules,
+  demand,
+  forwards,
+  type Model,
+  type Process,
+  type Request,
+  resizes,
+} from '../../src/model/index.js';
 import { adopt, expire, release, startInstances, take } from './function/instances.js';
 import { checkParams, measures, params } from './function/params.js';
 import type { Ctx, Serverless, State, Warm } from './function/types.js';
@@ -23,6 +31,7 @@ export const serverless: Model<Serverless> = {
   callees: ['named'],
   follows: ['upstream'],
   traits: [
+    defaultRules({ waitsFor: ['upstream'], timeout: 'timeout' }),
     forwards({ to: ['upstream'] }),
     resizes(({ maxConcurrency, instanceConcurrency }, groupOf) => {
       const group = groupOf('upstream');

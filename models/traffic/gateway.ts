@@ -7,6 +7,7 @@
 import {
   type Context,
   type Demand,
+  defaultRules,
   demand,
   forwards,
   type Load,
@@ -57,7 +58,16 @@ export const gateway: Model<Gateway> = {
     'X-Forwarded-For (behind a proxy, the proxy counts as the client and the tenant)',
   params,
   follows: ['upstream'],
-  traits: [forwards({ to: ['upstream'] }), scalable(true)],
+  traits: [
+    defaultRules({
+      waitsFor: ['upstream'],
+      timeout: 'timeout',
+      needsKeys: ({ limitPer }) =>
+        limitPer === 'key' || limitPer === 'tenant-and-key' ? { result: 'the rate limit' } : undefined,
+    }),
+    forwards({ to: ['upstream'] }),
+    scalable(true),
+  ],
   callees: ['named'],
   like: DEFAULTS_LIKE,
   appliesWhen: { storeTimeout: { limiterStore: 'named' } },

@@ -6,6 +6,7 @@
  */
 import {
   type Demand,
+  defaultRules,
   demand,
   forwards,
   type Load,
@@ -56,6 +57,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   params,
   follows: ['upstream', 'local', 'backup'],
   traits: [
+    defaultRules({ waitsFor: ['upstream', 'local', 'backup'], timeout: 'timeout' }),
     forwards({
       to: ['upstream', 'local', 'backup'],
       except: COMMANDS,

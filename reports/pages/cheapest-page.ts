@@ -16,6 +16,7 @@ import {
 } from '../charts/step-text.js';
 import { capital, counted, listed, quantity } from '../charts/text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
+import { assumedTexts } from './assumed.js';
 import { columnsFor } from './csv.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { aside, basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
@@ -77,6 +78,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
     question: questionText(result),
     answer: sentence(cheapestFinding(result)),
     warnings: warnings.map(sentence),
+    assumed: assumedTexts(result.assumed),
     checks: [],
     numbers: { table: designTable(near, result), noun: 'design' },
     findings,

@@ -47,6 +47,7 @@ import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/s
 import { quantity } from '../charts/text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
+import { assumedTexts, assumedTextsOfVariants } from './assumed.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import { aside, basisOf, hinted, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
@@ -105,6 +106,10 @@ export function comparisonOverview(result: ComparisonResult): Overview {
       ),
       ...[...familyWarnings(result), ...oneSidedTexts(result)].map(sentence),
     ],
+    assumed: assumedTextsOfVariants([
+      { ...result.a, label: 'in A' },
+      { ...result.b, label: 'in B' },
+    ]),
     checks: comparedChecks(result, [headline.row, ...listed]),
     numbers: body.length === 0 ? undefined : { table: table(columns, body), noun: 'metric' },
     findings: [
@@ -345,6 +350,7 @@ function searchOverview(result: SizingResult | LimitResult): Omit<Overview, 'top
   return {
     question: questionText(result),
     warnings: [...notes, ...stepWarnings(answer, result.steps), ...unevaluatedTexts(result)].map(sentence),
+    assumed: assumedTexts(result.assumed),
     checks: [],
     numbers: { table: table(columns, rows), noun: 'value', keyRows },
     steps: searchSteps(result),

@@ -35,6 +35,8 @@ export interface Overview {
   readonly answer: string;
   /** Facts that limit trust in the answer. They are the last lines that a writer cuts. */
   readonly warnings: readonly (string | Hinted)[];
+  /** The values that the file does not state, and that acted. */
+  readonly assumed?: readonly string[];
   readonly checks: readonly Check[];
   /** The main numbers, in a table that needs no key. */
   readonly numbers?: Numbers | undefined;
@@ -137,6 +139,10 @@ function textBlocks(overview: Overview): Block[] {
         ...each,
         priority: priorityOf(each.isEssential ? 'explanation' : 'findings', i),
       }),
+    ),
+    ...ranked(
+      'assumed',
+      (overview.assumed ?? []).map((text) => ({ kind: 'remark', role: 'finding', label: 'Assumed', text })),
     ),
     ...ranked(
       'steps',

@@ -10,6 +10,7 @@ import type { Block } from './page.js';
 export type List =
   | 'question'
   | 'warnings'
+  | 'assumed'
   | 'checks'
   | 'rows'
   | 'findings'
@@ -27,6 +28,7 @@ const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: nu
   ['findings', 3],
   ['rows', 12],
   ['checks', 8, 4],
+  ['assumed', 4],
   ['findings', 2],
   ['chain', 0],
   ['steps', 2],
@@ -40,10 +42,12 @@ const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: nu
   ['checks', 1],
   ['rows', 0],
   ['steps', 1],
+  ['assumed', 2],
   ['findings', 0],
   ['explanation', 0],
   ['checks', 0],
   ['steps', 0],
+  ['assumed', 1],
   ['warnings', 1],
 ];
 

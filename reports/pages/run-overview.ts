@@ -13,6 +13,7 @@ import { sqlErrorTexts } from '../sql-error-text.js';
 import { steadinessFact, steadinessText } from '../steadiness-text.js';
 import { uncontrolledTexts } from '../uncontrolled-text.js';
 import { adviceRemarks } from './advice.js';
+import { assumedTexts } from './assumed.js';
 import { measuredCell } from './metric-cells.js';
 import { aside, basisOf, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import type { Cell, Check } from './page.js';
@@ -49,6 +50,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     verdict,
     answer,
     warnings: warningsOf(data, reason),
+    assumed: assumedTexts(result.assumed),
     checks: checksOf(data),
     numbers: clientTable(data),
     findings: [

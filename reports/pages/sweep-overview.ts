@@ -11,6 +11,7 @@ import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
 import { firstReasonText, warningTexts } from '../reason-text.js';
+import { assumedTextsOfVariants } from './assumed.js';
 import { command, hinted, type Overview, remark, sentence, worstFirst } from './overview.js';
 import type { Check } from './page.js';
 import { namingParameters, numbersOf } from './sweep-numbers.js';
@@ -29,7 +30,10 @@ export function sweepOverview(
   result: SweepResult,
   charts: readonly Chart<SweepResult>[],
   verdict: { readonly text: string; readonly reasons: readonly string[]; readonly doubt: string | undefined },
-): Pick<Overview, 'verdict' | 'answer' | 'warnings' | 'checks' | 'numbers' | 'findings' | 'steps'> {
+): Pick<
+  Overview,
+  'verdict' | 'answer' | 'warnings' | 'assumed' | 'checks' | 'numbers' | 'findings' | 'steps'
+> {
   const { points, pointsAll } = result;
   const undone = pointsAll - pointsDone(result);
   const lost = points.reduce((sum, point) => sum + point.lost.length, 0);
@@ -62,6 +66,7 @@ export function sweepOverview(
   return {
     verdict: result.verdict,
     answer: sentence(answer),
+    assumed: assumedAtPoints(result),
     warnings: [
       ...(undone > 0 ? [`only ${pointsDone(result)} of ${counted(pointsAll, 'point')} were run`] : []),
       ...(lost > 0 ? [`${counted(lost, 'run')} ended with an internal error`] : []),
@@ -131,6 +136,16 @@ function familyWarnings(result: SweepResult): string[] {
       ? leadOf(result, first)
       : `At ${counted(others.length + 1, 'point')}, for example at ${place}`;
   return warningTexts(first).map((text) => `${lead}: ${text}`);
+}
+
+function assumedAtPoints(result: SweepResult): string[] {
+  const named = namingParameters(result);
+  return assumedTextsOfVariants(
+    result.points.map(({ at, assumed }) => ({
+      assumed,
+      label: `at ${settingsText(result, named, at, true)}`,
+    })),
+  );
 }
 
 /** The worst verdict of an expectation, and the points that have this verdict. */

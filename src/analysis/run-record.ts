@@ -77,6 +77,8 @@ export interface RunRecord extends Observed {
   readonly meters: readonly ResourceMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */
   readonly audits: readonly StationAudit[];
+  /** The requests that timed out, were refused or were shed, if there are any. */
+  readonly failedCalls?: readonly FailedCalls[];
   /** The groups that change size, if there are any. */
   readonly deployments?: readonly DeploymentRecord[];
   /** Present if nodes did not fit on their machines. */
@@ -98,6 +100,17 @@ export interface RunRecord extends Observed {
   readonly keyTallies?: ReadonlyMap<string, KeyTally>;
   /** What the families' preparations report about the initial state of each node group. */
   readonly prepared?: ReadonlyMap<string, unknown>;
+}
+
+/** The requests from one group to another that failed in the same way, during the whole run. */
+export interface FailedCalls {
+  readonly caller: string;
+  readonly callee: string;
+  /** `timeout` does not include requests that reached a deadline first. */
+  readonly cause: 'timeout' | 'refused' | 'shed';
+  /** The timeout of their policy. */
+  readonly timeout: Duration;
+  count: number;
 }
 
 /**

@@ -29,6 +29,7 @@ export const RENAMES: readonly Rename[] = [
   // Keys and keywords of scenario files
   { kind: 'key', from: 'judge', to: 'observe' },
   { kind: 'key', from: 'words', to: 'plugins' },
+  { kind: 'value', models: [...CACHES, 'caching/http-proxy'], param: 'start', from: 'auto', to: 'warm' },
   { kind: 'step', from: 'answer', to: 'respond' },
   { kind: 'fault', from: 'ask', to: 'request' },
   { kind: 'expectation', from: 'money-is-kept', to: 'money-conserved' },

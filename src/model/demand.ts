@@ -113,8 +113,8 @@ interface Cached {
   /** The capacity of the whole group, and the mean size of an entry, if they are known. */
   readonly entries?: number | undefined;
   readonly entryBytes?: number | undefined;
-  /** Whether a run starts with the cache filled. With `auto`, it does if it has a warm-up. */
-  readonly start?: 'auto' | 'warm' | 'cold' | undefined;
+  /** Whether a run starts with the cache filled. */
+  readonly start?: 'warm' | 'cold' | undefined;
 }
 
 type Way = readonly [share: number, each: Demand];

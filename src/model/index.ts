@@ -33,6 +33,7 @@ export type {
 } from './control-plane.js';
 export { FIRST_VERSION, hostsNodes, isSuccess, resizes, scalable } from './control-plane.js';
 export { dataLossMeasures } from './data-loss.js';
+export { defaultRules } from './defaults.js';
 export { type Demand, demand, type Load, type MeansOf } from './demand.js';
 export { stageMeasures } from './end-to-end.js';
 export type { Channel, FaultEffect, MetaSlot, Trait, TraitValue } from './extensions.js';

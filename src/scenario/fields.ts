@@ -13,7 +13,7 @@ import { KEY_CHOICES, parseKeys } from '../language/keys/index.js';
 import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../language/links/link.js';
 import type { Outside } from '../language/outside.js';
 import { selector } from '../language/selectors/field.js';
-import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
+import { POLICY_DEFAULTS, TIMEOUT_MIN } from '../sim/calls/defaults.js';
 import { policyFields } from '../sim/calls/policy.js';
 import type { PlacedContext } from '../sim/declared-groups.js';
 import { versionFields } from '../sim/deployments/defects.js';
@@ -255,15 +255,13 @@ const clientFields = (outside: Outside) => ({
     }),
     0,
   ),
-  keys: byDefault(
-    field({
-      is: (value) => parseKeys(value, outside),
-      expected: 'keys such as uniform(100), zipf(20, 0.99)',
-      examples: KEY_CHOICES.map(({ example }) => example),
-      about: 'The distribution from which each operation picks its key.',
-    }),
-    'uniform(10)',
-  ),
+  keys: field({
+    is: (value) => parseKeys(value, outside),
+    expected: 'keys such as uniform(100), zipf(20, 0.99)',
+    examples: KEY_CHOICES.map(({ example }) => example),
+    about:
+      'The distribution from which each operation picks its key. By default there are ten million equally popular keys, so that operations do not collide. In hunts, and if the history of the clients is checked, there are ten. The keys must be stated if a result depends on their popularity, as with a cache without `hitRatio`.',
+  }).optional(),
   keyClass: field({
     is: 'text',
     expected: 'the name of a class under keyClasses',
@@ -276,7 +274,7 @@ const clientFields = (outside: Outside) => ({
     about:
       'The data type of each key, which the checkers need. It is inferred if the only operations are read, write, cas and append. With `write-once-register`, only the first write of a key takes effect. A later write must fail, or return the value of the key.',
   }).optional(),
-  ...policyFields(CLIENT_DEFAULTS),
+  ...callFields,
   ...clientLimitFields(),
 });
 
@@ -325,8 +323,6 @@ const clientLimitFields = () => ({
   ),
 });
 
-export const OPERATIONS_DEFAULT = { read: '50%', write: '50%' } as const;
-
 /** The field for each entry under `transactions`. */
 export const transactionField = field({
   is: parseTransaction,
@@ -341,7 +337,7 @@ export const weightField = field({
   about: 'The share of this operation. All shares must add up to 100%.',
 });
 
-const callFields = policyFields(POLICY_DEFAULTS);
+const callFields = policyFields({ ...POLICY_DEFAULTS, timeout: TIMEOUT_MIN });
 
 /** All fields. They are created for each scenario, because some fields read the scenario's data files. */
 export const allFields = (outside: Outside) => ({

@@ -37,7 +37,7 @@ import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resour
 import { connectionsFields } from '../sim/world/server-connections.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
-import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
+import { type AllFields, allFields, scheduledFields, weightField } from './fields.js';
 import { keyClassesSchema } from './key-classes.js';
 import { expressionRef, GROUP_NAME, paramsSchema, type Schema } from './params-schema.js';
 import { placeSchemas } from './places/schema.js';
@@ -360,10 +360,9 @@ function operations(): Schema {
   return {
     type: 'object',
     description:
-      'The operations that the clients send, each with its share of the load. The shares must add up to 100%.',
+      'The operations that the clients send, each with its share of the load. The shares must add up to 100%. By default, clients send the operations that their target offers, in equal shares. A store offers read and write.',
     propertyNames: { pattern: GROUP_NAME },
     additionalProperties: weight,
-    default: OPERATIONS_DEFAULT,
   };
 }
 

@@ -104,7 +104,10 @@ export type ParamSetting =
   | { readonly durations: readonly number[] };
 
 /** The steps of a service, by operation; empty for other models. */
-export const stepsOf = ({ params, versions = [] }: NodeGroup): readonly OperationSteps[] =>
+export const stepsOf = ({
+  params,
+  versions = [],
+}: Pick<NodeGroup, 'params' | 'versions'>): readonly OperationSteps[] =>
   [params, ...versions.map((each) => each.params)]
     .flatMap(Object.values<ParamSetting>)
     .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []));

@@ -24,6 +24,8 @@ import { OperationKinds } from '../model/operations.js';
 import { readFaults } from '../sim/faults/read.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { changesIn, type Ignored } from './changes.js';
+import { withTimeoutsOf } from './defaults/apply.js';
+import { withOrdinaryDefaults } from './defaults/ordinary.js';
 import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
@@ -90,6 +92,8 @@ export type ParseResult =
       readonly hunt: Hunting;
       /** The settings that were accepted although they have no effect. */
       readonly ignored: readonly Ignored[];
+      /** The facts that the file must state before its results mean anything. A hunt does not need them. */
+      readonly missing: readonly Problem[];
       /** Uses of deprecated names, sorted by position. */
       readonly warnings: readonly Warning[];
     }
@@ -101,7 +105,8 @@ const MOST_PROBLEMS = 100;
 /** The costly part of parsing, which does not depend on settings. A sweep runs it once for all points. */
 export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
   const outside = { readFile, keywords: keywordsOf(families) };
-  return { document: readDocument(text), outside, fields: allFields(outside) };
+  const questions = new Map<string, ParseResult>();
+  return { document: readDocument(text), outside, fields: allFields(outside), questions };
 }
 
 /** Parses a scenario. Problems in the file are sorted by position, and problems in settings follow them. */
@@ -132,7 +137,8 @@ export function parseScenario(
     ignored,
     used: [...current.used],
   };
-  const scenario = readScenario(context, current.root, options);
+  const expanded = expandStacks(context, current.root, options.models);
+  const scenario = readScenario(context, expanded, options);
   const isValid = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
   const sweep = isValid && settings.length === 0 ? sweepOf(context, root, options) : [];
@@ -146,7 +152,31 @@ export function parseScenario(
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0)
     return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, found)) };
-  return { ok: true, scenario, sweep, hunt, ignored, warnings: warningsOf(text, placed, file, context.used) };
+  const ordinary = withOrdinaryDefaults(scenario, expanded, options.models);
+  const missing = located(text, placed, file, ordinary.missing);
+  const warnings = warningsOf(text, placed, file, context.used);
+  return { ok: true, scenario: ordinary.scenario, sweep, hunt, ignored, missing, warnings };
+}
+
+/**
+ * Like {@link parseScenario}, for a variant of an experiment. Its unstated timeouts are those of the question: the file
+ * with the settings that the user has stated, and with the expectations.
+ */
+export function parseVariant(
+  text: string,
+  options: ParseOptions,
+  prepared = prepare(text, options),
+): ParseResult {
+  const { settings: all = [] } = options;
+  const variant = parseScenario(text, options, prepared);
+  const settings = all.filter(({ path, isStated }) => isStated || /^expect\b/.test(path));
+  if (!variant.ok || settings.length === all.length) return variant;
+  const key = JSON.stringify(settings);
+  const question = prepared.questions.get(key) ?? parseScenario(text, { ...options, settings }, prepared);
+  prepared.questions.set(key, question);
+  return question.ok
+    ? { ...variant, scenario: withTimeoutsOf(question.scenario, variant.scenario) }
+    : variant;
 }
 
 /** A parse context that also collects the deprecated names used in the values of `sweep` and `hunt.vary`. */
@@ -202,11 +232,8 @@ function readWith(
   const current = upgrade(set, options.renames ?? [], options.models);
   context.used.push(...current.used);
   const problems = [...current.problems];
-  const scenario = readScenario(
-    { ...context, ...createParseContext(context, problems), ignored: [] },
-    current.root,
-    options,
-  );
+  const own = { ...context, ...createParseContext(context, problems), ignored: [] };
+  const scenario = readScenario(own, expandStacks(own, current.root, options.models), options);
   return { scenario, problems };
 }
 
@@ -228,8 +255,7 @@ const SECTIONS = {
   unknown: z.unknown().optional(),
 };
 
-function readScenario(outer: ScenarioContext, written: Node, options: ParseOptions): Scenario | undefined {
-  const root = expandStacks(outer, written, options.models);
+function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions): Scenario | undefined {
   const fields = { ...outer.fields.top, ...SECTIONS };
   const { values, node } = readFields(outer, root, '', fields, root.offset, groupPathHints(root));
   if (root.kind !== 'map') return undefined;

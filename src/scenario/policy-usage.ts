@@ -1,6 +1,5 @@
 /** How a scenario uses its call policies. The parser and the printer use this to find properties that have no effect. */
 import type { AnyModel } from '../model/model.js';
-import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import type { Usage } from '../sim/calls/no-effect.js';
 import { keywordOf } from '../sim/steps/keywords.js';
 import { allSteps, groupsCalled } from '../sim/steps/parts.js';
@@ -23,7 +22,6 @@ export const usageByClients = (
 ): Usage => ({
   members: countOf(target) ?? Infinity,
   repeats: script !== undefined || restarts > 0,
-  timeout: CLIENT_DEFAULTS.timeout,
 });
 
 /**
@@ -41,16 +39,14 @@ export function usageByNodes(
   const sizes = [[callee], ...lists].map((names) =>
     names.reduce((sum, name) => sum + (countOf(name) ?? Infinity), 0),
   );
-  const isOwn = model.startsWith('.');
-  // Steps use the default timeout, but model code may pass a different timeout.
-  const isBySteps =
-    !isOwn && groupsCalled(stepsIn(params)).includes(callee) && !groupsIn(params).includes(callee);
-  return {
-    members: Math.max(...sizes),
-    repeats: isOwn,
-    timeout: isBySteps ? POLICY_DEFAULTS.timeout : Infinity,
-  };
+  return { members: Math.max(...sizes), repeats: model.startsWith('.') };
 }
+
+/** Whether only steps call this group. The code of a model may pass a policy of its own. */
+export const isCalledBySteps = ({ model, params }: NodeGroup, callee: string): boolean =>
+  !model.startsWith('.') &&
+  groupsCalled(stepsIn(params)).includes(callee) &&
+  !groupsIn(params).includes(callee);
 
 /** The groups that a node group can call, fallbacks included; `undefined` if they are unknown. */
 export function calleesOf(

@@ -2,7 +2,8 @@
  * Prints a scenario as YAML that parses back to the same scenario.
  *
  * The command `new`, shrinking and replay use this. Model parameters are always printed, unless they have no effect or
- * are still at a default of `none` or `unlimited`. Other values are printed only if they differ from the default.
+ * are still at a default of `none` or `unlimited`. So are the values whose default depends on the file or on the
+ * command: timeouts, keys and the balancing of clients. Other values are printed only if they differ from the default.
  * Inside braces, values with commas are quoted, because other YAML tools require that.
  */
 
@@ -16,7 +17,7 @@ import { durationNotation, notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
-import { CLIENT_DEFAULTS, defaultsFor } from '../sim/calls/defaults.js';
+import { CLIENT_DEFAULTS, defaultsFor, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { connectionInEffect, type Usage, unusedIn } from '../sim/calls/no-effect.js';
 import { printPolicy } from '../sim/calls/policy.js';
 import { printDefects } from '../sim/deployments/defects.js';
@@ -32,6 +33,8 @@ import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { printConnections } from '../sim/world/server-connections.js';
 import { unusedParams } from './applies-when.js';
 import { withConnectionsInEffect } from './connection-usage.js';
+import { hasEqualNodes } from './defaults/balance.js';
+import { untimedCallees } from './defaults/timeouts.js';
 import { printKeyClasses } from './key-classes.js';
 import type { Version } from './node-group.js';
 import { printClientPlacement, printPlacement } from './places/placement.js';
@@ -62,7 +65,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
   const used = usedOperations(scenario, models);
   const declared = Object.entries(scenario.operations).filter(([f]) => used?.has(f) ?? true);
   const nodes = scenario.nodes.map((group) =>
-    withConnectionsInEffect(group, scenario, models, slots.has(group.name)),
+    withConnectionsInEffect(withTimeouts(group, models), scenario, models, slots.has(group.name)),
   );
   const tree: Tree = {
     plugins: unlessEmpty(scenario.plugins),
@@ -97,6 +100,14 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     report: unlessEmpty(scenario.report),
   };
   return toYaml({ ...tree, unknown: unlessEmpty(unknownTree(scenario, tree)) });
+}
+
+/** States the timeout of the call engine where a policy has none, because the parser would choose another. */
+function withTimeouts(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): NodeGroup {
+  const calls = { ...group.calls };
+  for (const callee of untimedCallees(group, models.get(group.model)))
+    calls[callee] = { timeout: POLICY_DEFAULTS.timeout, ...calls[callee] };
+  return { ...group, calls };
 }
 
 /** Leaves out the settings of removed groups. A guess has the value in `tree`, because the notation may have changed. */
@@ -329,10 +340,11 @@ export function clientTree(
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),
     restarts: unless(amount(group.restarts ?? 0), 0),
-    keys: unless(printKeys(group.keys), group.sessions ? '' : 'uniform(10)'),
+    keys: printKeys(group.keys),
     keyClass: group.keys.only?.name,
     object: unless(group.object, inferredObject(group)),
-    ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),
+    ...printPolicy({ like: group.like, timeout: group.timeout }, { like: 'none' }),
+    ...(target && hasEqualNodes(target) && !group.sessions && printPolicy({ balance: group.balance })),
     ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target)),
     priority: group.priority,
     from: unless(durationNotation(group.from), '0s'),

@@ -26,6 +26,7 @@ import type { AnyFault, Fault } from '../sim/faults/index.js';
 import type { Region } from '../sim/places/regions.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import type { FamilyObserver } from '../sim/world/observed-run.js';
+import type { Unstated } from './defaults/unstated.js';
 import type { Expectation } from './expectations/index.js';
 import type { Doubt } from './expectations/keyword.js';
 import type { NodeGroup } from './node-group.js';
@@ -65,6 +66,8 @@ export interface Scenario {
   readonly unknown?: readonly string[];
   /** The guesses under `unknown` whose settings still have the guessed value. Absent if there are none. */
   readonly guesses?: readonly { readonly setting: string; readonly reason: string }[];
+  /** The values that the file leaves out, and that can decide an answer. If it is absent, all values count as stated. */
+  readonly unstated?: readonly Unstated[];
   /** The names of the charts to draw. If the list is empty, all applicable charts are drawn. */
   readonly report: readonly string[];
   /** Maximum number of events; a run that exceeds it is inconclusive. */

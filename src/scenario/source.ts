@@ -1,6 +1,7 @@
 /** The interface for loading a scenario file and its models. A file can be reloaded with different settings. */
 
 import { UsageError } from '../kernel/thrown.js';
+import type { Problem } from '../language/problem.js';
 import type { AnyModel } from '../model/index.js';
 import type { Ignored } from './changes.js';
 import type { Copies } from './places/stacks.js';
@@ -46,6 +47,8 @@ export interface LoadedScenario {
   readonly hunting: Hunting;
   /** The settings that were accepted although they have no effect. */
   readonly ignored?: readonly Ignored[];
+  /** The facts that the file must state for any run but that of a hunt. */
+  readonly missing?: readonly Problem[];
 }
 
 /** A scenario file that can be loaded repeatedly with different settings. */

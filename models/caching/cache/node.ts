@@ -8,7 +8,7 @@ import type {
   Request,
   RequestSpec,
 } from '../../../src/model/index.js';
-import { plainRatioTraits } from '../plain-ratio.js';
+import { cacheTraits } from '../plain-ratio.js';
 import { applyChange, fill } from './entries.js';
 import { measures } from './params.js';
 import { fetch, readThrough, shared } from './read.js';
@@ -56,7 +56,7 @@ export const commonCacheFields: Pick<
     'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, §2 to §4; Vattani, Chierichetti and Lowenstein, ' +
     'Optimal Probabilistic Cache Stampede Prevention, VLDB 2015',
   measures,
-  traits: plainRatioTraits,
+  traits: cacheTraits(),
   sometimes: ({ leases }) => ['a read hits', leases && 'a fill has lost its lease'],
   monitor(group) {
     const buffers = new Map<NodeId, State['unflushed']>();

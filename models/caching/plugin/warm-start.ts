@@ -5,7 +5,7 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 
-import { type Family, isOwnKeys, type NodeGroup, type Scenario, sumOf } from '../../../src/plugin.js';
+import { type Family, isOwnKeys, type Scenario, sumOf } from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
@@ -19,7 +19,7 @@ const ROUNDS = 3;
 const OPERATIONS_PER_ROUND = 10_000;
 
 export const warmStart: Family['preparations'][number] = (scenario, pilot) => {
-  const wanted = cachesOf(scenario).filter((group) => startsWarm(group, scenario));
+  const wanted = cachesOf(scenario).filter(({ params }) => params.start === 'warm');
   if (wanted.length === 0) return undefined;
   const possible = wanted.filter((group) => obstacleOf(group) === undefined);
   let flows = possible.length === 0 ? [] : flowsOf(scenario);
@@ -37,9 +37,6 @@ export const warmStart: Family['preparations'][number] = (scenario, pilot) => {
   const facts = new Map(wanted.map((group) => [group.name, factsOf(scenario, group, warm, flows, states)]));
   return { initial: initialOf(warm, states), facts };
 };
-
-const startsWarm = ({ params }: NodeGroup, { warmUp, warmUpBy }: Scenario): boolean =>
-  params.start === 'warm' || (params.start === 'auto' && (warmUp > 0 || warmUpBy.kind !== 'time'));
 
 const initialOf =
   (usages: readonly Usage[], states: SteadyStates): Initial =>

@@ -43,6 +43,7 @@ export const ifLeader: StepKeyword<IfLeader> & Guard = {
     const read = steps(inside, path);
     return service === undefined ? undefined : read && { kind: 'if leader', service, steps: read };
   },
+  hasOwnTimeout: true,
   callee: ({ service }) => ({ group: service, f: 'acquire' }),
   contains: ({ steps }) => ({ how: 'at once', ways: [steps] }),
   print: ({ service, steps }, inner) => ({ args: `(${service})`, inside: inner(steps) }),

@@ -27,6 +27,7 @@ const ofGroup = (name: string, what: string) =>
   ({
     name,
     groups: 'nodes',
+    needsSharedKeys: true,
     groupOf: ({ group }) => group,
     read: (subject) => wholeGroup(subject, what) ?? ok({ kind: name, text: subject.text, group: subject.of }),
     needs: [lockHistory],

@@ -64,6 +64,7 @@ export const withLock: StepKeyword<WithLock> & Guard = {
     const read = steps(inside, path);
     return given && read && { kind: 'with lock', ...given, steps: read };
   },
+  hasOwnTimeout: true,
   callee: ({ service }) => ({ group: service, f: 'acquire' }),
   contains: ({ steps }) => ({ how: 'at once', ways: [steps] }),
   print: ({ service, name, wait, steps }, inner) => ({

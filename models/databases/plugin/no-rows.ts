@@ -30,6 +30,7 @@ export const noRows: ExpectationKeyword<NoRows> = {
     'An SQL query on the committed data of a real PostgreSQL server returns no rows, after every transaction and at the end of the run. With `within 2s`, a row may stay in the result for that long after it has appeared or the last fault has ended, whichever is later. Write a double quote within the query twice.',
   example: EXAMPLE,
   groups: 'nodes',
+  needsSharedKeys: true,
   hasSecondArgument: true,
   allowsBulkCalls: true,
   read: (subject) =>

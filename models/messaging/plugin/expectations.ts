@@ -76,6 +76,7 @@ const expectation = (
     evaluateDelivery(name, options, ofKeyClass(options, record, scenario), isHunt),
   summary: 'one run',
   ...(name === 'no-duplicates' && { countsWrites: true }),
+  needsSharedKeys: name === 'in-order',
   // Add a margin of 25 %, because messages that a fault has delayed arrive after the fault has ended.
   calmAtEnd: ({ within }) => within && 1.25 * within,
 });

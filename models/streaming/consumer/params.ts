@@ -241,6 +241,18 @@ export const deliveryLimit = limitsDeliveries((given, groupsIn) => {
   ];
 });
 
+/** A record runs the steps of its topic, or else those of `publish`, of `other`, or of the only operation. */
+function unhandledTopic({ subscribe, operations: { operations } }: Params, log: NamedGroup | undefined) {
+  const ofLog = log?.model?.name === 'streaming/log' ? log.params?.() : undefined;
+  const topics = subscribe ?? (ofLog ? [topicsOf(ofLog as LogParams)[0]!.name] : []);
+  const topic = topics.find((each) => ![each, 'publish', 'other'].some((f) => operations.includes(f)));
+  return rule(
+    topic !== undefined && operations.length > 1,
+    'operations',
+    `steps for the records of the topic ${topic}, as in ${topic}: [ … ]`,
+  );
+}
+
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const logs = groupsOf('log');
   const { retryTopics = [], subscribe = [] } = p;
@@ -252,6 +264,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'log',
       'one node group with the model streaming/log',
     ),
+    unhandledTopic(p, logs[0]),
     rule(
       p.heartbeat <= 0 || p.heartbeat >= p.sessionTimeout,
       'heartbeat',

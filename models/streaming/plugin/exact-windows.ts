@@ -38,6 +38,7 @@ export const exactWindows: ExpectationKeyword<ExactWindows> = {
     'For each key and window, the sink of a stream processor holds the number of events that the log has for them. Windows that the processor has yet to reach at the end of the run are not checked, unless their task is down or a partition without events holds them back. A hunt changes the traffic and delays events, so it accepts events that were dropped as late, and windows that the watermark has not passed.',
   example: 'exact-windows(counts)',
   groups: 'nodes',
+  needsSharedKeys: true,
   read: (subject) =>
     wholeGroup(subject, 'a stream processor') ??
     ok({ kind: 'exact-windows', text: subject.text, group: subject.of }),

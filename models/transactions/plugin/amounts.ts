@@ -31,6 +31,7 @@ const expectation = (
   about,
   example: `${name}(db)`,
   groups: 'nodes',
+  needsSharedKeys: true,
   read: (subject) =>
     wholeGroup(subject, 'a node group') ?? ok({ kind: name, text: subject.text, group: subject.of }),
   groupOf: ({ group }) => group,

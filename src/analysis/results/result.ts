@@ -5,6 +5,7 @@
  */
 
 import { adviceFields } from './advice.js';
+import { assumed } from './assumed.js';
 import type { BoundSeries } from './bound-series.js';
 import { cause } from './cause.js';
 import type { Chain } from './chain.js';
@@ -104,6 +105,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
   notes: familyNotes,
+  assumed,
 
   traffic: text(
     'The time of day and the arrival rates that were simulated. Present only if the scenario has daily traffic.',

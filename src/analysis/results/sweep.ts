@@ -6,6 +6,7 @@
 
 import * as z from 'zod';
 import { bottleneckFields } from './advice.js';
+import { assumed } from './assumed.js';
 import {
   count,
   digest,
@@ -76,6 +77,7 @@ const point = record('A point of the grid.', {
   rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
   steadiness: steadiness.exactOptional(),
   notes: familyNotes,
+  assumed,
   system: system.exactOptional(),
   throughputOverTime: list(
     'Operation outcomes over time. Present if the scenario expects a recovery, or requests the chart throughput-by-variant under `report`.',
@@ -163,6 +165,7 @@ const side = record('One of the two designs.', {
   digest: digest('Digest of all runs of the design.'),
   steadiness: steadiness.exactOptional(),
   notes: familyNotes,
+  assumed,
   sizes: sizeFields.sizes,
   sizeCourse: sizeCourse.exactOptional(),
   system: system.exactOptional(),
@@ -294,6 +297,7 @@ export const sizingResult = record('Output of foretell size.', {
   uncertainty: searchUncertainty.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   notes,
+  assumed,
   traffic,
   ...outcome,
 });

@@ -30,6 +30,7 @@ import { withoutBound } from '../../scenario/expectations/keyword.js';
 import { UNITS, unitOf } from '../../scenario/expectations/units.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { dailyIn, varies } from '../../scenario/time-of-day.js';
+import { assumedIn } from '../evaluate/assumed.js';
 import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
 import { typicalRun } from '../evaluate/bounds/per-run.js';
 import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
@@ -236,20 +237,15 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   };
   const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
   const final = widened ?? nominal;
-  const { verdict, reasons } = outcomeOf(
-    scenario,
-    final.expectations,
-    runs,
-    lost,
-    isAborted
-      ? []
-      : [
-          ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
-          ...neverSucceeded(scenario, expectations, merged),
-          ...scheduleReasons(scenario, evaluator),
-          ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
-        ],
-  );
+  const ofSystem = isAborted
+    ? []
+    : [
+        ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
+        ...neverSucceeded(scenario, expectations, merged),
+        ...scheduleReasons(scenario, evaluator),
+        ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
+      ];
+  const { verdict, reasons } = outcomeOf(scenario, final.expectations, runs, lost, ofSystem);
   return {
     scenario: scenario.name,
     question: scenario.question,
@@ -264,6 +260,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     resources: resourceResults(scenario, merged, jobPeriodOf(runs)),
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),
     ...(notes.length > 0 && { notes }),
+    ...assumedIn(scenario, runs),
     ...(traffic !== undefined && { traffic }),
     ...(widened && { uncertainty: widened.uncertainty }),
     ...sizes.fields(),

@@ -10,6 +10,7 @@ import { type Choose, chance, chooseBy, oneOf } from '../../kernel/choose.js';
 import { createStreams } from '../../kernel/random.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { currencyIn } from '../../scenario/price.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
@@ -68,9 +69,12 @@ export const createCases = (
   models: Models,
   readable?: Readable,
 ): Cases => ({
-  variants,
+  variants: variants.map((each) => withHuntDefaults(each)),
   hunting,
-  probeResults: probeResultsOf(variants, models),
+  probeResults: probeResultsOf(
+    variants.map((each) => withHuntDefaults(each)),
+    models,
+  ),
   ...(readable && { readable }),
 });
 
@@ -115,7 +119,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   const drawn = readable && generateVariant(choose, hunting.vary, readable, models);
   const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
   // Use the expectations of the first variant, because a property test may have replaced those in the file.
-  const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : listed;
+  const variant = withHuntDefaults(drawn ? { ...drawn, expect: variants[0]!.expect } : listed);
   const runsPrograms = hasPrograms(variant);
   const ofPrograms = (share: keyof typeof OF_PROGRAMS) =>
     runsPrograms && chance(choose(share), OF_PROGRAMS[share]);

@@ -49,9 +49,11 @@ export const shortHuntOf =
     const loaded = bench.load([])!;
     const hunter = { file: design.source.file, loaded, runner, eventsMax: SHORT_HUNT_EVENTS, runs: 0 };
     const expect = scenario.expect.filter(isSafety);
-    const failingWith = (changes: readonly Setting[]) => ({ ...bench.load(changes)!.scenario, seed, expect });
+    const designWith = (changes: readonly Setting[]) => ({ ...bench.load(changes)!.scenario, seed, expect });
+    // The failure occurred with the ordinary defaults, so its variations treat them as stated.
+    const failingWith = (changes: readonly Setting[]) => ({ ...designWith(changes), unstated: [] });
     // The file's faults are tested by the variations. Together with random ones, they could exceed what the models tolerate.
-    const calmWith = (changes: readonly Setting[]) => [{ ...failingWith(changes), faults: [] }];
+    const calmWith = (changes: readonly Setting[]) => [{ ...designWith(changes), faults: [] }];
     const randomWith = (changes: readonly Setting[], count: number) => {
       const { hunting, models } = bench.load(changes)!;
       const cases = createCases(calmWith(changes), { ...hunting, vary: [], progress: undefined }, models);

@@ -165,13 +165,9 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     unrecorded: live.clients,
     ...(byClass && { unrecordedByClass: byClass.clients }),
     faults: faults.records(kernel.now),
-    series: world.series,
     counters,
-    measures: world.measures.records(),
+    ...recordedBy(world),
     violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
-    rules: rulesOf(world),
-    conditions: world.conditions.records(),
-    orders: [...world.orders.values()],
     ...sampled,
     observed,
     stations: metrics.length === 0 ? [] : withModelFacts(metrics, scenario, models),
@@ -189,6 +185,16 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   };
   return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
 }
+
+/** What the models and the call engine have reported during the run. */
+const recordedBy = (world: World) => ({
+  series: world.series,
+  measures: world.measures.records(),
+  rules: rulesOf(world),
+  conditions: world.conditions.records(),
+  orders: [...world.orders.values()],
+  failedCalls: world.callers.failedCalls,
+});
 
 /** What limits the conclusions from a run with programs. */
 function troubleOf(

@@ -18,6 +18,7 @@ import { classifier } from '../../language/keys/classes.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { type Effects, effectsOf } from './acted.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 
 export interface RunSummary
@@ -46,6 +47,8 @@ export interface RunSummary
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
+  /** What each entry of the scenario's `unstated` did. */
+  readonly effects?: readonly Effects[] | undefined;
   /** The data that the datasets of model families collected from the run, by dataset name. */
   readonly collected: ReadonlyMap<string, unknown>;
   /** The evaluations of the scenario's expectations, in the scenario's order. */
@@ -114,6 +117,7 @@ export function summarise(
     ...(record.endToEnd && { endToEnd: record.endToEnd }),
     metrics,
     outages,
+    effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
     collected,
     evaluations,
     informational,

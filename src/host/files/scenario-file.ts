@@ -9,8 +9,9 @@ import { UsageError } from '../../kernel/thrown.js';
 import { readDocument } from '../../language/document.js';
 import { excerptOf } from '../../language/keys/trace.js';
 import type { Problem } from '../../language/problem.js';
+import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import { formatProblems } from '../../scenario/format-problems.js';
-import { parseScenario, prepare } from '../../scenario/parse.js';
+import { parseScenario, parseVariant, prepare } from '../../scenario/parse.js';
 import type { Warning } from '../../scenario/rename.js';
 import type { Family } from '../../scenario/scenario.js';
 import { copiesAfter, type Setting, textAt, valuesIn } from '../../scenario/settings.js';
@@ -42,7 +43,23 @@ export class ScenarioError extends UsageError {
 }
 
 /** Opens a scenario file. Throws {@link UsageError} if it cannot be read. Each load passes its warnings to `warn`. */
-export function openScenario(file: string, warn: (warning: Warning) => void = printWarning): ScenarioFile {
+export const openScenario = (file: string, warn: (warning: Warning) => void = printWarning): ScenarioFile =>
+  open(file, warn, (...input) => {
+    const parsed = parseVariant(...input);
+    return parsed.ok && parsed.missing.length > 0 ? { ok: false, problems: parsed.missing } : parsed;
+  });
+
+/** Like {@link openScenario}, with the defaults of hunts and property tests. */
+export const openForHunt = (file: string): ScenarioFile =>
+  open(file, printWarning, (...input) => {
+    const parsed = parseScenario(...input);
+    return parsed.ok ? { ...parsed, scenario: withHuntDefaults(parsed.scenario) } : parsed;
+  });
+
+/** Like {@link openScenario}, for a test, which may either run or hunt. All settings count as stated. */
+export const openForTest = (file: string): ScenarioFile => open(file, printWarning, parseScenario);
+
+function open(file: string, warn: (warning: Warning) => void, read: typeof parseScenario): ScenarioFile {
   const text = readText(file, MAX_SCENARIO_BYTES);
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
@@ -84,12 +101,12 @@ export function openScenario(file: string, warn: (warning: Warning) => void = pr
       checkPlugins(families, modelFiles.plugins);
       prepared.set(families, prepare(text, options));
     }
-    const parsed = parseScenario(text, options, prepared.get(families));
+    const parsed = read(text, options, prepared.get(families));
     if (!parsed.ok) throw new ScenarioError(parsed.problems, text);
-    const { scenario, sweep, hunt, warnings, ignored } = parsed;
+    const { scenario, sweep, hunt, warnings, ignored, missing } = parsed;
     for (const warning of warnings) warn(warning);
     for (const { warning } of ignored) if (warning !== undefined) printNoEffect(file, warning);
-    return { scenario, models, modelFiles, sweep, hunting: hunt, ignored };
+    return { scenario, models, modelFiles, sweep, hunting: hunt, ignored, missing };
   };
   return {
     file,

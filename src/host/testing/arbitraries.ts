@@ -13,6 +13,7 @@ import { generateWorkload } from '../../experiment/hunt/generate/workload.js';
 import { generateScenario } from '../../experiment/hunt/generate.js';
 import type { Models } from '../../experiment/run/simulate.js';
 import { chance } from '../../kernel/choose.js';
+import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import { printScenario } from '../../scenario/print.js';
 import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
@@ -43,7 +44,8 @@ export type Case = Pick<Runnable, 'scenario' | 'models'>;
  *     fc.property(faultPlans(loaded), (faults) => expect(runScenario(loaded, { faults })).toBeLinearizable())
  */
 export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitrary<readonly Fault[]> {
-  const { scenario, models } = loaded;
+  const { models } = loaded;
+  const scenario = withHuntDefaults(loaded.scenario);
   const hunting = { ...loaded.cases.hunting, ...options };
   const cluster = clusterOf(scenario, models, hunting, loaded.cases.probeResults?.groups);
   return arbitraryOf<readonly Fault[]>({
@@ -65,7 +67,8 @@ export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitr
  *     fc.property(workloads(loaded), (clients) => expect(runScenario(loaded, { clients })).toBeLinearizable())
  */
 export function workloads(loaded: Loaded): fc.Arbitrary<readonly ClientGroup[]> {
-  const { scenario, models, cases } = loaded;
+  const { models, cases } = loaded;
+  const scenario = withHuntDefaults(loaded.scenario);
   const cluster = clusterOf(scenario, models, cases.hunting, cases.probeResults?.groups);
   return arbitraryOf<readonly ClientGroup[]>({
     draw: (choose) => scenario.clients.map((client) => generateWorkload(choose, client, cluster)),
@@ -81,7 +84,8 @@ export function workloads(loaded: Loaded): fc.Arbitrary<readonly ClientGroup[]> 
  *     fc.property(networks(loaded), (network) => expect(runScenario(loaded, { network })).toBeLinearizable())
  */
 export function networks(loaded: Loaded): fc.Arbitrary<Network> {
-  const { scenario, models, cases } = loaded;
+  const { models, cases } = loaded;
+  const scenario = withHuntDefaults(loaded.scenario);
   const cluster = clusterOf(scenario, models, cases.hunting, cases.probeResults?.groups);
   return arbitraryOf<Network>({
     draw: (choose) => generateNetwork(choose, scenario.network, cluster),

@@ -18,7 +18,7 @@ import type { Family, Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models, ModuleFile } from '../../scenario/source.js';
 import { familyIn, modelIn, notLoaded } from '../files/model-files.js';
-import { openScenario } from '../files/scenario-file.js';
+import { openForTest, ScenarioError } from '../files/scenario-file.js';
 import { loadProgram } from '../programs/load.js';
 
 export interface LoadOptions {
@@ -39,6 +39,8 @@ export interface Loaded {
   readonly file: string;
   /** Settings, as on the command line: `nodes.db.count=3`. */
   readonly settings: readonly string[];
+  /** Set if the file leaves out a fact that only property tests do not need. Running it as it is throws this error. */
+  readonly missing?: Error;
   /** The settings for generating random scenarios: the file's `hunt`, with defaults. */
   readonly cases: Cases;
 }
@@ -53,7 +55,7 @@ export interface Loaded {
  */
 export function loadScenario(file: string | URL, { set = {}, models: given = {} }: LoadOptions = {}): Loaded {
   const path = file instanceof URL ? fileURLToPath(file) : file;
-  const source = openScenario(path);
+  const source = openForTest(path);
   const settings = Object.entries(set).map(([at, value]): Setting => ({ path: at, value: String(value) }));
   const families = source.modelFiles(settings).plugins.reduce(withPlugin, builtinFamilies);
   const models: Models = new Map([
@@ -68,7 +70,7 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
       .programs.map((program) => [program.path, requireProgram(program)] as const),
     ...Object.entries(given),
   ]);
-  const { scenario, hunting } = source.loadWith(models, settings, families);
+  const { scenario, hunting, missing = [] } = source.loadWith(models, settings, families);
   const vary = stillVaried(hunting.vary, settings);
   const variants =
     vary.length === 0
@@ -79,6 +81,7 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
     scenario,
     models,
     file: path,
+    ...(missing.length > 0 && { missing: new ScenarioError(missing, source.sources()[0]![1]) }),
     settings: settings.map(({ path: at, value }) => `${at}=${value}`),
     get cases() {
       const readable = readableOf(source, vary, settings, families, models);

@@ -28,6 +28,7 @@ const expectation = (
     about,
     example,
     groups: 'clients',
+    needsSharedKeys: false,
     evaluate,
     summary,
     needs: [],

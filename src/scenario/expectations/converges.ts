@@ -20,6 +20,7 @@ export const converges: ExpectationKeyword<Converges> = {
   about: 'All replicas have the same contents within the given time after the last write and the last fault.',
   example: EXAMPLE,
   groups: 'nodes',
+  needsSharedKeys: true,
   allowsBulkCalls: true,
   read: (subject) =>
     wholeGroup(subject, 'a node group') ??

@@ -152,6 +152,11 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   readonly isOfDetection?: true;
   /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */
   readonly isPerformance?: true;
+  /**
+   * Whether the check compares operations on the same key. Clients that state no keys then use only ten. By default,
+   * this is true for checks of client groups.
+   */
+  readonly needsSharedKeys?: boolean;
   /** Set if the check stays valid when a batch sends one request for several operations. */
   readonly allowsBulkCalls?: true;
   /** Set if the check counts the writes that the processing of each message causes. */

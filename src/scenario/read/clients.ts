@@ -44,9 +44,11 @@ export function readClients(
         received: received(target),
         hint: didYouMean(values.target, targets),
       });
-    checkOperations(context, section, path, { operations, transactions }, (f) =>
-      refusalOf(sketch.groups, serversOf, values.target ?? '', f),
-    );
+    // After an error in a node group, it is not known what the target offers.
+    if (node('operations') !== undefined || nodes.length === sketch.nodes.length)
+      checkOperations(context, section, path, { operations, transactions }, (f) =>
+        refusalOf(sketch.groups, serversOf, values.target ?? '', f),
+      );
     checkPolicy(context, section, path, sketch.groups, values.target);
     const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
     const model = sketch.groups.get(values.target ?? '')?.model;

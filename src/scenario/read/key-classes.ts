@@ -12,13 +12,17 @@ import { reportNoEffect } from './no-effect.js';
 /** The distributions that can be applied to the keys of a class. */
 const RESTRICTABLE: readonly string[] = ['uniform', 'zipf', 'hot', 'scan'];
 
+/** The unstated keys of hunts and of checks. `defaults/keys.ts` replaces them for other runs. */
+const FEW_KEYS: Keys = { kind: 'uniform', count: 10 };
+
 /** Returns the keys of a client group, restricted to its `keyClass` if it has one. */
 export function readClientKeys(
   context: ParseContext,
-  { values: { keys, keyClass: name }, node }: Section<AllFields['client']>,
+  { values, node }: Section<AllFields['client']>,
   path: string,
-): Keys | undefined {
-  if (keys === undefined || name === undefined) return keys;
+): Keys {
+  const { keyClass: name, keys = FEW_KEYS } = values;
+  if (name === undefined) return keys;
   const { keyClasses: classes = [] } = context;
   const wrong = (expected: string, hint: string) => ({ expected, received: name, hint });
   const other = (['transactions', 'script', 'schedule'] as const).find((key) => node(key) !== undefined);

@@ -8,7 +8,7 @@ import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Entry, Node } from '../../language/document.js';
-import { entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
+import { createParseContext, entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { resizes } from '../../model/control-plane.js';
 import { type DeliveryLimit, delivers, limitsDeliveries, startsOperations } from '../../model/extensions.js';
@@ -17,11 +17,13 @@ import type { OperationKinds } from '../../model/operations.js';
 import type { ParamSpec } from '../../model/params.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import { regionsOf } from '../../sim/places/placement.js';
+import type { Operation } from '../../sim/steps/call-graph.js';
 import { checkSteps, OTHER } from '../../sim/steps/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { keyClassesOf } from '../../sim/workload/key-classes.js';
 import { batchProblems } from '../batches.js';
 import { groupsCalledBy, groupsNamed } from '../called-groups.js';
+import type { Describe } from '../defaults/operations.js';
 import { type AllFields, type ScenarioContext, TOTAL_MAX } from '../fields.js';
 import { stepsOf } from '../node-group.js';
 import { checkPlacement, readClientPlacement, readPlacement } from '../places/placement.js';
@@ -113,13 +115,41 @@ export function sketchGroups(
     });
     return { entry, section, path };
   });
+  const describe = describerOf(context, sketchedNodes, clientEntries, groups, { kinds, ...known });
   const sketchedClients = clientEntries.map((entry) =>
-    sketchClients(context, entry, groups, { kinds, ...known }),
+    sketchClients(context, entry, groups, { kinds, ...known }, describe),
   );
   completeGroups(context, sketchedNodes, groups);
   checkTotal(context, 'nodes', sketchedNodes, groups);
   checkTotal(context, 'clients', sketchedClients, groups);
   return { groups, kinds, nodes: sketchedNodes, clients: sketchedClients };
+}
+
+/**
+ * Gives access to the parameters of node groups while the clients are being read. Parameters may refer to any group, so
+ * all groups are outlined once more for this purpose. Errors are reported later.
+ */
+function describerOf(
+  context: ScenarioContext,
+  nodes: Sketch['nodes'],
+  clients: readonly Entry[],
+  ofNodes: Groups,
+  known: KnownModels & { readonly kinds: OperationKinds },
+): Describe {
+  const silent = { ...context, ...createParseContext(context, []), ignored: [] };
+  const groups = new Map(ofNodes);
+  let isOutlined = false;
+  return (name) => {
+    if (!isOutlined) {
+      for (const entry of clients) sketchClients(silent, entry, groups, known, () => undefined);
+      completeGroups(silent, nodes, groups);
+      isOutlined = true;
+    }
+    const model = groups.get(name)?.model;
+    const node = nodes.find(({ entry }) => entry.key === name)?.section.node('params');
+    const params = model && readParams(silent, node, `nodes.${name}.params`, model, groups, name, 0);
+    return params && { model, params };
+  };
 }
 
 /** Reads the outline of a client group, and adds it to `groups`. */
@@ -128,6 +158,7 @@ function sketchClients(
   entry: Entry,
   groups: Map<string, Group>,
   { kinds, ...known }: KnownModels & { readonly kinds: OperationKinds },
+  describe: Describe,
 ): Sketch['clients'][number] {
   const path = join('clients', entry.key);
   const fields = withSessions(
@@ -138,7 +169,7 @@ function sketchClients(
     ...FORMER,
     ...MISPLACED,
   });
-  const { operations, transactions } = readWorkload(context, section, path, groups);
+  const { operations, transactions } = readWorkload(context, section, path, groups, describe);
   checkDriver(context, section, path, known);
   const names = operations?.map(({ f }) => f);
   const keys = readClientKeys(context, section, path);
@@ -305,15 +336,32 @@ function checkTraffic(context: ScenarioContext, sketch: Sketch, nodes: readonly 
   checkForwardingLoops(context, forwarders, (name) =>
     sketch.nodes.find(({ entry }) => entry.key === name)?.section.node('params'),
   );
-  checkSteps(context, sketch.groups, services, requested, sketch.kinds, {
+  const unhandled = checkSteps(context, sketch.groups, services, requested, sketch.kinds, {
     serversOf: serversBehind(forwarders),
     deliveriesOf: deliveriesIn(nodes, sketch.groups, sketch.kinds),
   });
+  reportUnhandled(context, sketch, unhandled);
   const targets = sketch.clients.flatMap(({ section }) => section.values.target ?? []);
   const limitOf = (group: NodeGroup) =>
     deliveryLimitOf(group, nodes, ({ name }) => sketch.groups.get(name)!.model, targets);
   if (nodes.length === sketch.nodes.length)
     for (const { step, ...problem } of batchProblems(nodes, limitOf)) context.reportOn(step, problem);
+}
+
+/** Reports the consumers that have no steps for their messages. */
+function reportUnhandled(
+  context: ScenarioContext,
+  { nodes, groups }: Sketch,
+  messages: readonly Operation[],
+): void {
+  for (const { group, f } of messages) {
+    const { entry, path } = nodes.find((each) => each.entry.key === group)!;
+    context.reportAt(entry.keyOffset, join(path, 'params'), {
+      expected: `steps for the messages that ${group} receives, which have the operation ${f}`,
+      received: `steps only for ${groups.get(group)!.operations?.join(', ')}`,
+      hint: `rename the operation that handles them, as in ${f}: [ … ]`,
+    });
+  }
 }
 
 function readPart<F extends AllFields['clock'] | AllFields['disk']>(

@@ -6,21 +6,19 @@ import { notation, percentNotation } from '../../language/quantity-format.js';
 import { entriesOf, join, type ParseContext, plain, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { OPERATIONS_DEFAULT, weightField } from '../fields.js';
+import { weightField } from '../fields.js';
 
 type Operations = ClientGroup['operations'];
 
-/** Reads `operations: { read: 50%, write: 50% }`; `undefined` after an error. */
+/** Reads `operations: { read: 50%, write: 50% }`; `undefined` after an error. By default, the `offered` ones have equal shares. */
 export function readOperations(
   context: ParseContext,
   node: Node | undefined,
   path: string,
+  offered: () => readonly string[],
 ): Operations | undefined {
   if (node === undefined || (node.kind === 'scalar' && node.value === null))
-    return Object.entries(OPERATIONS_DEFAULT).map(([f, weight]) => ({
-      f,
-      weight: weightField.parse(weight),
-    }));
+    return offered().map((f, _, { length }) => ({ f, weight: 1 / length }));
   const entries = entriesOf(
     context,
     node,

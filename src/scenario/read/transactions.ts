@@ -16,6 +16,7 @@ import { TXN } from '../../model/transaction.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { dataOf, type TransactionKinds } from '../../sim/workload/transaction-kinds/index.js';
+import { type Describe, offeredBy, READ_AND_WRITE } from '../defaults/operations.js';
 import { transactionsAt } from '../expectations/client-keywords.js';
 import { type AllFields, transactionField } from '../fields.js';
 import { readOperations } from './operations.js';
@@ -36,14 +37,17 @@ export function readWorkload(
   { node, values }: Section<AllFields['client']>,
   path: string,
   groups: Groups,
+  describe: Describe,
 ): Workload {
   if (onlyListens({ node })) return { operations: NO_OPERATIONS, transactions: undefined };
   const schedule = node('schedule');
   if (schedule !== undefined) return { operations: scheduledOperations(schedule), transactions: undefined };
   const [shares, named] = [node('operations'), node('transactions')];
+  const offered = () =>
+    offeredBy(values.target ?? '', describe) ?? groups.get(values.target ?? '')?.operations ?? READ_AND_WRITE;
   const operations = node('script')
     ? [{ f: TXN, weight: 1 }]
-    : readOperations(context, shares, join(path, 'operations'));
+    : readOperations(context, shares, join(path, 'operations'), offered);
   const sendsTransactions = (named !== undefined && !isNull(named)) || operations?.some(({ f }) => f === TXN);
   if (sendsTransactions && isOwnKeys(values.keys))
     context.report(node('keys')!, join(path, 'keys'), {

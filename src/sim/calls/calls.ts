@@ -309,6 +309,8 @@ export class Calls implements Engine {
       this.transmit(attempt, other);
       return;
     }
+    if (cause === 'refused' || (cause === 'timeout' && attempt.endsAt < operation.until))
+      this.port.countFailure?.(edge, cause, policy.timeout);
     edge.pace?.ended(cause);
     edge.pool?.adapt?.(attempt, this.kernel.now - attempt.sentAt, cause);
     const seen = cause !== 'timeout' || policy.breaker.kind === 'none' || policy.breaker.timeouts;

@@ -1,4 +1,7 @@
-/** The default call policies, which set a timeout and no other resilience feature. */
+/**
+ * The policies of the call engine, which set a timeout and no other resilience feature. Hunts use them as they are. For
+ * other runs, `scenario/defaults/` chooses the timeouts and the balancing.
+ */
 import { SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Balance, Policy } from '../../model/policy.js';
@@ -30,6 +33,9 @@ export const POLICY_DEFAULTS: Policy = {
   fallback: none,
   idempotencyKeys: true,
 };
+
+/** The shortest unstated timeout of an ordinary deployment, as in OkHttp. */
+export const TIMEOUT_MIN = 10 * SECOND;
 
 /** Clients keep using the member that responded last. */
 export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 'sticky' } };

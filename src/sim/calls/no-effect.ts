@@ -1,5 +1,4 @@
 /** Finds the properties of a call policy that cannot take effect. */
-import type { Duration } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Balance, Connection, Eject, Policy } from '../../model/policy.js';
 import { FREE_CONNECTION, isPooled, lacksHeartbeat } from './connection.js';
@@ -11,8 +10,6 @@ export interface Usage {
   readonly members: number;
   /** Whether the caller may repeat calls although the policy has one attempt. */
   readonly repeats: boolean;
-  /** The timeout if the policy has none; `Infinity` if unknown. */
-  readonly timeout: Duration;
 }
 
 export interface Unused {
@@ -21,7 +18,7 @@ export interface Unused {
   readonly hint: string;
 }
 
-export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }: Usage): readonly Unused[] {
+export function unusedIn(policy: Partial<Policy>, { members, repeats }: Usage): readonly Unused[] {
   const { like = 'none', attempts = 1, retry, backoff, budget, pushback, hedge, eject } = policy;
   // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
@@ -41,7 +38,7 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }:
   }));
   const ejection = eject && whyNeverEjects(eject, members, policy.balance);
   if (ejection !== undefined) unused.push({ key: 'eject', ...ejection });
-  const hedging = whyNeverHedges(policy, timeout);
+  const hedging = whyNeverHedges(policy);
   if (hedging !== undefined) unused.push({ key: 'hedge', ...hedging });
   const connecting = whyArgumentIsUnused(policy);
   if (connecting !== undefined) unused.push({ key: 'connection', ...connecting });
@@ -73,8 +70,8 @@ export function connectionInEffect({ connection, limit }: Partial<Policy>): Conn
   };
 }
 
-function whyNeverHedges(policy: Partial<Policy>, byDefault: Duration): Omit<Unused, 'key'> | undefined {
-  const { hedge, timeout = byDefault, deadline = Infinity } = withTimeoutOfDeadline(policy);
+function whyNeverHedges(policy: Partial<Policy>): Omit<Unused, 'key'> | undefined {
+  const { hedge, timeout = Infinity, deadline = Infinity } = withTimeoutOfDeadline(policy);
   const end = Math.min(timeout, deadline);
   if (hedge?.kind !== 'after' || hedge.onFailure || hedge.delay < end) return undefined;
   const limit = timeout < deadline ? 'timeout' : 'deadline';

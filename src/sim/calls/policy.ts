@@ -107,7 +107,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       positive: true,
       unlimited: true,
       about:
-        'The timeout of one attempt, including redirects. If you set a `deadline` longer than the default timeout and leave `attempts` unset, the timeout defaults to the deadline.',
+        'The timeout of one attempt, including redirects. The default is at least 10s. It is longer if the work of the callee, or a bound on its latency, needs more. For direct clients of a replicated store it is at least 1s, and in hunts it is 1s. If you set a `deadline` above 1s and leave `attempts` unset, the timeout defaults to the deadline.',
     }),
     print: time,
     times: itself,
@@ -188,7 +188,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   balance: variantProperty(
     BALANCES,
     'a balancing algorithm',
-    'How to choose the node that receives a request.',
+    'How to choose the node that receives a request. Calls to a database go to its primary by default. Direct clients of other replicated stores, clients with a `connection`, and clients in hunts are `sticky` by default.',
   ),
   prefer: variantProperty(
     PREFERS,

@@ -5,7 +5,7 @@ import type { ParseContext } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { OperationKinds } from '../../model/operations.js';
 import { declarationHint, type Groups } from '../declared-groups.js';
-import { type OperationSteps, OTHER } from './compile.js';
+import { handlerFor, type OperationSteps, OTHER } from './compile.js';
 import { keywordOf } from './keywords.js';
 import { allSteps } from './parts.js';
 import type { Step } from './step.js';
@@ -44,7 +44,7 @@ export interface ServiceOperation extends Operation {
 
 /**
  * The operations that services can receive in calls. Reports calls of operations that the callee does not have, including
- * the calls that services make for delivered messages.
+ * the calls that services make for delivered messages. `unhandled` lists the messages for which a consumer has no steps.
  */
 export function callGraph(
   context: ParseContext,
@@ -53,24 +53,19 @@ export function callGraph(
   requested: readonly Operation[],
   kinds: OperationKinds,
   { serversOf, deliveriesOf }: Routes,
-): readonly ServiceOperation[] {
+): { readonly graph: readonly ServiceOperation[]; readonly unhandled: readonly Operation[] } {
   const received = new Map<string, Operation>();
   const unchecked: ServiceOperation[] = [];
   const known = new Map<string, ServiceOperation>();
-  const visit = ({ group, f }: Operation): ServiceOperation | undefined => {
+  const visit = ({ group, f: sent }: Operation): ServiceOperation | undefined => {
+    const { f = sent, steps } = handlerFor(services.get(group) ?? [], sent, kinds) ?? {};
     const name = `${group}.${f}`;
-    const operations = services.get(group) ?? [];
-    const stepsOf = (key: string) => operations.find(({ operation }) => operation === key)?.steps;
-    const steps = stepsOf(f) ?? stepsOf(kinds.kindOf(f)) ?? stepsOf(OTHER);
     received.set(name, { group, f });
     if (steps !== undefined && !known.has(name))
       unchecked.push(put(known, name, { group, f, steps, calls: new Map() }));
     return known.get(name);
   };
-  const send = (sent: readonly Operation[]) => {
-    for (const { group, f } of sent) for (const server of serversOf(group, f)) visit({ group: server, f });
-  };
-  send(requested);
+  for (const { group, f } of requested) for (const server of serversOf(group, f)) visit({ group: server, f });
   for (const [group, operations] of services) for (const { operation: f } of operations) visit({ group, f });
   const missing = new Map<Step, readonly [f: string, refusal: Refusal]>();
   const check = ({ f, steps, calls }: ServiceOperation) => {
@@ -96,12 +91,15 @@ export function callGraph(
   };
   checkNew();
   const called = [...known.values()];
+  const unhandled = new Map<string, Operation>();
   for (const operation of received.values()) {
-    if (operation.f !== OTHER) send(deliveriesOf(operation));
+    for (const { group: receiver, f } of operation.f === OTHER ? [] : deliveriesOf(operation))
+      for (const group of serversOf(receiver, f))
+        if (!visit({ group, f }) && services.get(group)?.length) unhandled.set(group, { group, f });
     checkNew();
   }
   for (const [step, [f, refusal]] of missing) reportMissing(context, step, f, refusal);
-  return called;
+  return { graph: called, unhandled: [...unhandled.values()] };
 }
 
 /** Returns `undefined` if some server may accept the operation. */

@@ -15,7 +15,7 @@ import { insideOf, keywordOf } from './keywords.js';
 import { stepsInBatches } from './parts.js';
 import type { Step } from './step.js';
 
-/** Checks the steps of all services. `requested` holds the operations that clients send. */
+/** Checks the steps of all services. `requested` holds the operations that clients send. Returns the messages that no steps handle. */
 export function checkSteps(
   context: ParseContext,
   groups: Groups,
@@ -23,7 +23,7 @@ export function checkSteps(
   requested: readonly Operation[],
   kinds: OperationKinds,
   routes: Routes,
-): void {
+): readonly Operation[] {
   for (const operations of services.values())
     for (const { steps } of operations)
       for (const step of readsNothing(steps)) {
@@ -34,9 +34,10 @@ export function checkSteps(
           hint: undefined,
         });
       }
-  const graph = callGraph(context, groups, services, requested, kinds, routes);
+  const { graph, unhandled } = callGraph(context, groups, services, requested, kinds, routes);
   checkCycles(context, graph);
   checkBulkCalls(context, graph);
+  return unhandled;
 }
 
 /** A batch makes one call for all its requests. If their operations differ, the call must name its own operation. */

@@ -3,6 +3,7 @@
 import type { Distribution } from '../../language/distributions/index.js';
 import type { StepsByOperation } from '../../model/context.js';
 import type { NodeId, Request } from '../../model/message.js';
+import type { OperationKinds } from '../../model/operations.js';
 import type { Caller, Draw } from '../../model/params.js';
 import type { BackgroundTask } from '../../model/process.js';
 import { Execution, type Instruction, type RunStep, type Sequence } from './execution.js';
@@ -27,6 +28,24 @@ export interface OperationSteps {
 /** The key whose steps handle every operation that has no steps of its own. */
 export const OTHER = 'other';
 
+/**
+ * Finds the steps for a request, and the operation `f` as which they run it. A group with only one operation runs every
+ * message as that operation, because the consumer of a queue does not choose the names of its messages.
+ */
+export function handlerFor(
+  all: readonly OperationSteps[],
+  f: string,
+  kinds: OperationKinds,
+): (OperationSteps & { readonly f: string }) | undefined {
+  const named = (name: string) => all.find(({ operation }) => operation === name);
+  const own = named(f) ?? named(kinds.kindOf(f)) ?? named(OTHER);
+  if (own !== undefined) return { ...own, f };
+  const [first] = all;
+  return first && all.every(({ operation }) => operation === first.operation)
+    ? { ...first, f: first.operation }
+    : undefined;
+}
+
 /** Compiles the steps of one node. */
 export function compileSteps(operations: readonly OperationSteps[], port: StepsPort): StepsByOperation {
   const tasks: BackgroundTask[] = [];
@@ -36,15 +55,13 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
       inOrder(steps, { operation, port, tasks, seen: new Map(), counters: 0 }, undefined),
     ]),
   );
-  const other = all.get(OTHER) ?? missing;
-  const run = (request: Request, ctx: Execution['ctx'], caller?: Caller, work?: Execution['work']) =>
-    new Execution(
-      all.get(request.f) ?? all.get(ctx.kinds.kindOf(request.f)) ?? other,
-      request,
-      ctx,
-      caller,
-      work,
-    );
+  const other = all.get(OTHER);
+  const run = (request: Request, ctx: Execution['ctx'], caller?: Caller, work?: Execution['work']) => {
+    const own = all.get(request.f) ?? all.get(ctx.kinds.kindOf(request.f)) ?? other;
+    if (own !== undefined) return new Execution(own, request, ctx, caller, work);
+    const { f } = handlerFor(operations, request.f, ctx.kinds) ?? request;
+    return new Execution(all.get(f) ?? missing, { ...request, f }, ctx, caller, work);
+  };
   return Object.assign(run, { operations: [...all.keys()], tasks });
 }
 

@@ -28,7 +28,7 @@ export const repeat: StepKeyword<Repeat> = {
     const read = steps(inside, path);
     return times === undefined || read === undefined ? undefined : { kind: 'repeat', times, steps: read };
   },
-  contains: ({ steps }) => ({ how: 'again', ways: [steps] }),
+  contains: ({ steps, times }) => ({ how: 'again', ways: [steps], times }),
   print: ({ times, steps }, inner) => ({ args: String(times), inside: inner(steps) }),
   demand: ({ times, steps }, at) => demand.times(times, at.of(steps)),
   compile({ times, steps }, node) {

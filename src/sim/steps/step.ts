@@ -36,6 +36,8 @@ export interface Callee {
 export interface NestedSteps {
   readonly how: 'in turn' | 'again' | 'at once' | 'one of';
   readonly ways: readonly (readonly Step[])[];
+  /** For `again`, the number of repetitions. */
+  readonly times?: number;
 }
 
 export interface StepKeyword<S extends Step> extends Keyword {
@@ -47,6 +49,8 @@ export interface StepKeyword<S extends Step> extends Keyword {
   read(phrase: Phrase): S | undefined;
   /** The callee, if the step itself calls one. */
   callee?(step: S): Callee | undefined;
+  /** Set if the step chooses the timeout of its calls, so that they need no default. */
+  readonly hasOwnTimeout?: true;
   /** The nested steps; none if omitted. */
   contains?(step: S): NestedSteps;
   /** Whether the operation can end at this step. */

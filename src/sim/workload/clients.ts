@@ -253,6 +253,7 @@ class Driver {
     if (this.inFlight >= group.maxInFlight) {
       world.lineage?.actionEnded(operationSeed, false);
       this.regions?.ended(client, intendedAt, false);
+      world.callers.countFailure(this.edges[client]!, 'shed', 0);
       world.spans?.calls.shed(this.edges[client]!, request.f);
       recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations in flight');
       this.finish(client, session, true);

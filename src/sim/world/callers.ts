@@ -3,6 +3,8 @@
  *
  * Connects the call engine to the models, so that models need not handle sessions, tokens or deadlines.
  */
+
+import type { FailedCalls } from '../../analysis/run-record.js';
 import { put, withField } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
@@ -54,6 +56,9 @@ type CallersPort = Pick<
   | 'later'
 > & { readonly work: Work };
 
+/** A model may compute a new timeout for every call. Further kinds of failed calls are not counted. */
+const FAILURE_KINDS_MAX = 1000;
+
 const NOT_STATED: Partial<Policy> = {};
 
 const hasEndpoints = (group: Group | undefined): boolean =>
@@ -71,6 +76,8 @@ export class Callers {
 
   readonly handshakes: Handshakes;
 
+  readonly failedCalls: FailedCalls[] = [];
+
   constructor(private readonly world: CallersPort) {
     const { kernel, nodes } = world;
     this.calls = new Calls({
@@ -81,6 +88,7 @@ export class Callers {
       },
       run: (node, run) => world.callback(nodes[node]!, run),
       count: (node, what) => nodes[node]!.ctx.count(what),
+      countFailure: this.countFailure.bind(this),
       name: (node) => nodes[node]!.name,
       canRespond: (node) =>
         nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
@@ -167,6 +175,16 @@ export class Callers {
     const isComplete = () => callee.every((id) => nodes[id]!.isListed && !nodes[id]!.group.changes);
     if (groups.size > 0) edge.resolveMembers();
     if (groups.size > 0 && !isComplete()) this.relist(edge);
+  }
+
+  countFailure({ caller: node, group: callee }: Edge, cause: FailedCalls['cause'], timeout: number): void {
+    const caller = this.world.nodes[node]!.group.name;
+    const known = this.failedCalls.find(
+      (of) => of.caller === caller && of.callee === callee && of.cause === cause && of.timeout === timeout,
+    );
+    if (known !== undefined) known.count++;
+    else if (this.failedCalls.length < FAILURE_KINDS_MAX)
+      this.failedCalls.push({ caller, callee, cause, timeout, count: 1 });
   }
 
   /** Callers have learned that nodes of the group have come or gone. */

@@ -10,7 +10,7 @@ import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenar
 import { podsPerMachine } from '../../../sim/deployments/packing.js';
 import type { Placement } from '../../../sim/places/placement.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
-import { type OperationSteps, OTHER } from '../../../sim/steps/compile.js';
+import { handlerFor, type OperationSteps, OTHER } from '../../../sim/steps/compile.js';
 import { insideOf, keywordOf } from '../../../sim/steps/keywords.js';
 import type { Step } from '../../../sim/steps/step.js';
 import { type MachineShares, packingOf } from './machines.js';
@@ -103,9 +103,11 @@ export function paramsFor({ params, stated }: Member, load: Load, kinds: Operati
   const withSteps = { ...params };
   for (const [key, setting] of Object.entries(stated?.params ?? {}))
     if (typeof setting === 'object' && 'steps' in setting) {
-      const demandOf = (operation: string) => {
+      const demandOf = (sent: string) => {
+        const handler = handlerFor(setting.steps, sent, kinds);
+        const operation = handler?.f ?? sent;
         const own = { operation, kind: kinds.kindOf(operation), isRead: kinds.isRead(operation) };
-        return demandOfSteps(entryFor(setting.steps, operation, kinds), { ...load, ...own });
+        return demandOfSteps(handler, { ...load, ...own });
       };
       withSteps[key] = Object.assign(demandOf, { listed: setting.steps.map(({ operation }) => operation) });
     }

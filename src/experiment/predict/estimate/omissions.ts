@@ -110,7 +110,7 @@ function gapsOf(
  * Hit ratios are those of the steady state. A run starts in that state only if clients fill the cache, outside
  * transactions and with keys of a fixed popularity.
  */
-function coldCaches({ clients, warmUp }: Scenario, { visits }: System): readonly Visit[] {
+function coldCaches({ clients }: Scenario, { visits }: System): readonly Visit[] {
   const fills = ({ source }: Visit) =>
     clients.some(
       ({ name, keys, operations, transactions }) =>
@@ -119,9 +119,7 @@ function coldCaches({ clients, warmUp }: Scenario, { visits }: System): readonly
         operations.some(({ f }) => transactions?.[f] === undefined),
     );
   const lookUps = visits.filter(({ tally }) => tally.caches.some(({ start }) => start !== undefined));
-  const isWarm = (visit: Visit) =>
-    fills(visit) &&
-    visit.tally.caches.every(({ start }) => start === 'warm' || (start === 'auto' && warmUp > 0));
+  const isWarm = (visit: Visit) => fills(visit) && visit.tally.caches.every(({ start }) => start === 'warm');
   return lookUps.filter(({ group }) => !lookUps.some((other) => other.group === group && isWarm(other)));
 }
 

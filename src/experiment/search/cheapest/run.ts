@@ -17,6 +17,7 @@ import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { evaluateValue } from '../size/find.js';
 import {
+  assumedAround,
   decidingBound,
   lengthNote,
   overBudget,
@@ -33,6 +34,7 @@ import {
   sloFields,
   TOLERANCE,
 } from '../size/run.js';
+import { requireHardware } from '../size/unstated-hardware.js';
 import { createValueRuns } from '../size/value-runs.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import type { PodPlan, SizedMemory } from './pods.js';
@@ -91,6 +93,7 @@ export async function findCheapest(
     for (let design = search.next(); design !== undefined; design = search.next()) {
       const trial = await testDesign(design, testLosses, plan);
       if (trial === undefined) break;
+      if (trial.verdict === 'pass') requireHardware(file, designName(axes, design), trial.evaluation);
       trials.push(trial);
       search.add(trial);
       if (lacksJob(trial, plan)) break;
@@ -282,6 +285,7 @@ function outcomeOf(searched: Searched) {
     },
     doubts: doubtsOf(searched),
     notes: [...warnings, ...lengthNote(trials, describe)],
+    ...assumedAround(best, nearest ?? best ?? trials[0], describe),
   } satisfies Partial<CheapestResult>;
 }
 

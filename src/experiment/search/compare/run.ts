@@ -58,7 +58,7 @@ export async function compareScenarios(
   const short = runner.stopped && done < all;
   const resultOf = (
     { loaded, ...side }: Side,
-    { verdict, reasons, expectations, informational, digest, steadiness, notes, sizes }: Result,
+    { verdict, reasons, expectations, informational, digest, steadiness, notes, assumed, sizes }: Result,
   ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'inconclusive']) : verdict,
@@ -71,6 +71,7 @@ export async function compareScenarios(
     digest,
     steadiness,
     ...(notes && { notes }),
+    ...(assumed && { assumed }),
     ...(sizes && { sizes }),
   });
   return {

@@ -7,6 +7,7 @@
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
+import type { Assumed } from '../../../analysis/results/assumed.js';
 import { warningsIn } from '../../../analysis/results/notes.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
@@ -21,6 +22,7 @@ import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
+import { assumedIn } from '../../evaluate/assumed.js';
 import { drainWarnings, placementWarnings } from '../../evaluate/connections.js';
 import {
   createEvaluator,
@@ -90,6 +92,7 @@ export interface SizeEvaluation extends Busiest {
   /** The merged metrics of these runs. */
   readonly metrics: Metrics;
   readonly warnings: readonly string[];
+  readonly assumed?: readonly Assumed[];
   /** Recommended duration, if runs end before queues are in a steady state. */
   readonly longer: Duration | undefined;
   /** Recommended duration, if all runs together have too few operations for a bound on a share. */
@@ -210,6 +213,7 @@ function evaluationOf(
       (fault, i) => (keepsDown(fault) && runs.at(-1)?.faults[i]?.nodes) || [],
     ),
     metrics: merged,
+    ...assumedIn(scenario, runs),
     ...busiest(scenario, merged, isGrowing, jobPeriodOf(runs)),
     warnings: [
       ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),

@@ -58,6 +58,8 @@ export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'may
   /** Predicts the value at which the busiest resource saturates. */
   readonly saturationOf?: (tried: TestedValue) => number | undefined;
   readonly describe: Describe;
+  /** Called for each value that passes. It may throw to end the search. */
+  readonly onPass?: (value: TestedValue) => void;
 }
 
 /** Maximum factor by which runs are lengthened. */
@@ -120,6 +122,7 @@ async function follow(
     const scouted = mayScout && isCostly(tried) ? await scoutValue(position, options) : undefined;
     const value = scouted ?? (await evaluateValue(position, tried, options));
     if (value === undefined) return undefined;
+    if ((value.leaning ?? value.evaluation.verdict) === 'pass') options.onPass?.(value);
     tried.push(marked(value, options));
   }
 }

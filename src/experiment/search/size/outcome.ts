@@ -25,6 +25,7 @@ export type SizingOutcome = Pick<
   | 'conflict'
   | 'steps'
   | 'notes'
+  | 'assumed'
   | 'unevaluated'
 > & {
   /** Whether the bounds may hold for some value, but the runs did not suffice to decide. */
@@ -89,6 +90,7 @@ export function outcomeOf(
       ...((answer ?? at(found.nextCheaper) ?? tried.at(-1))?.evaluation.warnings ?? []),
       ...notesOf(goal, tried, describe),
     ],
+    ...assumedAround(answer, at(found.nextCheaper) ?? answer ?? tried.at(-1), describe),
     ...(unevaluated.length > 0 && { unevaluated }),
     undecided:
       found.answer === null &&
@@ -97,6 +99,23 @@ export function outcomeOf(
     tried,
     chosen: answer,
   };
+}
+
+/**
+ * The unstated values that acted at the answer, and those that may have ruled out the next value. An unlimited capacity
+ * rules out nothing.
+ */
+export function assumedAround(
+  answer: TestedValue | undefined,
+  next: TestedValue | undefined,
+  describe: (number: number) => { readonly text: string },
+): Pick<SizingResult, 'assumed'> {
+  const own = answer?.evaluation.assumed ?? [];
+  const beyond = (next?.evaluation.assumed ?? [])
+    .filter(({ effect }) => effect !== 'used' && effect !== 'used hardware')
+    .filter(({ setting }) => own.every((each) => each.setting !== setting))
+    .map((each) => ({ ...each, at: describe(next!.number).text }));
+  return own.length + beyond.length === 0 ? {} : { assumed: [...beyond, ...own] };
 }
 
 /** The share of its bound that the tightest metric uses. It is infinite if the value fails for another reason. */

@@ -27,6 +27,7 @@ import { estimatedStart, saturationOf } from './guide.js';
 import type { SizingOutcome, TestedValue } from './outcome.js';
 import type { Goal, Range } from './search.js';
 import { isLoad } from './slo.js';
+import { requireHardware } from './unstated-hardware.js';
 import { createValueRuns, type RunValue } from './value-runs.js';
 
 export interface SizingRequest {
@@ -94,12 +95,8 @@ export async function runSizing(
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
 
   const { parameter, describe } = axis;
-  const { run, end } = createValueRuns(
-    file,
-    base,
-    (number) => `${parameter.path}=${describe(number).text}`,
-    runner,
-  );
+  const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
+  const { run, end } = createValueRuns(file, base, nameOf, runner);
   const options: SizingOptions = {
     ...effortLimits,
     range: { ...axis.range, precision },
@@ -115,6 +112,7 @@ export async function runSizing(
     saturationOf: (value) => saturationOf(parameter, base.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
+    onPass: ({ number, evaluation }) => isFollowUp || requireHardware(file, nameOf(number), evaluation),
   };
   const [sized, same] = await searchFromEstimate(options, base.models).finally(end);
   const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;

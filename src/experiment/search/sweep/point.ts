@@ -91,6 +91,7 @@ export function createPointRuns(
         informational,
         rows,
         steadiness,
+        ...(result.assumed && { assumed: result.assumed }),
         ...(result.notes && { notes: result.notes }),
         ...(system && { system }),
       };

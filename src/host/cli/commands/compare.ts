@@ -15,6 +15,7 @@ import type { ScenarioPair } from '../../../experiment/search/compare.js';
 import { labelsOf } from '../../../experiment/search/sweep.js';
 import { combineDigests } from '../../../kernel/digest.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import { withCommonTimeouts } from '../../../scenario/defaults/apply.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
@@ -50,10 +51,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
     { source: openScenario(a), settings: [] },
     { source: openScenario(files[1]), settings },
   ] as const;
-  const loaded: ScenarioPair<LoadedScenario> = [
-    await designs[0].source.load(),
-    await designs[1].source.load(settings),
-  ];
+  const loaded = comparable(await designs[0].source.load(), await designs[1].source.load(settings));
   const home = homeOf(out, a);
   tryFolder(home);
   const [first, second] = namesOf(files, loaded, settings);
@@ -120,4 +118,12 @@ function namesOf(
   const [a, b] = loaded.map(({ scenario }) => scenario.name) as [string, string];
   const names: ScenarioPair<string> = a === b ? [scenarioNameOf(files[0]), scenarioNameOf(files[1])] : [a, b];
   return [names[0], set === '' ? names[1] : `${names[1]}, ${set}`];
+}
+
+function comparable(a: LoadedScenario, b: LoadedScenario): ScenarioPair<LoadedScenario> {
+  const [first, second] = withCommonTimeouts(a.scenario, b.scenario);
+  return [
+    { ...a, scenario: first },
+    { ...b, scenario: second },
+  ];
 }

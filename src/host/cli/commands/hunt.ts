@@ -13,7 +13,7 @@ import { hasChecks } from '../../../experiment/hunt/tracker.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { tryFolder } from '../../files/read-write.js';
-import { openScenario } from '../../files/scenario-file.js';
+import { openForHunt } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
@@ -50,7 +50,7 @@ async function huntFile(
   runner: Runner,
   first: boolean,
 ): Promise<HuntResult> {
-  const source = openScenario(file);
+  const source = openForHunt(file);
   const settings = settingsOf(options.set);
   const loaded = await source.load(settings);
   if (!hasChecks(loaded.scenario, loaded.models))

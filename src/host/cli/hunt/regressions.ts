@@ -10,7 +10,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario } from '../../../experiment/run-scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { mayRead } from '../../files/confinement.js';
-import { openScenario } from '../../files/scenario-file.js';
+import { openForHunt } from '../../files/scenario-file.js';
 import { UsageError } from '../exit.js';
 
 const FOLDER = 'regressions';
@@ -40,7 +40,7 @@ export async function replayCorpus(
   const regressions: HuntResult['regressions'][number][] = [];
   for (const name of readdirSync(corpus).toSorted()) {
     if (!/\.ya?ml$/.test(name)) continue;
-    const source = openScenario(relative('', join(corpus, name)));
+    const source = openForHunt(relative('', join(corpus, name)));
     const past = await source.load();
     if (folder === undefined && !namesOf(past).every((model) => known.has(model))) continue;
     const ran = await runScenario(source, past, {}, runner);

@@ -7,7 +7,7 @@ import type { AnyModel } from '../../../model/model.js';
 import type { ParamsSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
-import { calleesOf, usageByNodes } from '../../../scenario/policy-usage.js';
+import { calleesOf, isCalledBySteps } from '../../../scenario/policy-usage.js';
 import { paramTree } from '../../../scenario/print.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, valuesIn, withInherited } from '../../../scenario/settings.js';
@@ -140,7 +140,7 @@ function nodeParts(
   ];
   const calls = [...(calleesOf(group, model) ?? Object.keys(group.calls))].map((to): Part => {
     // Calls made by a model's code may have different defaults than calls made by steps.
-    const hasDefaults = usageByNodes(group, to, () => undefined).timeout < Infinity;
+    const hasDefaults = isCalledBySteps(group, to);
     const defaults = defaultsFor(POLICY_DEFAULTS, modelOf(to));
     const policy = { ...(hasDefaults && defaults), ...withTimeoutOfDeadline(group.calls[to] ?? {}) };
     return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy));

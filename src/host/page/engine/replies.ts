@@ -23,7 +23,7 @@ import { needsPilots, PILOTS } from '../../../experiment/run/warm-up.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import type { Problem } from '../../../language/problem.js';
 import { modelsOf } from '../../../scenario/family.js';
-import { parseScenario } from '../../../scenario/parse.js';
+import { parseVariant } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, type Setting, valuesIn } from '../../../scenario/settings.js';
 import { NO_MODEL_FILES } from '../../../scenario/source.js';
@@ -55,6 +55,7 @@ type Replies = AsyncGenerator<Reply, void, void>;
 export async function* replies(request: PendingRequest): Replies {
   const parsed = parse(request, []);
   if (!parsed.ok) return yield { kind: 'invalid', problems: parsed.problems.map(withFileHint) };
+  if (parsed.missing.length > 0) return yield { kind: 'invalid', problems: parsed.missing };
   const { scenario } = parsed;
   yield { kind: 'read', outline: outlineOf(scenario, request.text, MODELS) };
   if (scenario.plugins.length > 0)
@@ -159,7 +160,7 @@ function planOf(
 
 function parse({ file, text, data, varied }: PendingRequest, settings: readonly Setting[]) {
   const files = new Map(data);
-  return parseScenario(text, {
+  return parseVariant(text, {
     file,
     models: MODELS,
     readFile: (path) => files.get(path),

@@ -56,5 +56,6 @@ export const audit: TransactionKeyword<Audit> = {
   example: 'audit',
   arguments: {},
   data: () => undefined,
+  needsKeys: true,
   draw: (_, { keys }) => Array.from({ length: Math.max(2, keys) }, (_, key) => read(key)),
 };

@@ -53,6 +53,7 @@ export const incrementAll: TransactionKeyword<IncrementAll> = {
 
 export const reserve: TransactionKeyword<Reserve> = {
   name: 'reserve',
+  needsKeys: true,
   about:
     'Reserves one unit of an item, or is declined if the item is sold out. It sums the sales in all rows of the item and increments one row. Write skew is therefore possible if `rows` is above 1. The argument `by` works as for `transfer`.',
   example: 'reserve(5000, by=add)',

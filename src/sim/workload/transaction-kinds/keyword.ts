@@ -21,6 +21,8 @@ export interface Source {
 export interface TransactionKeyword<K> extends Variant {
   /** Returns the type of data that the transaction writes, or `undefined` if it only reads. */
   data(kind: K): Data | undefined;
+  /** Set if its meaning depends on the number of keys, which the file must then state. */
+  readonly needsKeys?: true;
   /** If the arguments conflict, returns the `expected` part of the error. */
   misfit?(kind: K): string | undefined;
   /**

@@ -1,0 +1,42 @@
+/** Words the values that a file does not state and that acted. Each line begins with the setting to write. */
+import { formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
+import type { Assumed } from '../../src/analysis/results/assumed.js';
+import { greatest, groupedBy } from '../../src/kernel/collect.js';
+
+export const assumedTexts = (assumed: readonly Assumed[] = []): string[] =>
+  assumed.map((each) => `${textOf(each)}${each.at === undefined ? '' : ` (at ${each.at})`}.`);
+
+/** Lists each setting once, with the variant in which it acted most. */
+export function assumedTextsOfVariants(
+  variants: readonly { readonly label: string; readonly assumed?: readonly Assumed[] | undefined }[],
+): string[] {
+  const all = variants.flatMap(({ label, assumed = [] }) => assumed.map((each) => ({ ...each, label })));
+  return [...groupedBy(all, ({ setting, effect }) => `${setting} ${effect}`).values()].map((alike) => {
+    const most = greatest(alike, ({ amount }) => amount)!;
+    const isSame = alike.length === variants.length && alike.every((each) => textOf(each) === textOf(most));
+    return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${most.label})`}.`;
+  });
+}
+
+function textOf({ setting, value, effect, event, amount }: Assumed): string {
+  const number = amount >= 100 ? formatCount(Math.round(amount)) : trimZeros(formatNumber(amount, 2));
+  const requests = `${number} ${number === '1' ? 'request' : 'requests'} per run`;
+  const assumption = `${setting}=${value}`;
+  switch (effect) {
+    case 'load':
+      return assumption;
+    case 'timed out':
+      return `${assumption}: ${requests} timed out`;
+    case 'rejected':
+      return `${assumption}: it rejected ${requests}`;
+    case 'sent to a node that is down':
+      return `${assumption}, without health checks: ${requests} went to a node that was down`;
+    case 'event':
+      return `${assumption}: ${event} (${number} per run)`;
+    case 'waited':
+      return `${assumption}: work waited, in a queue of ${number} on average`;
+    case 'used':
+    case 'used hardware':
+      return `${assumption}: a node used ${number} on average`;
+  }
+}

@@ -1,0 +1,56 @@
+/** Measures what the unstated values of a scenario did in one run. */
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { resourcesIn } from '../../analysis/metrics/resource.js';
+import type { Assumed } from '../../analysis/results/assumed.js';
+import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
+import { sumOf } from '../../kernel/collect.js';
+import type { Unstated } from '../../scenario/defaults/unstated.js';
+
+/** The amount of each effect that one value had. */
+export type Effects = Partial<Record<Assumed['effect'], number>>;
+
+export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics: Metrics): Effects {
+  const isOwn = ({ node }: { readonly node: string }) => node.startsWith(`${group}/`);
+  const failed = (cause: FailedCalls['cause'], counts: (calls: FailedCalls) => boolean) =>
+    sumOf(record.failedCalls ?? [], (each) =>
+      each.caller === group && each.cause === cause && counts(each) ? each.count : 0,
+    );
+  switch (watch?.kind) {
+    case undefined:
+      return {};
+    case 'load':
+      return { load: 1 };
+    case 'shedding':
+      return { rejected: failed('shed', () => true) };
+    case 'balancer':
+      return {
+        'sent to a node that is down': failed('refused', ({ callee }) => watch.callees.includes(callee)),
+      };
+    case 'timeout': {
+      const isWatched = ({ callee, timeout }: FailedCalls) =>
+        timeout === watch.timeout && watch.callees.includes(callee);
+      return { 'timed out': failed('timeout', isWatched) };
+    }
+    case 'event': {
+      const counters = record.counters.filter((each) => each.name === watch.name && isOwn(each));
+      const condition = record.conditions.find((of) => of.group === group && of.condition === watch.name);
+      return { event: condition?.times ?? sumOf(counters, ({ value }) => value) };
+    }
+    case 'unlimited': {
+      const nodes = record.audits.filter((each) => each.resource === watch.resource && isOwn(each));
+      const busiest = nodes.reduce((most, { busy }) => Math.max(most, busy), 0);
+      return watch.isHardware ? { 'used hardware': busiest } : { used: busiest };
+    }
+    case 'limit': {
+      const resource = resourcesIn(metrics).find((of) => of.group === group && of.name === watch.resource);
+      // Another parameter may have set the size of the same resource.
+      if (!resource?.time || !(resource.isRate || Math.round(resource.capacity) === watch.capacity))
+        return {};
+      // Work that a crash or its own caller has ended was not rejected.
+      const { dropped } =
+        record.stations.find((of) => of.group === group && of.resource === resource.name) ?? {};
+      const ended = (dropped?.get('crash') ?? 0) + (dropped?.get('cancelled') ?? 0);
+      return { rejected: resource.rejected - ended, waited: resource.waiting / resource.time };
+    }
+  }
+}

@@ -1,0 +1,133 @@
+/**
+ * The keys of clients that state none. There are so many that operations neither meet on a row nor skew partitions,
+ * unless a check needs them to meet. If a result depends on the popularity of the keys, the file is asked for them.
+ */
+import { type Keys, printKeys } from '../../language/keys/index.js';
+import { KEYS_MAX } from '../../language/keys/key-choice.js';
+import { defaultRules } from '../../model/defaults.js';
+import { OperationKinds } from '../../model/operations.js';
+import { handlerFor } from '../../sim/steps/compile.js';
+import { keywordOf } from '../../sim/steps/keywords.js';
+import { allSteps } from '../../sim/steps/parts.js';
+import { isPush } from '../../sim/steps/push.js';
+import type { Step } from '../../sim/steps/step.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { transactionKeyword } from '../../sim/workload/transaction-kinds/index.js';
+import { groupsInSteps, groupsNamed, pullersOf, reachedFrom, upstreamOf } from '../called-groups.js';
+import { isBounded, isCorrectness, isStatistical } from '../expectations/bounded.js';
+import { type Expectation, groupOf, keywordAndDataOf } from '../expectations/index.js';
+import { stepsOf } from '../node-group.js';
+import { visible } from '../read/params.js';
+import type { NodeGroup, Scenario } from '../scenario.js';
+import type { ModelOf } from './balance.js';
+import type { IsStated, Unstated } from './unstated.js';
+
+const MANY_KEYS: Keys = { kind: 'uniform', count: KEYS_MAX };
+
+/** A result that depends on the popularity of the keys of a client group. */
+export interface NeedOfKeys {
+  readonly clients: string;
+  /** Such as `the hit ratio of redis`. */
+  readonly result: string;
+  /** What the file can state in place of the keys. */
+  readonly instead?: string | undefined;
+}
+
+/** An operation that a node group receives, with all steps that it may run there. */
+interface Visit {
+  readonly group: NodeGroup;
+  readonly f: string;
+  readonly steps: readonly Step[];
+}
+
+export function unstatedKeys(scenario: Scenario, modelOf: ModelOf, isStated: IsStated) {
+  const { clients, expect, observe } = scenario;
+  const unstated: Unstated[] = [];
+  const needs: NeedOfKeys[] = [];
+  for (const client of clients) {
+    const { name, keys } = client;
+    if (['keys', 'sessions', 'script', 'schedule'].some((key) => isStated('clients', name, key))) continue;
+    const visits = visitsOf(client, scenario);
+    const isChecked = [...expect, ...observe].some((each) => needsSharedKeys(each, client, scenario));
+    const need = needOf(client, visits, scenario, modelOf);
+    // A check holds for any keys, so only a question about performance depends on their popularity.
+    if (need && (!isChecked || expect.some(isStatistical))) needs.push({ clients: name, ...need });
+    const pushed = visits.flatMap(({ steps }) => steps).find(isPush)?.sessions;
+    const ofSessions = clients.find((each) => each.name === pushed)?.keys;
+    const ordinary = isChecked || need ? keys : (ofSessions ?? MANY_KEYS);
+    unstated.push({
+      section: 'clients',
+      group: name,
+      path: ['keys'],
+      text: printKeys(ordinary),
+      values: { ordinary, hunt: keys },
+      watch: ordinary !== MANY_KEYS && expect.some(isBounded) ? { kind: 'load' } : undefined,
+    });
+  }
+  return { unstated, needs };
+}
+
+/** Whether the expectation would check nothing if no two operations of these clients had the same key. */
+function needsSharedKeys(expectation: Expectation, client: ClientGroup, scenario: Scenario): boolean {
+  if (!isCorrectness(expectation)) return false;
+  const [keyword] = keywordAndDataOf(expectation)!;
+  if (!(keyword.needsSharedKeys ?? keyword.groups === 'clients')) return false;
+  const name = groupOf(expectation);
+  const subject = scenario.clients.find((each) => each.name === name);
+  if (subject === undefined) return upstreamOf(scenario, name).has(client.target);
+  if (subject === client) return true;
+  // The history of clients that only read, or only write, is checked against the operations of other clients.
+  const kinds = new OperationKinds(scenario.operations);
+  const isOneSided = new Set(subject.operations.map(({ f }) => kinds.isRead(f))).size === 1;
+  const reached = [...reachedFrom(scenario.nodes, subject.target)];
+  return isOneSided && reached.some((group) => upstreamOf(scenario, group).has(client.target));
+}
+
+function needOf(
+  client: ClientGroup,
+  visits: readonly Visit[],
+  { keyClasses, expect }: Scenario,
+  modelOf: ModelOf,
+): Omit<NeedOfKeys, 'clients'> | undefined {
+  for (const { group, f } of visits) {
+    const { name, params, calls } = group;
+    const need = defaultRules.of(modelOf(name))?.needsKeys?.(visible(params), f);
+    if (need !== undefined)
+      return {
+        result: `${need.result} of ${name}`,
+        instead: need.instead && `${need.instead} under nodes.${name}.params`,
+      };
+    if (Object.values(calls).some(({ keyLimit }) => keyLimit && keyLimit.kind !== 'none'))
+      return { result: `the keyLimit of ${name}` };
+  }
+  if (client.keyLimit.kind !== 'none') return { result: 'their keyLimit' };
+  if (keyClasses !== undefined) return { result: 'the load of each class under keyClasses' };
+  const transaction = Object.values(client.transactions ?? {}).find((of) => transactionKeyword(of).needsKeys);
+  if (transaction !== undefined) return { result: `the transaction ${transaction.kind}` };
+  const subjects = [client.name, ...visits.map(({ group }) => group.name)];
+  const byKey = expect.find((each) => each.kind === 'worst-key' && subjects.includes(groupOf(each)));
+  return byKey && { result: byKey.text };
+}
+
+/** Follows the operations of a client group through calls, deliveries and pulls. */
+function visitsOf({ target, operations }: ClientGroup, scenario: Scenario): readonly Visit[] {
+  const kinds = new OperationKinds(scenario.operations);
+  const visits = new Map<string, Visit>();
+  const add = (name: string, sent: string) => {
+    const group = scenario.nodes.find((each) => each.name === name)!;
+    const handler = handlerFor(stepsOf(group), sent, kinds);
+    const f = handler?.f ?? sent;
+    // A model may rename a message, for example after its topic. It can then run any operation.
+    const steps = handler?.steps ?? stepsOf(group).flatMap((each) => each.steps);
+    if (!visits.has(`${name} ${f}`)) visits.set(`${name} ${f}`, { group, f, steps: [...allSteps(steps)] });
+  };
+  for (const { f } of operations) add(target, f);
+  // The loop also visits the entries that it adds.
+  for (const { group, f, steps } of visits.values()) {
+    for (const callee of steps.flatMap((step) => keywordOf(step).callee?.(step) ?? []))
+      add(callee.group, callee.f ?? f);
+    const named = Object.values(group.params).filter((each) => groupsInSteps(each).length === 0);
+    for (const next of [...named.flatMap(groupsNamed), ...pullersOf(scenario, group.name)]) add(next, f);
+  }
+  return [...visits.values()];
+}

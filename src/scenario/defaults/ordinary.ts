@@ -1,0 +1,77 @@
+/** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
+import type { Node } from '../../language/document.js';
+import { percentNotation } from '../../language/quantity-format.js';
+import { isNull, type PathProblem } from '../../language/section.js';
+import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
+import { isStatistical } from '../expectations/bounded.js';
+import type { Scenario } from '../scenario.js';
+import { nodeIn } from '../settings.js';
+import type { Models } from '../source.js';
+import { withUnstated } from './apply.js';
+import { unstatedBalancers } from './balance.js';
+import { type NeedOfKeys, unstatedKeys } from './keys.js';
+import { type Describe, offeredBy } from './operations.js';
+import { unstatedParams } from './params.js';
+import { unstatedTimeouts } from './timeouts.js';
+import type { IsStated, Unstated } from './unstated.js';
+
+/**
+ * Returns the completed scenario, and the `missing` facts for which no default is ordinary.
+ *
+ * @param root the document from which the scenario was read, after its settings
+ */
+export function withOrdinaryDefaults(
+  scenario: Scenario,
+  root: Node,
+  models: Models,
+): { readonly scenario: Scenario; readonly missing: readonly PathProblem[] } {
+  const { nodes, clients } = scenario;
+  const groups = new Map(
+    nodes.map(({ name, model, params }) => [name, { model: models.get(model)!, params }]),
+  );
+  const modelOf = (name: string) => groups.get(name)!.model;
+  const isStated: IsStated = (...path) => {
+    const node = nodeIn(root, path.join('.'));
+    return node !== undefined && !isNull(node);
+  };
+  const keys = unstatedKeys(scenario, modelOf, isStated);
+  const unstated = [
+    ...unstatedTimeouts(scenario, modelOf, isStated),
+    ...unstatedBalancers(scenario, modelOf, isStated),
+    ...keys.unstated,
+    ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
+    ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
+  ];
+  return {
+    scenario: withUnstated(scenario, unstated),
+    missing: keys.needs.map((need) => askForKeys(need, root)),
+  };
+}
+
+/** The limit on operations in flight, and the shares of operations if a bound can depend on them. */
+function unstatedLoad(
+  client: ClientGroup,
+  { expect }: Scenario,
+  describe: Describe,
+  isStated: IsStated,
+): readonly Unstated[] {
+  const { name, target, operations, maxInFlight } = client;
+  const states = (key: string) => isStated('clients', name, key);
+  const entry = (key: string, text: string, kind: 'load' | 'shedding'): Unstated[] =>
+    states(key) ? [] : [{ section: 'clients', group: name, path: [key], text, watch: { kind } }];
+  if (isListener(client) || states('script') || states('schedule')) return [];
+  const isMixed = operations.length > 1 && expect.some(isStatistical) && offeredBy(target, describe);
+  const shares = operations.map(({ f, weight }) => `${f}: ${percentNotation(weight)}`);
+  return [
+    ...entry('maxInFlight', String(maxInFlight), 'shedding'),
+    ...(isMixed ? entry('operations', `{ ${shares.join(', ')} }`, 'load') : []),
+  ];
+}
+
+const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathProblem => ({
+  offset: nodeIn(root, `clients.${clients}`)!.offset,
+  path: `clients.${clients}.keys`,
+  expected: `the keys of ${clients}, because ${result} depends on their number and popularity`,
+  received: 'nothing',
+  hint: `write keys: zipf(100k, 1) or keys: uniform(1000) under clients.${clients}${instead ? `, or ${instead}` : ''}`,
+});
