@@ -9,7 +9,7 @@ name: A cache in front of a replica that lags
 question: Replicas lag by 50 ms. How stale are reads through a cache that is invalidated at each write?
 duration: 20s
 nodes:
-  cache: { model: caching/cache, params: { upstream: db, ttl: 3s } }
+  cache: { model: caching/cache, params: { upstream: db, ttl: 3s, start: cold } }
   db: { model: replication/leader-follower, count: 3, params: { replication: async, reads: any, electionTimeout: 'uniform(400ms, 800ms)' } }
 network:
   latency: 0.5ms

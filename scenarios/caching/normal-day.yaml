@@ -16,7 +16,7 @@ runs: 2
 nodes:
   cache:
     model: caching/cache
-    params: { upstream: db, eviction: lru, capacity: 2000 }
+    params: { upstream: db, eviction: lru, capacity: 2000, start: cold }
     calls: { db: { timeout: 250ms } }
   db: { model: service, params: { kind: store, threads: 4, operations: [ compute exponential(10ms) ] } }
 network: { latency: 0.25ms }
@@ -24,7 +24,6 @@ clients:
   users:
     target: cache
     arrivals: profile(0s 200/s, 5s 100/s, 12s 900/s, 16s 700/s, 19s 1500/s, 21s 1500/s, 24s 200/s)
-    operations: { read: 100% }
     keys: zipf(5000, 1)
     timeout: 500ms
 observe:

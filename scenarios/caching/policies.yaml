@@ -16,7 +16,7 @@ nodes:
   db: { model: service, params: { threads: 100, operations: [ wait 0.1ms ] } }
 network: { latency: 0ms }
 clients:
-  users: { target: cache, arrivals: poisson(1000/s), operations: { read: 100% }, keys: 'zipf(500, 0.9)' }
+  users: { target: cache, arrivals: poisson(1000/s), keys: 'zipf(500, 0.9)' }
 report: [ hit-ratio ]
 sweep:
   traffic:

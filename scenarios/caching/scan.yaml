@@ -16,8 +16,8 @@ nodes:
   db: { model: service, params: { threads: 100, operations: [ wait 10ms ] } }
 network: { latency: 0.25ms }
 clients:
-  users: { target: cache, arrivals: poisson(400/s), operations: { read: 100% }, keys: 'zipf(1000, 0.5)' }
-  export: { target: cache, arrivals: poisson(4000/s), operations: { read: 100% }, keys: scan(10000), from: 20s, until: 21s }
+  users: { target: cache, arrivals: poisson(400/s), keys: 'zipf(1000, 0.5)' }
+  export: { target: cache, arrivals: poisson(4000/s), keys: scan(10000), from: 20s, until: 21s }
 observe:
   - p90(users) < 5ms
 report: [ cache-by-variant, cache-over-time ]

@@ -21,14 +21,15 @@ nodes:
     params:
       upstream: issuer
       ttl: 10min
+      start: cold
       operations:
         old-token: [ call issuer.read ]
         new-token: [ call issuer.read, if missing: [ fail ] ]
   issuer: { model: database }
 clients:
   operator: { target: issuer, arrivals: "trace([2min])", operations: { write: 100% }, keys: uniform(1) }
-  before: { target: verifiers, balance: round-robin, arrivals: poisson(5/s), operations: { old-token: 100% }, keys: uniform(1), until: 2min }
-  after: { target: verifiers, balance: round-robin, arrivals: poisson(5/s), operations: { new-token: 100% }, keys: uniform(1), from: 2min }
+  before: { target: verifiers, arrivals: poisson(5/s), operations: { old-token: 100% }, keys: uniform(1), until: 2min }
+  after: { target: verifiers, arrivals: poisson(5/s), operations: { new-token: 100% }, keys: uniform(1), from: 2min }
 expect:
   - errors(after) < 1%
 sweep:

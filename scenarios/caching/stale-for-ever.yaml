@@ -19,7 +19,7 @@ nodes:
       operations:
         read: [ call cache, if missing: [ call db, call cache.fill ] ]
         write: [ call db, call cache.invalidate ]
-  cache: { model: caching/cache }
+  cache: { model: caching/cache, params: { start: cold } }
   db: { model: consensus/raft, count: 3 }
 network: { latency: 1ms }
 clients:

@@ -16,7 +16,7 @@ nodes:
   db: { model: service, params: { kind: store, threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] } }
 network: { latency: 0.25ms }
 clients:
-  users: { target: cache, arrivals: poisson(300/s), operations: { read: 100% }, keys: uniform(1) }
+  users: { target: cache, arrivals: poisson(300/s), keys: uniform(1) }
 expect:
   - availability(users) > 99%
 observe:

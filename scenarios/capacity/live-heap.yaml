@@ -22,7 +22,7 @@ nodes:
       memory: { base: 128Mi }
       gc: { like: jvm-g1@17, heap: 256Mi, allocation: 2Mi }
 clients:
-  users: { target: api, arrivals: poisson(600/s), operations: { request: 100% }, balance: round-robin, history: false }
+  users: { target: api, arrivals: poisson(600/s), operations: { request: 100% }, history: false }
 expect:
   - p99(users) < 25ms
 sweep:

@@ -13,7 +13,7 @@ nodes:
   api: { model: service, count: 3, params: { threads: 8, operations: [ wait 50ms, call db ] }, calls: { db: { timeout: 5s } } }
   db: { model: service, params: { kind: store, cores: 2, operations: [ compute exponential(30ms) ] } }
 clients:
-  users: { target: api, balance: round-robin, attempts: 2, arrivals: poisson(30/s), operations: { get: 100% }, timeout: 10s }
+  users: { target: api, attempts: 2, arrivals: poisson(30/s), operations: { get: 100% }, timeout: 10s }
 faults:
   - { at: 10s, for: 30s, every: 30d, crash: api/1 }
   - { at: 60s, for: 45s, every: 180d, crash: db }

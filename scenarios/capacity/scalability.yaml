@@ -21,7 +21,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  users: { count: 96, target: machine, balance: pinned, arrivals: closed(0s), operations: { script: 100% }, timeout: 60s, history: false }
+  users: { count: 96, target: machine, balance: pinned, arrivals: closed(0s), operations: { script: 100% }, history: false }
 sweep:
   clients.users.count: 1, 9, 18, 36, 54, 72, 96, 108, 144, 180, 216
 # These bounds hold for any number of users. Throughput is 90/s with one user, and 1,884/s at the peak.

@@ -19,7 +19,7 @@ nodes:
     params: { headers: [ max-age=5, stale-if-error=600 ], service: 'lognormal(p50=80ms, p99=300ms)' }
 network: { latency: 5ms }
 clients:
-  users: { target: cdn, arrivals: poisson(80/s), operations: { read: 100% }, keys: 'zipf(20, 0.9)', timeout: 5s }
+  users: { target: cdn, arrivals: poisson(80/s), keys: 'zipf(20, 0.9)', timeout: 5s }
 faults:
   - { at: 20s, for: 20s, respond: origin, status: 503 }
 expect:

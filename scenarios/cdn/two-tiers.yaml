@@ -10,12 +10,12 @@ name: Two tiers show content twice as old as max-age
 question: With max-age=60, how old can a page be that passes two caches?
 duration: 10min
 nodes:
-  edge: { model: caching/http-proxy, count: 4, params: { like: nginx, upstream: shield } }
-  shield: { model: caching/http-proxy, params: { like: nginx, upstream: origin } }
+  edge: { model: caching/http-proxy, count: 4, params: { like: nginx, upstream: shield, start: cold } }
+  shield: { model: caching/http-proxy, params: { like: nginx, upstream: origin, start: cold } }
   origin: { model: caching/http-origin, params: { headers: [ max-age=60 ], service: 50ms } }
 network: { latency: 5ms }
 clients:
-  users: { target: edge, balance: random, arrivals: poisson(8/s), operations: { read: 100% }, keys: uniform(50) }
+  users: { target: edge, balance: random, arrivals: poisson(8/s), keys: uniform(50) }
 expect:
   - max(edge.age) < 75s
 sweep:

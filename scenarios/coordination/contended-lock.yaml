@@ -19,7 +19,7 @@ nodes:
       operations:
         - with lock(locks, name=ledger): [ compute 8ms ]
 clients:
-  users: { target: workers, balance: round-robin, arrivals: poisson(60/s), operations: { update: 100% }, timeout: 1s }
+  users: { target: workers, arrivals: poisson(60/s), operations: { update: 100% }, timeout: 1s }
 expect:
   - p99(users) < 200ms
   - p99(locks.wait) < 200ms

@@ -18,7 +18,6 @@ clients:
   app:
     target: workers
     arrivals: constant(1/s)
-    operations: { write: 100% }
     keys: uniform(1)
     balance: round-robin
     timeout: 10s

@@ -16,7 +16,6 @@ clients:
     target: db
     arrivals: poisson(300/s)
     operations: { read: 80%, write: 20% }
-    keys: uniform(100k)
     balance: read-replicas(failoverDelay=5s)
 faults:
   - { at: 10s, for: 20s, crash: primary(db) }

@@ -22,6 +22,5 @@ clients:
     arrivals: closed(think=0s)
     operations: { write: 100% }
     keys: uniform(1)
-    timeout: 10s
 expect:
   - p99(app) < 200ms

@@ -27,6 +27,5 @@ clients:
     count: 100
     arrivals: closed(think=0s)
     operations: { read: 100% }
-    timeout: 10s
 expect:
   - throughput(users) > 650/s

@@ -20,7 +20,6 @@ clients:
     target: db
     arrivals: poisson(2000/s)
     operations: { read: 90%, write: 10% }
-    keys: uniform(100k)
     balance: read-replicas
 expect:
   - p99(app) < 50ms

@@ -19,7 +19,6 @@ clients:
     target: db
     arrivals: poisson(600/s)
     operations: { write: 100% }
-    keys: uniform(100k)
 expect:
   - p99(app) < 50ms
   - p99(db.replication-lag) < 100ms

@@ -42,8 +42,6 @@ clients:
     like: socket.io
     keys: uniform(100) # the room of each user
     arrivals: poisson(100/s)
-    operations: { send: 100% }
-    timeout: 10s
 expect:
   - p95(users.delivery) < 250ms
   - p99(users.reconnect-time) < 3s

@@ -25,7 +25,7 @@ nodes:
   payments: { model: service, count: 2, params: { operations: { charge: [ "wait lognormal(p50=80ms, p99=600ms)", fail 1% ] } } }
   orders: { model: consensus/raft, count: 3 }
 clients:
-  shoppers: { target: shop, balance: random, arrivals: poisson(100/s), operations: { buy: 100% }, timeout: 3s }
+  shoppers: { target: shop, balance: random, arrivals: poisson(100/s), timeout: 3s }
 faults:
   - { at: 1min, for: 1min, slow: payments, by: 5 }
 expect:

@@ -23,7 +23,7 @@ nodes:
   db: { model: database, params: { cores: 4, service: exponential(2ms) }, price: { node: $250/month } }
 network: { latency: 0.25ms }
 clients:
-  users: { target: shop, balance: round-robin, arrivals: poisson(200/s), operations: { read: 100% }, keys: uniform(10k) }
+  users: { target: shop, arrivals: poisson(200/s), operations: { read: 100% }, keys: uniform(10k) }
 faults:
   - { at: 0s, fail: shop, share: 0.2% }
 expect:

@@ -29,7 +29,7 @@ nodes:
 network:
   links: [ { from: cdn, to: viewers, latency: 15ms, bandwidth: 25Mbit/s } ]
 clients:
-  creators: { target: uploads, arrivals: poisson(1.5/min), operations: { upload: 100% }, keys: uniform(1M) }
+  creators: { target: uploads, arrivals: poisson(1.5/min), operations: { upload: 100% } }
   viewers: { target: cdn, count: 20, arrivals: closed(think=3.3s), operations: { segment: 100% }, timeout: 4s }
 expect:
   - lag(encoders) < 2min from uploads # until the last chunk is stored

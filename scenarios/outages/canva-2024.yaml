@@ -23,7 +23,7 @@ nodes:
     model: service
     params: { operations: [ call cdn.get, together: [ call lb, call lb, call lb, call lb ] ] }
     calls: { cdn: { timeout: unlimited }, lb: { timeout: 20s } }
-  cdn: { model: caching/http-proxy, params: { upstream: s3, collapse: true, timeout: unlimited, ttl: unlimited } }
+  cdn: { model: caching/http-proxy, params: { upstream: s3, collapse: true, timeout: unlimited, ttl: unlimited, start: cold } }
   s3: { model: caching/http-origin }
   lb: { model: traffic/load-balancer, params: { upstream: gateway, check: connect, timeout: 20s } }
   gateway:

@@ -27,7 +27,7 @@ nodes:
     calls: { metadata: { timeout: 2s, attempts: unlimited } }
   metadata: { model: service, params: { kind: store, cores: 4, operations: [ "compute uniform(0.9s, 1.1s)" ] } }
 clients:
-  customers: { target: storage, balance: random, arrivals: poisson(50/s), operations: { read: 100% }, keys: uniform(1) }
+  customers: { target: storage, balance: random, arrivals: poisson(50/s), keys: uniform(1), timeout: 1s }
 faults:
   - { at: 50s, for: 20s, partition: "split(random(storage, 50%), metadata)" }
 expect:

@@ -27,7 +27,7 @@ nodes:
     calls: { spanner: { timeout: 2s, attempts: unlimited } }
   spanner: { model: service, params: { kind: store, cores: 4, operations: [ "compute uniform(0.3s, 0.5s)" ] } }
 clients:
-  api: { target: service-control, balance: random, arrivals: poisson(40/s), operations: { read: 100% }, keys: uniform(1) }
+  api: { target: service-control, balance: random, arrivals: poisson(40/s), keys: uniform(1), timeout: 1s }
 faults:
   - { at: 40s, for: 20s, crash: service-control }
 expect:

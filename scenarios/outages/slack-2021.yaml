@@ -35,14 +35,12 @@ nodes:
 clients:
   users:
     target: web
-    balance: round-robin
     count: 32
     arrivals: closed(think=exponential(1s))
     operations: { send: 100% }
     timeout: 30s
   peak:
     target: web
-    balance: round-robin
     arrivals: profile(0s 0/s, 150s 0/s, 5min 25/s)
     operations: { send: 100% }
     timeout: 30s

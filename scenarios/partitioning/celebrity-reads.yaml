@@ -31,7 +31,6 @@ clients:
     arrivals: poisson(4000/s)
     operations: { read: 99%, write: 1% }
     keys: zipf(10000, 1.25)
-    timeout: 10s
     history: false
 sweep:
   remedy:

@@ -23,7 +23,6 @@ clients:
     arrivals: poisson(4000/s)
     operations: { read: 5%, write: 95% }
     keys: zipf(10000, 1.25)
-    timeout: 10s
     history: false
 sweep:
   remedy:

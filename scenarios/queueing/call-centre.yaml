@@ -23,7 +23,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  callers: { target: agents, arrivals: poisson(48/min), operations: { request: 100% }, timeout: 1h, history: false }
+  callers: { target: agents, arrivals: poisson(48/min), operations: { request: 100% }, history: false }
 # These bounds check the published values: 3.1 %, 3.7 s, 12.5 s and 93 %.
 expect:
   - dropped(agents) > 2.5%

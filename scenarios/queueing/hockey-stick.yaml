@@ -16,7 +16,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  users: { target: server, arrivals: poisson(80/s), operations: { request: 100% }, timeout: 60s, history: false }
+  users: { target: server, arrivals: poisson(80/s), operations: { request: 100% }, history: false }
 sweep:
   clients.users.arrivals: poisson(10/s..90/s:9), poisson(95/s)
 # These bounds hold at every load. At 95 % the server still keeps up, but p99 is a second for 10 ms of work.

@@ -15,7 +15,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  people: { target: desks, balance: random, arrivals: poisson(640/s), operations: { request: 100% }, timeout: 60s, history: false }
+  people: { target: desks, balance: random, arrivals: poisson(640/s), operations: { request: 100% }, history: false }
 expect:
   - delayed(desks) < 50%
   - mean(desks.wait) < 3.5ms

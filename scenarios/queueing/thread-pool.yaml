@@ -20,7 +20,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  users: { target: pool, arrivals: poisson(3000/s), operations: { request: 100% }, timeout: 10s, history: false }
+  users: { target: pool, arrivals: poisson(3000/s), operations: { request: 100% }, history: false }
 sweep:
   nodes.pool.params.threads: 30, 40, 50, 55, 60..80:6, 90, 100, 120
 # Cores are never the limit, for any number of threads.

@@ -16,6 +16,6 @@ nodes:
 network:
   latency: 0ms
 clients:
-  users: { target: front, arrivals: poisson(700/s), operations: { request: 100% }, timeout: 10s, history: false }
+  users: { target: front, arrivals: poisson(700/s), operations: { request: 100% }, history: false }
 sweep:
   nodes.front.params.balance: [ random, power-of-d, least-connections ]

@@ -15,7 +15,7 @@ nodes:
     lifecycle: { machines: pool, start: 10s }
     params: { cores: 1, operations: [compute 10ms] }
 clients:
-  users: { target: api, arrivals: poisson(10/s), balance: round-robin, timeout: 1s }
+  users: { target: api, arrivals: poisson(10/s), timeout: 1s }
 faults:
   - { at: 1min, outage: zone(us-a) }
 expect:

@@ -35,7 +35,6 @@ clients:
     placement: us
     count: 200
     keys: own
-    operations: { read: 100% }
     arrivals: profile(0s 15/s, 10s 22/s, 20s 50/s)
     timeout: 1s
   europeans:
@@ -43,7 +42,6 @@ clients:
     placement: eu
     count: 200
     keys: own
-    operations: { read: 100% }
     arrivals: profile(0s 15/s, 10s 22/s, 20s 50/s)
     timeout: 1s
 faults:

@@ -24,7 +24,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: poisson(40/s)
     operations: { request: 100% }
 expect:

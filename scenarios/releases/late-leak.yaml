@@ -35,7 +35,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: poisson(20/s)
     operations: { request: 100% }
 expect:

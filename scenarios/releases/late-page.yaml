@@ -27,7 +27,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: profile(0s 10/s, 65min 10/s, 65min 1/s)
     operations: { request: 100% }
 faults:

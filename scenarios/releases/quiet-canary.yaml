@@ -23,7 +23,7 @@ nodes:
     model: releases/rollout
     params: { group: api, version: v2, at: 10s, strategy: canary, stages: 25%, bake: 1min, monitoring: prom, gate: errors < 1% }
 clients:
-  users: { target: api, balance: round-robin, arrivals: constant(1/s), history: false }
+  users: { target: api, arrivals: constant(1/s), history: false }
 expect:
   - mean(deploy.rolled-back) > 80%
 sweep:

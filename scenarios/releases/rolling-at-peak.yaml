@@ -24,7 +24,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: poisson(45/s)
     operations: { request: 100% }
     timeout: 5s

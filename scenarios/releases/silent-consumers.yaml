@@ -17,7 +17,7 @@ nodes:
     model: releases/monitoring
     params: { targets: worker, alerts: { page: { when: errors(worker) > 5%, window: 1min } } }
 clients:
-  app: { target: kafka, arrivals: poisson(2/s), operations: { publish: 100% }, keys: uniform(1000), history: false }
+  app: { target: kafka, arrivals: poisson(2/s), operations: { publish: 100% }, history: false }
 faults:
   - { at: 1min, for: 3min, crash: worker }
 expect:

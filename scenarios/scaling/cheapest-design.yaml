@@ -21,7 +21,6 @@ clients:
   users:
     target: api
     arrivals: poisson(200/s)
-    balance: round-robin
     attempts: 2
 expect:
   - p99(users) < 150ms

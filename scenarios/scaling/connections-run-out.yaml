@@ -25,7 +25,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: profile(0s 12/s, 1min 12/s, 5min 60/s)
     operations: { read: 100% }
     timeout: 3s

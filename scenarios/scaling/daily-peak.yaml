@@ -24,7 +24,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: daily(10/s, peak=2.5, at=20:00, day=48min)
     operations: { request: 100% }
 expect:

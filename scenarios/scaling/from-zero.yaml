@@ -22,7 +22,7 @@ nodes:
     model: scaling/autoscaler
     params: { like: keda@2.15, group: worker, max: 4, metric: backlog(worker), target: 50 per node }
 clients:
-  app: { target: kafka, from: 61s, arrivals: constant(2/s), operations: { publish: 100% }, keys: uniform(1000), history: false }
+  app: { target: kafka, from: 61s, arrivals: constant(2/s), operations: { publish: 100% }, history: false }
 expect:
   - lag(worker) < 20s
 sweep:

@@ -24,10 +24,8 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: profile(0s 8/s, 120s 8/s, 120s 40/s)
     operations: { request: 100% }
-    timeout: 10s
 expect:
   - p99(users) < 1s
   - availability(users) > 99%

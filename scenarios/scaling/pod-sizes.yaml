@@ -24,7 +24,7 @@ nodes:
       cores: 4
       operations: [ compute exponential(20ms) ]
 clients:
-  users: { target: api, arrivals: poisson(200/s), balance: random, attempts: 2, history: false }
+  users: { target: api, arrivals: poisson(200/s), balance: random, attempts: 2, history: false, timeout: 1s }
 expect:
   - p99(users) < 150ms
 sweep:

@@ -26,7 +26,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     count: 60
     arrivals: closed(think=exponential(1s))
     operations: { pay: 100% }

@@ -25,7 +25,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: profile(0s 7/s, 56s 7/s, 56s 200/s, 71s 200/s, 71s 7/s)
     operations: { request: 100% }
 expect:

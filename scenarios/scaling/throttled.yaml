@@ -27,7 +27,6 @@ clients:
     target: api
     arrivals: poisson(30/s)
     operations: { page: 96%, report: 4% }
-    balance: round-robin
     history: false
 expect:
   - p99(users) < 160ms

@@ -26,7 +26,6 @@ network:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: profile(0s 150/s, 10s 150/s, 15s 440/s, 25s 440/s, 30s 150/s)
     operations: { read: 100% }
 expect:

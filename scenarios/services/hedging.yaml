@@ -18,7 +18,7 @@ nodes:
     params: { servers: 4, service: lognormal(p50=5ms, p99=100ms) }
 network: { latency: 0.2ms }
 clients:
-  readers: { target: replicas, arrivals: poisson(750/s), operations: { request: 100% }, balance: round-robin, history: false }
+  readers: { target: replicas, arrivals: poisson(750/s), operations: { request: 100% }, history: false }
 expect:
   - p99(readers) < 150ms
   - utilisation(replicas) < 90%

@@ -29,11 +29,11 @@ nodes:
     params: { threads: 32, operations: [ compute 3ms, call database, call payments ] }
     calls:
       database: { balance: in-order, attempts: 2 } # the primary, or its replica if the primary does not respond
-      payments: { attempts: 2 } # both with the same idempotency key
+      payments: { attempts: 2, timeout: 1s } # both with the same idempotency key
   database: { model: service, count: 2, params: { kind: store, operations: [ wait lognormal(p50=6ms, p99=40ms) ] } }
   payments: { model: service, params: { operations: [ wait lognormal(p50=80ms, p99=600ms), fail 1% ] } }
 clients:
-  shoppers: { target: api, balance: round-robin, arrivals: poisson(250/s), operations: { order: 100% }, timeout: 5s, history: false }
+  shoppers: { target: api, arrivals: poisson(250/s), operations: { order: 100% }, timeout: 5s, history: false }
 expect:
   - p99(shoppers) < 900ms
   - availability(shoppers) > 99.9%

@@ -30,7 +30,6 @@ nodes:
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: poisson(200/s)
     operations: { browse: 50%, pay: 50% }
     timeout: 3s

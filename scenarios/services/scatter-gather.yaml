@@ -22,7 +22,7 @@ nodes:
   shards: { model: service, count: 50, params: { operations: [ wait lognormal(p50=5ms, p99=50ms) ] } }
 network: { latency: 0.2ms }
 clients:
-  readers: { target: search, arrivals: poisson(100/s), operations: { page: 100% }, history: false }
+  readers: { target: search, arrivals: poisson(100/s), history: false }
 expect:
   - p99(readers) < 250ms
   - availability(readers) >= 100%

@@ -15,6 +15,7 @@ warmUp: 5s
 nodes:
   shop:
     model: service
+    calls: { payments: { timeout: 1s } }
     params:
       threads: 50
       operations:

@@ -27,7 +27,7 @@ nodes:
   reviews: { model: service, params: { operations: [ wait uniform(10ms, 30ms) ] } }
 network: { latency: 0.5ms }
 clients:
-  visitors: { target: web, arrivals: poisson(200/s), operations: { page: 100% } }
+  visitors: { target: web, arrivals: poisson(200/s) }
 faults:
   - { at: 15s, for: 30s, slow: reviews, by: 100 }
 expect:

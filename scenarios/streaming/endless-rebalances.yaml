@@ -19,7 +19,7 @@ nodes:
     params: { log: kafka, maxPollRecords: 100, maxPollInterval: 30s, operations: [ wait 400ms ] }
 network: { latency: 1ms }
 clients:
-  shop: { target: kafka, arrivals: poisson(2/s), operations: { publish: 100% }, keys: uniform(1000), history: false }
+  shop: { target: kafka, arrivals: poisson(2/s), operations: { publish: 100% }, history: false }
 faults:
   - { at: 20s, for: 2min, crash: billing }
 expect:

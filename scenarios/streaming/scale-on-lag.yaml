@@ -23,6 +23,6 @@ nodes:
     model: scaling/autoscaler
     params: { like: kubernetes@1.34, group: billing, min: 4, max: 12, metric: backlog(billing), target: 20 per node }
 clients:
-  shop: { target: kafka, arrivals: poisson(30/s), operations: { publish: 100% }, keys: uniform(1000), history: false }
+  shop: { target: kafka, arrivals: poisson(30/s), operations: { publish: 100% }, history: false }
 expect:
   - p99(billing.done) < 10s

@@ -18,7 +18,7 @@ nodes:
   old: { model: queueing/station, count: 2, params: { service: exponential(30ms) } }
 network: { latency: 0.2ms }
 clients:
-  users: { target: lb, arrivals: poisson(140/s), operations: { read: 100% }, timeout: 10s }
+  users: { target: lb, arrivals: poisson(140/s), operations: { read: 100% } }
 expect:
   - p99(users) < 200ms
 sweep:

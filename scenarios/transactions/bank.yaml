@@ -24,6 +24,7 @@ clients:
     target: db
     arrivals: poisson(20/s)
     transactions: { total: audit }
+    keys: uniform(10)
     restarts: unlimited
     backoff: full-jitter(2ms)
 expect:

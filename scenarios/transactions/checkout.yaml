@@ -23,7 +23,7 @@ clients:
     arrivals: poisson(25/s)
     operations: { checkout: 100% }
     keys: uniform(1)
-  visitors: { target: stock, arrivals: poisson(20/s), operations: { read: 100% }, keys: uniform(1) }
+  visitors: { target: stock, arrivals: poisson(20/s), keys: uniform(1) }
 faults:
   - { at: 3s, for: 3s, crash: deciding(orders) }
 sweep:

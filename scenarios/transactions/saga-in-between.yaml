@@ -15,7 +15,7 @@ nodes:
   ledger: { model: transactions/ledger, params: { service: exponential(80ms), rejectShare: 30% } }
 clients:
   buyers: { target: orders, arrivals: poisson(40/s), operations: { buy: 100% }, keys: uniform(8), timeout: 5s }
-  visitors: { target: stock, arrivals: poisson(50/s), operations: { read: 100% }, keys: uniform(8) }
+  visitors: { target: stock, arrivals: poisson(50/s), keys: uniform(8) }
 sweep:
   nodes.stock.params.compensation: [restore, commutative]
   nodes.stock.params.semanticLock: [false, true]

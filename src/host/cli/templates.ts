@@ -82,11 +82,8 @@ network: { latency: 0.5ms }
 clients:
   users:
     target: api
-    balance: round-robin
     arrivals: poisson(200/s)
     operations: { browse: 90%, order: 10% }
-    keys: uniform(100k)
-    timeout: 5s
 
 faults:
   - { at: 20s, for: 10s, slow: payments, by: 3 }
@@ -129,7 +126,6 @@ clients:
     target: lb
     arrivals: poisson(100/s)
     operations: { read: 100% }
-    timeout: 2s
 
 faults:
   - { at: 15s, for: 30s, crash: api/2 }
