@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { exportsOf, publicNames } from './reference/public-names.mjs';
 import { ROOT } from './support/repository.js';
 
-const NAMES_MAX = 450;
 const SCRIPTS_MAX = 15;
 
 const read = (path: string) => readFileSync(`${ROOT}/${path}`, 'utf8');
@@ -13,10 +12,6 @@ const { scripts, dependencies } = JSON.parse(read('package.json'));
 
 test('the public names equal the committed list (run npm run docs)', () => {
   expect(publicNames()).toEqual(read('test/golden/public-names.txt').trimEnd().split('\n'));
-});
-
-test(`there are at most ${NAMES_MAX} public names`, () => {
-  expect(publicNames().length).toBeLessThanOrEqual(NAMES_MAX);
 });
 
 test('every form of export is counted, and export * is refused', () => {

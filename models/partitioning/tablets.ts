@@ -40,9 +40,7 @@ export const tablets: Model<Tablets> = {
     'The servers (such as queueing/station) store no data and only simulate response time. Scans and server ' +
     'failures are not modelled. A tablet moves only when it is split or merged.',
   params,
-  traits: [
-    defaultRules({ waitsFor: ['upstream'], needsKeys: () => ({ result: 'the splitting of ranges' }) }),
-  ],
+  traits: [defaultRules({ waitsFor: ['upstream'] })],
   callees: ['named'],
   measures,
   rules: RULES,

@@ -103,7 +103,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
 }
 
 /** States the timeout of the call engine where a policy has none, because the parser would choose another. */
-function withTimeouts(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): NodeGroup {
+export function withTimeouts(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): NodeGroup {
   const calls = { ...group.calls };
   for (const callee of untimedCallees(group, models.get(group.model)))
     calls[callee] = { timeout: POLICY_DEFAULTS.timeout, ...calls[callee] };

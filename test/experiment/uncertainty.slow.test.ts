@@ -11,6 +11,7 @@ import type { ScenarioFile } from '../../src/scenario/source.js';
 import { numbersIn } from '../../src/scenario/vary.js';
 import { effort } from '../support/effort.js';
 import { runnerOf } from '../support/runner.js';
+import { valuesOf } from '../support/scenario.js';
 import { models } from '../support/small-scenario.js';
 
 const parse = (text: string) =>
@@ -41,7 +42,7 @@ describe('the syntax', () => {
 
   it('survives printing, and keeps only the unknown settings that have no value', () => {
     expect(scenario.unknown).toEqual(['nodes.api.params.cores']);
-    expect(load(printScenario(scenario, models)).scenario).toEqual(scenario);
+    expect(valuesOf(load(printScenario(scenario, models)).scenario)).toEqual(valuesOf(scenario));
   });
 
   it('has one input for each degree of freedom, and moved shares keep their sum', () => {

@@ -12,6 +12,7 @@ import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
 import type { AnyModel } from '../../src/model/index.js';
 import { defineFamily, keywordsOf } from '../../src/scenario/family.js';
 import { printScenario } from '../../src/scenario/print.js';
+import { valuesOf } from '../support/scenario.js';
 import deaf from './deaf.js';
 import quiet from './quiet.js';
 import rising from './rising.js';
@@ -57,7 +58,7 @@ test('custom keywords are printed, and are passed between threads by name', () =
   const printed = printScenario(scenario, models);
   expect(printed).toContain('{ at: 1s, for: 3s, deaf: db }');
   expect(printed).toContain('latency: 1ms + rising(3ms)');
-  expect(read(printed).scenario).toEqual(scenario);
+  expect(valuesOf(read(printed).scenario)).toEqual(valuesOf(scenario));
   const sent = structuredClone(withoutKeywords(scenario));
   expect(withKeywords(sent, keywordsOf(families))).toEqual(scenario);
 });

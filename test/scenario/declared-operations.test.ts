@@ -27,7 +27,7 @@ const DECLARED = 'operations: { view: read, upload: write }\n';
 /** A web stack in which each part must tell reads from writes. Its times are constant, so names cannot change them. */
 const stack = (read: string, write: string, faults = '[]') => `duration: 1s
 nodes:
-  cdn: { model: caching/http-proxy, params: { upstream: lb, invalidate: true } }
+  cdn: { model: caching/http-proxy, params: { upstream: lb, invalidate: true, start: cold } }
   lb: { model: traffic/load-balancer, params: { upstream: api, check: none, attempts: 2, retryErrors: true } }
   api:
     model: service
@@ -37,7 +37,7 @@ nodes:
         ${read}: [ call redis, if missing: [ call db, call redis.fill ] ]
         ${write}: [ call db, call redis ]
     calls: { db: { attempts: 2, retry: safe } }
-  redis: { model: caching/cache }
+  redis: { model: caching/cache, params: { start: cold } }
   db: { model: replication/leader-follower, count: 2 }
 clients:
   users: { target: cdn, arrivals: poisson(200/s), operations: { ${read}: 70%, ${write}: 30% } }

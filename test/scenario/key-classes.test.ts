@@ -4,6 +4,7 @@ import { numbersFrom } from '../../src/kernel/collect.js';
 import { classifier } from '../../src/language/keys/classes.js';
 import { printScenario } from '../../src/scenario/print.js';
 import { parsed } from '../support/evaluated.js';
+import { valuesOf } from '../support/scenario.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
 const TEXT = `
@@ -59,7 +60,7 @@ describe('the class of a key', () => {
 
 test('a printed scenario is read as the same scenario', () => {
   const scenario = scenarioOf(TEXT);
-  expect(scenarioOf(printScenario(scenario, models))).toEqual(scenario);
+  expect(valuesOf(scenarioOf(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { parseScenario } from '../../src/host/builtin.js';
 import type { AnyModel } from '../../src/model/index.js';
 import { printScenario } from '../../src/scenario/print.js';
 import { plainClients } from '../../src/sim/calls/longest.js';
+import { valuesOf } from '../support/scenario.js';
 import { models as builtin } from '../support/small-scenario.js';
 
 const raft = builtin.get('consensus/raft')!;
@@ -32,7 +33,7 @@ test.each([
 ])('clients of %s with %s keep their balancer when the scenario is printed', (model, policy, balance) => {
   const scenario = scenarioOf(calling(model, policy));
   expect(scenario.clients[0]!.balance).toEqual(balance);
-  expect(scenarioOf(printScenario(scenario, models))).toEqual(scenario);
+  expect(valuesOf(scenarioOf(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });
 
 test.each([

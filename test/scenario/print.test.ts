@@ -1,8 +1,9 @@
 /** Every printed scenario reads back as the same scenario. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { printScenario } from '../../src/scenario/print.js';
+import { printScenario, withTimeouts } from '../../src/scenario/print.js';
 import { effort } from '../support/effort.js';
+import { valuesOf } from '../support/scenario.js';
 import { base, parsed, scenarios } from './arbitrary.js';
 import { models } from './models.js';
 
@@ -14,7 +15,8 @@ test('any scenario survives printing', () => {
   fc.assert(
     fc.property(scenarios, (one) => {
       const text = printScenario(one, models);
-      expect(parsed(text)).toEqual(one);
+      const nodes = one.nodes.map((group) => withTimeouts(group, models));
+      expect(valuesOf(parsed(text))).toEqual(valuesOf({ ...one, nodes }));
     }),
     { numRuns: effort(30, 80), seed: 20 },
   );
@@ -33,5 +35,5 @@ test.each([
   const faults = `faults: [{ at: 1s, crash: db, every: ${every} }]`;
   const scenario = parsed(`${printScenario({ ...base, faults: [], expect: [] }, models)}\n${faults}`);
   expect(scenario.faults[0]!.every).toBe(days * 86_400e9);
-  expect(parsed(printScenario(scenario, models))).toEqual(scenario);
+  expect(valuesOf(parsed(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });

@@ -81,10 +81,10 @@ test.each([
   },
 );
 
-test('a hedge is compared with the default timeout only where the model gives no other', () => {
-  const hedge = 'api: { hedge: after(2s) }';
-  expect(pathsOf(system('service', CALL, hedge))).toEqual(['nodes.it.calls.api.hedge']);
-  expect(pathsOf(system('caching/http-proxy', 'upstream: api', hedge))).toEqual([]);
+test('a hedge is compared only with a stated timeout, because an unstated one outlasts it', () => {
+  const hedged = (more: string) => system('service', CALL, `api: { hedge: after(20s)${more} }`);
+  expect(pathsOf(hedged(', timeout: 1s'))).toEqual(['nodes.it.calls.api.hedge']);
+  expect(pathsOf(hedged(''))).toEqual([]);
 });
 
 test('a hedge that is left out of a printed file has caused no event', () => {

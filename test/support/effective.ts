@@ -1,8 +1,10 @@
 /** Removes settings that have no effect, so that a scenario can be compared with its printed form, which omits them. */
 import type { Policy } from '../../src/model/policy.js';
 import { calleesOf, usageByClients, usageByNodes } from '../../src/scenario/policy-usage.js';
+import { withTimeouts } from '../../src/scenario/print.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { type Usage, unusedIn } from '../../src/sim/calls/no-effect.js';
+import { valuesOf } from './scenario.js';
 import { models } from './small-scenario.js';
 
 const unusedKeys = (policy: Partial<Policy>, usage: Usage) =>
@@ -16,9 +18,9 @@ export function effective(scenario: Scenario, original: Scenario = scenario) {
     return { ...group, ...unusedKeys(own, usageByClients(own, countOf)) };
   });
   const nodes = scenario.nodes.map((group, i) => {
-    const own = original.nodes[i]!;
+    const own = withTimeouts(original.nodes[i]!, models);
     const callees = calleesOf(own, models.get(own.model));
-    const calls = Object.entries(group.calls)
+    const calls = Object.entries(withTimeouts(group, models).calls)
       .filter(([callee]) => callees?.has(callee) ?? true)
       .map(([callee, policy]) => [
         callee,
@@ -26,5 +28,5 @@ export function effective(scenario: Scenario, original: Scenario = scenario) {
       ]);
     return { ...group, calls: Object.fromEntries(calls) };
   });
-  return { ...scenario, clients, nodes };
+  return { ...valuesOf(scenario), clients, nodes };
 }

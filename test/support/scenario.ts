@@ -59,3 +59,6 @@ export const scenario = (parts: Partial<Scenario>): Scenario => ({
   operations: {},
   ...parts,
 });
+
+/** The scenario without the record of what its file left out. A printed file states more than the original. */
+export const valuesOf = ({ unstated: _, ...values }: Scenario): Scenario => values;

@@ -18,9 +18,9 @@ export const hasEqualNodes = (model: AnyModel): boolean =>
   model.primary === undefined &&
   ((scalable.of(model) ?? forwards.of(model) ?? model.program) !== undefined || FRONTS.includes(model.kind));
 
-/** Whether the direct clients of this model stay with one node until a request to it fails. */
+/** Whether the model is a store whose direct clients stay with one node until a request to it fails. */
 export const hasStickyClients = (model: AnyModel): boolean =>
-  !hasEqualNodes(model) && balanceFor(model) === undefined;
+  !hasEqualNodes(model) && !FRONTS.includes(model.kind) && balanceFor(model) === undefined;
 
 /** Clients spread their requests as services do. Neither checks the health of a node. */
 export function unstatedBalancers(

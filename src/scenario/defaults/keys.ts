@@ -86,7 +86,7 @@ function needsSharedKeys(expectation: Expectation, client: ClientGroup, scenario
 function needOf(
   client: ClientGroup,
   visits: readonly Visit[],
-  { keyClasses, expect }: Scenario,
+  { keyClasses, expect, clients }: Scenario,
   modelOf: ModelOf,
 ): Omit<NeedOfKeys, 'clients'> | undefined {
   for (const { group, f } of visits) {
@@ -102,7 +102,12 @@ function needOf(
   }
   if (client.keyLimit.kind !== 'none') return { result: 'their keyLimit' };
   if (keyClasses !== undefined) return { result: 'the load of each class under keyClasses' };
-  const transaction = Object.values(client.transactions ?? {}).find((of) => transactionKeyword(of).needsKeys);
+  // The transactions at one target share their keys.
+  const transaction = clients
+    .flatMap(({ target, transactions = {} }) =>
+      client.transactions && target === client.target ? Object.values(transactions) : [],
+    )
+    .find((of) => transactionKeyword(of).needsKeys);
   if (transaction !== undefined) return { result: `the transaction ${transaction.kind}` };
   const subjects = [client.name, ...visits.map(({ group }) => group.name)];
   const byKey = expect.find((each) => each.kind === 'worst-key' && subjects.includes(groupOf(each)));

@@ -23,7 +23,7 @@ import { allSteps, timesOf } from '../../sim/steps/parts.js';
 import type { Step } from '../../sim/steps/step.js';
 import { groupsNamed, reachedFrom } from '../called-groups.js';
 import { boundedBy, isStatistical } from '../expectations/bounded.js';
-import { groupOf } from '../expectations/index.js';
+import { groupOf, withoutWindow } from '../expectations/index.js';
 import { stepsOf } from '../node-group.js';
 import { resizedBy } from '../resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../scenario.js';
@@ -173,13 +173,15 @@ function createBounds({ expect, observe, nodes, clients }: Scenario) {
     const { unit, bound, isRecovery } = boundedBy(expectation)!;
     const subject = groupOf(expectation);
     const reached = reachedFrom(nodes, clients.find(({ name }) => name === subject)?.target ?? subject);
-    return unit === 'duration' && !isRecovery ? { subject, reached, bound } : [];
+    // A caller waits for the response time of a group, but not for its lag or its other measures.
+    const awaited = withoutWindow(expectation).kind === 'bound' ? subject : undefined;
+    return unit === 'duration' && !isRecovery ? { subject, awaited, reached, bound } : [];
   });
   return (caller: string, callee: string): Duration =>
     Math.max(
       0,
-      ...bounds.flatMap(({ subject, reached, bound }) =>
-        subject === caller || subject === callee || reached.has(caller) ? bound : [],
+      ...bounds.flatMap(({ subject, awaited, reached, bound }) =>
+        subject === caller || awaited === callee || reached.has(caller) ? bound : [],
       ),
     );
 }

@@ -4,6 +4,7 @@ import { readableOf } from '../../../src/experiment/hunt/generate/values.js';
 import { type Cases, createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { variations } from '../../../src/experiment/hunt/run.js';
 import { parseScenario } from '../../../src/host/builtin.js';
+import { withHuntDefaults } from '../../../src/scenario/defaults/apply.js';
 import type { Hunting, Scenario } from '../../../src/scenario/scenario.js';
 import type { Setting } from '../../../src/scenario/settings.js';
 import { models } from '../../support/small-scenario.js';
@@ -18,7 +19,7 @@ export interface System {
 export function read(text: string, settings: readonly Setting[] = []): System {
   const parsed = parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined, settings });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems, null, 1)}\n${text}`);
-  return { scenario: parsed.scenario, hunting: parsed.hunt };
+  return { scenario: withHuntDefaults(parsed.scenario), hunting: parsed.hunt };
 }
 
 /** The input from which `foretell hunt` generates cases. */

@@ -8,7 +8,7 @@ function fetches(params: string): readonly number[] {
   run(
     `duration: 12s
 nodes:
-  cache: { model: caching/cache, params: { upstream: db, ${params} }, calls: { db: { timeout: 10s } } }
+  cache: { model: caching/cache, params: { upstream: db, start: cold, ${params} }, calls: { db: { timeout: 10s } } }
   db: { model: db }
 clients:
   users: { target: cache, arrivals: constant(10/s), operations: { read: 100% }, keys: uniform(1), timeout: 10s }`,

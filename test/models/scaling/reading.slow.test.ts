@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { expectProblemAt } from '../../support/problem.js';
+import { valuesOf } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 
 const fileOf = (params: string, api = 'model: service', more = '') => `duration: 10s
@@ -82,5 +83,5 @@ test.each([
   ),
 ])('scenario %# survives printing', (text) => {
   const scenario = scenarioOf(text);
-  expect(scenarioOf(printScenario(scenario, models))).toEqual(scenario);
+  expect(valuesOf(scenarioOf(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });

@@ -6,6 +6,7 @@ import { createAggregate } from '../../../src/experiment/explain/aggregate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
+import { valuesOf } from '../../support/scenario.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 import { differences, scripted } from './scripted.js';
 
@@ -39,7 +40,7 @@ test('a script shares its store with no other clients', () => {
 
 test('a script survives printing, and its history has statement results as well as transactions', () => {
   const { scenario, record } = evaluated(scripted(`${START}select * from t where id in (2, 3);`));
-  expect(evaluated(printScenario(scenario, models)).scenario).toEqual(scenario);
+  expect(valuesOf(evaluated(printScenario(scenario, models)).scenario)).toEqual(valuesOf(scenario));
   const events = recordEvents(record);
   expect(JSON.stringify(events)).toContain('(2, 3);","shows 2 => 20"');
   expect(pairTransactions(events, 'append')).toMatchObject({ problems: [], transactions: { length: 4 } });

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { printScenario } from '../../../src/scenario/print.js';
 import { placesOfNodes } from '../../../src/sim/places/placement.js';
+import { valuesOf } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 import { distinct, problemsOf, run, scenarioOf } from './support.js';
 
@@ -119,7 +120,7 @@ test('a printed scenario parses to the same scenario', () => {
     faults: '[{ at: 1s, partition: "split(region(us, users), zone(paris))" }]',
     expect: '["p99(users.eu) < 1s"]',
   });
-  expect(scenarioOf(printScenario(scenario, models))).toEqual(scenario);
+  expect(valuesOf(scenarioOf(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });
 
 test.each([

@@ -14,7 +14,7 @@ import {
 import { printScenario } from '../../../src/scenario/print.js';
 import { TRANSACTIONS } from '../../../src/sim/workload/transaction-kinds/index.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
-import { MS } from '../../support/scenario.js';
+import { MS, valuesOf } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 
 const store = (isolation: string, transactions: string, expectations = '') => `
@@ -162,7 +162,7 @@ test.each(TRANSACTIONS)(
     const text = store('optimistic', `t: ${example}, u: audit, v: audit`, 'throughput(app.t) > 0/s');
     const { scenario, verdicts } = evaluated(text, { duration: '200ms', 'clients.app.keys': 'uniform(1)' });
     expect(verdicts).toEqual(['pass']);
-    expect(parsed(printScenario(scenario, models))).toMatchObject({ scenario });
+    expect(parsed(printScenario(scenario, models))).toMatchObject({ scenario: valuesOf(scenario) });
   },
 );
 

@@ -8,6 +8,7 @@ import { models, parsed, resultOf } from '../../../experiment/queues.js';
 import { caseOf } from '../../../sim/calls/behind.js';
 import { run } from '../../../sim/calls/running.js';
 import { effort } from '../../../support/effort.js';
+import { valuesOf } from '../../../support/scenario.js';
 import { pointOf, textOf } from '../../../support/small-scenario.js';
 import { play } from './play.js';
 
@@ -116,7 +117,7 @@ test.each([
 test('headers and the respond fault survive printing and parsing', () => {
   const fault = 'respond: origin, status: 404, headers: "max-age=5, Set-Cookie", service: 1s, close: true';
   const scenario = parsed(site({ fault }));
-  expect(parsed(printScenario(scenario, models))).toEqual(scenario);
+  expect(valuesOf(parsed(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });
 
 test('in front of Raft, one proxy keeps read-your-writes only if writes invalidate', () => {

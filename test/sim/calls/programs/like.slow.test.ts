@@ -6,6 +6,7 @@ import { printScenario } from '../../../../src/scenario/print.js';
 import { isOfSessions } from '../../../../src/sim/calls/connection.js';
 import { printPolicy } from '../../../../src/sim/calls/policy.js';
 import { PROGRAMS } from '../../../../src/sim/calls/programs.js';
+import { valuesOf } from '../../../support/scenario.js';
 import { models } from '../../../support/small-scenario.js';
 import { passing, run, server } from '../running.js';
 import { replay, times } from './replay.js';
@@ -42,7 +43,7 @@ test.each(CALLERS)(
           '{ at: 1s, fail: api, as: throttled, retryAfter: 2s }',
         ),
       );
-      expect(parse(printScenario(scenario, models))).toEqual(scenario);
+      expect(valuesOf(parse(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
     }
   },
 );
@@ -65,7 +66,7 @@ nodes: { web: { model: service } }
 clients: { users: { target: web, sessions: 10, ${settings} } }`);
     for (const settings of ['', ...Object.values(options)]) {
       const scenario = sessions(`like: ${name}, ${settings}`);
-      expect(parse(printScenario(scenario, models))).toEqual(scenario);
+      expect(valuesOf(parse(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
     }
     const settings = Object.entries(printPolicy(policy)).map(([key, value]) => `${key}: ${value}`);
     expect(sessions(settings.join(', ')).clients[0]).toMatchObject({ ...policy, like: 'none' });
