@@ -18,7 +18,7 @@ const SECONDS = 10;
 const CRASHING = { duration: '100ms', 'nodes.web.env.REJECT_EVERY': 2 };
 
 const EXPRESS = { 'nodes.web.code': './express.mjs' };
-const IOREDIS = { 'nodes.web.code': './ioredis.mjs', 'nodes.db.model': 'caching/redis' };
+const IOREDIS = { 'nodes.web.code': './ioredis.mjs', 'nodes.db.model': 'caching/redis-server' };
 
 const isRedis = process.argv[2] === 'ioredis';
 const isExpress = process.argv[2] === 'express';

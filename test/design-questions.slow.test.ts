@@ -32,20 +32,20 @@ describe('a hot partition', () => {
 
   test('DynamoDB throttles the writes to one item that exceed 1,000 per second', () => {
     const errors = (key: string) =>
-      valuesOf('partitioning/dynamodb-hot-partition', { key }, 'errors(app) < 1%')[0];
+      valuesOf('partitioning/dynamodb-hot-partition', { key }, 'error-rate(app) < 1%')[0];
     expectThrottled(errors('one item'), 2000, 1500, 1000, 5);
     expect(errors('two suffixes')).toBe(0);
   });
 
   test.each([4, 16])('one of %i Kinesis shards gets the hot key and its share of the others', (shards) => {
     const settings = { stream: `by customer, ${shards} shards`, duration: '45s' };
-    const [errors] = valuesOf('partitioning/kinesis-hot-shard', settings, 'errors(producers) < 1%');
+    const [errors] = valuesOf('partitioning/kinesis-hot-shard', settings, 'error-rate(producers) < 1%');
     expectThrottled(errors, 1000, 600 + 400 / shards, 500, 40);
   });
 
   test('a retry goes to the same Kinesis shard, so it does not help', () => {
     const settings = { 'clients.producers.attempts': '2' };
-    const [errors] = valuesOf('partitioning/kinesis-hot-shard', settings, 'errors(producers) < 1%');
+    const [errors] = valuesOf('partitioning/kinesis-hot-shard', settings, 'error-rate(producers) < 1%');
     expectThrottled(errors, 1000, 700, 500, 10);
   });
 });
@@ -57,7 +57,7 @@ test.each([
   // At time t, 20 t + 20 (t - 0.5) + 20 (t - 1) attempts have failed.
   const opensAfterS = (50 + 30) / 60;
   const settings = { breaker, 'clients.app.arrivals': 'constant(20/s)' };
-  const [errors] = valuesOf('services/resilience4j-defaults', settings, 'errors(app) < 1%');
+  const [errors] = valuesOf('services/resilience4j-defaults', settings, 'error-rate(app) < 1%');
   // The calls of the last second succeed with a retry. The tolerance is two calls.
   expectWithin(errors! * 100, opensAfterS + openS - 1, 0.1);
 });
@@ -92,7 +92,7 @@ test.each([2, 7, 12])('tokens that a new key signs from minute %i fail until the
     'clients.before.arrivals': 'constant(2/s)',
     'clients.after.arrivals': 'constant(2/s)',
   };
-  const [errors] = valuesOf('caching/signing-key-rotation', settings, 'errors(after) < 1%');
+  const [errors] = valuesOf('caching/signing-key-rotation', settings, 'error-rate(after) < 1%');
   // Each of the three verifiers first fetches the key set within 1.5 s.
   expectWithin(errors! * (20 - from) * 60, Math.max(0, 10 - from) * 60, from > 10 ? 0 : 2);
 });

@@ -92,7 +92,7 @@ const FINDINGS: readonly Finding[] = [
     file: 'queueing/thread-pool.yaml',
     says: 'with fewer threads than the formula says, cores idle and requests are refused',
     at: { 'nodes.pool.params.threads': '50' },
-    expect: ['errors(users) > 14%', 'utilisation(pool.cores) < 65%', 'p99(users) > 170ms'],
+    expect: ['error-rate(users) > 14%', 'utilisation(pool.cores) < 65%', 'p99(users) > 170ms'],
   },
   {
     file: 'queueing/thread-pool.yaml',
@@ -131,7 +131,7 @@ const FINDINGS: readonly Finding[] = [
     file: 'capacity/ad-serving.yaml',
     says: 'waiting for the slowest of ten bidders breaks the budget',
     at: { 'nodes.auction.params.quorum': '0' },
-    expect: ['p99(users) > 60ms', 'errors(users) > 5%'],
+    expect: ['p99(users) > 60ms', 'error-rate(users) > 5%'],
     runs: effort(1, RUNS),
   },
 ];

@@ -70,6 +70,7 @@ interface Server extends Caching {
 
 export const cache: Model<Server> = {
   name: 'caching/cache',
+  aliases: ['redis'],
   kind: 'cache',
   about: 'A sharded and replicated cache server, used read-through or cache-aside. A restart empties a node.',
   ...commonCacheFields,

@@ -17,7 +17,7 @@ import { afterSync, commit, replicationHandlers, restore } from './redis/replica
 import { type Ctx, params, type Redis, type State } from './redis/types.js';
 
 export const redis: Model<Redis> = {
-  name: 'caching/redis',
+  name: 'caching/redis-server',
   about: 'Redis 7.0 for programs: the wire protocol, transactions, Lua scripts, and a replica with failover.',
   source: 'Redis 7.0 documentation: commands, RESP, scripting, replication and Sentinel',
   leavesOut:

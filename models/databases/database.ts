@@ -124,6 +124,7 @@ function resources(p: Params) {
 
 const store: Model<Database> = {
   name: 'database',
+  aliases: ['postgres'],
   kind: 'store',
   about:
     'A database such as PostgreSQL: a primary with read replicas and failover, query times, transactions, and an outbox and inbox for messages.',

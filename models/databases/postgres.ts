@@ -8,7 +8,7 @@ import { accept, startServer } from './postgres/connection.js';
 import { type Postgres, params } from './postgres/types.js';
 
 export const postgres: Model<Postgres> = {
-  name: 'databases/postgres',
+  name: 'databases/postgres-server',
   about:
     'A real PostgreSQL server for programs. It runs one command at a time in simulated order, so that races between transactions can be found and replayed.',
   source: 'PostgreSQL manual: Frontend/Backend Protocol, Concurrency Control, and Client Connection Defaults',

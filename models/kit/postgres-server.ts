@@ -1,5 +1,5 @@
 /**
- * The interface between the model `databases/postgres` and a real server, which `src/host/postgres` runs.
+ * The interface between the model `databases/postgres-server` and a real server, which `src/host/postgres` runs.
  *
  * Every call is synchronous, and returns only when no backend process is running any more. Bytes are strings with one
  * character per byte. Message formats: PostgreSQL manual, "Frontend/Backend Protocol".

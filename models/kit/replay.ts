@@ -20,7 +20,7 @@ export const applyTime = <const D extends string>(byDefault: D, more?: string) =
   );
 
 /** The resource `replay`, whose queue holds the entries that a replica has received but not applied. */
-export const REPLAY: Resource = { servers: 1, queueLimit: Infinity, isHeld: false };
+export const REPLAY: Resource = { servers: 1, queueLimit: Infinity, isHeld: false, isInternal: true };
 
 /** The resources of a store whose replicas take no time to apply a write by default. */
 export const replayResources = ({ applyTime }: { readonly applyTime: Draw }) => ({

@@ -94,7 +94,7 @@ export const dispatcher = defineModel({
     ...(balance === 'redundant'
       ? {
           balance: { kind: 'random' },
-          hedge: { kind: 'after', delay: 0, most: Math.min(choices, upstream.length) - 1 },
+          hedge: { kind: 'after', delay: 0, max: Math.min(choices, upstream.length) - 1 },
           cancel: cancel === 'on-completion' ? 'on-answer' : cancel,
         }
       : { balance: balanceOf(balance, choices) }),

@@ -140,7 +140,7 @@ export const forkJoin = defineModel({
         timeout,
         balance: { kind: 'in-order' },
         cancel: cancelLosers ? 'on-answer' : 'never',
-        ...(hedges && { hedge: { kind: 'after', delay: hedgeAfter, most: 1 } }),
+        ...(hedges && { hedge: { kind: 'after', delay: hedgeAfter, max: 1 } }),
       },
     };
   },

@@ -112,6 +112,11 @@ function showDashboard({ scrapers }: State, now: Instant, ctx: Ctx): void {
   const window = DASHBOARD_SCRAPES * ctx.params.scrapeInterval;
   for (const [of, scraper] of scrapers) {
     const panel = (metric: Query['metric']) => scraper.query({ metric, version: null, window }, now);
-    ctx.emit(dashboard, { of, rate: panel('rate'), errors: panel('errors'), p99: panel({ quantile: 0.99 }) });
+    ctx.emit(dashboard, {
+      of,
+      rate: panel('rate'),
+      errors: panel('error-rate'),
+      p99: panel({ quantile: 0.99 }),
+    });
   }
 }

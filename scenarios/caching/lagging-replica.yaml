@@ -25,7 +25,7 @@ clients:
 observe:
   - staleness(users) < 200ms
   - read-your-writes(users)
-  - mean(cache.hit) > 80%
+  - hit-ratio(cache) > 80%
 sweep:
   design:
     invalidation alone: {}

@@ -30,7 +30,7 @@ clients:
   before: { target: verifiers, balance: round-robin, arrivals: poisson(5/s), operations: { old-token: 100% }, keys: uniform(1), until: 2min }
   after: { target: verifiers, balance: round-robin, arrivals: poisson(5/s), operations: { new-token: 100% }, keys: uniform(1), from: 2min }
 expect:
-  - errors(after) < 1%
+  - error-rate(after) < 1%
 sweep:
   rotation:
     sign at once: {}

@@ -21,7 +21,7 @@ duration: 150s
 nodes:
   editor:
     model: service
-    params: { operations: [ call cdn.get, together: [ call lb, call lb, call lb, call lb ] ] }
+    params: { operations: [ call cdn.get, parallel: [ call lb, call lb, call lb, call lb ] ] }
     calls: { cdn: { timeout: unlimited }, lb: { timeout: 20s } }
   cdn: { model: caching/http-proxy, params: { upstream: s3, collapse: true, timeout: unlimited, ttl: unlimited } }
   s3: { model: caching/http-origin }

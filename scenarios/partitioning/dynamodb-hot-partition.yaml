@@ -23,7 +23,7 @@ nodes:
 clients:
   app: { target: table, arrivals: poisson(2000/s), operations: { put: 100% }, keys: "hot(1000, 1, 75%)", history: false }
 expect:
-  - errors(app) < 1%
+  - error-rate(app) < 1%
 sweep:
   key:
     one item: {}

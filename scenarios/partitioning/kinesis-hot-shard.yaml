@@ -28,7 +28,7 @@ clients:
   producers:
     { target: endpoint, arrivals: poisson(1000/s), operations: { put: 100% }, keys: "hot(10000, 1, 60%)", history: false }
 expect:
-  - errors(producers) < 1%
+  - error-rate(producers) < 1%
 sweep:
   stream:
     by customer, 4 shards: {}

@@ -26,5 +26,5 @@ sweep:
   nodes.router.params.sharding: [ none, cells, shuffle ]
 expect:
   - throughput(tenants) > 10/s
-  - errors(poison) >= 100%
+  - error-rate(poison) >= 100%
 report: [ measures-by-value, measures, latency-over-time ]

@@ -10,7 +10,7 @@ question: Is each addition counted at most once?
 duration: 2s
 nodes:
   web: { code: ./ioredis/server.ts, count: 2, env: { RESEND: "true" } }
-  cache: { model: caching/redis, params: { persistence: true } }
+  cache: { model: caching/redis-server, params: { persistence: true } }
 clients:
   app:
     target: web

@@ -31,7 +31,7 @@ nodes:
       bake: 2min
       gateInterval: 1min
       monitoring: prom
-      gate: errors < 1%
+      gate: error-rate < 1%
 clients:
   users:
     target: api

@@ -31,7 +31,7 @@ nodes:
       stages: 10%
       bake: 3min
       monitoring: prom
-      gate: errors < 1%
+      gate: error-rate < 1%
 clients:
   users:
     target: api

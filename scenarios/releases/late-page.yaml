@@ -38,4 +38,4 @@ sweep:
   remedy:
     alert on traffic: { nodes.prom.params.alerts.quiet: { when: rate(api) < 3/s, window: 1min, for: 1min } }
     none: {}
-    alert on errors: { nodes.prom.params.alerts.outage: { when: errors(api) > 50%, window: 1min } }
+    alert on errors: { nodes.prom.params.alerts.outage: { when: error-rate(api) > 50%, window: 1min } }

@@ -36,7 +36,7 @@ nodes:
       stages: 10%
       bake: 3min
       monitoring: prom
-      gate: errors < 1%
+      gate: error-rate < 1%
 clients:
   users:
     target: api
@@ -47,6 +47,6 @@ expect:
   - availability(users) > 99.9%
 sweep:
   gate:
-    memory: { nodes.deploy.params.gate: [ errors < 1%, memory < 1.2 x baseline ] }
+    memory: { nodes.deploy.params.gate: [ error-rate < 1%, memory < 1.2 x baseline ] }
     errors: {}
-    restarts, for 12 min: { nodes.deploy.params.gate: [ errors < 1%, restarts < 1 ], nodes.deploy.params.bake: 12min }
+    restarts, for 12 min: { nodes.deploy.params.gate: [ error-rate < 1%, restarts < 1 ], nodes.deploy.params.bake: 12min }

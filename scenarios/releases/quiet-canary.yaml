@@ -21,7 +21,7 @@ nodes:
   prom: { model: releases/monitoring, params: { targets: api } }
   deploy:
     model: releases/rollout
-    params: { group: api, version: v2, at: 10s, strategy: canary, stages: 25%, bake: 1min, monitoring: prom, gate: errors < 1% }
+    params: { group: api, version: v2, at: 10s, strategy: canary, stages: 25%, bake: 1min, monitoring: prom, gate: error-rate < 1% }
 clients:
   users: { target: api, balance: round-robin, arrivals: constant(1/s), history: false }
 expect:
@@ -29,4 +29,4 @@ expect:
 sweep:
   gate:
     errors only: {}
-    at least 100 requests: { nodes.deploy.params.gate: [ errors < 1%, requests >= 100 ] }
+    at least 100 requests: { nodes.deploy.params.gate: [ error-rate < 1%, requests >= 100 ] }

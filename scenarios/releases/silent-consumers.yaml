@@ -15,7 +15,7 @@ nodes:
   worker: { model: streaming/consumer, count: 2, params: { log: kafka, operations: [ wait 50ms ] } }
   prom:
     model: releases/monitoring
-    params: { targets: worker, alerts: { page: { when: errors(worker) > 5%, window: 1min } } }
+    params: { targets: worker, alerts: { page: { when: error-rate(worker) > 5%, window: 1min } } }
 clients:
   app: { target: kafka, arrivals: poisson(2/s), operations: { publish: 100% }, keys: uniform(1000), history: false }
 faults:

@@ -31,7 +31,7 @@ nodes:
       stages: 5%
       bake: 1min
       monitoring: prom
-      gate: errors < 0.1%
+      gate: error-rate < 0.1%
 clients:
   users:
     target: api

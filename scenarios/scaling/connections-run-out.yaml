@@ -17,7 +17,7 @@ nodes:
     model: service
     count: 4
     lifecycle: { start: 10s }
-    params: { cores: 1, operations: [ compute exponential(100ms), together: [ call db, call db, call db, call db ] ] }
+    params: { cores: 1, operations: [ compute exponential(100ms), parallel: [ call db, call db, call db, call db ] ] }
     calls:
       db: { limit: pool(10) }
   db: { model: database, params: { cores: 16, service: exponential(25ms), maxConnections: 100 } }

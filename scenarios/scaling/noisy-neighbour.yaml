@@ -23,7 +23,7 @@ nodes:
     model: service
     lifecycle: { machines: pool }
     resources: { requests: { cpu: 900m, memory: 4Gi } }
-    params: { operations: [ together: [ compute 1s, compute 1s, compute 1s, compute 1s ] ] }
+    params: { operations: [ parallel: [ compute 1s, compute 1s, compute 1s, compute 1s ] ] }
 clients:
   users: { target: api, arrivals: poisson(50/s), timeout: 5s }
   reports: { target: batch, arrivals: constant(0.1/s), timeout: 10s }

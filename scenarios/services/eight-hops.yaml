@@ -21,7 +21,7 @@ nodes:
     params:
       operations:
         - compute 2ms
-        - together: [ call profile, call stock ]
+        - parallel: [ call profile, call stock ]
         - call pricing
   profile: { model: service, params: { operations: [ "wait lognormal(p50=4ms, p99=12ms)" ] } }
   stock: { model: service, count: 3, params: { operations: [ "wait lognormal(p50=2ms, p99=60ms)" ] } }

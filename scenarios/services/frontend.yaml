@@ -13,7 +13,7 @@ nodes:
     count: 2
     params:
       threads: 64
-      operations: [ compute 2ms, together: [ call catalogue, call recommendations ] ]
+      operations: [ compute 2ms, parallel: [ call catalogue, call recommendations ] ]
     calls:
       recommendations: { timeout: 100ms, fallback: value(null), breaker: 'share(50%, last=20, open=1s)' }
   catalogue: { model: service, params: { operations: [ wait lognormal(p50=5ms, p99=40ms) ] } }

@@ -17,7 +17,7 @@ nodes:
     params:
       operations:
         - call db.read
-        - together:
+        - parallel:
             [ call authors, call authors, call authors, call authors, call authors,
               call authors, call authors, call authors, call authors, call authors ]
   authors:

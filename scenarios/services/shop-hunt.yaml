@@ -19,7 +19,7 @@ nodes:
   shop:
     model: service
     count: 2
-    params: { operations: [ compute 2ms, together: [ call stock, call prices ], call payments ] }
+    params: { operations: [ compute 2ms, parallel: [ call stock, call prices ], call payments ] }
     calls: { payments: { timeout: 1s, attempts: 2 } }
   stock: { model: service, params: { operations: [ wait exponential(3ms) ] } }
   prices: { model: service, params: { operations: [ compute 1ms ] } }

@@ -12,7 +12,7 @@ question: Is each seat booked at most once?
 duration: 1s
 nodes:
   web: { code: ./check-then-insert/server.ts, count: 2, env: { LOCK_SEAT: "false" } }
-  db: { model: databases/postgres, params: { schema: ./check-then-insert/schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./check-then-insert/schema.sql } }
 clients:
   app:
     target: web

@@ -12,7 +12,7 @@ question: Is each purchase charged at most once?
 duration: 1s
 nodes:
   web: { code: ./double-charge/server.ts, count: 2, env: { IDEMPOTENT: "false" } }
-  db: { model: databases/postgres, params: { schema: ./double-charge/schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./double-charge/schema.sql } }
 clients:
   app:
     target: web

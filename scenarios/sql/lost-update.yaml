@@ -12,7 +12,7 @@ question: Does the balance include every deposit?
 duration: 1s
 nodes:
   web: { code: ./lost-update/server.ts, count: 2, env: { LOCK_ROW: "false" } }
-  db: { model: databases/postgres, params: { schema: ./lost-update/schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./lost-update/schema.sql } }
 clients:
   app:
     target: web

@@ -14,7 +14,7 @@ duration: 4s
 nodes:
   web: { code: ./outbox/server.ts, count: 2 }
   relay: { code: ./outbox/relay.ts, env: { POLL_BY: id } }
-  db: { model: databases/postgres, params: { schema: ./outbox/schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./outbox/schema.sql } }
 clients:
   app:
     target: web

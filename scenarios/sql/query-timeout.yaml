@@ -13,7 +13,7 @@ question: Is every acknowledged comment kept?
 duration: 1s
 nodes:
   web: { code: ./query-timeout/server.ts, count: 2, env: { CLOSE_AFTER_ERROR: "false" } }
-  db: { model: databases/postgres, params: { schema: ./query-timeout/schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./query-timeout/schema.sql } }
 clients:
   app:
     target: web

@@ -12,7 +12,7 @@ question: Does every ward always have a doctor on call?
 duration: 1s
 nodes:
   web: { code: ./write-skew/server.ts, count: 2, env: { ISOLATION: REPEATABLE READ } }
-  db: { model: databases/postgres, params: { schema: ./write-skew/schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./write-skew/schema.sql } }
 clients:
   app:
     target: web

@@ -30,8 +30,10 @@ export const RENAMES: readonly Rename[] = [
   { kind: 'key', from: 'judge', to: 'observe' },
   { kind: 'key', from: 'words', to: 'plugins' },
   { kind: 'step', from: 'answer', to: 'respond' },
+  { kind: 'step', from: 'together', to: 'parallel' },
   { kind: 'fault', from: 'ask', to: 'request' },
   { kind: 'expectation', from: 'money-is-kept', to: 'money-conserved' },
+  { kind: 'expectation', from: 'errors', to: 'error-rate' },
   { kind: 'keyword', field: 'fallback', from: 'ask', to: 'call' },
   { kind: 'keyword', field: 'balance', from: 'fewest-requests', to: 'least-connections' },
   { kind: 'keyword', field: 'balance', from: 'choices', to: 'power-of-d' },
@@ -39,6 +41,16 @@ export const RENAMES: readonly Rename[] = [
   { kind: 'keyword', field: 'partition', from: 'majority', to: 'minority' },
   { kind: 'argument', field: 'limit', keyword: 'pool', from: 'queue', to: 'queueLimit' },
   { kind: 'argument', field: 'limit', keyword: 'pool', from: 'patience', to: 'queueTimeout' },
+  { kind: 'argument', field: 'hedge', keyword: 'after', from: 'most', to: 'max' },
+  { kind: 'argument', field: 'hedge', keyword: 'percentile', from: 'most', to: 'max' },
+  { kind: 'argument', field: 'retry', keyword: 'on', from: 'most', to: 'max' },
+  { kind: 'argument', field: 'eject', keyword: 'share', from: 'most', to: 'max' },
+  { kind: 'argument', field: 'eject', keyword: 'outliers', from: 'most', to: 'max' },
+  { kind: 'argument', field: 'transactions', keyword: 'transfer', from: 'most', to: 'max' },
+
+  // Servers for programs
+  { kind: 'model', from: 'databases/postgres', to: 'databases/postgres-server' },
+  { kind: 'model', from: 'caching/redis', to: 'caching/redis-server' },
 
   // Consensus, replication and clocks
   ...params('consensus/raft', { members: 'initialMembers' }),

@@ -74,6 +74,8 @@ export interface Resource {
    * steady state needs this. Declare a held resource after the resources that only its holders use.
    */
   readonly isHeld?: boolean;
+  /** See `MeterSpec.isInternal`. */
+  readonly isInternal?: true;
 }
 
 /** A resource for a model that implements its own request queue. Hold one job in it for each waiting request. */
@@ -217,8 +219,10 @@ export interface Router {
  * @typeParam P its parameters, repeated because {@link defineModel} infers them first
  */
 export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']> {
-  /** `family/name`, as in scenario files. */
+  /** `family/name`, as in scenario files. They may omit the family if no other model has the same name. */
   readonly name: string;
+  /** Further names that scenario files may use, such as the product that most users mean by this model. */
+  readonly aliases?: readonly string[];
   /** A one-sentence description of the modelled system. */
   readonly about: string;
   /** The paper or specification that the model follows, with the section. */

@@ -64,7 +64,7 @@ export interface RetryOn {
   /** The causes that are retried for all other operations. */
   readonly others?: readonly Cause[];
   /** Upper limit on `attempts`, hedged requests included. */
-  readonly most?: number;
+  readonly max?: number;
   /** Whether to fail immediately when the next backoff would end after the deadline. Otherwise the call waits for the deadline. */
   readonly failEarly?: boolean;
 }
@@ -139,9 +139,9 @@ export type Budget =
 export type Hedge =
   | { readonly kind: 'none' }
   /** With `onFailure`, a retryable failure starts the next request immediately, and any other failure ends the call. */
-  | { readonly kind: 'after'; readonly delay: Duration; readonly most: number; readonly onFailure?: boolean }
+  | { readonly kind: 'after'; readonly delay: Duration; readonly max: number; readonly onFailure?: boolean }
   /** The delay is a percentile of the `last` most recent latencies. Hedging starts once `last` latencies are known. */
-  | { readonly kind: 'percentile'; readonly quantile: number; readonly last: number; readonly most: number };
+  | { readonly kind: 'percentile'; readonly quantile: number; readonly last: number; readonly max: number };
 
 /**
  * When redundant attempts are cancelled. `on-answer` cancels them when another attempt receives a response, and
@@ -299,7 +299,7 @@ interface Ejection {
   readonly base: Duration;
   readonly cap: Duration;
   /** No more members are ejected once this fraction of them is ejected. */
-  readonly most: number;
+  readonly max: number;
   /** A check runs only if at least `members` members have had at least `min` attempts each. */
   readonly min: number;
   readonly members: number;

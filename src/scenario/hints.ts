@@ -31,7 +31,7 @@ export function hintsAt(root: Schema, text: string, offset: number): readonly Hi
   const forms = (schema: Schema | boolean | undefined): readonly Schema[] => {
     if (typeof schema !== 'object') return [];
     const { $ref, items, anyOf = [], allOf = [] } = schema;
-    const chosen = allOf.find((each) => each.if?.properties?.model?.const === model)?.then;
+    const chosen = allOf.find((each) => each.if?.properties?.model?.enum?.includes(model))?.then;
     return [schema, ...[root.$defs?.[$ref?.split('/').at(-1) ?? ''], items, chosen, ...anyOf].flatMap(forms)];
   };
   const here = path.reduce(

@@ -39,6 +39,7 @@ import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
 import { keyClassesSchema } from './key-classes.js';
+import { acceptedNamesOf } from './model-names.js';
 import { expressionRef, GROUP_NAME, paramsSchema, type Schema } from './params-schema.js';
 import { placeSchemas } from './places/schema.js';
 import { priceFields, trafficFields } from './price.js';
@@ -369,11 +370,14 @@ function operations(): Schema {
 
 /** Builds the schema of a node group, whose valid parameters depend on its model. */
 function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Schema): Schema {
+  const byName = new Map(models.map((one) => [one.name, one]));
   const model: Schema = {
     description:
       'The model that the nodes run: the name of a model, or a file with a custom model, such as ./register.mjs.',
     anyOf: [
-      ...models.map(({ name, about }) => ({ const: name, description: about })),
+      ...models.flatMap((one) =>
+        acceptedNamesOf(one, byName).map((name) => ({ const: name, description: one.about })),
+      ),
       { type: 'string', pattern: MODEL_FILE },
     ],
   };
@@ -440,7 +444,7 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
     ...section(fields.node, parts),
     not: { required: ['model', 'code'] },
     allOf: models.map((one) => ({
-      if: { properties: { model: { const: one.name } }, required: ['model'] },
+      if: { properties: { model: { enum: acceptedNamesOf(one, byName) } }, required: ['model'] },
       // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
       then: { properties: { params: { $ref: `#/$defs/${paramsName(one)}` } } },
     })),

@@ -2,6 +2,7 @@
 import type { Json } from '../kernel/json.js';
 import { quantityPattern } from '../language/field.js';
 import { LARGE_NUMBER } from '../language/large-number.js';
+import { spellingsOf } from '../language/spelling.js';
 import type { AnyModel } from '../model/model.js';
 import { COUNT_MAX, type ParamSpec, type ParamsSpec } from '../model/params.js';
 
@@ -13,10 +14,16 @@ export const expressionRef = (kind: string): Schema => ({ $ref: `#/$defs/${kind}
 
 export function paramsSchema(model: AnyModel): Schema {
   const specs: ParamsSpec = model.params;
+  const spellings = spellingsOf(Object.keys(specs)).map(({ from, to }) => [
+    `^${from}$`,
+    paramSchema(specs[to]!),
+  ]);
   return {
     type: 'object',
     description: `Parameters of ${model.name}. ${model.about}`,
     properties: Object.fromEntries(Object.entries(specs).map(([name, spec]) => [name, paramSchema(spec)])),
+    // As patterns, the American spellings are valid without being listed as further parameters.
+    ...(spellings.length > 0 && { patternProperties: Object.fromEntries(spellings) }),
     additionalProperties: false,
   };
 }

@@ -28,6 +28,7 @@ import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
 import { readKeyClasses } from './key-classes.js';
+import { fullModelName } from './model-names.js';
 import { withRoles } from './node-group.js';
 import { readRegions } from './places/regions.js';
 import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
@@ -153,7 +154,9 @@ export function parseScenario(
 type FileContext = ScenarioContext & { readonly used: FormerName[] };
 
 const currentPathIn = (root: Node, path: string, { renames = [], models }: ParseOptions): string =>
-  currentPath(path, renames, (group) => models.get(textIn(root, `nodes.${group}.model`) ?? ''));
+  currentPath(path, renames, (group) =>
+    models.get(fullModelName(textIn(root, `nodes.${group}.model`) ?? '', models)),
+  );
 
 /** Reads `sweep`; each value is checked by parsing the file with it. */
 function sweepOf(context: FileContext, root: Node, options: ParseOptions): readonly SweptPath[] {

@@ -15,7 +15,7 @@ export type Rename = { readonly from: string; readonly to: string } & (
   | { readonly kind: 'condition' }
   /** The keyword at the start of a field's value, such as `least-connections` in `balance`. */
   | { readonly kind: 'keyword'; readonly field: string }
-  /** A named argument of a keyword in a field's value. */
+  /** A named argument of a keyword in a field's value, or in the values of a field that is a mapping. */
   | { readonly kind: 'argument'; readonly field: string; readonly keyword: string }
   /** An option of these commands, such as `--seeds`. */
   | { readonly kind: 'option'; readonly commands: readonly string[] }

@@ -1,13 +1,17 @@
 /**
- * Replaces deprecated names in a scenario's document with their current names.
+ * Replaces deprecated names in a scenario's document with their current names. It also replaces American spellings and
+ * the short names of models, which cause no warning.
  *
  * It runs after settings and sweep values have been put into the document, so they may use deprecated names too.
  */
 
 import { type Entry, entriesIn, mapValues, type Node } from '../language/document.js';
 import { join, type PathProblem, quoted } from '../language/section.js';
+import { american, spellingsOf } from '../language/spelling.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
+import { EXPECTATIONS } from './expectations/index.js';
+import { fullModelName } from './model-names.js';
 import { copiesIn } from './places/stacks.js';
 import type { Rename } from './rename.js';
 import { textIn } from './settings.js';
@@ -41,7 +45,7 @@ export function upgrade(
   models: ReadonlyMap<string, AnyModel>,
 ): Upgraded {
   const pass: Pass = { renames, used: [], problems: [] };
-  const root = upgradeModels(pass, written);
+  const root = upgradeModels(pass, written, models);
   const modelOf = (group: string) => models.get(textIn(root, `nodes.${group}.model`) ?? '');
   const isCustom = (group: string) => textIn(root, `nodes.${group}.model`)?.startsWith('.') === true;
   const stated = entriesIn(entriesIn(root).find(({ key }) => key === 'nodes')?.value).map(({ key }) => key);
@@ -58,19 +62,41 @@ export function upgrade(
         return name === 'kinds' ? upgradeFaultNames(pass, each) : each;
       });
     if (key !== 'expect' && key !== 'observe') return value;
-    let list = value;
-    for (const rename of ofKind(renames, 'expectation')) list = replace(pass, list, rename, '(?<![\\w.-])');
+    let list = upgradeMetrics(pass, value);
     for (const group of groups)
       for (const rename of measureRenames(renames, modelOf(group)))
         list = replace(pass, list, rename, `(?<=(?<![\\w-])${escaped(group)}(?:/\\d+)?\\.)`);
     return list;
   });
-  return { root: upgraded, used: pass.used, problems: pass.problems };
+  const used = pass.used.filter(({ from, to }) => from !== american(to));
+  return { root: upgraded, used, problems: pass.problems };
 }
 
-function upgradeModels(pass: Pass, root: Node): Node {
-  const rename = (model: Node) =>
-    ofKind(pass.renames, 'model').reduce((node, each) => replace(pass, node, each, '^', '$'), model);
+/** An expectation that is not part of a file, with the current name of its keyword or metric. */
+export function currentExpectation(text: string, renames: readonly Rename[]): string {
+  const written: Node = { kind: 'scalar', value: text, text, offset: 0, exact: true };
+  return (upgradeMetrics({ renames, used: [], problems: [] }, written) as typeof written).text;
+}
+
+const METRIC_SPELLINGS = spellingsOf(EXPECTATIONS.map(({ name }) => name));
+
+/** Upgrades the name in front of a parenthesis or a comparison, in expectations and in the conditions that models take. */
+const upgradeMetrics = (pass: Pass, node: Node): Node =>
+  [...ofKind(pass.renames, 'expectation'), ...METRIC_SPELLINGS].reduce(
+    (each, rename) => replace(pass, each, rename, '^', '(?=\\s*[(<>])'),
+    node,
+  );
+
+function upgradeModels(pass: Pass, root: Node, models: ReadonlyMap<string, AnyModel>): Node {
+  const rename = (written: Node): Node => {
+    const model = ofKind(pass.renames, 'model').reduce(
+      (node, each) => replace(pass, node, each, '^', '$'),
+      written,
+    );
+    if (model.kind !== 'scalar') return model;
+    const text = fullModelName(model.text, models);
+    return text === model.text ? model : { ...model, value: text, text, exact: false };
+  };
   const inGroup = (group: Node) =>
     mapValues(group, (value, key) => (key === 'model' ? rename(value) : value));
   return mapValues(root, (value, key) => (key === 'nodes' ? mapValues(value, inGroup) : value));
@@ -86,7 +112,10 @@ export function currentPath(
   const renamed = (at: number, known: readonly KeyRename[]) =>
     keys.map((key, i) => (i === at ? (known.find(({ from }) => from === key)?.to ?? key) : key)).join('.');
   if (keys[0] === 'nodes' && keys[2] === 'params')
-    return renamed(3, paramRenames(renames, modelOf(keys[1]!)));
+    return ofKind(renames, 'step').reduce(
+      (each, { from, to }) => each.replace(new RegExp(`(?<=\\.\\d+\\.)${escaped(from)}(?=\\.|$)`, 'g'), to),
+      renamed(3, paramRenames(renames, modelOf(keys[1]!))),
+    );
   return keys[0] === 'faults' ? renamed(2, ofKind(renames, 'fault')) : renamed(0, ofKind(renames, 'key'));
 }
 
@@ -102,8 +131,10 @@ function upgradeParams(pass: Pass, params: Node, path: string, model: AnyModel):
   return mapValues(renameKeys(pass, params, path, paramRenames(pass.renames, model)), (given, name) => {
     const spec = Object.hasOwn(specs, name) ? specs[name] : undefined;
     let value = given;
-    if (spec?.kind === 'steps')
-      for (const rename of ofKind(pass.renames, 'step')) value = replace(pass, value, rename, '^', '(?= )');
+    if (spec?.kind === 'steps') value = upgradeSteps(pass, value, join(path, name));
+    if (spec?.kind === 'structured') value = upgradeMetrics(pass, value);
+    if (spec?.kind === 'choice')
+      for (const spelling of spellingsOf(spec.options)) value = replace(pass, value, spelling, '^', '$');
     if (spec !== undefined)
       for (const rename of ofKind(pass.renames, 'value'))
         if (
@@ -118,6 +149,18 @@ function upgradeParams(pass: Pass, params: Node, path: string, model: AnyModel):
   });
 }
 
+/** A key is a step only in an item of a list. Other keys are names that the user chose, such as those of operations. */
+function upgradeSteps(pass: Pass, node: Node, path: string): Node {
+  const known = ofKind(pass.renames, 'step');
+  if (node.kind === 'scalar')
+    return known.reduce<Node>((step, rename) => replace(pass, step, rename, '^', '(?= )'), node);
+  if (node.kind === 'map') return mapValues(node, (value, key) => upgradeSteps(pass, value, join(path, key)));
+  const items = node.items.map((item, i) =>
+    upgradeSteps(pass, renameKeys(pass, item, join(path, i), known), join(path, i)),
+  );
+  return { ...node, items };
+}
+
 /** The keywords that a parameter accepts as its value. */
 export const keywordsIn = (spec: ParamSpec): readonly string[] => [
   ...(spec.kind === 'choice' ? spec.options : []),
@@ -126,13 +169,18 @@ export const keywordsIn = (spec: ParamSpec): readonly string[] => [
 ];
 
 /** Upgrades the keywords and argument names in the value of the field `key`, and in the fields below it. */
-function upgradeKeywords(pass: Pass, node: Node, key: string): Node {
-  if (node.kind !== 'scalar') return mapValues(node, (value, inner) => upgradeKeywords(pass, value, inner));
+function upgradeKeywords(pass: Pass, node: Node, key: string, parent = ''): Node {
+  if (node.kind !== 'scalar')
+    return mapValues(node, (value, inner) => upgradeKeywords(pass, value, inner, key));
   let value: Node = node;
   for (const rename of pass.renames) {
     if (rename.kind === 'keyword' && rename.field === key)
       value = replace(pass, value, rename, '^', '(?=\\s*(?:\\(|$))');
-    if (rename.kind === 'argument' && rename.field === key && node.text.startsWith(rename.keyword))
+    if (
+      rename.kind === 'argument' &&
+      [key, parent].includes(rename.field) &&
+      node.text.startsWith(rename.keyword)
+    )
       value = replace(pass, value, rename, '(?<=[(,]\\s*)', '(?=\\s*=)');
   }
   return value;
@@ -221,11 +269,15 @@ const appliesTo = (
   Object.hasOwn(names, rename.to) &&
   !Object.hasOwn(names, rename.from);
 
-const paramRenames = (renames: readonly Rename[], model: AnyModel | undefined) =>
-  ofKind(renames, 'param').filter((rename) => appliesTo(rename, model, model?.params));
+const paramRenames = (renames: readonly Rename[], model: AnyModel | undefined) => [
+  ...ofKind(renames, 'param').filter((rename) => appliesTo(rename, model, model?.params)),
+  ...spellingsOf(Object.keys(model?.params ?? {})),
+];
 
-const measureRenames = (renames: readonly Rename[], model: AnyModel | undefined) =>
-  ofKind(renames, 'measure').filter((rename) => appliesTo(rename, model, model?.measures));
+const measureRenames = (renames: readonly Rename[], model: AnyModel | undefined) => [
+  ...ofKind(renames, 'measure').filter((rename) => appliesTo(rename, model, model?.measures)),
+  ...spellingsOf(Object.keys(model?.measures ?? {})),
+];
 
 const ofKind = <K extends Rename['kind']>(renames: readonly Rename[], kind: K): readonly Of<K>[] =>
   renames.filter((rename): rename is Of<K> => rename.kind === kind);

@@ -208,7 +208,7 @@ test('the availability of a function does not depend on one of its instances', (
 
 test.each([
   ['call every shards', true],
-  [{ together: ['call shards', 'call shards'] }, true],
+  [{ parallel: ['call shards', 'call shards'] }, true],
   ['call shards', false],
 ])('the latency of %j says whether it leaves out the slowest parallel call', (step, isParallel) => {
   const { text } = of({ api: service([step]), shards: service(['wait exponential(20ms)'], 8) });

@@ -108,7 +108,7 @@ describe('resources', () => {
 
   test('threads and connections are held during calls, and parallel calls overlap', () => {
     const api = service(
-      [{ together: ['call db', 'call db'] }],
+      [{ parallel: ['call db', 'call db'] }],
       { threads: 10 },
       { calls: { db: { limit: 'pool(4)' } } },
     );

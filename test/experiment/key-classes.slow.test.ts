@@ -23,7 +23,7 @@ expect: [ ${expectations} ]`;
 
 describe('metrics by class', () => {
   const text = system(
-    'max(users.healthy) < 2ms, p50(users.slow) < 2ms, errors(users.down) < 1%, p50(users.down) < 1h, throughput(users.healthy) > 139/s, p50(users.slow) < 2ms in every 2s',
+    'max(users.healthy) < 2ms, p50(users.slow) < 2ms, error-rate(users.down) < 1%, p50(users.down) < 1h, throughput(users.healthy) > 139/s, p50(users.slow) < 2ms in every 2s',
     BY_CLASS,
     'scan(10)',
   );
@@ -56,7 +56,7 @@ test('a selector with a share hits that part of the group', () => {
 describe('the worst key', () => {
   test('fails for one bad key that the whole group hides, and names the key and its class', () => {
     const text = system(
-      'errors(users) < 15%, errors(users.worst-key) < 15%, p50(users.healthy.worst-key) < 2ms',
+      'error-rate(users) < 15%, error-rate(users.worst-key) < 15%, p50(users.healthy.worst-key) < 2ms',
     );
     for (const history of ['true', 'false']) {
       const { verdicts, evaluations } = evaluated(text, { 'clients.users.history': history });
@@ -85,7 +85,7 @@ describe('the worst key', () => {
 
   test('does not fail because of noise, but fails if the keys do violate the bound', () => {
     const of = (rate: string) =>
-      evaluated(system('errors(users.worst-key) < 10%', `[ fail ${rate} ]`, 'scan(20)')).evaluations[0]!;
+      evaluated(system('error-rate(users.worst-key) < 10%', `[ fail ${rate} ]`, 'scan(20)')).evaluations[0]!;
     const noisy = of('9%');
     expect(noisy.value).toBeGreaterThan(0.1);
     expect([noisy.verdict, of('25%').verdict, of('1%').verdict]).toEqual(['inconclusive', 'fail', 'pass']);

@@ -22,7 +22,7 @@ nodes:
     params:
       operations:
         view: [ call redis, if missing: [ call db, call redis.fill ] ]
-        upload: [ call db, together: [ [ call redis.invalidate ], [ publish uploads ] ] ]
+        upload: [ call db, parallel: [ [ call redis.invalidate ], [ publish uploads ] ] ]
   redis: { model: caching/cache }
   db: { model: replication/leader-follower, count: 2, params: { replication: async, reads: leader } }
   uploads: { model: messaging/queue, params: { consumers: workers } }

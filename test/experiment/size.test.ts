@@ -11,7 +11,7 @@ import { runValuesBy } from '../support/runner.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 const below10 = bound('mean(app) < 10ms', { kind: 'mean' }, '<', 10 * MS);
-const rarely = bound('errors(app) < 20%', { kind: 'errors' }, '<', 0.2);
+const rarely = bound('error-rate(app) < 20%', { kind: 'errors' }, '<', 0.2);
 
 interface Service {
   /** Mean latency with this value, in ms. */
@@ -231,9 +231,9 @@ test('does not search between values that fail the same bound', async () => {
 test('a value fails if its whole interval misses a bound, however many other bounds there are', async () => {
   const range = { from: 1, to: 1, whole: true, precision: 0, open: false };
   const loose = [80, 90].map((limit) =>
-    bound(`errors(app) < ${limit}%`, { kind: 'errors' }, '<', limit / 100),
+    bound(`error-rate(app) < ${limit}%`, { kind: 'errors' }, '<', limit / 100),
   );
-  const often = bound('errors(app) < 11.5%', { kind: 'errors' }, '<', 0.115);
+  const often = bound('error-rate(app) < 11.5%', { kind: 'errors' }, '<', 0.115);
   const { steps } = await size({ took: () => 5, failing: () => 0.35 }, { range, seeds: seedsOf('1', 5) }, [
     often,
     ...loose,

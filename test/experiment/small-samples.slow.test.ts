@@ -21,7 +21,7 @@ ${more}`;
 describe('a run without a failure', () => {
   test.each([
     'availability(users) > 99.99%',
-    'errors(users) < 0.01%',
+    'error-rate(users) < 0.01%',
     'degraded(users) < 0.01%',
     'dropped(api) < 0.01%',
     'delayed(api) < 0.01%',
@@ -35,14 +35,14 @@ describe('a run without a failure', () => {
   });
 
   test('has the Clopper-Pearson interval', () => {
-    const row = resultOf(service('wait 1ms', 'errors(users) < 1%')).rows.find(
+    const row = resultOf(service('wait 1ms', 'error-rate(users) < 1%')).rows.find(
       ({ metric }) => metric === 'availability',
     )!;
     expect(row.ciLow).toBeCloseTo(0.025 ** (1 / 999), 9);
     expect(row.ciHigh).toBe(1);
   });
 
-  test.each(['availability(users) >= 100%', 'errors(users) <= 0%'])(
+  test.each(['availability(users) >= 100%', 'error-rate(users) <= 0%'])(
     'passes %s, with a note that the result applies only to this run',
     (expectation) => {
       const [found] = resultOf(service('wait 1ms', expectation)).expectations;

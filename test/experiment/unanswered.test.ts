@@ -29,7 +29,9 @@ describe('clients that never succeed', () => {
     const failing = reported(shortTimeout, 'expect: [ p99(app) < 200ms ]').result;
     expect(failing.reasons).toEqual([{ kind: 'expectation', expectation: failing.expectations[0] }, reason]);
     expect(failing.expectations[0]).toMatchObject({ verdict: 'fail', metric: { missing: 'timeout' } });
-    expect(reported(shortTimeout, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
+    expect(reported(shortTimeout, 'expect: [ error-rate(app) > 99% ]').result).toMatchObject({
+      verdict: 'pass',
+    });
     // An expectation that passes for another group does not suppress the failure.
     expect(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
   });

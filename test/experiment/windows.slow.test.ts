@@ -37,7 +37,7 @@ test.each([
   'mean(app) < 1s',
   'max(app) < 1s',
   'availability(app) > 90%',
-  'errors(app) < 10%',
+  'error-rate(app) < 10%',
   'throughput(app) > 1/s',
   'throughput(api) > 1/s',
   'utilisation(api) < 99%',
@@ -85,7 +85,7 @@ describe.each(['history: true', 'history: false'])(
 test('requests that time out count in the window of their arrival', () => {
   const client = 'arrivals: constant(100/s), until: 21s';
   const text = fileOf(
-    ['errors(app) < 5% in every 2s'],
+    ['error-rate(app) < 5% in every 2s'],
     'faults: [ { at: 19s, for: 20s, pause: api } ]',
     client,
   );

@@ -29,7 +29,7 @@ nodes:
       threads: 4
       cores: 1
       operations:
-        view: [compute exponential(4ms), together: [call stock, call prices], by chance: { 30%: [call db] }]
+        view: [compute exponential(4ms), parallel: [call stock, call prices], by chance: { 30%: [call db] }]
         buy: [compute 2ms, repeat 2: [call db]]
     calls: { db: { limit: pool(1) } }
   stock: { model: service, params: { operations: "wait uniform(5ms, 15ms)" } }
@@ -46,7 +46,7 @@ test('a busy system is recovered without its waiting', () => {
   const isNear = (value: number, truth: number, standardError: number) =>
     expect(Math.abs(value - truth)).toBeLessThan(3 * standardError);
   expect(buy).toEqual(['compute 2ms', { 'repeat 2': ['call db.buy'] }]);
-  expect(view[1].together.sort()).toEqual(['call prices', 'call stock']);
+  expect(view[1].parallel.sort()).toEqual(['call prices', 'call stock']);
   expect([tree.nodes.api.count, stepsOf('db').view, tree.network.links[0].latency]).toEqual([
     2,
     ['compute 12ms'],

@@ -43,7 +43,7 @@ test.each(FORMATS)(
     expect(found.problems).toEqual([]);
     expect(stepsOf('api')).toEqual([
       'compute 3ms',
-      { together: ['call stock', 'call prices'] },
+      { parallel: ['call stock', 'call prices'] },
       { 'by chance': { '25% of 40': ['call mysql'] } },
     ]);
     expect(['stock', 'prices', 'mysql'].map(stepsOf)).toEqual([
@@ -68,7 +68,7 @@ test('a sequence inside a parallel branch, and a repeated call, are kept', () =>
   ];
   expect(imported(asOtlp(times(5, () => request(19, calls)))).stepsOf('api')).toEqual([
     'compute 1ms',
-    { together: [['call a', 'call b'], 'call c'] },
+    { parallel: [['call a', 'call b'], 'call c'] },
     { 'repeat 3': ['call mysql'] },
   ]);
 });

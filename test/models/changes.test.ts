@@ -40,7 +40,7 @@ function unknownNames(model: AnyModel): readonly unknown[] {
 
 test.each(builtinModels)('$name declares changes with known names', (model) => {
   // The only parameter of a real server is the user's schema, which has no other value to try.
-  const isTunable = model.name !== 'databases/postgres';
+  const isTunable = model.name !== 'databases/postgres-server';
   expect(specsOf(model).some(([, { changes }]) => changes !== undefined)).toBe(isTunable);
   expect(unknownNames(model)).toEqual([]);
 });

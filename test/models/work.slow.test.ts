@@ -73,7 +73,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
 
 /** The models that do work only for the requests that they receive, or that do none. */
 const OF_REQUESTS = `
-  consensus/raft consensus/paxos consensus/vr consensus/zab coordination/locks databases/postgres
+  consensus/raft consensus/paxos consensus/vr consensus/zab coordination/locks databases/postgres-server
   coordination/swim coordination/heartbeats replication/leader-follower replication/chain
   replication/multi-leader replication/leaderless clocks/stamps partitioning/sharded-store
   partitioning/placement partitioning/shard partitioning/hot-keys partitioning/tablets
@@ -81,7 +81,7 @@ const OF_REQUESTS = `
   traffic/limiter-store regions/dns regions/anycast regions/resolver
   scaling/autoscaler scaling/machine scaling/node-controller releases/rollout
   releases/monitoring releases/migration caching/cache caching/http-proxy caching/http-origin
-  caching/redis transactions/saga transactions/ledger transactions/stock
+  caching/redis-server transactions/saga transactions/ledger transactions/stock
   transactions/task transactions/store transactions/commit
   examples/bloom-filter examples/distinct-counter messaging/read-model queueing/station
   queueing/source queueing/dispatcher queueing/fork-join examples/station
@@ -139,7 +139,7 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
     addition: (isOn) => ({
       work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
       nodes: { deploy: rollout() },
-      expect: ['errors(work.v2) > 99%'],
+      expect: ['error-rate(work.v2) > 99%'],
     }),
     shows: passes,
   },
@@ -162,13 +162,13 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
   'fault and bound on errors': {
     addition: (isOn) => ({
       faults: isOn ? [{ at: '15s', for: '40s', fail: 'work', share: '50%' }] : [],
-      expect: ['errors(work) > 20%', 'availability(work) < 80%'],
+      expect: ['error-rate(work) > 20%', 'availability(work) < 80%'],
     }),
     shows: ({ verdicts }) => verdicts.every((verdict) => verdict === 'pass'),
   },
   'fault and alert on errors': {
     addition: (isOn) => ({
-      nodes: { prom: monitoring('errors(work) > 20%') },
+      nodes: { prom: monitoring('error-rate(work) > 20%') },
       faults: isOn ? [{ at: '15s', for: '40s', fail: 'work', share: '50%' }] : [],
     }),
     shows: hasPaged,
@@ -189,7 +189,7 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
       work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
       nodes: {
         prom: monitoring(),
-        deploy: rollout({ monitoring: 'prom', gate: 'errors < 1%', bake: '30s' }),
+        deploy: rollout({ monitoring: 'prom', gate: 'error-rate < 1%', bake: '30s' }),
       },
       expect: ['max(deploy.time-to-detect) < 1min'],
     }),
@@ -267,7 +267,7 @@ test('an invocation that times out is billed until then', () => {
 test.each(['message of a queue', 'record of a consumer'])('a %s that is rejected is an error', (name) => {
   const kind = KINDS[name]!;
   const params = { ...kind.work.params, operations: ['respond no'] };
-  expect(evaluated(textOf(kind, { work: { params }, expect: ['errors(work) > 99%'] })).verdicts).toEqual([
+  expect(evaluated(textOf(kind, { work: { params }, expect: ['error-rate(work) > 99%'] })).verdicts).toEqual([
     'pass',
   ]);
 });

@@ -38,8 +38,8 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/host/cli/check/expectations.ts': 'checkers for recorded histories',
 };
 
-/** Terms of the core that a family also uses as a name: any resource can have a backlog, and reports have pages. */
-const GENERAL = ['backlog', 'pages'];
+/** Terms of the core that a family also uses as a name: any resource can have a backlog, any cache has a hit ratio, and reports have pages. */
+const GENERAL = ['backlog', 'hit-ratio', 'pages'];
 
 const namesIn = (code: string) =>
   NAMES.filter((name) => !GENERAL.includes(name) && code.includes(`'${name}'`));

@@ -124,8 +124,8 @@ const anyPolicy: fc.Arbitrary<Policy> = fc.record(
     ),
     hedge: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('after'), delay: few, most: few, onFailure: fc.constant(false) }),
-      fc.record({ kind: fc.constant('percentile'), quantile: part, last: count, most: few }),
+      fc.record({ kind: fc.constant('after'), delay: few, max: few, onFailure: fc.constant(false) }),
+      fc.record({ kind: fc.constant('percentile'), quantile: part, last: count, max: few }),
     ),
     cancel: fc.constantFrom('never', 'on-answer', 'on-start'),
     breaker: fc.oneof(

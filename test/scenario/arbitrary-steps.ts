@@ -34,7 +34,7 @@ export const stepsOf = (
         of('compute', { time: distribution }),
         of('wait', { time: distribution }),
         ...['call', 'call every'].map((kind) => of(kind, callee)),
-        ...['together', 'in order'].map((kind) => of(kind, inner)),
+        ...['parallel', 'in order'].map((kind) => of(kind, inner)),
         fc.tuple(fc.constantFrom('if failed', 'if no', 'if missing'), tie('all')).map(afterCall),
         of('batch', {
           size: fc.integer({ min: 1, max: 1000 }),

@@ -189,7 +189,7 @@ test.each([
   ],
   ['availability(app) > 90%', { ...bound, metric: { kind: 'availability' }, comparison: '>', bound: 0.9 }],
   [
-    'errors(app) < 1% outside faults',
+    'error-rate(app) < 1% outside faults',
     { ...bound, metric: { kind: 'errors' }, comparison: '<', bound: 0.01, during: 'outside faults' },
   ],
   ['throughput(app) >= 150/s', { ...bound, metric: { kind: 'throughput' }, comparison: '>=', bound: 150 }],

@@ -17,7 +17,7 @@ faults:
   - { at: 1s, crash: "random(api, 25%)" }
 expect:
   - p99(users.healthy) < 1s
-  - errors(users.healthy.worst-key) < 1%`;
+  - error-rate(users.healthy.worst-key) < 1%`;
 
 function scenarioOf(text: string, settings: Settings = {}) {
   const read = parsed(text, settings);
@@ -77,8 +77,8 @@ test.each([
   ['p99(users.healthy)', 'p99(burst.healthy)', 11, 'a class that a key of burst belongs to: slow'],
   ['p99(users.healthy)', 'p99(users.helthy)', 11, 'an operation or a key class of users'],
   ['p99(users.healthy)', 'p99(api.healthy)', 11, 'are not measured by key class'],
-  ['errors(users.healthy.', 'errors(api.', 12, 'a client group'],
-  ['errors(users.healthy.worst-key) < 1%', 'mean(users.worst-key) < 1s', 12, 'a bound such as'],
+  ['error-rate(users.healthy.', 'error-rate(api.', 12, 'a client group'],
+  ['error-rate(users.healthy.worst-key) < 1%', 'mean(users.worst-key) < 1s', 12, 'a bound such as'],
 ])('replacing %s by %s is an error with a position', (from, to, line, expected) => {
   const read = parsed(TEXT.replace(from, to));
   expect(read.ok || read.problems).toMatchObject([{ line, expected: expect.stringContaining(expected) }]);

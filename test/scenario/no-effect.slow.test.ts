@@ -44,7 +44,7 @@ test.each([
   ['pushback', 'pushback: exactly', 'pushback: ignore'],
   ['eject', 'eject: share(50%)', 'eject: share(50%, members=3)'],
   ['eject', 'eject: share(100%, members=3)', 'eject: share(99%, members=3)'],
-  ['eject', 'eject: share(members=3, most=0%)', 'eject: share(members=3, most=1%)'],
+  ['eject', 'eject: share(members=3, max=0%)', 'eject: share(members=3, max=1%)'],
   ['eject', 'eject: outliers(1.9, members=3)', 'eject: outliers(1.4, members=3)'],
   ['breaker', 'breaker: share(50%, last=5, min=10)', 'breaker: share(50%, last=5, min=5)'],
   ['breaker', 'breaker: share(50%, last=unlimited, min=auto)', 'breaker: share(50%, min=auto)'],

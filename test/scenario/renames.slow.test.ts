@@ -33,12 +33,13 @@ nodes:
   store: { model: partitioning/sharded-store, count: 3 }
   ledger: { model: transactions/ledger }
   spare: { model: service }
+  real: { model: <caching/redis|caching/redis-server> }
   lb: { model: traffic/load-balancer, params: { <servers|upstream>: api, balance: <least-time|peak-ewma> } }
   api:
     model: service
-    params: { operations: [ call db.read, if failed: [ <answer|respond> no ], call spare ] }
+    params: { operations: [ call db.read, if failed: [ <answer|respond> no ], <together|parallel>: [ call spare ] ] }
     calls:
-      db: { balance: <choices|power-of-d>(2), fallback: <ask|call>(spare) }
+      db: { balance: <choices|power-of-d>(2), fallback: <ask|call>(spare), hedge: after(1ms, <most|max>=2) }
       spare: { balance: <latency|peak-ewma>(decay=1s), limit: pool(2, <queue|queueLimit>=3, <patience|queueTimeout>=1s) }
 clients:
   app: { target: lb, arrivals: poisson(10/s), balance: <fewest-requests|least-connections> }
@@ -48,9 +49,10 @@ faults:
 <judge|observe>:
   - max(store.<short|under-replicated>) < 10s
   - <money-is-kept|money-conserved>(ledger)
+  - <errors|error-rate>(app) < 1%
 hunt: { kinds: [crash, <ask|request>], sometimes: ['store: <a chunk comes again|a duplicate chunk arrives>'] }
 `;
-const CHOICE = /<([\w -]+)\|([\w -]+)>/g;
+const CHOICE = /<([\w /-]+)\|([\w /-]+)>/g;
 
 const service = (params: string, rest = '') =>
   `duration: 1s\nnodes:\n  api: { model: service, params: { threads: 1, ${params} } }\n` +

@@ -49,7 +49,7 @@ test.each([
   ['faults[0].crash', 'db/1', FILE.replace('crash: db/3', 'crash: db/1')],
   ['faults.1', '{ at: 9s, pause: db/2 }', FILE.replace('db/3 }\n', 'db/3 }\n  - { at: 9s, pause: db/2 }\n')],
   ['expect', '[]', FILE.replace('[ availability(app) > 50% ]', '[]')],
-  ['expect.0', '"errors(app) < 1%"', FILE.replace('availability(app) > 50%', 'errors(app) < 1%')],
+  ['expect.0', '"error-rate(app) < 1%"', FILE.replace('availability(app) > 50%', 'error-rate(app) < 1%')],
 ])('%s=%s is equivalent to a file with that value', (path, value, same) => {
   expect(read([set(path, value)])).toEqual(read([], same));
   expect(read([set(path, value)])).not.toEqual(read([])); // negative control

@@ -29,7 +29,7 @@ const CALL = 'operations: [call api]';
 test.each([
   ['service', CALL, 'db', 'api'],
   ['service', CALL, 'it', 'api'],
-  ['service', 'operations: { read: [{ together: [call every api, wait 1ms] }] }', 'db', 'api'],
+  ['service', 'operations: { read: [{ parallel: [call every api, wait 1ms] }] }', 'db', 'api'],
   ['traffic/load-balancer', 'upstream: api', 'db', 'api'],
   ['caching/cache', 'upstream: api', 'db', 'it'],
 ])('%s with { %s } never calls %s, but calls %s', (model, params, never, callee) => {

@@ -208,7 +208,7 @@ function checkStores(p: Params, groupsOf: (param: string) => readonly NamedGroup
   ];
 }
 
-export const appliesWhen = unlessPlainRatio(patternParams, ['upstream', 'cachedOperations'], {
+export const appliesWhen = unlessPlainRatio(patternParams, ['like', 'upstream', 'cachedOperations'], {
   jitter: [{ ttl: 'limited' }, { negativeTtl: 'limited' }],
   flushAfter: { writePolicy: ['behind'] },
   eventDelay: { invalidation: ['event'] },

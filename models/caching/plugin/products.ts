@@ -10,7 +10,7 @@ const ORIGIN = `origin:
 export const products: readonly Product[] = [
   {
     names: ['redis'],
-    guesses: ['redis', 'valkey', 'memcache'],
+    guesses: ['valkey', 'memcache'],
     model: 'caching/cache',
     about: 'Redis as a cache, with the measured eviction behaviour of Redis 7.0.',
     snippet: `cache:

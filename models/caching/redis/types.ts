@@ -1,4 +1,4 @@
-/** The parameters, state and messages of `caching/redis`. */
+/** The parameters, state and messages of `caching/redis-server`. */
 import {
   type ConnectionEvent,
   type Context,

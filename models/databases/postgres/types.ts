@@ -1,4 +1,4 @@
-/** The state of the model `databases/postgres`. */
+/** The state of the model `databases/postgres-server`. */
 import {
   type Context,
   defineChannel,

@@ -157,7 +157,7 @@ export class EngineNode implements Host {
 
   private meterDisk(): void {
     const { demand, ctx } = this;
-    this.diskMeter ??= ctx.meter({ name: 'disk', capacity: 1 });
+    this.diskMeter ??= ctx.meter({ name: 'disk', capacity: 1, isInternal: true });
     const now = this.now();
     demand.report(this.diskMeter, now - this.meteredAt, this.engine.writeCost());
     this.meteredAt = now;

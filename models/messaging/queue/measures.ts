@@ -44,6 +44,11 @@ export const gauges: NonNullable<Model<Broker>['gauges']> = {
     kind: 'count',
     read: (state, _ctx, consumers) => largestOf(state, consumers, ({ items }) => items.size),
   },
+  undelivered: {
+    kind: 'count',
+    read: (state, _ctx, consumers) =>
+      largestOf(state, consumers, ({ ready, blocked }) => ready.length + blocked),
+  },
 };
 
 /** With `consumers`, only their subscriptions count. */

@@ -34,7 +34,7 @@ export interface Alert {
 
 const CONDITION = /^([\w.-]+)\(\s*([\w-]+)(?:\.([\w-]+))?\s*\)\s*([<>])\s*([^\s=]\S*)$/;
 const EXAMPLES =
-  'a condition such as burn-rate(api) > 14.4, errors(api) > 1%, p99(api) > 500ms, lag(worker) > 1min or up(api) < 1';
+  'a condition such as burn-rate(api) > 14.4, error-rate(api) > 1%, p99(api) > 500ms, lag(worker) > 1min or up(api) < 1';
 
 function readAlert([name, given]: readonly [string, Given]): Alert {
   given.fields(['when', 'window', 'for']);
@@ -44,14 +44,14 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
     CONDITION.exec(text) ?? when.fail(EXAMPLES);
   const named = readMetric(when, word, group, [
     'burn-rate',
-    'errors',
+    'error-rate',
     'rate',
     'up',
     'mean',
     'restarts',
     'memory',
   ]);
-  const metric = named === 'burn-rate' ? 'errors' : named;
+  const metric = named === 'burn-rate' ? 'error-rate' : named;
   const targets = readTargets(given.param('targets'));
   if (!targets.includes(group)) when.failChoice('a group among the targets', group, targets);
   const { versions } = when.group(group);
@@ -67,7 +67,7 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
     named === 'burn-rate'
       ? readBurnRate(when.with(limit))
       : readThreshold(when.with(limit), metric, bucketsOf(buckets.sort((a, b) => a - b)));
-  if (sign === '<' ? threshold === 0 : metric === 'errors' && threshold >= 1)
+  if (sign === '<' ? threshold === 0 : metric === 'error-rate' && threshold >= 1)
     when.fail(
       'a condition that can be true',
       sign === '<' ? undefined : 'no more than 100% of requests can fail',
@@ -137,7 +137,7 @@ const definitions = {
     'group name, or a list of them',
   ),
   alerts: structured(
-    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `restarts`, `memory` (of the fullest node), `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min. `lag` and `backlog` are read at the last scrape, or averaged over a window if one is given',
+    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `error-rate`, `rate`, `up`, `restarts`, `memory` (of the fullest node), `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min. `lag` and `backlog` are read at the last scrape, or averaged over a window if one is given',
     (given) => given.fields().map(readAlert),
     'mapping from name to alert',
   ),

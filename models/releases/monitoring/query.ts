@@ -8,11 +8,11 @@ export const RETENTION = 72 * 3600 * SECOND;
 type Gauge = { readonly gauge: string; readonly kind: 'duration' | 'count' };
 
 /**
- * `errors` is a share of the responses, `rate` is per second, `requests` is a number of responses, `up` is a number of
+ * `error-rate` is a share of the responses, `rate` is per second, `requests` is a number of responses, `up` is a number of
  * nodes, and latencies are in ns. `restarts` is a number of processes, and `memory` is the most bytes of any node.
  */
 export type Metric =
-  | 'errors'
+  | 'error-rate'
   | 'rate'
   | 'requests'
   | 'up'
@@ -77,7 +77,7 @@ export function readThreshold(given: Given, metric: Metric, buckets: readonly Du
   if (isCount(metric)) return given.count();
   // Kubernetes writes 512MiB as 512Mi.
   if (metric === 'memory') return given.with(given.text().replace(/i$/, 'iB')).quantity('size');
-  const value = given.quantity(metric === 'errors' ? 'ratio' : metric === 'rate' ? 'rate' : 'duration');
+  const value = given.quantity(metric === 'error-rate' ? 'ratio' : metric === 'rate' ? 'rate' : 'duration');
   if (isQuantile(metric) && value >= buckets.at(-1)!)
     given.fail(
       'a threshold below the bound of the last bucket',

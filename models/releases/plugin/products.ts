@@ -52,7 +52,7 @@ api:
     model: 'releases/rollout',
     about: 'A canary of Argo Rollouts, with an analysis after each step.',
     approximation: BY_NODES,
-    snippet: gated('strategy: canary', 'stages: [ 20%, 50% ]', 'bake: 5min', 'gate: errors < 1%'),
+    snippet: gated('strategy: canary', 'stages: [ 20%, 50% ]', 'bake: 5min', 'gate: error-rate < 1%'),
   },
   {
     names: ['flagger'],
@@ -63,7 +63,7 @@ api:
       'strategy: canary',
       'stages: [ 10%, 20%, 30%, 40%, 50% ]',
       'bake: 1min',
-      'gate: [ errors < 1%, p99 < 500ms ]',
+      'gate: [ error-rate < 1%, p99 < 500ms ]',
     ),
   },
   {
@@ -90,7 +90,7 @@ new: { model: consensus/raft, count: 3 }`,
       'propagation: uniform(0s, 15s)',
       'stages: [ 10%, 50% ]',
       'bake: 2min',
-      'gate: errors < 1%',
+      'gate: error-rate < 1%',
     ),
   },
 ];

@@ -5,7 +5,7 @@ import { structuredIn } from '../../kit/structured.js';
 import { MONITORING, type Params as MonitoringParams } from '../monitoring/params.js';
 import { type RolloutGroup, rolloutsOf } from './groups.js';
 
-const CONDITIONS = ['errors < baseline + 0.5%', 'mean < 1.2 x baseline'];
+const CONDITIONS = ['error-rate < baseline + 0.5%', 'mean < 1.2 x baseline'];
 /** The limits on the lag, as multiples of the time between two checks. The loosest comes first. */
 const LAG_LIMITS = [30, 15, 10, 5, 3, 2, 1];
 

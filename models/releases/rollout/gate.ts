@@ -38,10 +38,10 @@ interface Comparison {
 export type Condition = 'no alerts' | Comparison | { readonly requestsMin: number };
 
 const MINIMUM = /^requests\s*(>=?)\s*(.+)$/;
-const COMPARISON = /^(([\w.]+)(?:\(\s*([\w-]+)\s*\))?)\s*(<=?)\s*(.+)$/;
+const COMPARISON = /^(([\w.-]+)(?:\(\s*([\w-]+)\s*\))?)\s*(<=?)\s*(.+)$/;
 const RELATIVE = /^(?:(\d+(?:\.\d+)?)\s*[x×*]\s*)?baseline(?:\s*\+\s*(\S+))?$/;
 const EXAMPLES =
-  'a condition such as errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, restarts < 1, memory < 400Mi, lag < 30s, requests >= 200 or no alerts';
+  'a condition such as error-rate < 1%, p99 < 1.2 x baseline, error-rate < baseline + 0.5%, restarts < 1, memory < 400Mi, lag < 30s, requests >= 200 or no alerts';
 
 /**
  * The settings needed to validate the conditions. `window` is the parameter that sets the length of their query window.
@@ -83,7 +83,7 @@ function readComparison(given: Given, scope: GateScope, monitoring: MonitoringPa
   const { scrapeInterval } = monitoring;
   const [, name = '', word = '', group = scope.group, sign, limit = ''] =
     COMPARISON.exec(given.text().trim()) ?? given.fail(EXAMPLES);
-  const metric = readMetric(given, word, group, ['errors', 'mean', 'restarts', 'memory']);
+  const metric = readMetric(given, word, group, ['error-rate', 'mean', 'restarts', 'memory']);
   if (!isGauge(metric) && name !== word)
     given.fail(
       `${word} without a group`,
@@ -103,7 +103,7 @@ function readComparison(given: Given, scope: GateScope, monitoring: MonitoringPa
   const margin = added === undefined ? 0 : readThreshold(given.with(added), metric, buckets);
   const isInclusive = sign === '<=' || isRelative !== undefined;
   if (!isInclusive && margin === 0) given.fail('a condition that can be true', `write ${name} <= ${limit}`);
-  if (isInclusive && metric === 'errors' && margin === 1) given.fail('a condition that can fail');
+  if (isInclusive && metric === 'error-rate' && margin === 1) given.fail('a condition that can fail');
   return { name, metric, group, factor: Number(factor), margin, isInclusive, buckets };
 }
 
@@ -191,7 +191,7 @@ const ofMinimum = (min: number, count: unknown): Decision =>
 
 function formatterOf(metric: Metric): (value: number) => string {
   if (metric === 'memory') return (bytes) => `${Math.round(bytes / 2 ** 20)} MiB`;
-  return metric === 'errors' ? formatRatio : isCount(metric) ? String : formatDuration;
+  return metric === 'error-rate' ? formatRatio : isCount(metric) ? String : formatDuration;
 }
 
 function ofComparison(comparison: Comparison, value: unknown, baseline: unknown): Decision {

@@ -128,7 +128,7 @@ const definitions = {
     'The time for which each stage runs. Without stages, it is how long the gate keeps checking after the rollout, and how long blue-green keeps the old nodes',
   ),
   gate: structured(
-    'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, restarts < 1, memory < 1.2 x baseline, lag < 30s, backlog < 1000, no alerts]`, or `none`. If one is false, the release is rolled back. The baseline is the previous version; without stages, that includes its requests before the release. With `requests >= 200`, the gate waits until it has seen that many responses of the new version',
+    'Conditions on the new version, such as `[error-rate < 1%, p99 < 1.2 x baseline, error-rate < baseline + 0.5%, restarts < 1, memory < 1.2 x baseline, lag < 30s, backlog < 1000, no alerts]`, or `none`. If one is false, the release is rolled back. The baseline is the previous version; without stages, that includes its requests before the release. With `requests >= 200`, the gate waits until it has seen that many responses of the new version',
     readConditions,
     'list of conditions, or none',
   ),

@@ -4,7 +4,7 @@ import type { Product } from '../../../src/plugin.js';
 export const products: readonly Product[] = [
   {
     names: ['api', 'worker'],
-    guesses: ['app', 'server', 'web', 'backend', 'pod', 'workers', 'consumer'],
+    guesses: ['app', 'server', 'web', 'backend', 'pod', 'workers'],
     model: 'service',
     about: 'Application servers or workers, described by the steps of each request.',
     approximation: 'No framework or runtime was measured. Take the times of the steps from your own traces.',
@@ -39,7 +39,7 @@ export const products: readonly Product[] = [
     snippet: `api:
   model: service
   params:
-    operations: [ call db.read, together: [ call loader, call loader, call loader ] ]
+    operations: [ call db.read, parallel: [ call loader, call loader, call loader ] ]
 loader:
   model: service
   params:

@@ -45,7 +45,7 @@ export interface Window {
 
 /** An upper limit on the probability that sampling noise alone produces a significant violation in a run. */
 const CHANCE_MAX = 0.01;
-const MEAN_VALUES_MIN = 20;
+export const MEAN_VALUES_MIN = 20;
 /** By the rule of three, 3 / p values without a failure show that the share of failures is below p. */
 const RULE_OF_THREE = 3;
 /** Moves an estimate just across the bound. */

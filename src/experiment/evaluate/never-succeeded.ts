@@ -9,7 +9,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 
 /**
  * Fails each client group that has no successful operation. A group is exempt if it has expectations, such as
- * `errors(app) > 99%`, and none of them fails.
+ * `error-rate(app) > 99%`, and none of them fails.
  */
 export function neverSucceeded(
   { clients, expect }: Pick<Scenario, 'clients' | 'expect'>,

@@ -14,6 +14,7 @@ import { durationNotation } from '../../language/quantity-format.js';
 import { limitsImprovement } from '../../scenario/expectations/bounded.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { unitOf } from '../../scenario/expectations/units.js';
 import { type DisturbedPeriod, statisticOf, type Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
@@ -62,7 +63,7 @@ function canBeDiluted(bound: Windowed['inner']): boolean {
 function shortestWindow(bound: Windowed['inner'], { clients, duration, warmUp }: Scenario): Duration {
   const statistic = statisticOf(bound);
   // In a short window, random arrivals alone move a rate or a utilisation far from its mean.
-  if (statistic.kind === 'rate' || statistic.kind === 'level') return USUAL_WINDOW_MAX;
+  if (unitOf(bound) === 'rate' || statistic.kind === 'level') return USUAL_WINDOW_MAX;
   const group = clients.find(({ name }) => bound.kind === 'bound' && name === bound.of);
   const rate = group && rateOf(group.arrivals, warmUp);
   if (!rate) return 0;

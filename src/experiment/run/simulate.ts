@@ -60,6 +60,7 @@ import { momentsOf } from './simulate/moments.js';
 import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { preparationOf } from './simulate/preparation.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
+import { sampleMeasures } from './simulate/sampled-measures.js';
 import { recordScheduledRuns } from './simulate/scheduled-runs.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
@@ -133,18 +134,18 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const recording = { needs, sliced, faultySince };
   const { clients, live, byClass } = addClientGroups(world, scenario, options, recording);
+  const endSampling = sampleMeasures(world, scenario, needs);
   sliced?.measures(world.measures);
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   options.steer?.(world);
   warmUpUntil(world, scenario.warmUp);
-  recordOrders(world, scenario, needs);
-  world.storedValues = storedValuesOf(scenario.nodes, world);
   const billing = observe(world, scenario, needs);
   const scheduledRuns = recordScheduledRuns(scenario, world);
   const { kernel } = world;
   const driver = createRunDriver(scenario, world, needs);
   driver.runTo(scenario.duration);
+  endSampling?.();
   const { audits, counters, pods, resources, pauses, sessions, moving } = endMeasuring(world, options.seed);
   awaitResponses(scenario, { driver, clients, stations, sessions });
   const sampled = driver.finish();
@@ -222,6 +223,8 @@ function deploy(world: World, scenario: Scenario, models: Models): Control {
 
 /** Attaches the observers that the expectations, the sessions and the prices need. Returns the billing, if there are prices. */
 function observe(world: World, scenario: Scenario, needs: Needs) {
+  recordOrders(world, scenario, needs);
+  world.storedValues = storedValuesOf(scenario.nodes, world);
   sampleConnections(world);
   const billing = billingOf(scenario, world);
   const recordings = billing?.observing(needs.recordings) ?? needs.recordings;

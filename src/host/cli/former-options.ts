@@ -1,5 +1,6 @@
-/** Accepts the former names of options, with a deprecation warning. */
+/** Accepts the former names of options, with a deprecation warning, and their American spellings. */
 import type { Command } from 'commander';
+import { spellingsOf } from '../../language/spelling.js';
 import { RENAMES } from '../renames.js';
 
 /**
@@ -11,10 +12,14 @@ export function withCurrentOptions(program: Command, args: readonly string[]): s
   const declared = program.commands.find((command) => command.name() === name)?.options ?? [];
   const end = args.includes('--') ? args.indexOf('--') : args.length;
   const current = [...args];
+  const usesOf = (option: string) =>
+    [...args.keys()].filter((i) => i < end && args[i]!.split('=')[0] === option);
+  for (const { from, to } of spellingsOf(declared.flatMap(({ long }) => long ?? [])))
+    for (const i of usesOf(from)) current[i] = args[i]!.replace(from, to);
   for (const rename of RENAMES) {
     if (rename.kind !== 'option' || !rename.commands.includes(name)) continue;
     const { from, to } = rename;
-    const uses = [...args.keys()].filter((i) => i < end && args[i]!.split('=')[0] === from);
+    const uses = usesOf(from);
     if (uses.length > 0) process.stderr.write(`foretell: warning: ${from} is deprecated; use ${to}\n`);
     if (declared.some(({ long }) => long === from)) continue;
     for (const i of uses) current[i] = args[i]!.replace(from, to);

@@ -20,7 +20,7 @@ const INSTALL = `Install it with "sudo apt-get install postgresql" on Debian or 
 
 /** Throws {@link UsageError} with the install command if there is no supported version. */
 export function findPostgres(env: NodeJS.ProcessEnv = process.env, debian = DEBIAN): Installation {
-  const needed = `databases/postgres needs PostgreSQL ${VERSIONS.min} to ${VERSIONS.max}`;
+  const needed = `databases/postgres-server needs PostgreSQL ${VERSIONS.min} to ${VERSIONS.max}`;
   if (process.platform === 'win32')
     throw new UsageError(`${needed}, on Linux or macOS. On Windows, use WSL.`);
   const others: string[] = [];

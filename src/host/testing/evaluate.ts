@@ -13,6 +13,8 @@ import { UsageError } from '../../kernel/thrown.js';
 import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
+import { currentExpectation } from '../../scenario/upgrade.js';
+import { RENAMES } from '../renames.js';
 import { evaluatorOf, outcomeOfRun, type Run, type Runnable } from './run.js';
 
 /** The result of an expectation over several runs. */
@@ -31,7 +33,8 @@ export interface EvaluatedExpectation {
 }
 
 /** Parses an expectation and resolves its names. Throws {@link UsageError}. */
-export function expectationOf(text: string, { scenario, models }: Runnable): Expectation {
+export function expectationOf(written: string, { scenario, models }: Runnable): Expectation {
+  const text = currentExpectation(written, RENAMES);
   const read = readExpectation(text, scenario, models);
   if (read.ok) return read.value;
   const { offset, ...details } = read.problem;

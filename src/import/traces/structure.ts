@@ -77,7 +77,7 @@ function usualSteps(
 function repeated(slot: Slot, count: number, steps: readonly Written[]): Unit {
   if (count === 1) return { slots: [slot], steps };
   const step = isParallel([slot], [slot])
-    ? { together: Array.from({ length: count }, () => asOne(steps)) }
+    ? { parallel: Array.from({ length: count }, () => asOne(steps)) }
     : { [`repeat ${count}`]: steps };
   return { slots: [slot], steps: [step] };
 }
@@ -164,7 +164,7 @@ function arranged(units: readonly Unit[]): readonly Written[] {
     (a, b) => !isParallel(a.slots, b.slots) && inSequence(a.slots, b.slots) > 0,
   );
   const split = branches.length > 1 ? branches : units.map((unit) => [unit]);
-  return [{ together: split.map((branch) => asOne(arranged(branch))) }];
+  return [{ parallel: split.map((branch) => asOne(arranged(branch))) }];
 }
 
 /** The connected components of a graph. */

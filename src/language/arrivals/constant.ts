@@ -3,7 +3,7 @@ import { type Instant, SECOND } from '../../kernel/time.js';
 import { andThen, quantityOf } from '../arguments.js';
 import { ok } from '../expression.js';
 import { notation } from '../quantity-format.js';
-import type { SingleProcess } from './process.js';
+import type { SingleProcess, SingleSyntax } from './process.js';
 
 export interface ConstantRate {
   readonly kind: 'constant';
@@ -29,4 +29,17 @@ export const constant: SingleProcess<ConstantRate> = {
       return first + Math.round((++count * SECOND) / rate);
     };
   },
+};
+
+/** The same process, written with its interval. */
+export const every: SingleSyntax<ConstantRate> = {
+  name: 'every',
+  about:
+    'Operations arrive at the given interval, as those of a cron job do. The first arrives one interval after the clients start. With batch=200, that many operations arrive together each time.',
+  example: 'every(60s, batch=200)',
+  argument: 'interval',
+  read: (argument) =>
+    andThen(quantityOf(argument, 'duration', { positive: true }), (interval) =>
+      ok({ kind: 'constant', rate: SECOND / interval }),
+    ),
 };

@@ -8,12 +8,13 @@ import { type CustomKeywordData, type Keyword, keywordOf, readCall, withKeyword 
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 import { type BatchSize, inBatches, isOne, printSize, readSize } from './batches.js';
-import { type ConstantRate, constant } from './constant.js';
+import { type ConstantRate, constant, every } from './constant.js';
 import { type Daily, daily } from './daily.js';
 import { type Poisson, poisson } from './poisson.js';
-import type { ArrivalProcess, NextArrival, SingleProcess } from './process.js';
+import type { ArrivalProcess, NextArrival, SingleProcess, SingleSyntax } from './process.js';
 import { type Profile, profile } from './profile.js';
 import { type Renewal, renewal } from './renewal.js';
+import { SHAPES } from './shapes.js';
 import { type Trace, trace } from './trace.js';
 
 export type { BatchSize } from './batches.js';
@@ -50,18 +51,20 @@ const closed: Keyword = {
 };
 
 /** The arrival processes, in the order in which the documentation lists them. */
-export const ARRIVALS: readonly Keyword[] = [...SINGLE, closed, ...OTHERS];
+export const ARRIVALS: readonly Keyword[] = [...SINGLE, every, closed, ...SHAPES, ...OTHERS];
 
 export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
-  const others = [...OTHERS, ...((context.keywords.arrivals ?? []) as readonly AnyProcess[])];
+  const own = (context.keywords.arrivals ?? []) as readonly AnyProcess[];
   return andThen(parseExpression(text), (expression) => {
     const name = show(expression);
     if (/^\d.*\/(s|min|h)$/.test(name))
       return fail(expression, 'arrivals such as poisson(200/s)', name, `did you mean poisson(${name})?`);
-    return andThen(readCall(expression, [...SINGLE, closed, ...others], 'arrivals'), ({ call }) => {
-      const single = SINGLE.find((each) => each.name === call.name);
+    return andThen(readCall(expression, [...ARRIVALS, ...own], 'arrivals'), ({ call }) => {
+      const single = [...SINGLE, every].find((each) => each.name === call.name);
       if (single !== undefined) return readSingle(call, single, context);
-      const other = others.find((each) => each.name === call.name);
+      const shape = SHAPES.find((each) => each.name === call.name);
+      if (shape !== undefined) return shape.read(call);
+      const other = [...OTHERS, ...own].find((each) => each.name === call.name);
       if (other === undefined) return readClosed(call, context);
       return andThen(other.read(call, context), (of: { readonly kind: string }) =>
         ok(withKeyword(OTHERS, other, of) as Arrivals),
@@ -70,7 +73,7 @@ export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
   });
 }
 
-function readSingle(call: Call, keyword: (typeof SINGLE)[number], context: Outside): Read<Arrivals> {
+function readSingle(call: Call, keyword: SingleSyntax<SingleArrivals>, context: Outside): Read<Arrivals> {
   return andThen(bind(call, [keyword.argument, 'batch'], 1, keyword.example), (bound) =>
     andThen<SingleArrivals, Arrivals>(keyword.read(bound.get(keyword.argument)!, context), (of) => {
       const batch = bound.get('batch');

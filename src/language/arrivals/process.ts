@@ -31,3 +31,7 @@ export interface SingleProcess<A extends { readonly kind: string }> extends Proc
   /** Prints the argument. */
   print(arrivals: A): string;
 }
+
+/** A way to write such a process. */
+export type SingleSyntax<A extends { readonly kind: string }> = Keyword &
+  Pick<SingleProcess<A>, 'argument' | 'read'>;

@@ -29,6 +29,7 @@ import { noCollapse, stable } from './collapse.js';
 import { converges } from './converges.js';
 import { cost } from './cost.js';
 import { eventually } from './eventually.js';
+import { GROUP_METRICS, readGroupMetric } from './group-metrics.js';
 import { HISTORY_EXPECTATIONS, linearizable } from './history-keywords.js';
 import { holds } from './holds.js';
 import { invariant } from './invariant.js';
@@ -84,6 +85,7 @@ export type Expectation =
 export const EXPECTATIONS: readonly Keyword[] = [
   ...EXPECTATION_KEYWORDS,
   ...METRICS.map(({ name, shown = name, about, example }) => ({ name: shown, about, example })),
+  ...GROUP_METRICS,
 ];
 
 export function parseExpectation(text: string, { keywords }: Outside): Read<Expectation> {
@@ -117,12 +119,15 @@ function readTokens(
     const call = isAlone ? ({ kind: 'call', name: written, args: [], offset: head.offset } as const) : head;
     if (call.kind !== 'call') return unknownName(call, written, own);
     const metric = metricOf(call.name);
-    if (spec === undefined && metric === undefined) return unknownName(call, call.name, own);
+    const ofGroup = GROUP_METRICS.find(({ name }) => name === call.name);
+    if ((spec ?? metric ?? ofGroup) === undefined) return unknownName(call, call.name, own);
     const alone = { call, of: WHOLE_SYSTEM, part: undefined, rest, ...whole };
     return andThen(isAlone ? ok<Subject>(alone) : subjectOf(call, rest, whole, own), (subject) => {
       const read: Read<Expectation> =
         spec === undefined
-          ? (readWorstKey(metric!, subject) ?? readBound(metric!, subject))
+          ? ((ofGroup && readGroupMetric(ofGroup, subject)) ??
+            readWorstKey(metric!, subject) ??
+            readBound(metric!, subject))
           : andThen(spec.read(subject), (of: ExpectationData) =>
               ok({ ...withKeyword(EXPECTATION_KEYWORDS, spec, of), text: of.text } as Expectation),
             );

@@ -11,6 +11,7 @@ import {
   formatDuration,
   formatNumber,
   formatQuantile,
+  formatRate,
   formatRatio,
   withLowerBound,
 } from '../../analysis/format.js';
@@ -45,7 +46,9 @@ export interface Measured extends Compared {
   readonly group: string;
   /** Key of the measure. */
   readonly measure: string;
-  readonly unit: 'duration' | 'ratio' | 'count';
+  readonly unit: 'duration' | 'ratio' | 'count' | 'rate';
+  /** Set if the statistic and the measure were written as one name, such as `hit-ratio`. */
+  readonly name?: string;
   /** The class of keys to which the measure is restricted. */
   readonly keyClass?: string;
   /** See `MeasureSpec`. */
@@ -56,7 +59,7 @@ export interface Measured extends Compared {
   readonly chart?: string;
 }
 
-const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
+const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber, rate: formatRate };
 
 /** Returns the recorded values of the measure that the bound refers to. */
 export const metricsIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
@@ -169,7 +172,10 @@ function evaluateDecided(
     unit === 'ratio' && !expectation.isAmount ? SHARES : others,
     format,
   );
-  const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
+  // The samples of a rate or a backlog are intervals of time, whose number says nothing.
+  const isSampled = expectation.name !== undefined && unit !== 'ratio';
+  const samples = isSampled ? '' : ` (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
+  const observed = statistic + spread + samples;
   if (!holds(expectation, value)) {
     const isLowerBound = metric.kind === 'max' && metrics.overdue?.ages.some((age) => age >= value);
     const marked = withLowerBound(observed, { isLowerBound });

@@ -28,7 +28,7 @@ export type Metric =
 
 interface MetricKeyword extends Keyword {
   readonly name: Metric['kind'];
-  /** The name to show in lists of metrics, such as `p99` for all percentiles. */
+  /** The name in files, if it differs. `p99` stands for all percentiles. */
   readonly shown?: string;
   /** The unit of the metric, or `undefined` for a plain number. */
   readonly unit: QuantityKind | undefined;
@@ -70,8 +70,9 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'errors',
+    shown: 'error-rate',
     about: 'The fraction of operations that did not succeed.',
-    example: 'errors(app) < 1%',
+    example: 'error-rate(app) < 1%',
     unit: 'ratio',
     of: 'clients',
   },
@@ -140,7 +141,7 @@ export const metricKeyword = ({ kind }: Metric): MetricKeyword => METRICS.find((
 
 /** Parses a metric name such as `mean` or `p99.9`. Shifting the exponent yields exactly 0.999, unlike 99.9 / 100. */
 export function metricOf(name: string): Metric | undefined {
-  const keyword = METRICS.find((each) => each.name === name);
+  const keyword = METRICS.find((each) => (each.shown ?? each.name) === name);
   if (keyword !== undefined && keyword.name !== 'quantile') return { kind: keyword.name };
   const percent = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(name)?.[1];
   const quantile = percent === undefined ? 0 : Number(`${percent}e-2`);

@@ -32,6 +32,7 @@ import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
 import { CONNECTION_MEASURES, OPEN_CONNECTIONS, SESSION_MEASURES } from '../../sim/sessions/spec.js';
 import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
 import type { Bound, StationPart } from './bound.js';
+import { resolveGroupMetric } from './group-metrics.js';
 import type { Misuse, Subject } from './keyword.js';
 import type { Measured } from './measured.js';
 import { isOfMeasure, METRICS, type Metric, metricKeyword } from './metrics.js';
@@ -104,6 +105,8 @@ export interface Known {
 /** Resolves the names in a bound, or returns what is wrong with them. */
 export function resolveBound(read: Bound | Measured, known: Known): Bound | Measured | Misuse {
   const { groups } = known;
+  const named = read.kind === 'measured' && resolveGroupMetric(read, groups);
+  if (named) return named;
   const name = read.kind === 'bound' ? read.of : read.group;
   const group = groups.get(name);
   if (group === undefined) {
@@ -160,12 +163,12 @@ const withoutKeys = (keyClass: string, { name, keyClasses = [] }: Group): Misuse
 });
 
 const namesWhere = (of: 'clients' | 'stations'): readonly string[] =>
-  METRICS.filter((each) => each.of === of).map(({ name }) => name);
+  METRICS.filter((each) => each.of === of).map(({ name, shown = name }) => shown);
 
 const UNITS = { duration: 'a duration', share: 'a share', count: 'a number' } as const;
 
 /**
- * Resolves a bound on one version or on the clients in one region, as in `errors(api.v2) < 1%` and `p99(users.eu) < 1s`.
+ * Resolves a bound on one version or on the clients in one region, as in `error-rate(api.v2) < 1%` and `p99(users.eu) < 1s`.
  * Returns `undefined` if it refers to something else.
  */
 function ofPart(read: Bound | Measured, { name, versions, regions }: Group): Measured | Misuse | undefined {
@@ -177,7 +180,7 @@ function ofPart(read: Bound | Measured, { name, versions, regions }: Group): Mea
     return {
       keyword: part,
       expected: `a bound on the latency, the errors or the availability of a ${versions ? 'version' : 'region'} over the whole run`,
-      hint: `such as p99(${name}.${part}) < 200ms or errors(${name}.${part}) < 1%`,
+      hint: `such as p99(${name}.${part}) < 200ms or error-rate(${name}.${part}) < 1%`,
     };
   const common = { kind: 'measured', text, group: name, comparison, bound } as const;
   const keys = measuresOfPart(part);
@@ -191,7 +194,7 @@ function ofPart(read: Bound | Measured, { name, versions, regions }: Group): Mea
       };
 }
 
-/** Resolves a bound on the outcomes of all work of a node group, as in `errors(cron) < 1%`. */
+/** Resolves a bound on the outcomes of all work of a node group, as in `error-rate(cron) < 1%`. */
 function ofWholeGroup(read: Bound | Measured, { name, model }: Group): Measured | undefined {
   if (read.kind !== 'bound' || read.operation !== undefined || read.during !== 'always' || model?.program)
     return undefined;

@@ -35,7 +35,7 @@ export interface WorstKey {
 
 const NAME = 'worst-key';
 const EXAMPLE = 'p99(users.worst-key) < 1s';
-const FORMS = `a bound such as ${EXAMPLE}, errors(users.worst-key) < 1% or availability(users.worst-key) > 99%`;
+const FORMS = `a bound such as ${EXAMPLE}, error-rate(users.worst-key) < 1% or availability(users.worst-key) > 99%`;
 /** The probability that a run fails although every key meets the bound, if operations are independent. */
 const FALSE_ALARM = 0.001;
 /** Absorbs the rounding error of `1 - quantile`. */

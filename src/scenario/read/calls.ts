@@ -140,7 +140,7 @@ export function checkPolicy(
     context.report(node('attempts')!, join(path, 'attempts'), {
       expected: 'either retries or hedging with onFailure, as in gRPC',
       received: 'both',
-      hint: 'remove attempts; to send up to three requests, write hedge: after(100ms, most=2)',
+      hint: 'remove attempts; to send up to three requests, write hedge: after(100ms, max=2)',
     });
   const known = namesOf(groups, 'nodes');
   if (fallback?.kind === 'call' && !known.includes(fallback.group))

@@ -5,6 +5,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
+import { modelsNamed } from '../model-names.js';
 import type { Family, NodeGroup } from '../scenario.js';
 import { textIn } from '../settings.js';
 import { fractionalCoresHint } from './resource-hints.js';
@@ -44,6 +45,12 @@ export function readModel(
   if (name === undefined || named === undefined) return undefined;
   const model = models.get(name);
   if (model !== undefined && model.program === undefined) return model;
+  const candidates = modelsNamed(name, models);
+  if (candidates.length > 1) {
+    const hint = 'several families have a model with this name';
+    context.report(named, join(path, 'model'), { expected: oneOf(candidates), received: quoted(name), hint });
+    return undefined;
+  }
   const names = [...models].flatMap(([each, { program }]) => (program === undefined ? each : []));
   context.report(named, join(path, 'model'), {
     expected: isPath(name) ? 'a file that exports a model' : `a model: ${oneOf(names)}`,

@@ -194,7 +194,7 @@ export class Calls implements Engine {
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
     this.transmit(attempt, edge.transport?.choose(operation) ?? choose(operation));
     const { hedge } = edge;
-    const delay = hedge !== undefined && hedges < hedge.most ? hedge.delay() : undefined;
+    const delay = hedge !== undefined && hedges < hedge.max ? hedge.delay() : undefined;
     if (delay !== undefined && delay < policy.timeout && delay < policy.deadline)
       this.later(edge, delay, sendHedge.bind(null, this, operation, tries + hedges));
   }

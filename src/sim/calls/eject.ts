@@ -14,7 +14,7 @@ const checks = (min: string) =>
     every: { is: 'duration', byDefault: '10s', positive: true },
     base: { is: 'duration', byDefault: '30s', positive: true },
     cap: { is: 'duration', byDefault: '300s', positive: true },
-    most: { is: 'ratio', byDefault: '10%' },
+    max: { is: 'ratio', byDefault: '10%' },
     min: { is: 'count', byDefault: min, positive: true },
     members: { is: 'count', byDefault: '5', positive: true },
   }) as const;
@@ -24,7 +24,7 @@ export const EJECTS: readonly Variant[] = [
   {
     name: 'share',
     about:
-      'Periodically ejects nodes whose failure rate exceeds the given percentage. `most` limits the percentage of nodes that are ejected. The check runs only if at least `members` nodes have each received `min` attempts. A node stays ejected for `base` times its number of ejections, up to `cap`.',
+      'Periodically ejects nodes whose failure rate exceeds the given percentage. `max` limits the percentage of nodes that are ejected. The check runs only if at least `members` nodes have each received `min` attempts. A node stays ejected for `base` times its number of ejections, up to `cap`.',
     example: 'share(85%, every=10s)',
     arguments: { share: { is: 'ratio', byDefault: '85%' }, ...checks('50') },
   },
@@ -54,7 +54,7 @@ export function createEjector(data: Eject, members: readonly NodeId[], now: () =
     const shares = eligible.map(({ attempts, failures }) => failures / attempts);
     const limit = data.kind === 'share' ? data.share : aboveMean(shares, data.deviations);
     for (const state of eligible.filter(({ isOut }, i) => !isOut && shares[i]! > limit)) {
-      if (states.filter(({ isOut }) => isOut).length / states.length >= data.most) return;
+      if (states.filter(({ isOut }) => isOut).length / states.length >= data.max) return;
       state.isOut = true;
       state.until = at + Math.min(data.base * ++state.ejections, Math.max(data.base, data.cap));
     }

@@ -7,16 +7,16 @@ import type { Duration } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Hedge as HedgeData } from '../../model/policy.js';
 
-const most = { is: 'count', byDefault: '1', positive: true, max: 10_000 } as const;
+const max = { is: 'count', byDefault: '1', positive: true, max: 10_000 } as const;
 
 export const HEDGES: readonly Variant[] = [
   { name: 'none', about: 'No hedged requests.', example: 'none', arguments: {} },
   {
     name: 'after',
     about:
-      'Sends a hedged request each time the given delay passes without a response, up to `most` times. With `onFailure=true`, as in gRPC, a retryable failure starts the next request immediately and any other failure ends the call.',
+      'Sends a hedged request each time the given delay passes without a response, up to `max` times. With `onFailure=true`, as in gRPC, a retryable failure starts the next request immediately and any other failure ends the call.',
     example: 'after(20ms)',
-    arguments: { delay: { is: 'duration' }, most, onFailure: { is: 'flag', byDefault: 'false' } },
+    arguments: { delay: { is: 'duration' }, max, onFailure: { is: 'flag', byDefault: 'false' } },
   },
   {
     name: 'percentile',
@@ -26,13 +26,13 @@ export const HEDGES: readonly Variant[] = [
     arguments: {
       quantile: { is: 'ratio', positive: true },
       last: { is: 'count', byDefault: '1000', positive: true },
-      most,
+      max,
     },
   },
 ];
 
 export interface Hedge {
-  readonly most: number;
+  readonly max: number;
   /** Time to wait for the first response; `undefined` if not yet known. */
   delay(): Duration | undefined;
   /**
@@ -49,7 +49,7 @@ const BEYOND_MIN = 5;
 
 export function createHedge(data: HedgeData): Hedge | undefined {
   if (data.kind === 'none') return undefined;
-  if (data.kind === 'after') return { most: data.most, delay: () => data.delay, recordLatency() {} };
+  if (data.kind === 'after') return { max: data.max, delay: () => data.delay, recordLatency() {} };
   const { quantile, last } = data;
   const enough = Math.min(last, samplesFor(quantile));
   const latencies: Duration[] = [];
@@ -57,7 +57,7 @@ export function createHedge(data: HedgeData): Hedge | undefined {
   let fresh = 0;
   let delay: Duration | undefined;
   return {
-    most: data.most,
+    max: data.max,
     delay: () => delay,
     recordLatency(latency) {
       latencies[next] = latency;

@@ -96,10 +96,10 @@ function whyNeverEjects(eject: Eject, members: number, balance?: Balance): Omit<
       needs: `a group of at least ${eject.members} nodes (the argument members)`,
       hint: `add the argument members=${members} to eject, to match the size of the group`,
     };
-  if (eject.most === 0)
+  if (eject.max === 0)
     return {
-      needs: 'a value above 0% for the argument most',
-      hint: 'raise most, which limits the percentage of nodes that may be ejected',
+      needs: 'a value above 0% for the argument max',
+      hint: 'raise max, which limits the percentage of nodes that may be ejected',
     };
   if (eject.kind === 'share')
     return eject.share < 1

@@ -30,13 +30,13 @@ export const RETRY_RULES: readonly Variant[] = [
   {
     name: 'on',
     about:
-      'Retries after the listed causes of failure. If `operations` is set, the list applies only to those operations, and `others` lists the causes for all other operations. The causes are error (HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke or the node crashed), timeout, and unsent (rejected by the breaker or the pool). `most` limits the total number of attempts, including hedged requests. With `failEarly=false`, a call whose backoff would pass the deadline fails at the deadline instead of immediately.',
+      'Retries after the listed causes of failure. If `operations` is set, the list applies only to those operations, and `others` lists the causes for all other operations. The causes are error (HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke or the node crashed), timeout, and unsent (rejected by the breaker or the pool). `max` limits the total number of attempts, including hedged requests. With `failEarly=false`, a call whose backoff would pass the deadline fails at the deadline instead of immediately.',
     example: 'on([error, refused], operations=[get, put])',
     arguments: {
       causes: { is: 'names', options: CAUSES },
       operations: { is: 'names', or: 'all', byDefault: 'all' },
       others: { is: 'names', options: CAUSES, byDefault: 'none' },
-      most: { is: 'count', byDefault: 'unlimited', unlimited: true, positive: true },
+      max: { is: 'count', byDefault: 'unlimited', unlimited: true, positive: true },
       failEarly: { is: 'flag', byDefault: 'true' },
     },
   },
@@ -61,4 +61,4 @@ export function isRetryable(
 
 /** The maximum number of requests that the rule allows for one operation. */
 export const mostRequests = (retry: RetryRule): number =>
-  typeof retry === 'string' ? Infinity : (retry.most ?? Infinity);
+  typeof retry === 'string' ? Infinity : (retry.max ?? Infinity);

@@ -24,7 +24,7 @@ export function retryOrHedge(
   const mayRepeat = isRetryable(policy.retry, f, cause, response.status === 'fail', engine.port.kinds);
   if (mayRepeat) edge.budget?.failed?.();
   if (policy.hedge.kind === 'after' && policy.hedge.onFailure)
-    return mayRepeat && hedgeAfterFailure(engine, operation, response, policy.hedge.most);
+    return mayRepeat && hedgeAfterFailure(engine, operation, response, policy.hedge.max);
   return operation.last !== undefined || (mayRepeat && scheduleRetry(engine, operation, response, cause));
 }
 

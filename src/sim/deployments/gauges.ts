@@ -23,7 +23,7 @@ export function readGauge(world: Port, group: Group, name: string): ReturnType<C
 }
 
 /** The queues that deliver to a group. */
-const queuesOf = ({ nodes, groups }: Port, { members: [first] }: Group): readonly Group[] =>
+export const queuesOf = ({ nodes, groups }: Port, { members: [first] }: Group): readonly Group[] =>
   [...groups.values()].filter(({ model, members }) =>
     consumerParamsOf(model).some((param) => nodes[members[0]!]!.ctx.params[param].includes(first)),
   );

@@ -28,7 +28,8 @@ export function attachPods(world: World, group: Group, spec: PodSpec, sharesCore
   if (heaps !== undefined) attachGc(world, group, heaps);
   for (const id of group.members) {
     const node = nodes[id]!;
-    const meter = limit < Infinity ? meters.of(node, { name: CPU_LIMIT, capacity: limit }) : undefined;
+    const meter =
+      limit < Infinity ? meters.of(node, { name: CPU_LIMIT, capacity: limit, isInternal: true }) : undefined;
     const settings = { limit, request: requestsOf(spec).cpu, sharedCores: isTimeSliced ? servers : Infinity };
     node.cpu = new Cpu({ kernel, timer: kernel.timer(event, id, 0), meter, periodUsed }, node, settings);
   }

@@ -14,7 +14,7 @@ interface CallEvery extends Callee {
 export const callEvery: StepKeyword<CallEvery> = {
   name: 'call every',
   about:
-    'Calls every node of the group concurrently, using the policy for that group, and waits for all of them. If any call fails, the step fails with the first failure. Retries and hedged requests go to the same node, because no other node has its data. Inside `together` or `first`, each node’s call counts as a separate step.',
+    'Calls every node of the group concurrently, using the policy for that group, and waits for all of them. If any call fails, the step fails with the first failure. Retries and hedged requests go to the same node, because no other node has its data. Inside `parallel` or `first`, each node’s call counts as a separate step.',
   example: 'call every shards',
   inside: false,
   read({ text, groups }) {

@@ -11,14 +11,14 @@ import { crash } from './crash.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
 import { ifConcurrency } from './if-concurrency.js';
+import { first, parallel } from './parallel.js';
 import { push } from './push.js';
 import { repeat } from './repeat.js';
 import { respond } from './respond.js';
 import type { NestedSteps, Step, StepKeyword } from './step.js';
-import { first, together } from './together.js';
 import { wait } from './wait.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up parallel with it.
 export type AnyStep = StepKeyword<any>;
 
 /** All steps, in the order of the documentation. If one keyword is a prefix of another, the shorter must come first. */
@@ -32,7 +32,7 @@ export const STEPS: readonly AnyStep[] = [
   ifNo,
   ifMissing,
   ifConcurrency,
-  together,
+  parallel,
   first,
   byChance,
   byClass,

@@ -247,6 +247,7 @@ class Driver {
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, recordedRequest(request, transaction), now, intendedAt);
+    world.work.onArrival?.(world.nodes[world.groups.get(group.name)!.members[client]!]!, 1);
     this.regions?.began(client, session.number, intendedAt);
     const operationSeed = this.firstOperationSeed + ordinal;
     world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);

@@ -60,6 +60,12 @@ export class Meters {
     return (name === undefined ? own?.values().next().value : own?.get(name))?.length ?? 0;
   }
 
+  /** The requests and messages that wait at a node's meters, or `undefined` if it has no meter. */
+  backlog(node: NodeId): number | undefined {
+    const own = this.byNode.get(node);
+    return own && sumOf([...own.values()], ({ total, length }) => (total.isInternal ? 0 : length));
+  }
+
   /** The present queue length of all meters together. */
   queued(): number {
     let sum = 0;
@@ -83,6 +89,7 @@ const NEVER: Timing = { duration: 0, warmUp: 0, step: 1, clock: { now: 0 } };
 class Total {
   readonly metrics: ResourceMetrics;
   readonly nodes: NodeMeter[] = [];
+  readonly isInternal: boolean;
   private readonly batchSize: number | undefined;
   /** The integral of the units in use over time, for each key. `busiestKey` is the largest of these integrals. */
   private keys = new Map<string | number, number>();
@@ -94,9 +101,10 @@ class Total {
 
   constructor(
     private readonly group: MeteredNode['group'],
-    { name, capacity = Infinity, rate, isInput, keyClass, batchSize, queueLimit }: MeterSpec,
+    { name, capacity = Infinity, rate, isInput, isInternal, keyClass, batchSize, queueLimit }: MeterSpec,
     readonly timing: Timing,
   ) {
+    this.isInternal = isInternal === true;
     this.batchSize = batchSize;
     this.metrics = emptyResource({
       group: group.name,
@@ -196,7 +204,7 @@ export class NodeMeter implements Meter {
   /** When each piece of scheduled work ends. */
   private ends: Fifo<Instant> | undefined = undefined;
 
-  constructor(private readonly total: Total) {}
+  constructor(readonly total: Total) {}
 
   offered(count = 1): void {
     this.total.count(count, 0);

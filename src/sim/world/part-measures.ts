@@ -1,5 +1,5 @@
 /**
- * The metrics of a part of a group, such as a version (`p99(api.v2)`) or a region of clients (`errors(users.eu)`). They
+ * The metrics of a part of a group, such as a version (`p99(api.v2)`) or a region of clients (`error-rate(users.eu)`). They
  * are stored as measures of the group.
  */
 import { duration, type MeasuresSpec, share } from '../../model/params.js';
@@ -11,7 +11,7 @@ export const measuresOfPart = (part: string) => ({
   availability: `${part}.availability`,
 });
 
-/** The part that stands for a whole node group, as in `errors(worker)`. No version can have this name. */
+/** The part that stands for a whole node group, as in `error-rate(worker)`. No version can have this name. */
 export const WHOLE_GROUP = 'all work';
 
 export const isOfWholeGroup = (measure: string): boolean =>

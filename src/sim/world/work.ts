@@ -27,6 +27,8 @@ export class Work {
   held: HeldWorkHooks | undefined = undefined;
   /** Set if any client group has sessions. */
   sessions: SessionHooks | undefined = undefined;
+  /** If set, learns of the work that reaches a node, even if a fault then refuses it, and of the operations of clients. */
+  onArrival: ((node: Node, count: number) => void) | undefined = undefined;
   /** If set, counts the outcomes of the work for which no client waits: deliveries, records and scheduled jobs. */
   unawaited: { ended: number; failed: number } | undefined = undefined;
   /** Such work that is in progress, by its id. */
@@ -47,6 +49,7 @@ export class Work {
   beginOwn(node: Node, request: Request): CallResult | undefined {
     if (request.from !== node.id || request.id >= 0)
       throw new Error('ctx.begin needs a request from this node, with a negative id');
+    this.onArrival?.(node, request.items ?? 1);
     const by = node.failing.length === 0 ? undefined : failureOf(node, true);
     this.world.observers?.beganOwn(node, request);
     this.world.lineage?.beganOwn(node, request);

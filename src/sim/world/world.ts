@@ -263,6 +263,9 @@ export class World implements WorldCore {
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
+    // A request that a node passes on within its group has been counted already.
+    if (this.work.onArrival !== undefined && message.kind === 'request')
+      this.work.onArrival(node, Number(this.nodes[from]?.group !== node.group));
     const isChecked = node.listener !== undefined && message.kind === 'request';
     if (isChecked && this.callers.handshakes.rejects(node, message as Request)) return;
     if (node.plain === true) this.handle(node, from, message);

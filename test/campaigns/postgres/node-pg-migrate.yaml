@@ -3,7 +3,7 @@ question: Can two nodes migrate a new database at once?
 duration: 1s
 nodes:
   web: { code: ./node-pg-migrate.mjs, count: 2 }
-  db: { model: databases/postgres }
+  db: { model: databases/postgres-server }
 clients:
   app:
     target: web

@@ -4,7 +4,7 @@ question: Is every job completed?
 duration: 9s
 nodes:
   web: { code: ./pg-boss.mjs, env: { IGNORE_REJECTIONS: "true", NEW_INSTANCE: "true" } }
-  db: { model: databases/postgres, params: { schema: ./pg-boss.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./pg-boss.sql } }
 clients:
   app:
     target: web

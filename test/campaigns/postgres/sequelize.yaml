@@ -4,7 +4,7 @@ duration: 1s
 nodes:
   web: { code: ./sequelize.mjs, count: 2 }
   db:
-    model: databases/postgres
+    model: databases/postgres-server
     params: { schema: "CREATE TABLE users (id serial PRIMARY KEY, name text UNIQUE)" }
 clients:
   app:

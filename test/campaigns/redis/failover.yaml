@@ -1,7 +1,7 @@
 duration: 2s
 nodes:
   web: { code: ./failover.mjs, count: 2, env: { FENCING: "false" } }
-  cache: { model: caching/redis, count: 2, params: { persistence: true, failoverAfter: 100ms } }
+  cache: { model: caching/redis-server, count: 2, params: { persistence: true, failoverAfter: 100ms } }
   db: { model: database }
 clients:
   app:

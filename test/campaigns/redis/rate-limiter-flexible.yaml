@@ -1,7 +1,7 @@
 duration: 2s
 nodes:
   web: { code: ./rate-limiter-flexible.mjs, count: 2, env: { RESEND: "true" } }
-  cache: { model: caching/redis, params: { persistence: true } }
+  cache: { model: caching/redis-server, params: { persistence: true } }
 clients:
   app:
     target: web

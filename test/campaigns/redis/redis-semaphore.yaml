@@ -1,7 +1,7 @@
 duration: 2s
 nodes:
   web: { code: ./redis-semaphore.mjs, count: 2, env: { OWN_DEADLINE: "false" } }
-  cache: { model: caching/redis, params: { persistence: true } }
+  cache: { model: caching/redis-server, params: { persistence: true } }
   db: { model: database }
 clients:
   app:

@@ -1,7 +1,7 @@
 duration: 2s
 nodes:
   web: { code: ./sesamecare-redlock.mjs, count: 2, env: { CHECK_EXPIRATION: "false" } }
-  cache: { model: caching/redis, params: { persistence: true } }
+  cache: { model: caching/redis-server, params: { persistence: true } }
   db: { model: database }
 clients:
   app:

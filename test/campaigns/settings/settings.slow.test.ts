@@ -22,7 +22,7 @@ import {
 const SAMPLE_EVERY = 25;
 
 /** Witnesses run without programs. The tests in test/host/postgres show the effect of this parameter. */
-const OF_PROGRAMS = 'databases/postgres schema';
+const OF_PROGRAMS = 'databases/postgres-server schema';
 
 const parameters = parametersOf(models).filter(({ id }) => !(id in PRESENTATION_ONLY) && id !== OF_PROGRAMS);
 const witnesses = readWitnesses();

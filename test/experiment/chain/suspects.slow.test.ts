@@ -65,7 +65,7 @@ expect: [counter(app)]`),
 }
 
 test('a lost update shows the commands of the additions that raced, and ends with the read', async () => {
-  const { main, last } = await explain('web: { code: ./racy.ts }, cache: { model: caching/redis }', [
+  const { main, last } = await explain('web: { code: ./racy.ts }, cache: { model: caching/redis-server }', [
     [100, 1],
     [100, 2],
     [200, 0],

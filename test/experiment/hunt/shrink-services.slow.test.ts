@@ -27,7 +27,7 @@ nodes:
       operations:
         browse: [ compute 2ms, call stock ]
         order:
-          - together: [ call stock, [ compute 1ms, call prices ] ]
+          - parallel: [ call stock, [ compute 1ms, call prices ] ]
           - by chance: { 10%: [ call mail ], 90%: [ compute 2ms ] }
           - repeat 3: [ call payments.charge ]
           - if failed: [ call mail ]

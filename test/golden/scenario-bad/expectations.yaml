@@ -13,7 +13,7 @@ expect:
   - p99 < 50ms
   - p100(app) < 50ms
   - availability(app) > 90% outside fault
-  - errors(app) < 101%
+  - error-rate(app) < 101%
   - throughput(app) > 150
   - invariant(db.election-safty)
   - invariant(app)

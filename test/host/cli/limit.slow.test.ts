@@ -73,7 +73,7 @@ test('two servers without a queue reject 20 % at one erlang (Erlang B), even if 
     'arrivals: poisson(150/s), balance: random',
     '15s',
   );
-  const found = limit(text, '--slo', 'errors(users) < 20%');
+  const found = limit(text, '--slo', 'error-rate(users) < 20%');
   expectJustBelow(found.answer?.number, 100, 0.06);
   // At two erlangs, 40 % are refused.
   const { windows, from_s, size_s } = found.stability!.trials[0]!;

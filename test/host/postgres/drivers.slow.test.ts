@@ -101,7 +101,7 @@ const SCENARIO = `
 duration: 2s
 nodes:
   web: { code: ./web.mjs }
-  db: { model: databases/postgres, params: { schema: ./schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./schema.sql } }
 network: { latency: exponential(1ms) }`;
 
 describe.each(Object.entries(DRIVERS))('%s', (name, driver) => {

@@ -38,7 +38,7 @@ export function scripts() {
     return `duration: 6s
 nodes:
   web: { code: ./${file} }
-  db: { model: databases/postgres, params: { schema: ${JSON.stringify(schema)} } }
+  db: { model: databases/postgres-server, params: { schema: ${JSON.stringify(schema)} } }
 ${rest}`;
   };
   const load = (...args: Parameters<typeof scenarioOf>) => project.load(scenarioOf(...args));

@@ -33,7 +33,7 @@ test('both expectations fail if no lock is taken', () => {
 
 test('a token passes through concurrent branches and through another service', () => {
   const settings = {
-    ...stepsOf('{ with lock(locks): [ wait 400ms, { together: [ call api.write, wait 1ms ] } ] }'),
+    ...stepsOf('{ with lock(locks): [ wait 400ms, { parallel: [ call api.write, wait 1ms ] } ] }'),
   };
   const text = textOf(FILE).replace(
     '  db:',

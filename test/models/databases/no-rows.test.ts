@@ -12,7 +12,7 @@ function read(text: string) {
   return result.scenario;
 }
 
-const scenarioOf = (expectations: string, model = 'databases/postgres') =>
+const scenarioOf = (expectations: string, model = 'databases/postgres-server') =>
   read(`duration: 1s\nnodes:\n  db: { model: ${model} }\nexpect: ${expectations}`);
 
 test.each([
@@ -33,7 +33,9 @@ test.each([
 
 test('it needs a query and a real server', () => {
   expect(() => scenarioOf('[no-rows(db)]')).toThrow('a query in double quotes');
-  expect(() => scenarioOf('[no-rows(db, "SELECT 1")]', 'service')).toThrow('the model databases/postgres');
+  expect(() => scenarioOf('[no-rows(db, "SELECT 1")]', 'service')).toThrow(
+    'the model databases/postgres-server',
+  );
 });
 
 test.each([

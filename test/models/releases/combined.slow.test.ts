@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { apiOf, monitoringOf, released, rolloutOf, usersOf } from './released.js';
 
-const GATE = { monitoring: 'prom', gate: 'errors < 1%', bake: '40s' };
+const GATE = { monitoring: 'prom', gate: 'error-rate < 1%', bake: '40s' };
 const STRATEGIES = {
   canary: { stages: '25%' },
   rolling: {},

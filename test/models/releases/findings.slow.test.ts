@@ -41,7 +41,13 @@ const AVAILABLE = 'availability(users) > 99%';
 const canaryOf = (v2: object, stages = '50%') => ({
   api: apiOf(4, { v2 }),
   prom: monitoringOf(),
-  deploy: rolloutOf({ strategy: 'canary', stages, bake: '1min', monitoring: 'prom', gate: 'errors < 0.1%' }),
+  deploy: rolloutOf({
+    strategy: 'canary',
+    stages,
+    bake: '1min',
+    monitoring: 'prom',
+    gate: 'error-rate < 0.1%',
+  }),
 });
 
 describe('the first chart', () => {
@@ -152,7 +158,7 @@ describe('the damage', () => {
 });
 
 test('no-pages says that none of the runs paged', async () => {
-  const prom = monitoringOf({ alerts: { failing: { when: 'errors(api) > 1%', window: '30s' } } });
+  const prom = monitoringOf({ alerts: { failing: { when: 'error-rate(api) > 1%', window: '30s' } } });
   const { result } = await reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 });
   expect(result.expectations[0]!.observed).toBe('no page (2 runs)');
 });
@@ -205,7 +211,7 @@ test('the label of an event is not placed to the left of an earlier event', () =
 });
 
 test('both charts are legible, and are plain JSON', async () => {
-  const alerts = { failing: { when: 'errors(api) > 1%', window: '30s' } };
+  const alerts = { failing: { when: 'error-rate(api) > 1%', window: '30s' } };
   const { report } = await reportOf(
     { ...canaryOf({ errors: '50%' }), prom: monitoringOf({ alerts }) },
     AVAILABLE,
@@ -226,7 +232,7 @@ describe('an outage of all targets', () => {
     reportOf(
       {
         api: { model: 'service', params: { operations: 'compute 1ms' } },
-        prom: monitoringOf({ alerts: { failing: { when: 'errors(api) > 1%', window: '1min' } } }),
+        prom: monitoringOf({ alerts: { failing: { when: 'error-rate(api) > 1%', window: '1min' } } }),
       },
       'pages within 1min',
       { duration: '200s', faults: [{ at, crash: 'api' }] },

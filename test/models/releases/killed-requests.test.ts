@@ -63,7 +63,7 @@ test('no bound on such a group passes', () => {
     'p99(sockets) < 1h in every 10s',
     'mean(sockets) < 1h',
     'max(sockets) < 1h',
-    'errors(sockets) < 1%',
+    'error-rate(sockets) < 1%',
     'availability(sockets) > 1%',
     'degraded(sockets) < 1%',
     'throughput(sockets) < 1/s',

@@ -17,11 +17,11 @@ export const parts: Parts = [
       const { each, work } = sized(site, beside + next.latency);
       const [data, from, to] = [`${name}-data`, `${name}-old`, `${name}-new`] as const;
       const operations = [
-        { together: [`wait ${time(beside + work)}`, `call ${data}.write`] },
+        { parallel: [`wait ${time(beside + work)}`, `call ${data}.write`] },
         `call ${next.group}.write`,
       ];
       const release = { group: name, version: 'v2', at: '6s', strategy: 'config', propagation: '1s' };
-      const gate = { monitoring: `${name}-monitoring`, gate: 'errors < 1%', bake: '4s' };
+      const gate = { monitoring: `${name}-monitoring`, gate: 'error-rate < 1%', bake: '4s' };
       return {
         nodes: {
           [name]: {

@@ -4,7 +4,13 @@ import { gatedCanary, gateOnLag, soundVersions } from '../../../models/releases/
 import { parsed } from '../../support/evaluated.js';
 import { apiOf, monitoringOf, released, rolloutOf, usersOf } from './released.js';
 
-const STAGED = { strategy: 'canary', stages: '50%', bake: '10s', monitoring: 'prom', gate: 'errors < 1%' };
+const STAGED = {
+  strategy: 'canary',
+  stages: '50%',
+  bake: '10s',
+  monitoring: 'prom',
+  gate: 'error-rate < 1%',
+};
 const prom = monitoringOf({ scrapeInterval: '1s' });
 
 function scenarioOf(tree: object) {
@@ -25,7 +31,7 @@ test('stages are proposed only for a release that has none', () => {
     /^release to api in stages, and give deploy the gate/,
   );
   expect(gatedCanary(serviceWith(STAGED))[0]!.label).toBe(
-    'add errors < baseline + 0.5% and mean < 1.2 x baseline to the gate of deploy',
+    'add error-rate < baseline + 0.5% and mean < 1.2 x baseline to the gate of deploy',
   );
 });
 
@@ -57,10 +63,10 @@ test('the proposed gate on the lag stops a slow consumer, which a gate on errors
   const isStopped = (params: object) =>
     released(consumersWith(params)).events.some(({ what }) => what === 'fails');
   expect(gateOnLag(scenarioOf(consumersWith({}))).at(-1)!.set).toEqual({
-    'nodes.deploy.params.gate': '[errors < 1%, lag < 2s]',
+    'nodes.deploy.params.gate': '[error-rate < 1%, lag < 2s]',
     'nodes.deploy.params.gateInterval': '2s',
   });
-  expect([{}, { gate: ['errors < 1%', 'lag < 2s'], gateInterval: '2s' }].map(isStopped)).toEqual([
+  expect([{}, { gate: ['error-rate < 1%', 'lag < 2s'], gateInterval: '2s' }].map(isStopped)).toEqual([
     false,
     true,
   ]);

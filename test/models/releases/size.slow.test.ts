@@ -17,7 +17,13 @@ const SLO = 'mean(deploy.rolled-back) > 72%';
 /** One error stops the release. The bake time begins at 11 s, and each node has 6 requests between two scrapes. */
 async function sized(errors: string, vary: string) {
   const file = join(folder, 'canary.yaml');
-  const canary = { strategy: 'canary', stages: '10%', bake: '60s', monitoring: 'prom', gate: 'errors <= 0%' };
+  const canary = {
+    strategy: 'canary',
+    stages: '10%',
+    bake: '60s',
+    monitoring: 'prom',
+    gate: 'error-rate <= 0%',
+  };
   const nodes = { api: apiOf(10, { v2: { errors } }), prom: monitoringOf(), deploy: rolloutOf(canary) };
   const clients = { users: usersOf('constant(4/s)') };
   writeFileSync(file, JSON.stringify({ duration: '75s', nodes, clients, expect: [SLO] }));

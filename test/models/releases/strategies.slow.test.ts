@@ -4,7 +4,7 @@ import { effort } from '../../support/effort.js';
 import { MS, S } from '../../support/scenario.js';
 import { apiOf, monitoringOf, released, rolloutOf, usersOf } from './released.js';
 
-const GATE = { monitoring: 'prom', gate: 'errors < 1%', bake: '1min' };
+const GATE = { monitoring: 'prom', gate: 'error-rate < 1%', bake: '1min' };
 
 const release = (v2: object, params: object, more: object = {}, seed = '1') =>
   released(
@@ -95,7 +95,7 @@ test('metrics can be selected by version', () => {
   const expectations = [
     'mean(api.v1) < 1s',
     'p50(api.v2) < 1s',
-    'errors(api.v1) < 1%',
+    'error-rate(api.v1) < 1%',
     'availability(api.v2) > 1%',
   ];
   const v2 = { params: { operations: 'compute 5ms' }, slowdown: 2, errors: '10%' };
@@ -131,7 +131,7 @@ test('a gate stops a release as often as the binomial distribution says', () => 
   const nodes = {
     api: apiOf(2, { v2: { errors: '2%' } }),
     prom: monitoringOf(),
-    deploy: rolloutOf({ strategy: 'canary', stages: '50%', ...GATE, gate: 'errors < 1.7%' }),
+    deploy: rolloutOf({ strategy: 'canary', stages: '50%', ...GATE, gate: 'error-rate < 1.7%' }),
   };
   const tree = { duration: '75s', nodes, clients: { users: usersOf('constant(4/s)') } };
   // A gate that is off by one error stops 27 % or 84 % of the releases instead of 54 %, which 100 runs detect.
@@ -151,7 +151,7 @@ test('pages counts from the release, and no-pages is its opposite', () => {
       nodes: {
         api: apiOf(10, { v2 }),
         deploy: rolloutOf(AT_ONCE),
-        prom: monitoringOf({ alerts: { errors: { when: 'errors(api) > 1%', for: '1min' } } }),
+        prom: monitoringOf({ alerts: { errors: { when: 'error-rate(api) > 1%', for: '1min' } } }),
       },
       expect: [
         'pages within 85s',

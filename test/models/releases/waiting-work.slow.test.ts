@@ -76,7 +76,7 @@ test.each([
 });
 
 test('the records of a consumer count towards the minimum of a gate', () => {
-  const gate = ['errors < 1%', 'requests >= 50'];
+  const gate = ['error-rate < 1%', 'requests >= 50'];
   const last = (v2: object) =>
     released(gated(LOG, gate, v2)).events.find(({ what }) => /passes|fails/.test(what))!.what;
   expect([last({}), last({ errors: '20%' })]).toEqual(['passes', 'fails']);
@@ -119,7 +119,7 @@ test.each([
     { what: 'stalls', at: 121, detail: 'requests 90, minimum 500' },
   ],
 ])('a gate with %s waits for that many responses (case %#)', (minimum, v2, more, expected) => {
-  expect(canary(['errors < 1%', minimum], v2, more)).toMatchObject(expected);
+  expect(canary(['error-rate < 1%', minimum], v2, more)).toMatchObject(expected);
 });
 
 test.each([
@@ -132,6 +132,6 @@ test.each([
     /a group that has a backlog/,
   ],
   [gated(LOG, 'lag < 2 x baseline'), 'lag', /a fixed threshold/],
-  [gated(LOG, 'errors(source) < 1%'), 'errors', /without a group/],
+  [gated(LOG, 'error-rate(source) < 1%'), 'errors', /without a group/],
   [gated(LOG, 'requests >= 0'), 'requests', /at least 1/],
 ])('error %#', (file, at, expected) => expectProblemAt(JSON.stringify(file), at, expected));

@@ -92,7 +92,7 @@ describe('packing', () => {
 describe('a noisy neighbour', () => {
   /** The neighbour keeps four threads busy, and api gets one job of 10 ms each second. */
   function onTwoCores(request: string, neighbour: object = {}, more: object = {}) {
-    const operations = [{ together: Array(4).fill('compute 100s') }];
+    const operations = [{ parallel: Array(4).fill('compute 100s') }];
     const { record, evaluations } = evaluated(
       JSON.stringify({
         duration: '10s',

@@ -124,7 +124,7 @@ const budget: fc.Arbitrary<Policy['budget']> = fc.oneof(
 const hedge: fc.Arbitrary<Policy['hedge']> = fc.record({
   kind: fc.constant('after' as const),
   delay: time(0, 50),
-  most: fc.integer({ min: 1, max: 2 }),
+  max: fc.integer({ min: 1, max: 2 }),
 });
 
 /** A random policy that is safe for a store that deduplicates requests. */

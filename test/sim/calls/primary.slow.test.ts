@@ -257,7 +257,7 @@ describe('reads from replicas', () => {
       simulated({ policy: policy + more, workload, faults }).failed.filter(
         ({ invokedAt }) => invokedAt > 10 * S,
       );
-    expect(late(', eject: share(50%, every=2s, min=5, members=2, most=50%)')).toEqual([]);
+    expect(late(', eject: share(50%, every=2s, min=5, members=2, max=50%)')).toEqual([]);
     expect(late('').length).toBeGreaterThan(90);
   });
 

@@ -7,7 +7,7 @@ const USERS = { 'network users → a': 2 };
 
 test('the critical path has only the slowest of parallel calls, and only the winner of a race', () => {
   const leaves = { b: service(['wait 10ms']), c: service(['wait 30ms']) };
-  const all = followed({ a: service(['compute 3ms', { together: ['call c', 'call b'] }]), ...leaves });
+  const all = followed({ a: service(['compute 3ms', { parallel: ['call c', 'call b'] }]), ...leaves });
   expect(hopsOf(all)).toEqual({ ...USERS, 'work at a': 3, 'network a → c': 2, 'work at c': 30 });
   expect(edgeTo(all, 'a')).toMatchObject({ mean_ms: 37, working_ms: 3, calling_ms: 32, network_ms: 2 });
   const race = followed({ a: service([{ 'first 1 of': ['call b', 'call c'] }]), ...leaves });
@@ -50,7 +50,7 @@ test('a hedge that wins takes over from the first attempt, which is cancelled', 
 });
 
 test('waiting for a connection differs from waiting at the callee', () => {
-  const twice = [{ together: ['call b', 'call b'] }];
+  const twice = [{ parallel: ['call b', 'call b'] }];
   const pooled = followed({ a: calling({ limit: 'pool(1)' }, twice), b: service(['wait 10ms']) });
   const rest = { ...USERS, 'network a → b': 2, 'work at b': 10 };
   expect(hopsOf(pooled)).toEqual({ ...rest, 'wait for a connection a → b': 12 });

@@ -15,7 +15,7 @@ const { ExportTraceServiceRequest: Request } =
     .trace.v1;
 
 const { exported, record } = followed({
-  a: service([{ together: ['call b', 'call b'] }], { calls: { b: { timeout: '10ms', attempts: 2 } } }),
+  a: service([{ parallel: ['call b', 'call b'] }], { calls: { b: { timeout: '10ms', attempts: 2 } } }),
   b: service(['wait exponential(8ms)'], { count: 2 }),
 });
 const rows = exported.flatMap(({ spans }) => spans);

@@ -24,7 +24,7 @@ describe('call cycles', () => {
     ['[ call a ]', 'a.order → a.order'],
     ['[ call any ]', 'a.order → any.order → a.order'],
     ['[ compute 1ms, call b.back ]', 'a.order → b.back → a.order'],
-    ['[ together: [ wait 1ms, call b.back ] ]', 'a.order → b.back → a.order'],
+    ['[ parallel: [ wait 1ms, call b.back ] ]', 'a.order → b.back → a.order'],
     ['[ repeat 2: [ call every a ] ]', 'a.order → a.order'],
     ['[ by chance: { 40%: [ call a ], 60%: [ wait 1ms, call b.back ] } ]', 'a.order → a.order'],
   ])('%s is refused', (steps, received) => {
@@ -72,7 +72,7 @@ describe('an if needs a call before it', () => {
   test.each([
     '[ if failed: [ wait 1ms ] ]',
     '[ wait 1ms, if failed: [ wait 1ms ] ]',
-    '[ call b.pay, together: [ [ if failed: [ wait 1ms ] ] ] ]',
+    '[ call b.pay, parallel: [ [ if failed: [ wait 1ms ] ] ] ]',
     '[ by chance: { 50%: [ if failed: [ wait 1ms ] ] } ]',
   ])('%s is refused', (steps) => {
     expect(problemsOf(steps)).toEqual(['if failed without a preceding call']);
@@ -80,7 +80,7 @@ describe('an if needs a call before it', () => {
 
   test.each([
     '[ call b.pay, wait 1ms, if failed: [ if no: [ wait 1ms ] ] ]',
-    '[ together: [ call b.pay ], if failed: [ wait 1ms ] ]',
+    '[ parallel: [ call b.pay ], if failed: [ wait 1ms ] ]',
     '[ by chance: { 50%: [ call b.pay ] }, if missing: [ wait 1ms ] ]',
     // From the second iteration on there is a preceding call.
     '[ repeat 2: [ if missing: [ wait 1ms ], call b.pay ] ]',

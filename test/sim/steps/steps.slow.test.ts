@@ -185,21 +185,21 @@ describe('if', () => {
 });
 
 describe('concurrent steps', () => {
-  test('together waits for all steps, and first for the given number', () => {
+  test('parallel waits for all steps, and first for the given number', () => {
     expect(serve('[ wait 10ms, wait 20ms, wait 30ms ]').ms[0]).toBe(60);
-    expect(serve('[ together: [ wait 10ms, wait 20ms, wait 30ms ] ]').ms[0]).toBe(30);
+    expect(serve('[ parallel: [ wait 10ms, wait 20ms, wait 30ms ] ]').ms[0]).toBe(30);
     expect(serve('[ first 2 of: [ wait 10ms, wait 20ms, wait 30ms ] ]').ms[0]).toBe(20);
-    expect(serve('[ together: [ [ wait 10ms, wait 20ms ], wait 5ms ] ]').ms[0]).toBe(30);
+    expect(serve('[ parallel: [ [ wait 10ms, wait 20ms ], wait 5ms ] ]').ms[0]).toBe(30);
   });
 
-  test('together fails if any step fails, and first only when too few are left', () => {
+  test('parallel fails if any step fails, and first only when too few are left', () => {
     const db = () =>
       server((request, ctx) =>
         request.f === 'bad' ? ctx.fail(request, 'broken') : ctx.ok(request, request.f),
       );
     const outcome = (steps: string) => serve(steps, { db: db() }).outcome;
-    expect(outcome('[ together: [ call db.bad, call db ] ]')).toBe('fail');
-    expect(outcome('[ together: [ call db.bad, call db ], if failed: [ call db ] ]')).toBe('ok');
+    expect(outcome('[ parallel: [ call db.bad, call db ] ]')).toBe('fail');
+    expect(outcome('[ parallel: [ call db.bad, call db ], if failed: [ call db ] ]')).toBe('ok');
     expect(outcome('[ first 1 of: [ call db.bad, call db ] ]')).toBe('ok');
     expect(outcome('[ first 2 of: [ call db.bad, call db ] ]')).toBe('fail');
   });
@@ -241,7 +241,7 @@ describe('call every', () => {
     expect(first('first 2 of: [ call every db, wait 5ms ]')).toBe(10);
     expect(first('first 60% of: [ call every db ]')).toBe(20);
     expect(first('first 70% of: [ call every db ]')).toBe(30);
-    expect(first('together: [ call every db, wait 25ms ]')).toBe(30);
+    expect(first('parallel: [ call every db, wait 25ms ]')).toBe(30);
     // A nested list counts as a single step.
     expect(first('first 1 of: [ [ call every db ], wait 35ms ]')).toBe(30);
     expect(() => first('first 4 of: [ call every db ]')).toThrow(/at least 4 steps/);
@@ -282,7 +282,7 @@ test('nested, empty and concurrent repetitions each run their full count, then t
   const time = (steps: string) => serve(steps).ms[0];
   expect(time('[ repeat 2: [ repeat 3: [ wait 1ms ], wait 10ms ], wait 100ms ]')).toBe(126);
   expect(time('[ repeat 3: [], wait 1ms ]')).toBe(1);
-  expect(time('[ repeat 2: [ together: [ repeat 3: [ wait 2ms ], repeat 5: [ wait 1ms ] ] ] ]')).toBe(12);
+  expect(time('[ repeat 2: [ parallel: [ repeat 3: [ wait 2ms ], repeat 5: [ wait 1ms ] ] ] ]')).toBe(12);
 });
 
 test('a failed call ends a repetition, and the repetition starts from the beginning the next time', () => {

@@ -76,7 +76,7 @@ export class Backlog {
     const capacity = (rate * (now - this.lastAt)) / SECOND;
     const served = Math.min(capacity, this.debt + this.written);
     this.debt += this.written - served;
-    this.meter ??= this.host.meter({ name: 'compaction', capacity: 1 });
+    this.meter ??= this.host.meter({ name: 'compaction', capacity: 1, isInternal: true });
     this.meter.offered(this.written / recordSize);
     this.meter.completed(served / recordSize);
     this.meter.queued(this.debt / recordSize);

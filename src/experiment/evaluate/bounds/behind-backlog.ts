@@ -4,6 +4,7 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
+import { BACKLOG } from '../../../scenario/expectations/group-metrics.js';
 import { holds } from '../../../scenario/expectations/holds.js';
 import {
   type Expectation,
@@ -13,7 +14,7 @@ import {
 } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassOf } from '../../run/key-classes.js';
-import { behindQueues } from '../steadiness/clients.js';
+import { behindQueues, isQueue } from '../steadiness/clients.js';
 import { durationForRelease, growingBacklogOf, isHeldBack } from '../steadiness/result.js';
 import { groupsOnClock } from '../steadiness/stages.js';
 import type { Backlog, Steadiness, SteadinessTracker } from '../steadiness/types.js';
@@ -36,8 +37,10 @@ export function behindBacklog(
   const { steadiness } = tracker;
   if (steadiness.kind !== 'growing' || found.value === undefined) return found;
   const backlogs = backlogsBehind(expectation, steadiness);
-  const delaying = backlogs.find((each) => isDelayedBy(each, expectation, found.value!, scenario));
+  const counted = backlogs.find((each) => isCountedBy(each, expectation, found.value!, scenario));
+  const delaying = counted ?? backlogs.find((each) => isDelayedBy(each, expectation, found.value!, scenario));
   const grows =
+    counted !== undefined ||
     found.qualifiers?.missing === 'growing' ||
     (isEndToEnd(expectation) &&
       resourcesBefore(groupOf(expectation), scenario, merged).some(({ group, name }) =>
@@ -100,6 +103,22 @@ const AGE_SHARE_MIN = 0.1;
  */
 const isTooShortFor = ({ to, offered }: Backlog, longest: Duration): boolean =>
   offered > 0 && longest / SECOND < (AGE_SHARE_MIN * to) / offered;
+
+/**
+ * Whether the expectation bounds the length of this backlog, which is at its group or between a broker and its consumers.
+ * A far smaller peak belongs to other work, such as another subscription.
+ */
+function isCountedBy(
+  { of, to }: Backlog,
+  expectation: Expectation,
+  peak: number,
+  scenario: Scenario,
+): boolean {
+  const bound = innerOf(expectation);
+  if (bound.kind !== 'measured' || bound.measure !== BACKLOG || peak < AGE_SHARE_MIN * to) return false;
+  const isOfMessages = isQueue(scenario, of) || isQueue(scenario, bound.group);
+  return of === bound.group || (isOfMessages && groupsOnClock(scenario, bound.group).has(of));
+}
 
 type Growing = Extract<Steadiness, { kind: 'growing' }>;
 

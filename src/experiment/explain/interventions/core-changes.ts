@@ -141,7 +141,7 @@ const ROUTING_CHANGES: Changes = {
     }),
     change.to('zone', ['latency', 'cost'], OFF),
   ],
-  eject: [change.to('share(50%, every=1s, min=5, members=2, most=50%)', 'faults', OFF)],
+  eject: [change.to('share(50%, every=1s, min=5, members=2, max=50%)', 'faults', OFF)],
 };
 
 export const LIFECYCLE_CHANGES: Changes = {

@@ -4,12 +4,16 @@ import { builtinFamilies, builtinModels } from '../../../../models/index.js';
 import { type Block, facts, paragraph } from '../../../../reports/pages/page.js';
 import { writeTerminal } from '../../../../reports/pages/terminal.js';
 import type { ModelDescription } from '../../../analysis/results/command-results.js';
+import { oneOf } from '../../../language/suggest.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import { COUNT_MAX } from '../../../model/params.js';
-import { keywordsOf } from '../../../scenario/family.js';
+import { keywordsOf, modelsOf } from '../../../scenario/family.js';
+import { modelsNamed } from '../../../scenario/model-names.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
+import { RENAMES } from '../../renames.js';
+import { UsageError } from '../exit.js';
 import { describeLibrary, librariesText, libraryText } from '../libraries.js';
 import { known } from '../option-values.js';
 import { productList, productText, unknownName, usesOf } from '../products.js';
@@ -33,7 +37,7 @@ const namesOf = ({ name, like = {} }: Pick<AnyModel, 'name' | 'like'>): readonly
 export function named(written: string): readonly [json: object, text: string] {
   const uses = usesOf(written);
   if (uses.length > 0) return [{ product: written, uses }, productText(written, uses)];
-  const name = written.toLowerCase();
+  const name = fullName(written.toLowerCase());
   const names = [...builtinModels, ...PROGRAMS].flatMap(namesOf);
   if (!names.includes(name)) throw unknownName(written, names);
   const program = programOf(name);
@@ -44,7 +48,15 @@ export function named(written: string): readonly [json: object, text: string] {
 
 export function builtinModel(name: string): AnyModel {
   const names = builtinModels.map((model) => model.name);
-  return builtinModels[names.indexOf(known('model', name, names))]!;
+  return builtinModels[names.indexOf(known('model', fullName(name), names))]!;
+}
+
+/** Resolves a former or short name of a model, and returns any other name unchanged. */
+function fullName(written: string): string {
+  const name = RENAMES.find(({ kind, from }) => kind === 'model' && from === written)?.to ?? written;
+  const found = modelsNamed(name, modelsOf(builtinFamilies));
+  if (found.length > 1) throw new UsageError(`several models are named "${name}"; write ${oneOf(found)}`);
+  return found[0] ?? name;
 }
 
 const describe = ({

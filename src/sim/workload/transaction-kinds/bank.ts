@@ -10,7 +10,7 @@ import {
 
 export interface Transfer {
   readonly kind: 'transfer';
-  readonly most: number;
+  readonly max: number;
   readonly credit: number;
   readonly by: UpdateMethod;
 }
@@ -22,17 +22,17 @@ export interface Audit {
 export const transfer: TransactionKeyword<Transfer> = {
   name: 'transfer',
   about:
-    'Moves an amount between 1 and `most` from one account to another. Accounts start at 0. The transfer is declined if the account would be overdrawn by more than `credit`. With `by=read-write`, the application reads the balances and writes new ones. With `by=for-update`, it also locks the rows that it reads. With `by=add`, the store updates the balances in place.',
+    'Moves an amount between 1 and `max` from one account to another. Accounts start at 0. The transfer is declined if the account would be overdrawn by more than `credit`. With `by=read-write`, the application reads the balances and writes new ones. With `by=for-update`, it also locks the rows that it reads. With `by=add`, the store updates the balances in place.',
   example: 'transfer(20, by=for-update)',
   arguments: {
-    most: countParameter(5),
+    max: countParameter(5),
     credit: countParameter(100),
     by: updateMethodParameter('read-write'),
   },
   data: () => 'numbers',
   draw(kind, source) {
     const [from, to] = distinctKeys(2, source) as [number, number];
-    const amount = 1 + Math.floor(source.uniform() * kind.most);
+    const amount = 1 + Math.floor(source.uniform() * kind.max);
     if (kind.by === 'add')
       return [
         ['add', from, -amount],

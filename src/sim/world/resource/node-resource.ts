@@ -27,6 +27,8 @@ export interface NodeResource {
   usage(): ResourceUsage;
   /** The number of waiting jobs. In a queue that a model manages itself, all jobs wait. */
   queueLength(): number;
+  /** The number of requests without a running server of their own, whether they queue, share one or are throttled. */
+  backlog(): number;
   /** Whether a new job would begin its service immediately. */
   hasFreeServer(): boolean;
 

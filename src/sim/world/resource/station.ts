@@ -238,6 +238,13 @@ export class Station implements NodeResource, JobOwner {
     return this.spec.isQueue === true ? this.present : this.present - this.inService;
   }
 
+  backlog(): number {
+    if (this.spec.isInternal) return 0;
+    return this.spec.isQueue || this.isStalled
+      ? this.present
+      : this.present - Math.min(this.inService, this.count);
+  }
+
   audit(): StationAudit {
     return this.counters.audit(this.node.name, this.name, this.allJobs());
   }

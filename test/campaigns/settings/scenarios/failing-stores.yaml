@@ -63,7 +63,7 @@ sweep:
       nodes.it.params.restoreTime: 200ms
       faults: [ { at: 1s, crash: it/1 } ]
     redis:
-      nodes.it.model: caching/redis
+      nodes.it.model: caching/redis-server
       nodes.it.count: 2
       nodes.it.params.persistence: true
       nodes.it.params.failoverAfter: 200ms

@@ -1,7 +1,7 @@
 # A release of a faulty version, under monitoring.
 duration: 30s
 nodes:
-  it: { model: releases/rollout, params: { group: a, version: v2, at: 2s, strategy: canary, stages: 50%, bake: 10s, monitoring: prom, gate: errors < 1%, gateInterval: 4s } }
+  it: { model: releases/rollout, params: { group: a, version: v2, at: 2s, strategy: canary, stages: 50%, bake: 10s, monitoring: prom, gate: error-rate < 1%, gateInterval: 4s } }
   a: { model: service, count: 2, versions: { v2: { errors: 50% }, v3: {} } }
   prom:
     model: releases/monitoring

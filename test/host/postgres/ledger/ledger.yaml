@@ -1,7 +1,7 @@
 duration: 200ms
 nodes:
   web: { code: ./server.js, env: { MODE: withdraw, LOCK: "" } }
-  db: { model: databases/postgres, params: { schema: ./schema.sql } }
+  db: { model: databases/postgres-server, params: { schema: ./schema.sql } }
 network: { latency: 1ms }
 clients:
   app:

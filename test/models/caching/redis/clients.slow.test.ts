@@ -1,4 +1,4 @@
-/** Client libraries run unchanged on `caching/redis`, through expiry, restarts and failovers. */
+/** Client libraries run unchanged on `caching/redis-server`, through expiry, restarts and failovers. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../../../models/caching/redis/commands/table.js';
@@ -31,7 +31,7 @@ function sending(
       else console.log(String(await send(...(step.split?.(' ') ?? step)).catch((error) => error.message)));`;
   const env = JSON.stringify({ STEPS: JSON.stringify(steps) });
   const file = `client-${client.length}.ts`;
-  const scenario = `duration: 5s\nnodes:\n  web: { code: ./${file}, env: ${env} }\n  cache: { model: caching/redis, ${cache} }\nfaults: [${faults}]`;
+  const scenario = `duration: 5s\nnodes:\n  web: { code: ./${file}, env: ${env} }\n  cache: { model: caching/redis-server, ${cache} }\nfaults: [${faults}]`;
   const isNew = !written.has(file);
   written.add(file);
   return run(scenario, isNew ? { [file]: code } : {});
@@ -103,7 +103,7 @@ test.each([
 
 test('modelled clients read and write without a program', () => {
   const { operations } = run(`duration: 1s
-nodes: { cache: { model: caching/redis, count: 2, params: { persistence: true } } }
+nodes: { cache: { model: caching/redis-server, count: 2, params: { persistence: true } } }
 clients: { app: { target: cache, arrivals: poisson(20/s), keys: uniform(1) } }
 expect: [linearizable(app)]`);
   expect(operations.length).toBeGreaterThan(5);

@@ -7,7 +7,7 @@ const throttled = (most: number, ratio = 0.1) =>
   `${GRPC}, attempts: ${most}, backoff: exponential(200ms), budget: throttling(10, ${ratio})`;
 
 test('a call makes one attempt without a service config, and at most five unless the limit is raised', () => {
-  const policies = [GRPC, `${GRPC}, attempts: 8`, `${GRPC}, attempts: 8, retry: on(most=8)`];
+  const policies = [GRPC, `${GRPC}, attempts: 8`, `${GRPC}, attempts: 8, retry: on(max=8)`];
   expect(policies.map((policy) => once(policy, 'error').sent.length)).toEqual([1, 5, 8]);
 });
 
@@ -47,7 +47,7 @@ test("pauses follow the backoff and the server's pushback", () => {
 });
 
 test('hedging matches the measurement', () => {
-  const policy = `${GRPC}, hedge: after(100ms, most=2)`;
+  const policy = `${GRPC}, hedge: after(100ms, max=2)`;
   expect(once(policy, { is: 'ok', after: 1000 }, { is: 'ok', after: 150 })).toMatchObject({
     sent: [0, 100, 200],
     endedAt: 250,
@@ -58,7 +58,7 @@ test('hedging matches the measurement', () => {
     end: 'permanent',
     endedAt: 100,
   });
-  expect(once(`${GRPC}, hedge: after(most=2)`, 'silence').sent).toEqual([0, 0, 0]);
+  expect(once(`${GRPC}, hedge: after(max=2)`, 'silence').sent).toEqual([0, 0, 0]);
   expect(attempts(`${policy}, budget: throttling(10, 0.1)`, times(18, 'error'))).toEqual(Array(18).fill(3));
   expect(() => once(`${policy}, attempts: 3`, 'ok')).toThrow('either retries or hedging');
 });
@@ -116,8 +116,8 @@ function ejected(detector: string, first: string, bad: number, servers: number, 
 test('outlier detection ejects failing servers', () => {
   expect(ejected('share', '50%', 1, 5)).toBe('011011110');
   expect(ejected('share', '50%', 1, 5, 50)).toBe('000000000');
-  expect([ejected('share', '50%', 4, 5)[1], ejected('share', 'most=100%', 4, 5)[1]]).toEqual(['1', '4']);
-  const outliers = (bad: number, servers: number) => ejected('outliers', 'most=100%', bad, servers);
+  expect([ejected('share', '50%', 4, 5)[1], ejected('share', 'max=100%', 4, 5)[1]]).toEqual(['1', '4']);
+  const outliers = (bad: number, servers: number) => ejected('outliers', 'max=100%', bad, servers);
   expect([outliers(1, 5), outliers(2, 10), outliers(2, 5), outliers(3, 10)]).toEqual([
     '011011110',
     '022022220',

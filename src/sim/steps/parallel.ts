@@ -1,4 +1,4 @@
-/** `together`: runs several steps concurrently, and waits for all or for the first few that succeed. */
+/** `parallel`: runs several steps concurrently, and waits for all or for the first few that succeed. */
 
 import { wholeOf } from '../../language/arguments.js';
 import { fail, parseExpression } from '../../language/expression.js';
@@ -11,8 +11,8 @@ import { concurrently } from './concurrently.js';
 import { stepsIn } from './shared-syntax.js';
 import type { NestedSteps, Step, StepKeyword } from './step.js';
 
-interface Together {
-  readonly kind: 'together';
+interface Parallel {
+  readonly kind: 'parallel';
   readonly steps: readonly Step[];
 }
 
@@ -25,15 +25,15 @@ interface First {
 /** How many steps must succeed: a number, or a share of them. */
 type Need = { readonly steps: number } | { readonly share: number };
 
-export const together: StepKeyword<Together> = {
-  name: 'together',
+export const parallel: StepKeyword<Parallel> = {
+  name: 'parallel',
   about:
     'Executes these steps in parallel and waits for all. A nested list runs as a sequence. If any step fails, this step fails with the first failure.',
-  example: 'together: [ call stock, call prices ]',
+  example: 'parallel: [ call stock, call prices ]',
   inside: true,
   read(phrase) {
-    const steps = stepsIn(phrase, 'together: [ … ]');
-    return steps && { kind: 'together', steps };
+    const steps = stepsIn(phrase, 'parallel: [ … ]');
+    return steps && { kind: 'parallel', steps };
   },
   contains: concurrentIn,
   print: ({ steps }, inner) => ({ inside: inner(steps) }),
