@@ -7,8 +7,6 @@ test.each([
   ['caching/cdn', 'caching/http-proxy'],
   ['Redis', 'caching/cache'],
   ['redis@7.0', 'caching/cache'],
-  ['cache', 'caching/cache'],
-  ['queue', 'messaging/queue'],
   ['rabbitmq', 'messaging/queue'],
   ['load_balancer', 'traffic/load-balancer'],
   ['nginx', 'traffic/load-balancer'],

@@ -30,6 +30,7 @@ import { withoutBound } from '../../scenario/expectations/keyword.js';
 import { UNITS, unitOf } from '../../scenario/expectations/units.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { dailyIn, varies } from '../../scenario/time-of-day.js';
+import { isSampled } from '../../sim/world/part-measures.js';
 import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
 import { typicalRun } from '../evaluate/bounds/per-run.js';
 import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
@@ -182,7 +183,7 @@ function trackStatistics(scenario: Scenario, evaluator: Evaluator) {
     estimates: () => estimate(statistics, readings, { merged, tails, shares, steadiness }),
     measured: () =>
       (measures ??= measureRows(
-        runs.map((run) => run.measures),
+        runs.map((run) => run.measures.filter(({ key }) => !isSampled(key))),
         isSteady(steadiness),
       )),
   };

@@ -5,12 +5,9 @@ import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
+import { BACKLOG, REQUEST_RATE } from '../../sim/world/part-measures.js';
 import { type Misuse, type Subject, wholeGroup } from './keyword.js';
 import type { Measured } from './measured.js';
-
-/** The keys of the measures that are recorded for any group on demand. No measure of a model can have them. */
-export const BACKLOG = 'peak backlog';
-export const REQUEST_RATE = 'request rate';
 
 interface GroupMetric extends Keyword, Pick<Measured, 'metric' | 'measure' | 'unit'> {
   /** The groups that have the metric, for error messages. */

@@ -33,7 +33,7 @@ import type { Interval } from '../../analysis/stats/interval.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import { END_TO_END } from '../../model/end-to-end.js';
-import { isOfWholeGroup } from '../../sim/world/part-measures.js';
+import { isOfWholeGroup, isSampled } from '../../sim/world/part-measures.js';
 import { SUCCEEDED_MIN } from './bound.js';
 import { type Compared, holds } from './holds.js';
 import type { MeasureMetric } from './metrics.js';
@@ -146,7 +146,9 @@ function evaluateDecided(
   }
   if (count === 0)
     return nothingChecked(
-      isOfWholeGroup(measure) ? `${group} did no work` : `${group}.${measure} was never measured`,
+      isOfWholeGroup(measure)
+        ? `${group} did no work`
+        : `${expectation.name ? `${expectation.name}(${group})` : `${group}.${measure}`} was never measured`,
     );
   const missing = whyMissing(expectation, metrics);
   if (missing !== undefined)
@@ -172,9 +174,7 @@ function evaluateDecided(
     unit === 'ratio' && !expectation.isAmount ? SHARES : others,
     format,
   );
-  // The samples of a rate or a backlog are intervals of time, whose number says nothing.
-  const isSampled = expectation.name !== undefined && unit !== 'ratio';
-  const samples = isSampled ? '' : ` (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
+  const samples = isSampled(measure) ? '' : ` (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
   const observed = statistic + spread + samples;
   if (!holds(expectation, value)) {
     const isLowerBound = metric.kind === 'max' && metrics.overdue?.ages.some((age) => age >= value);

@@ -17,6 +17,13 @@ export const WHOLE_GROUP = 'all work';
 export const isOfWholeGroup = (measure: string): boolean =>
   Object.values(measuresOfPart(WHOLE_GROUP)).includes(measure);
 
+/** The keys of the measures that are recorded for any group on demand. */
+export const BACKLOG = 'peak backlog';
+export const REQUEST_RATE = 'request rate';
+
+/** Whether a measure has one value for each short interval. The number and the percentiles of such values say nothing. */
+export const isSampled = (measure: string): boolean => measure === BACKLOG || measure === REQUEST_RATE;
+
 /** Declares the shares of all of a group's work that expectations bound. */
 export function wholeMeasures(bounded: readonly string[]): MeasuresSpec {
   const { errors, availability } = measuresOfPart(WHOLE_GROUP);

@@ -4,7 +4,6 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
-import { BACKLOG } from '../../../scenario/expectations/group-metrics.js';
 import { holds } from '../../../scenario/expectations/holds.js';
 import {
   type Expectation,
@@ -13,6 +12,7 @@ import {
   withoutWindow,
 } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { BACKLOG } from '../../../sim/world/part-measures.js';
 import { keyClassOf } from '../../run/key-classes.js';
 import { behindQueues, isQueue } from '../steadiness/clients.js';
 import { durationForRelease, growingBacklogOf, isHeldBack } from '../steadiness/result.js';

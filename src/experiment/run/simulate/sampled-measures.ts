@@ -3,10 +3,10 @@ import { MEAN_VALUES_MIN } from '../../../analysis/stats/sliding-windows.js';
 import { pushTo } from '../../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { count, overTime } from '../../../model/params.js';
-import { BACKLOG, REQUEST_RATE } from '../../../scenario/expectations/group-metrics.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { backlogReader } from '../../../sim/deployments/backlog.js';
 import type { Group } from '../../../sim/world/node.js';
+import { BACKLOG, REQUEST_RATE } from '../../../sim/world/part-measures.js';
 import type { World } from '../../../sim/world/world.js';
 import type { Needs } from './needs.js';
 
