@@ -132,6 +132,6 @@ test.each([
     /a group that has a backlog/,
   ],
   [gated(LOG, 'lag < 2 x baseline'), 'lag', /a fixed threshold/],
-  [gated(LOG, 'error-rate(source) < 1%'), 'errors', /without a group/],
+  [gated(LOG, 'error-rate(source) < 1%'), 'error-rate', /without a group/],
   [gated(LOG, 'requests >= 0'), 'requests', /at least 1/],
 ])('error %#', (file, at, expected) => expectProblemAt(JSON.stringify(file), at, expected));

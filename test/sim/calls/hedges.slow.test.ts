@@ -56,9 +56,9 @@ describe.each(Object.entries(laws))('%s', (service, law) => {
     expect(pValue(most)).toBeGreaterThan(LEVEL);
     // Control: the test rejects the distributions for one hedge fewer and for another delay.
     expect(pValue(most - 1)).toBeLessThan(LEVEL);
-    expect(pValue(max, 0.8 * delay)).toBeLessThan(LEVEL);
+    expect(pValue(most, 0.8 * delay)).toBeLessThan(LEVEL);
     // The k-th hedge is sent if there is no response after k delays. With at most two, the variance is at most twice the mean.
-    const share = tail(delay) + (max === 2 ? 1 - latency(delay, 1)(2 * delay) : 0);
+    const share = tail(delay) + (most === 2 ? 1 - latency(delay, 1)(2 * delay) : 0);
     expect(Math.abs(hedges - share)).toBeLessThan(ERRORS * Math.sqrt((2 * share) / measured.length));
   });
 
