@@ -92,7 +92,7 @@ describe('the measures', () => {
     expect(result.expectations).toMatchObject([
       { verdict: 'fail', observed: expect.stringContaining('not stopped'), metric: { value: null } },
     ]);
-    expect(notes).toMatch(/passed .*71 s \(errors 0 %/);
+    expect(notes).toMatch(/passed .*71 s \(error-rate 0 %/);
   });
 
   test('a step that is rounded by more than a tenth gets a warning', async () => {
