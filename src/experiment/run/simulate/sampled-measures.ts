@@ -5,7 +5,7 @@ import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { count, overTime } from '../../../model/params.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { backlogReader } from '../../../sim/deployments/backlog.js';
-import type { Group } from '../../../sim/world/node.js';
+import type { Group, Node } from '../../../sim/world/node.js';
 import { BACKLOG, REQUEST_RATE } from '../../../sim/world/part-measures.js';
 import type { World } from '../../../sim/world/world.js';
 import type { Needs } from './needs.js';
@@ -31,9 +31,10 @@ export function sampleMeasures(world: World, scenario: Scenario, needs: Needs): 
   const { kernel, work } = world;
   const byGroup = new Map<Group, Probe[]>();
   for (const probe of probes) for (const group of probe.groups) pushTo(byGroup, group, probe);
-  work.onArrival = ({ group }, arrivals) => {
+  const onArrival = ({ group }: Node, arrivals: number) => {
     for (const probe of byGroup.get(group) ?? []) probe.arrived(arrivals);
   };
+  work.onArrival = onArrival;
   const interval = intervalOf(scenario);
   let from = 0;
   const sample = () => {
