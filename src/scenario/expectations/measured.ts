@@ -11,6 +11,7 @@ import {
   formatDuration,
   formatNumber,
   formatQuantile,
+  formatRate,
   formatRatio,
   withLowerBound,
 } from '../../analysis/format.js';
@@ -32,7 +33,7 @@ import type { Interval } from '../../analysis/stats/interval.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import { END_TO_END } from '../../model/end-to-end.js';
-import { isOfWholeGroup } from '../../sim/world/part-measures.js';
+import { isOfWholeGroup, isSampled } from '../../sim/world/part-measures.js';
 import { SUCCEEDED_MIN } from './bound.js';
 import { type Compared, holds } from './holds.js';
 import type { MeasureMetric } from './metrics.js';
@@ -45,7 +46,9 @@ export interface Measured extends Compared {
   readonly group: string;
   /** Key of the measure. */
   readonly measure: string;
-  readonly unit: 'duration' | 'ratio' | 'count';
+  readonly unit: 'duration' | 'ratio' | 'count' | 'rate';
+  /** Set if the statistic and the measure were written as one name, such as `hit-ratio`. */
+  readonly name?: string;
   /** The class of keys to which the measure is restricted. */
   readonly keyClass?: string;
   /** See `MeasureSpec`. */
@@ -56,7 +59,7 @@ export interface Measured extends Compared {
   readonly chart?: string;
 }
 
-const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
+const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber, rate: formatRate };
 
 /** Returns the recorded values of the measure that the bound refers to. */
 export const metricsIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
@@ -143,7 +146,9 @@ function evaluateDecided(
   }
   if (count === 0)
     return nothingChecked(
-      isOfWholeGroup(measure) ? `${group} did no work` : `${group}.${measure} was never measured`,
+      isOfWholeGroup(measure)
+        ? `${group} did no work`
+        : `${expectation.name ? `${expectation.name}(${group})` : `${group}.${measure}`} was never measured`,
     );
   const missing = whyMissing(expectation, metrics);
   if (missing !== undefined)
@@ -169,7 +174,8 @@ function evaluateDecided(
     unit === 'ratio' && !expectation.isAmount ? SHARES : others,
     format,
   );
-  const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
+  const samples = isSampled(measure) ? '' : ` (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
+  const observed = statistic + spread + samples;
   if (!holds(expectation, value)) {
     const isLowerBound = metric.kind === 'max' && metrics.overdue?.ages.some((age) => age >= value);
     const marked = withLowerBound(observed, { isLowerBound });

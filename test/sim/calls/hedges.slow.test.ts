@@ -75,7 +75,7 @@ describe.each(Object.entries(laws))('%s', (service, law) => {
 
 describe('a percentile of past latencies', () => {
   const delays = (quantile: number, last: number, latencies: readonly number[]) => {
-    const hedge = createHedge({ kind: 'percentile', quantile, last, most: 1 })!;
+    const hedge = createHedge({ kind: 'percentile', quantile, last, max: 1 })!;
     return latencies.map((latency) => {
       hedge.recordLatency(latency);
       return hedge.delay();
