@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../models/index.js';
 import { parseScenario } from '../src/host/builtin.js';
-import { scenarioJsonSchema } from '../src/scenario/json-schema.js';
+import { scenarioJsonSchema } from '../src/scenario/published-schema.js';
 import { chartNames } from './support/charts.js';
 import { filesIn, ROOT } from './support/repository.js';
 import {

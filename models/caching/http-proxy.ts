@@ -28,7 +28,7 @@ export const httpProxy: Model<HttpProxy> = {
   name: 'caching/http-proxy',
   kind: 'cache',
   about:
-    'A caching HTTP proxy or a tier of a CDN. It can behave like Varnish, nginx, Squid or Traffic Server.',
+    'A caching HTTP reverse proxy, or the edge or another tier of a CDN. It can behave like Varnish, nginx, Squid or Traffic Server.',
   source:
     'RFC 9111; RFC 5861; measurements and manuals of Varnish 7.1.1, nginx 1.22.1, Squid 5.7 and Traffic Server 9.2',
   leavesOut:

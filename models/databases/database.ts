@@ -126,7 +126,7 @@ const store: Model<Database> = {
   name: 'database',
   kind: 'store',
   about:
-    'A database such as PostgreSQL: a primary with read replicas and failover, query times, transactions, and an outbox and inbox for messages.',
+    'A database (DB) such as PostgreSQL: a primary with read replicas and failover, query times, transactions, and an outbox and inbox for messages.',
   source:
     'PostgreSQL 17 manual, chapters 13 (concurrency control) and 26 (high availability); Patroni manual; Richardson, Microservices Patterns, 2018, §3.3.6 and §3.3.7',
   leavesOut:

@@ -53,11 +53,11 @@ const SERVICE = 'Service time of a request';
 
 export const shared = {
   // Serving requests
-  threads: sharedCount('Maximum number of requests that a node processes concurrently', {
+  threads: sharedCount('Maximum number of requests that a node processes concurrently (its workers)', {
     min: 1,
     ...UNLIMITED,
   }),
-  cores: sharedCount('Number of processor cores of each node', { min: 1, ...UNLIMITED }),
+  cores: sharedCount('Number of processor cores (vCPUs) of each node', { min: 1, ...UNLIMITED }),
   servers: sharedCount('Number of servers, each of which serves one request at a time', { min: 1 }),
   reply: () => flag(true, 'Whether the sender receives a response'),
   queueLimit: sharedCount('Maximum number of requests that can wait in the queue', { min: 0, ...UNLIMITED }),

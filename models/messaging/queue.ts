@@ -39,7 +39,7 @@ export const queue: Model<Broker> = {
   name: 'messaging/queue',
   kind: 'queue',
   about:
-    'A work queue or topic with acknowledgements, redelivery, dead letters and replication; it can behave like RabbitMQ, NATS JetStream or BullMQ.',
+    'A topic (pubsub) or job queue of a message broker (MQ). It has acknowledgements, redelivery, dead letters and replication, and can behave like RabbitMQ, NATS JetStream or BullMQ.',
   source:
     'measurements and manuals of RabbitMQ 3.10.8, NATS 2.9.10 and BullMQ 6.7; the manual of Amazon SQS for visibility timeouts and FIFO groups',
   leavesOut:

@@ -12,7 +12,7 @@ export const serverless: Model<Serverless> = {
   name: 'scaling/function',
   kind: 'function',
   about:
-    'A serverless function, with instances on demand, cold starts, idle expiry, scale to zero and a concurrency limit.',
+    'A serverless function such as AWS Lambda, with instances on demand, cold starts, idle expiry, scale to zero and a concurrency limit.',
   source:
     'the manual of AWS Lambda, "Understanding Lambda function scaling" and "Understanding the Lambda execution environment lifecycle"',
   leavesOut:

@@ -41,7 +41,7 @@ interface Service {
 export const service: Model<Service> = {
   name: 'service',
   about:
-    'A service defined by steps for each operation: it computes, waits, calls other services, and branches on their responses.',
+    'A service defined by steps for each operation: it computes, waits, calls other services, and branches on their responses. Use it for an app server, a web backend or a microservice.',
   source:
     'Rolia and Sevcik, The Method of Layers, IEEE TSE 21(8), 1995, on software servers that hold one resource ' +
     'while they wait for another',

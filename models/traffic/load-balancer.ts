@@ -44,7 +44,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   name: 'traffic/load-balancer',
   kind: 'balancer',
   about:
-    'A load balancer with health checks, slow start, queues and retries. It can behave like nginx or HAProxy.',
+    'A load balancer (LB) or ingress with health checks, slow start, queues and retries. It can behave like nginx or HAProxy.',
   source:
     'measurements and manuals of nginx 1.22.1 and HAProxy 2.6.12; the manual of Envoy for outlier ejection, panic ' +
     'threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +

@@ -55,6 +55,13 @@ export interface Entry {
 export const entriesIn = (node: Node | undefined): readonly Entry[] =>
   node?.kind === 'map' ? node.entries : [];
 
+/** A value on one line, as a hint shows it. */
+export function flowText(node: Node): string {
+  if (node.kind === 'scalar') return node.text;
+  if (node.kind === 'list') return `[ ${node.items.map(flowText).join(', ')} ]`;
+  return `{ ${node.entries.map(({ key, value }) => `${key}: ${flowText(value)}`).join(', ')} }`;
+}
+
 /** The value of a key, if the node is a mapping that has this key. */
 export const childOf = (node: Node | undefined, key: string): Node | undefined =>
   entriesIn(node).find((entry) => entry.key === key)?.value;

@@ -22,15 +22,12 @@ export function readCall<W extends Keyword>(
   const keyword = keywords.find((each) => each.name === name);
   if (keyword === undefined) {
     const expected = `${what} such as ${keywords.map(({ example }) => example).join(', ')}`;
-    return fail(
-      expression,
-      expected,
+    const hint = didYouMean(
       name,
-      didYouMean(
-        name,
-        keywords.map((each) => each.name),
-      ),
+      keywords.map((each) => each.name),
     );
+    const unknown = { kind: 'keyword', name } as const;
+    return { ok: false, problem: { offset: expression.offset, expected, received: name, hint, unknown } };
   }
   return expression.kind === 'call'
     ? ok({ call: expression, keyword })

@@ -14,6 +14,7 @@ export interface Problem {
   readonly path: string;
   readonly expected: string;
   readonly received: string;
+  /** Any lines after the first are YAML to paste into the file. */
   readonly hint: string | undefined;
 }
 

@@ -16,6 +16,15 @@ export interface QuantityProblem {
   readonly expected: string;
   readonly received: string;
   readonly hint: string | undefined;
+  /** Set if the language does not have the name. A search for it may then replace the hint. */
+  readonly unknown?: UnknownName | undefined;
+  /** Set if the value is valid, but other settings leave it without effect. */
+  readonly hasNoEffect?: boolean | undefined;
+}
+
+export interface UnknownName {
+  readonly kind: 'key' | 'keyword' | 'step' | 'expectation' | 'fault' | 'model';
+  readonly name: string;
 }
 
 export type QuantityResult =

@@ -8,7 +8,7 @@ import type { IssueParams } from './field.js';
 import type { KeyClass } from './keys/classes.js';
 import type { Outside } from './outside.js';
 import type { QuantityProblem } from './quantity.js';
-import { nearest, oneOf } from './suggest.js';
+import { nearest, someOf } from './suggest.js';
 
 export interface ParseContext extends Outside {
   /** The classes of keys of the scenario, once they have been read. */
@@ -32,8 +32,8 @@ export interface PathProblem extends FoundProblem {
 /** Creates a parse context that appends the problems it reports to `found`. */
 export function createParseContext(outside: Outside, found: PathProblem[]): ParseContext {
   const reportAt = (offset: number, path: string, problem: QuantityProblem): void => {
-    const { expected, received, hint } = problem;
-    found.push({ offset, path, expected, received, hint });
+    const { expected, received, hint, unknown, hasNoEffect } = problem;
+    found.push({ offset, path, expected, received, hint, unknown, hasNoEffect });
   };
   const places = new WeakMap<object, { readonly offset: number; readonly path: string }>();
   return {
@@ -62,6 +62,8 @@ export function createParseContext(outside: Outside, found: PathProblem[]): Pars
   };
 }
 
+const ALL_KEYS = 'see docs/reference/scenario.md and policies.md';
+
 export type Fields = Readonly<Record<string, z.ZodType>>;
 
 /** The parsed values; fields with problems are absent. */
@@ -88,7 +90,7 @@ export function readFields<F extends Fields>(
   at: number,
   former: Readonly<Partial<Record<string, string>>> = {},
 ): Section<F> {
-  const entries = entriesOf(context, node, path, `a mapping with ${oneOf(Object.keys(fields))}`);
+  const entries = entriesOf(context, node, path, `a mapping with ${someOf(Object.keys(fields), ALL_KEYS)}`);
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const unknown = entries.filter((entry) => !Object.hasOwn(fields, entry.key));
   for (const entry of unknown) unknownKey(context, entry, path, Object.keys(fields), former[entry.key]);
@@ -142,11 +144,13 @@ export function unknownKey(
   path: string,
   known: readonly string[],
   instead?: string,
+  where = ALL_KEYS,
 ): void {
   const meant = nearest(entry.key, known);
   const hint = entry.key === '<<' ? 'merge keys are not supported; use an alias instead' : instead;
   context.reportAt(entry.keyOffset, join(path, entry.key), {
-    expected: oneOf(known),
+    expected: someOf(known, where),
+    unknown: hint === undefined ? { kind: 'key', name: entry.key } : undefined,
     received: `unknown key ${quoted(entry.key)}`,
     hint: hint ?? (meant === undefined ? undefined : `did you mean ${meant}?`),
   });

@@ -51,8 +51,15 @@ export function editDistance(a: string, b: string): number {
   return last[b.length] ?? 0;
 }
 
-/** Joins words as `a, b or c`. After `most` words, only the number of remaining words is shown, unless it is 1. */
-export function oneOf(words: Iterable<string>, most = 18): string {
+/**
+ * Joins words as `a, b or c`. After `most` words, it gives the number of remaining words, unless that is 1, and says
+ * `where` to find them. The defaults suit names from the user's input.
+ */
+export function oneOf(words: Iterable<string>, most = 50, where = 'see the input file'): string {
   const all = [...words];
-  return all.length === 0 ? 'nothing' : listed(all, all.length === most + 1 ? Infinity : most, 'or');
+  if (all.length > most + 1) return `${listed(all, most, 'or')} (${where})`;
+  return all.length === 0 ? 'nothing' : listed(all, Infinity, 'or');
 }
+
+/** Joins the first words of a list that a command or a page shows in full. */
+export const someOf = (words: Iterable<string>, where: string): string => oneOf(words, 18, where);

@@ -132,7 +132,7 @@ const nodeFields = {
       min: 0,
       max: TOTAL_MAX.nodes,
       about:
-        'The number of nodes in the group. For a group that changes size, it is the initial number, and may be 0.',
+        'The number of nodes (instances, pods or replicas) in the group. For a group that changes size, it is the initial number, and may be 0.',
     }),
     1,
   ),
@@ -213,7 +213,7 @@ const sessionFields = {
 
 const clientFields = (outside: Outside) => ({
   count: byDefault(
-    field({ is: 'count', min: 1, max: TOTAL_MAX.clients, about: 'The number of client nodes.' }),
+    field({ is: 'count', min: 1, max: TOTAL_MAX.clients, about: 'The number of client nodes (users).' }),
     1,
   ),
   target: field({
@@ -233,7 +233,8 @@ const clientFields = (outside: Outside) => ({
     is: (value) => parseArrivals(value, outside),
     expected: 'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',
     examples: ARRIVALS.map(({ example }) => example),
-    about: 'When operations start. Rates apply to the client group as a whole.',
+    about:
+      'When operations start, usually as a rate of requests per second (RPS). Rates apply to the client group as a whole.',
   }),
   operations: z.unknown().optional(),
   transactions: z.unknown().optional(),

@@ -8,12 +8,13 @@
  *       received  p98
  *       hint      did you mean p99?
  *
- * The output is at most 80 columns wide.
+ * The output is at most 80 columns wide, except for lines to paste, which are never wrapped.
  */
 import { short } from '../kernel/text.js';
 import type { Problem } from '../language/problem.js';
 
 const WIDTH = 80;
+const INDENT = 12;
 
 /** Formats all problems, followed by their number. `text` is the file's text, if it could be read. */
 export function formatProblems(problems: readonly Problem[], text = ''): string {
@@ -42,12 +43,16 @@ function formatSetting(problem: Problem, setting: string): string {
 }
 
 function details({ expected, received, hint }: Problem): readonly string[] {
+  const [advice, ...snippet] = hint?.split('\n') ?? [];
   const details: readonly (readonly [string, string | undefined])[] = [
     ['expected', expected],
     ['received', received],
-    ['hint', hint],
+    ['hint', advice],
   ];
-  return details.flatMap(([label, text]) => (text === undefined ? [] : labelled(label, text)));
+  return [
+    ...details.flatMap(([label, text]) => (text === undefined ? [] : labelled(label, text))),
+    ...snippet.map((line) => `${' '.repeat(INDENT + 2)}${printable(line)}`),
+  ];
 }
 
 /** Maximum number of lines, enough for any file within the size limit. */
@@ -74,9 +79,8 @@ function printable(text: string): string {
 }
 
 function labelled(label: string, text: string): readonly string[] {
-  const indent = 12;
-  const [first = '', ...rest] = wrapped(printable(text), WIDTH - indent);
-  return [`  ${label.padEnd(indent - 2)}${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
+  const [first = '', ...rest] = wrapped(printable(text), WIDTH - INDENT);
+  return [`  ${label.padEnd(INDENT - 2)}${first}`, ...rest.map((line) => `${' '.repeat(INDENT)}${line}`)];
 }
 
 /** Wraps text to `width` characters, and truncates any word that is longer than a line. */

@@ -6,25 +6,6 @@
  */
 
 import * as z from 'zod';
-import { cheapestResult } from '../analysis/results/cheapest.js';
-import { checkResult } from '../analysis/results/check-result.js';
-import {
-  modelsResult,
-  partitionResult,
-  theoryResult,
-  validationResult,
-} from '../analysis/results/command-results.js';
-import { cacheResult } from '../analysis/results/curves.js';
-import { list } from '../analysis/results/definition.js';
-import { determinismResult } from '../analysis/results/determinism.js';
-import { estimateResult } from '../analysis/results/estimate.js';
-import { huntResult } from '../analysis/results/hunt.js';
-import { limitResult } from '../analysis/results/limit.js';
-import { huntReason, huntReasons, reason, reasons } from '../analysis/results/reason.js';
-import { result } from '../analysis/results/result.js';
-import { steadiness } from '../analysis/results/steadiness.js';
-import { comparisonResult, sizingResult, sweepResult } from '../analysis/results/sweep.js';
-import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
 import { type KeywordKind, NOTHING_OUTSIDE, type OwnKeywords } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
@@ -36,7 +17,7 @@ import { memoryUseFields } from '../sim/pods/memory-use.js';
 import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resources.js';
 import { connectionsFields } from '../sim/world/server-connections.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
-import { datasetsOf, keywordsOf } from './family.js';
+import { keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
 import { keyClassesSchema } from './key-classes.js';
 import { expressionRef, GROUP_NAME, paramsSchema, type Schema } from './params-schema.js';
@@ -67,8 +48,8 @@ const DRAFT = 'https://json-schema.org/draft/2020-12/schema';
 /** A user-defined model is a file path relative to the scenario. */
 const MODEL_FILE = '^\\.\\.?/';
 
-/** Returns the schema of a scenario file. Its `$defs` also contain the schemas of the commands' JSON output. */
-export function scenarioJsonSchema(
+/** Returns the schema of a scenario file. */
+export function fileJsonSchema(
   families: readonly Family[],
   options: { readonly charts?: readonly string[] } = {},
 ): Schema {
@@ -126,13 +107,6 @@ export function scenarioJsonSchema(
       },
       ...expressionSchemas(outside.keywords),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),
-      ...Object.fromEntries(
-        Object.entries({ ...RESULTS, sweep: sweepWith(families) }).map(([name, of]) => [name, published(of)]),
-      ),
-      system: published(system),
-      steadiness: published(steadiness),
-      reason: published(reason),
-      huntReason: published(huntReason),
     },
   };
 }
@@ -174,7 +148,7 @@ function sectionsOf(
     },
     expect: {
       type: 'array',
-      description: 'The expectations. A run fails if any of them fails.',
+      description: 'The expectations (assertions), such as SLOs. A run fails if any of them fails.',
       items: expressionRef('expectation'),
     },
     observe: {
@@ -235,49 +209,6 @@ const variationSections = (fields: AllFields): Schema => ({
       'The settings of foretell hunt, which define what it randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
   },
 });
-
-/** The JSON output of each command, keyed by the name of its schema. */
-const RESULTS: Readonly<Record<string, z.ZodType>> = {
-  result,
-  sweep: sweepResult,
-  comparison: comparisonResult,
-  sizing: sizingResult,
-  cheapest: cheapestResult,
-  capacity: limitResult, // the name `limit` is taken by the call policy key
-  hunt: huntResult,
-  theory: theoryResult,
-  determinism: determinismResult,
-  estimate: estimateResult,
-  check: checkResult,
-  ownership: partitionResult, // the name `partition` is taken by the fault
-  curves: cacheResult,
-  models: modelsResult,
-  validation: validationResult,
-};
-
-/** Extends the schema of sweep points with the datasets that the families define. */
-function sweepWith(families: readonly Family[]): z.ZodType {
-  const { points } = sweepResult.shape;
-  const datasets = datasetsOf(families).flatMap(({ name, definition }) =>
-    definition === undefined ? [] : [[name, definition.exactOptional()] as const],
-  );
-  const point = points.element.extend(Object.fromEntries(datasets)).describe(points.element.description!);
-  return sweepResult.extend({ points: list(points.description!, point) }).describe(sweepResult.description!);
-}
-
-/** Converts a result type to its published schema. Large parts that several results contain are defined only once. */
-function published(definition: z.ZodType): Schema {
-  const { $schema: _, ...schema } = z.toJSONSchema(definition, {
-    override({ zodSchema, jsonSchema }) {
-      const { properties } = jsonSchema;
-      if (zodSchema === reasons) jsonSchema.items = { $ref: '#/$defs/reason' };
-      if (zodSchema === huntReasons) jsonSchema.items = { $ref: '#/$defs/huntReason' };
-      if (properties?.steadiness !== undefined) properties.steadiness = { $ref: '#/$defs/steadiness' };
-      if (properties?.system !== undefined) properties.system = { $ref: '#/$defs/system' };
-    },
-  }) as unknown as Schema;
-  return schema;
-}
 
 const listed: readonly Schema[] = [
   { type: 'array', minItems: 1 },
@@ -448,4 +379,4 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
 }
 
 /** The key of a model's parameters in `$defs`. Slashes become dots, so that references need no escaping. */
-const paramsName = (model: AnyModel): string => `params.${model.name.replaceAll('/', '.')}`;
+export const paramsName = (model: AnyModel): string => `params.${model.name.replaceAll('/', '.')}`;

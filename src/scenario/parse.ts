@@ -18,12 +18,13 @@ import {
   readFields,
   received,
 } from '../language/section.js';
-import { didYouMean, oneOf } from '../language/suggest.js';
+import { didYouMean, someOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import { OperationKinds } from '../model/operations.js';
 import { readFaults } from '../sim/faults/read.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { changesIn, type Ignored } from './changes.js';
+import { withCorrections } from './corrections/index.js';
 import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
@@ -144,8 +145,11 @@ export function parseScenario(
       (path, value, offset) => readWith(context, root, { path, value, offset }, options).problems,
     );
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
-  if (!isValid || hunt === undefined || found.length > 0)
-    return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, found)) };
+  if (!isValid || hunt === undefined || found.length > 0) {
+    const problemsOf = (changed: Node) => readChanged(context, changed, options).problems;
+    const corrected = withCorrections({ root: current.root, families: options.families, problemsOf }, found);
+    return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, corrected)) };
+  }
   return { ok: true, scenario, sweep, hunt, ignored, warnings: warningsOf(text, placed, file, context.used) };
 }
 
@@ -198,8 +202,11 @@ function readWith(
   options: ParseOptions,
 ) {
   const set = put(root, path, value, offset);
-  if (Array.isArray(set)) return { scenario: undefined, problems: set };
-  const current = upgrade(set, options.renames ?? [], options.models);
+  return Array.isArray(set) ? { scenario: undefined, problems: set } : readChanged(context, set, options);
+}
+
+function readChanged(context: FileContext, root: Node, options: ParseOptions) {
+  const current = upgrade(root, options.renames ?? [], options.models);
   context.used.push(...current.used);
   const problems = [...current.problems];
   const scenario = readScenario(
@@ -323,7 +330,8 @@ function readReport(
     const chart = plain(item);
     if (typeof chart === 'string' && (charts === undefined || charts.includes(chart))) return [chart];
     context.report(item, join('report', index), {
-      expected: charts === undefined ? 'the name of a chart' : `a chart: ${oneOf(charts)}`,
+      expected:
+        charts === undefined ? 'the name of a chart' : `a chart: ${someOf(charts, 'run foretell schema')}`,
       received: received(item),
       hint: typeof chart === 'string' ? didYouMean(chart, charts ?? []) : undefined,
     });

@@ -117,8 +117,6 @@ export interface RunFindings {
 export interface Product {
   /** Lower-case names under which users search for the product. */
   readonly names: readonly string[];
-  /** Words, such as `worker`, that users write in place of the model's name. In error hints, they take precedence over `names`. */
-  readonly guesses?: readonly string[];
   readonly model: string;
   /** The role of the product that the model represents, as a sentence. */
   readonly about: string;

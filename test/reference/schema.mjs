@@ -3,7 +3,7 @@ import { builtinFamilies } from '../../dist/models/index.js';
 import { chartNames } from '../../dist/reports/charts/index.js';
 import { quantityPattern } from '../../dist/src/language/field.js';
 import { LARGE_NUMBER } from '../../dist/src/language/large-number.js';
-import { scenarioJsonSchema } from '../../dist/src/scenario/json-schema.js';
+import { scenarioJsonSchema } from '../../dist/src/scenario/published-schema.js';
 import { anchorOf, code, plain, table } from './markdown.mjs';
 
 export const schema = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });

@@ -8,8 +8,8 @@ import { parseScenario } from '../../src/host/builtin.js';
 import { published } from '../../src/host/cli/published.js';
 import type { Json } from '../../src/kernel/json.js';
 import { defineFamily } from '../../src/scenario/family.js';
-import { scenarioJsonSchema } from '../../src/scenario/json-schema.js';
 import { printScenario } from '../../src/scenario/print.js';
+import { scenarioJsonSchema } from '../../src/scenario/published-schema.js';
 import { FAULTS } from '../../src/sim/faults/index.js';
 import {
   comparison,

@@ -20,7 +20,7 @@ test.each([
   ['nodes.gw.params.limit', '30/10s', 'write 30 here, and set period: 10s'],
   ['nodes.gw.params.limit', '5/user', undefined],
   ['nodes.api.params.cores', '2/s', undefined],
-  ['nodes.api.cores', '2', 'cores belongs under params, as in nodes.api.params.cores'],
+  ['nodes.api.cores', '2', expect.stringContaining('Under nodes.api.params, write:\ncores: 2')],
   ['nodes.api.upstream', 'gw', undefined],
   ['api.count', '2', 'did you mean nodes.api?'],
   ['users.count', '2', 'did you mean clients.users?'],

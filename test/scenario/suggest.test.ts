@@ -29,5 +29,5 @@ test('long lists are cut, and say so', () => {
   expect(oneOf(['a'])).toBe('a');
   expect(oneOf(['a', 'b', 'c'])).toBe('a, b or c');
   expect(oneOf(['a', 'b', 'c'], 2)).toBe('a, b or c');
-  expect(oneOf(['a', 'b', 'c', 'd'], 2)).toBe('a, b or 2 more');
+  expect(oneOf(['a', 'b', 'c', 'd'], 2, 'see x')).toBe('a, b or 2 more (see x)');
 });

@@ -10,7 +10,6 @@ const ORIGIN = `origin:
 export const products: readonly Product[] = [
   {
     names: ['redis'],
-    guesses: ['redis', 'valkey', 'memcache'],
     model: 'caching/cache',
     about: 'Redis as a cache, with the measured eviction behaviour of Redis 7.0.',
     snippet: `cache:
@@ -97,7 +96,6 @@ ${ORIGIN}`,
   },
   {
     names: ['cdn', 'cloudfront', 'cloudflare', 'fastly', 'akamai'],
-    guesses: ['proxy', 'edge', 'reverse-proxy', 'http-cache'],
     model: 'caching/http-proxy',
     about:
       'A CDN in front of a load balancer or a service. To derive the hit ratio from the keys, replace hitRatio with capacity and ttl.',

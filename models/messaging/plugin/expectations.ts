@@ -154,9 +154,13 @@ function readLimit(rest: Cursor): Read<Pick<Lag, 'limit' | 'inclusive'>> {
   const inclusive = isSign(sign, '<=');
   if (!inclusive && !isSign(sign, '<'))
     return fail(sign, `< or <= and a duration, as in ${lag.example}`, describe(sign));
-  return andThen(readExpression(rest, 0), (time) =>
-    andThen(quantityOf(time, 'duration'), (limit) => ok({ limit, inclusive })),
-  );
+  return andThen(readExpression(rest, 0), (time) => {
+    const limit = quantityOf(time, 'duration');
+    if (limit.ok) return ok({ limit: limit.value, inclusive });
+    const { expected, received } = limit.problem;
+    const hint = `lag is a time; for a number of messages, write backlog(GROUP) ${sign.text} ${received}`;
+    return /^\d+$/.test(received) ? fail(time, expected, received, hint) : limit;
+  });
 }
 
 type Clause = 'from GROUP' | 'within DURATION' | 'unless dropped' | 'outside faults';

@@ -11,7 +11,6 @@ const WORKER = `worker:
 export const products: readonly Product[] = [
   {
     names: ['rabbitmq'],
-    guesses: ['mq', 'message-queue', 'job-queue', 'broker', 'topic', 'pubsub'],
     model: 'messaging/queue',
     about:
       'A RabbitMQ classic queue with consumers. For a quorum queue, use like: rabbitmq-quorum and count: 3.',

@@ -4,7 +4,6 @@ import type { Product } from '../../../src/plugin.js';
 export const products: readonly Product[] = [
   {
     names: ['api', 'worker'],
-    guesses: ['app', 'server', 'web', 'backend', 'pod', 'workers', 'consumer'],
     model: 'service',
     about: 'Application servers or workers, described by the steps of each request.',
     approximation: 'No framework or runtime was measured. Take the times of the steps from your own traces.',
@@ -14,6 +13,16 @@ export const products: readonly Product[] = [
   params:
     cores: 2
     operations: [ compute 4ms, wait 10ms ]`,
+  },
+  {
+    names: ['external', 'third-party'],
+    model: 'service',
+    about: 'An external dependency, such as a payment provider, with a latency and an error rate.',
+    approximation: 'Its capacity is unlimited, and its failures are independent.',
+    snippet: `provider:
+  model: service
+  params:
+    operations: [ wait 200ms, fail 1% ]`,
   },
   {
     names: ['websocket', 'socket.io', 'sse'],

@@ -70,7 +70,7 @@ const definitions = {
     'none',
     'The presets for librdkafka are the three styles of @confluentinc/kafka-javascript: consume(1) in a loop, data events, and eachMessage',
   ),
-  log: nodes('The brokers of the log that this group consumes'),
+  log: nodes('The brokers of the log whose topics this group consumes'),
   subscribe: structured(
     'The topics to consume. The default is the first topic of the log',
     readTopics,

@@ -16,4 +16,17 @@ export const products: readonly Product[] = [
     requiredAcks: all
     minInsyncReplicas: 2`,
   },
+  {
+    names: ['consumer-group'],
+    model: 'streaming/consumer',
+    about: 'A Kafka consumer group. Each node runs the steps for the records of its partitions.',
+    approximation: 'Without `like`, it follows no particular client library.',
+    snippet: `consumers:
+  model: streaming/consumer
+  count: 3
+  params:
+    log: kafka
+    operations: [ compute 10ms ]
+kafka: { model: streaming/log, count: 3 }`,
+  },
 ];

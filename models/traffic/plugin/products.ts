@@ -35,7 +35,6 @@ ${API}`,
   },
   {
     names: ['envoy', 'istio', 'alb', 'elb', 'traefik'],
-    guesses: ['lb', 'balancer', 'nlb', 'ingress'],
     model: 'traffic/load-balancer',
     about: 'A layer 7 load balancer with active health checks.',
     approximation:

@@ -365,7 +365,10 @@ program
 program
   .command('models')
   .description('list the models, show the parameters of a model, or find the model for a product')
-  .argument('[name]', 'a model, such as consensus/raft, or a product, such as redis, postgres or nginx')
+  .argument(
+    '[name]',
+    'a model, such as consensus/raft, a product, such as redis or nginx, or a term, such as rate-limiter',
+  )
   .option('--json', 'print as JSON')
   .action(lazily(async () => (await import('./commands/models.js')).models));
 

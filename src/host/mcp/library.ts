@@ -1,9 +1,10 @@
 /** Searches and reads the models, products, documentation and example scenarios of this package. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { normalize } from 'node:path';
-import MiniSearch from 'minisearch';
+import type MiniSearch from 'minisearch';
 import { builtinModels } from '../../../models/index.js';
 import { UsageError } from '../../kernel/thrown.js';
+import { searchIndex } from '../../language/search.js';
 import { PROGRAMS } from '../../sim/calls/programs.js';
 import { named } from '../cli/commands/models.js';
 import { PRODUCT_NAMES } from '../cli/products.js';
@@ -25,9 +26,6 @@ interface Entry {
 const HITS_PER_KIND = 3;
 const HITS_OF_ONE_KIND = 10;
 const EXCERPT_CHARS = 160;
-const STOP_WORDS = new Set(
-  'a add an and are can do does for how i in is it my of on or the to use what when with'.split(' '),
-);
 const RESULT_BYTES_MAX = 2 ** 22;
 
 let entries: ReadonlyMap<string, Entry> | undefined;
@@ -35,10 +33,7 @@ let index: MiniSearch<Entry> | undefined;
 
 export function search(query: string, only: Kind | undefined) {
   const all = allEntries();
-  if (index === undefined) {
-    index = new MiniSearch({ fields: ['id', 'title', 'text'], processTerm });
-    index.addAll([...all.values()]);
-  }
+  index ??= searchIndex([...all.values()], ['id', 'title', 'text']);
   const found = index
     .search(query, { boost: { id: 3, title: 3 }, prefix: (term) => term.length > 3, fuzzy: 0.1 })
     .map(({ id }) => all.get(id)!);
@@ -57,9 +52,6 @@ export function read(id: string): string {
   if (/^out[\\/].*\.(md|yaml|csv)$/.test(path)) return readText(path, RESULT_BYTES_MAX);
   throw new UsageError(`there is no document "${id}"; use an id from search`);
 }
-
-const processTerm = (term: string): string | null =>
-  STOP_WORDS.has(term.toLowerCase()) ? null : term.toLowerCase();
 
 function allEntries(): ReadonlyMap<string, Entry> {
   entries ??= new Map([...models(), ...examples(), ...docs()].map((entry) => [entry.id, entry]));

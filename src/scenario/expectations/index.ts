@@ -161,7 +161,8 @@ function endOf(rest: Cursor): Read<Token> {
 
 function unknownName(at: Expression, name: string, own: readonly Keyword[]): Read<Expectation> {
   const known = [...[...EXPECTATIONS, ...own].map((each) => each.name), 'p50', 'p95', 'p99.9'];
-  const expected = 'an expectation such as linearizable(app), p99(app.write) < 50ms, availability(app) > 90%';
+  const expected =
+    'an expectation such as linearizable(app), p99(app.write) < 50ms, availability(app) > 90% (see docs/reference/expectations.md)';
   const example = [...EXPECTATIONS, ...own].find((each) => each.name === name)?.example;
   return fail(at, expected, name, example ?? didYouMean(name, known));
 }

@@ -63,7 +63,7 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'availability',
-    about: 'The fraction of operations that succeeded.',
+    about: 'The fraction of operations that succeeded (the success rate).',
     example: 'availability(app) > 90%',
     unit: 'ratio',
     of: 'clients',

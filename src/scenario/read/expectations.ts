@@ -48,13 +48,20 @@ export function readExpectations(
       const examples = [...EXPECTATIONS, ...(context.keywords.expectation ?? [])].map(
         ({ example }) => example,
       );
-      const expected = `an expectation such as ${oneOf(examples, 4)}`;
+      const expected = `an expectation such as ${oneOf(examples, 4, 'see docs/reference/expectations.md')}`;
       context.report(item, path, { expected, received: received(item), hint: undefined });
       return [];
     }
     const read = parseExpectation(item.text, context);
     if (!read.ok) {
-      context.report(item, path, read.problem);
+      // The search corrects a wrong name, and an equality in place of a bound.
+      const [, name = '', equality] = /^([\w.-]*)(\([^)]*\)\s*=)?/.exec(item.text)!;
+      const isSearched =
+        equality !== undefined || (read.problem.offset === 0 && read.problem.received === name);
+      context.report(item, path, {
+        ...read.problem,
+        unknown: isSearched ? { kind: 'expectation', name } : undefined,
+      });
       return [];
     }
     const misfit =

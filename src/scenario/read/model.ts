@@ -1,13 +1,11 @@
 /** Reads what the nodes of a group run: the keys `model`, `code` and `env`, and the `driver` of clients. */
 import { entriesIn, type Node } from '../../language/document.js';
 import { entriesOf, join, plain, quoted, received, type Section } from '../../language/section.js';
-import { didYouMean, oneOf } from '../../language/suggest.js';
+import { didYouMean, someOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { Family, NodeGroup } from '../scenario.js';
-import { textIn } from '../settings.js';
-import { fractionalCoresHint } from './resource-hints.js';
 
 export interface KnownModels {
   readonly models: ReadonlyMap<string, AnyModel>;
@@ -23,7 +21,7 @@ export function readModel(
   context: ScenarioContext,
   { values, node, misspelled }: NodeSection,
   path: string,
-  { models, families }: KnownModels,
+  { models }: KnownModels,
   at: number,
 ): AnyModel | undefined {
   // A key without a value counts as absent.
@@ -46,9 +44,12 @@ export function readModel(
   if (model !== undefined && model.program === undefined) return model;
   const names = [...models].flatMap(([each, { program }]) => (program === undefined ? each : []));
   context.report(named, join(path, 'model'), {
-    expected: isPath(name) ? 'a file that exports a model' : `a model: ${oneOf(names)}`,
+    expected: isPath(name)
+      ? 'a file that exports a model'
+      : `a model: ${someOf(names, 'run foretell models')}`,
     received: quoted(name),
-    hint: isPath(name) ? 'the path is relative to the scenario file' : modelHint(name, names, families),
+    hint: isPath(name) ? 'the path is relative to the scenario file' : didYouMean(name, names),
+    unknown: isPath(name) ? undefined : { kind: 'model', name },
   });
   return undefined;
 }
@@ -118,37 +119,4 @@ export function checkDriver(
       received: 'both',
       hint,
     });
-}
-
-/** Hints for parameters of a group's model that are written next to `params` instead of inside it. */
-export function misplacedParams(group: Node, path: string, { models }: KnownModels): Record<string, string> {
-  const names = Object.keys(models.get(textIn(group, 'model') ?? '')?.params ?? {});
-  const hintOf = (name: string) =>
-    fractionalCoresHint(name, textIn(group, name)) ??
-    `${name} belongs under params, as in ${path}.params.${name}`;
-  return Object.fromEntries(names.map((name) => [name, hintOf(name)]));
-}
-
-/** Ignores the family prefix, a version, the case and separators, so that `traffic/Load_Balancer` is `loadbalancer`. */
-const wordOf = (name: string): string =>
-  name
-    .toLowerCase()
-    .replace(/^.*\/|@.*$/g, '')
-    .replace(/[^a-z0-9]/g, '');
-
-/** Suggests the model that a user means by a product name, a general word or a misspelt name. */
-function modelHint(name: string, models: readonly string[], families: readonly Family[]): string {
-  const word = wordOf(name);
-  const named = models.find((model) => wordOf(model) === word);
-  const products = families.flatMap((family) => family.products);
-  const guessed = products.find(({ guesses }) => guesses?.some((each) => wordOf(each) === word));
-  const product = products.flatMap(({ names }) => names).find((each) => wordOf(each) === word);
-  const uses = products.filter(({ names }) => names.some((each) => each === product));
-  const best = guessed ?? uses.find(({ approximation }) => approximation === undefined) ?? uses[0];
-  if (named !== undefined && (product === undefined || best!.model === named))
-    return `did you mean ${named}?`;
-  if (best === undefined) return didYouMean(name, models) ?? 'run foretell models to list all models';
-  const example = product === undefined ? '' : ` For an example, run foretell models ${product}`;
-  const other = named === undefined ? '' : ` There is also ${named}.`;
-  return `did you mean ${best.model}?${other}${example}`;
 }

@@ -28,7 +28,7 @@ export function reportNoEffect(
   if (node === undefined || isNull(node)) return;
   const expected = `${needs}; otherwise this setting has no effect`;
   if (isTolerated(context, path, causes)) tolerate(context, path, causes, needs);
-  else context.report(node, path, { expected, received: received(node), hint });
+  else context.report(node, path, { expected, received: received(node), hint, hasNoEffect: true });
 }
 
 /** Whether the setting at `path` may be without effect, because something changes one of the `causes`. */

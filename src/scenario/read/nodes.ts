@@ -34,7 +34,7 @@ import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkFit } from './machines.js';
 import { sketchMemory } from './memory.js';
-import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
+import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
 import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
@@ -91,7 +91,7 @@ export function sketchGroups(
     });
   const sketchedNodes = nodeEntries.map((entry) => {
     const path = join('nodes', entry.key);
-    const hints = { ...resourceHints(entry.value), ...misplacedParams(entry.value, path, known) };
+    const hints = resourceHints(entry.value, known.models);
     const section = readFields(context, entry.value, path, context.fields.node, entry.keyOffset, hints);
     const model = readModel(context, section, path, known, entry.keyOffset);
     const accepted = namedOperations(section, model);

@@ -78,6 +78,7 @@ export function readParams(
       path,
       known,
       entry.key === 'zones' ? ZONES_HINT : ownHint(entry, model, known),
+      `run foretell models ${model.name}`,
     );
     isValid = false;
   }
@@ -375,12 +376,13 @@ function reportProblems(
   path: string,
   at: number,
 ): void {
-  for (const { param, problem } of problems) {
+  for (const { param, problem, causes } of problems) {
     const node = given.get(param)?.value;
     const details = {
       expected: problem,
       received: node === undefined ? 'its default' : received(node),
       hint: undefined,
+      hasNoEffect: causes !== undefined,
     };
     if (node === undefined) context.reportAt(at, join(path, param), details);
     else context.report(node, join(path, param), details);

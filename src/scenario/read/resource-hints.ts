@@ -2,6 +2,8 @@
 import { type Entry, entriesIn, type Node } from '../../language/document.js';
 import { printCpu, printMemory, readCpu, readMemory } from '../../language/pod-quantity.js';
 import { CORES } from '../../sim/pods/resources.js';
+import { textIn } from '../settings.js';
+import type { Models } from '../source.js';
 
 const block = (key: 'cpu' | 'memory', amount: string): string =>
   `resources: { requests: { ${key}: ${amount} }, limits: { ${key}: ${amount} } }`;
@@ -32,11 +34,12 @@ export function resourceHint({ key, value }: Entry): string | undefined {
   }
 }
 
-/** The hints for the keys of a node group. */
-export const resourceHints = (group: Node): Readonly<Record<string, string>> =>
+/** The hints for the keys of a node group. A parameter of its model is left to the search, which finds it under `params`. */
+export const resourceHints = (group: Node, models: Models): Readonly<Record<string, string>> =>
   Object.fromEntries(
     entriesIn(group).flatMap((entry) => {
-      const hint = resourceHint(entry);
+      const isParam = entry.key in (models.get(textIn(group, 'model') ?? '')?.params ?? {});
+      const hint = isParam ? fractionalCoresHint(entry.key, textIn(group, entry.key)) : resourceHint(entry);
       return hint === undefined ? [] : [[entry.key, hint]];
     }),
   );

@@ -137,7 +137,8 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       is: 'count',
       min: 1,
       unlimited: true,
-      about: 'The maximum number of attempts, including the first.',
+      about:
+        'The maximum number of attempts, including the first. The first try counts, so two retries are `attempts: 3`.',
     }),
     print: amount,
     shrink: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
@@ -174,7 +175,11 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     'a breaker',
     'The circuit breaker, which temporarily stops requests to a failing callee.',
   ),
-  limit: variantProperty(LIMITS, 'a limit', 'A limit on concurrent calls, such as a connection pool.'),
+  limit: variantProperty(
+    LIMITS,
+    'a limit',
+    'A limit on concurrent calls, such as a connection pool or a bulkhead.',
+  ),
   keyLimit: variantProperty(
     FIXED_LIMITS,
     'a limit',
@@ -188,7 +193,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   balance: variantProperty(
     BALANCES,
     'a balancing algorithm',
-    'How to choose the node that receives a request.',
+    'Load balancing: how to choose the node that receives a request.',
   ),
   prefer: variantProperty(
     PREFERS,

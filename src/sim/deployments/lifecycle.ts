@@ -57,7 +57,7 @@ export const lifecycleFields = (outside: Outside) => {
     ),
     start: byDefault(
       delay(
-        'The time that a node takes to start, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
+        'The time that a node takes for its startup, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
       ),
       DEFAULTS.start,
     ),

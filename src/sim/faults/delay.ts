@@ -16,7 +16,8 @@ export interface Delay extends OnNodes {
 
 export const delay = hitsNodes<Delay>({
   name: 'delay',
-  about: 'Nodes handle each message, timer and job completion after a delay, one at a time.',
+  about:
+    'Nodes handle each message, timer and job completion after a delay, one at a time, which adds latency.',
   example: 'delay: db/1, by: 20ms',
   hits: 'Nodes that handle each message, timer and job completion after a delay.',
   fields: (outside) => ({

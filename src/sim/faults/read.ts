@@ -120,6 +120,7 @@ function keywordIn(
       expected: `a kind of fault: ${oneOf(names)}`,
       received: unknown?.key ?? oneOf(keys.filter((key) => !known.has(key))),
       hint: meant === undefined ? `such as ${EXAMPLE}` : `did you mean ${meant}?`,
+      unknown: { kind: 'fault', name: unknown?.key ?? keys.find((key) => !known.has(key)) ?? '' },
     },
   );
   return undefined;

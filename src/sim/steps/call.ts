@@ -10,7 +10,7 @@ interface CallStep extends Callee {
 export const call: StepKeyword<CallStep> = {
   name: 'call',
   about:
-    'Calls a node group. The call has the same operation as the incoming request, unless you name one as in `call payments.charge`. The key and value of the request are forwarded. If the request has no value, the result of the previous call is sent. A `cas` that is forwarded as a `write` sends only its new value. An unsuccessful call ends the operation, unless the next step is an `if`.',
+    'Calls a node group with a request or a query. The call has the same operation as the incoming request, unless you name one as in `call payments.charge`. The key and value of the request are forwarded. If the request has no value, the result of the previous call is sent. A `cas` that is forwarded as a `write` sends only its new value. An unsuccessful call ends the operation, unless the next step is an `if`.',
   example: 'call payments',
   inside: false,
   read({ text, groups }) {

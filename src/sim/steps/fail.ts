@@ -12,7 +12,7 @@ interface Fail extends Share {
 export const fails: StepKeyword<Fail> = {
   name: 'fail',
   about:
-    'Fails the operation, either always or for the given percentage of attempts. Each attempt is decided independently, so a retry may succeed. A measured percentage can state its sample size: fail 2.1% of 366. To fail requests for a limited time, use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
+    'Fails the operation, either always or for the given percentage of attempts (the error rate). Each attempt is decided independently, so a retry may succeed. A measured percentage can state its sample size: fail 2.1% of 366. To fail requests for a limited time, use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
   example: 'fail 1%',
   inside: false,
   read({ text }) {

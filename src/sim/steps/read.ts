@@ -10,7 +10,7 @@ import { type AnyStep, inOrderOf, keywordOf, STEPS } from './keywords.js';
 import type { Phrase, Step } from './step.js';
 import { wait } from './wait.js';
 
-const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')}`;
+const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')} (see docs/reference/steps.md)`;
 
 /** Parses a list of steps, or a single one; `undefined` after an error, which is reported. */
 export function readSteps(
@@ -64,6 +64,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       expected: EXPECTED,
       received: written === '' ? 'nothing' : received(begins),
       hint,
+      unknown: { kind: 'step', name: written.split(/[ (]/)[0]! },
     });
     return undefined;
   }
@@ -82,8 +83,11 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       if (result.ok) return result.value;
       const { offset, hint, ...problem } = result.problem;
       const [, , unquoted] = /^(['"])(.+)\1$/.exec(args) ?? [];
+      // The first argument may be meant as the second word of another step.
+      const isCompound = args.includes(' ') && keywords.some((each) => each.name.startsWith(`${name} `));
       context.report(begins, path, {
         ...problem,
+        unknown: isCompound ? { kind: 'step', name: `${name} ${args.split(' ')[0]}` } : undefined,
         hint: unquoted === undefined ? hint : `remove the quotes: ${name} ${unquoted}`,
         offset: offset + written.length - args.length,
       });

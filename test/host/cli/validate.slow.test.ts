@@ -64,7 +64,12 @@ test('models finds a product, and lists the known products for an unknown one', 
   const found = modelsResult.parse(JSON.parse(foretell('models', 'SQS', '--json').stdout));
   expect(found).toMatchObject({ uses: [{ model: 'messaging/queue', approximation: expect.any(String) }] });
   expect(foretell('models', 'redis').stdout).toContain('\n  cache:\n    model: caching/cache\n');
-  expect(foretell('models', 'pubsub')).toMatchObject({
+  for (const [word, name] of [
+    ['rate-limiter', 'traffic/gateway'],
+    ['autoscale', 'scaling/autoscaler'],
+  ])
+    expect(JSON.parse(foretell('models', word!, '--json').stdout)).toMatchObject({ name });
+  expect(foretell('models', 'snowflake')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('rabbitmq'),
   });

@@ -7,6 +7,7 @@ import type { ModelDescription } from '../../../analysis/results/command-results
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import { COUNT_MAX } from '../../../model/params.js';
+import { lookUp, lookUpModel } from '../../../scenario/corrections/definitions.js';
 import { keywordsOf } from '../../../scenario/family.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
@@ -29,13 +30,21 @@ export function models(name: string | undefined, options: { readonly json?: bool
 const namesOf = ({ name, like = {} }: Pick<AnyModel, 'name' | 'like'>): readonly string[] =>
   [name, ...Object.keys(like)].flatMap((each) => [each.split('@')[0]!, each]);
 
-/** Describes a product, a client library or a model. */
+/** Describes a product, a client library or a model. Any other word is searched in the descriptions of the models. */
 export function named(written: string): readonly [json: object, text: string] {
   const uses = usesOf(written);
   if (uses.length > 0) return [{ product: written, uses }, productText(written, uses)];
   const name = written.toLowerCase();
   const names = [...builtinModels, ...PROGRAMS].flatMap(namesOf);
-  if (!names.includes(name)) throw unknownName(written, names);
+  if (!names.includes(name)) {
+    if (!lookUp(builtinFamilies, written.replace(/^.*\//, '')).some(({ kind }) => kind === 'model'))
+      throw unknownName(written, names);
+    const closest = builtinModel(lookUpModel(builtinFamilies, written)[0]!.model!);
+    return [
+      describe(closest),
+      `The closest match for "${written}" is ${closest.name}.\n\n${modelText(closest)}`,
+    ];
+  }
   const program = programOf(name);
   if (program !== undefined) return [describeLibrary(program), libraryText(program)];
   const model = builtinModels.find((each) => namesOf(each).includes(name))!;

@@ -1,7 +1,7 @@
 /** `foretell schema`: prints the JSON Schema of scenario files, with the parameters of all built-in models. */
 import { builtinFamilies } from '../../../../models/index.js';
 import { chartNames } from '../../../../reports/charts/index.js';
-import { scenarioJsonSchema } from '../../../scenario/json-schema.js';
+import { scenarioJsonSchema } from '../../../scenario/published-schema.js';
 
 export function schema(): void {
   const built = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });

@@ -4,7 +4,7 @@
  * Problems are reported at their position within the value.
  */
 import { parseDistribution } from '../../../language/distributions/index.js';
-import type { Entry, Node } from '../../../language/document.js';
+import { type Entry, flowText, type Node } from '../../../language/document.js';
 import type { IssueParams } from '../../../language/field.js';
 import type { Outside } from '../../../language/outside.js';
 import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
@@ -80,10 +80,11 @@ function readDelays(context: ParseContext, node: Node, path: string): DelaysSett
   const other = named(OTHER) ?? named('write');
   if (!node.entries.some(({ key }) => key === OTHER || key === 'write')) {
     const expected = `the key ${OTHER}, which sets the delay of all unlisted operations`;
+    const stated = node.entries.map(({ key, value }) => `${key}: ${flowText(value)}`);
     context.report(node, path, {
       expected,
       received: 'nothing',
-      hint: `for example, add ${OTHER}: exponential(5ms)`,
+      hint: `for example:\n${path.split('.').at(-1)}: { ${[...stated, `${OTHER}: 5ms`].join(', ')} }`,
     });
   }
   return isValid && other !== undefined
