@@ -64,7 +64,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       expected: EXPECTED,
       received: written === '' ? 'nothing' : received(begins),
       hint,
-      unknown: { kind: 'step', name: written.split(/[ (]/)[0]! },
+      unknown: hint === undefined ? { kind: 'step', name: nameIn(written, keywords) } : undefined,
     });
     return undefined;
   }
@@ -84,10 +84,10 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       const { offset, hint, ...problem } = result.problem;
       const [, , unquoted] = /^(['"])(.+)\1$/.exec(args) ?? [];
       // The first argument may be meant as the second word of another step.
-      const isCompound = args.includes(' ') && keywords.some((each) => each.name.startsWith(`${name} `));
+      const longer = args.includes(' ') && !name.includes(' ') ? nameIn(written, keywords) : name;
       context.report(begins, path, {
         ...problem,
-        unknown: isCompound ? { kind: 'step', name: `${name} ${args.split(' ')[0]}` } : undefined,
+        unknown: longer === name ? undefined : { kind: 'step', name: longer },
         hint: unquoted === undefined ? hint : `remove the quotes: ${name} ${unquoted}`,
         offset: offset + written.length - args.length,
       });
@@ -114,6 +114,12 @@ function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
     return size === undefined ? 1 : size(step, groups);
   });
   return sizes.reduce((sum, each) => (sum === undefined || each === undefined ? undefined : sum + each), 0);
+}
+
+/** The words of a step that stand for its name: two if the first word begins a longer name, and otherwise one. */
+function nameIn(written: string, keywords: readonly AnyStep[]): string {
+  const words = written.split(/[ (]/);
+  return words.slice(0, keywords.some(({ name }) => name.startsWith(`${words[0]} `)) ? 2 : 1).join(' ');
 }
 
 function meant(written: string, keywords: readonly AnyStep[]): string | undefined {

@@ -220,7 +220,7 @@ test.each([
   [fileOf('params: { cores: 500m }'), 'limits: { cpu: 500m }'],
   [fileOf('params: { cores: 0.25 }'), 'limits: { cpu: 250m }'],
   [fileOf('cores: 200m'), 'limits: { cpu: 200m }'],
-  [fileOf('cores: 2'), '.params, write:'],
+  [fileOf('cores: 2'), 'params: { cores: 2 }'],
   [fileOf('params: { memory: 1GiB }'), 'limits: { memory: 1Gi }'],
   [fileOf('memory: 256Mi'), 'limits: { memory: 256Mi }'],
   [
