@@ -41,6 +41,7 @@ test.each([
   ['nodes.api.image', 'nginx'],
   ['nodes.api.replicas', 'many'],
   ['nodes.db.model', 'banana'],
+  ['nodes.api.params.operations', '[ above: [ call db ] ]'],
   ['expect', '[ metastable(users) < 1% ]'],
 ])('%s: %s gets no line to paste', (path, value) => {
   expect(linesFor(path, value)).toEqual(['']);

@@ -54,7 +54,11 @@ export function correctKey(draft: Draft, path: string, name: string, node: Node)
     first('write', (each) => carried(each, flowText(node))) ??
     asGroup(draft, parent, name, node) ??
     first('write, for example', ({ match, distance, examples }) =>
-      distance < DISTANCE.file && (match === MATCH.name || (match <= MATCH.summary && isSwitch(node)))
+      (
+        isSwitch(node)
+          ? distance < DISTANCE.file && match <= MATCH.summary
+          : distance === DISTANCE.mapping && match === MATCH.name
+      )
         ? examples
         : [],
     )
@@ -65,7 +69,8 @@ export function correctKey(draft: Draft, path: string, name: string, node: Node)
 const isSwitch = (node: Node): boolean => node.kind === 'map' || flowText(node) === 'true';
 
 /** The further away a setting is, the stronger the match must be. */
-function isPlausible({ match, distance, target }: Candidate, parent: readonly string[]): boolean {
+function isPlausible({ kind, match, distance, target }: Candidate, parent: readonly string[]): boolean {
+  if (kind === 'keyword' && match > MATCH.partOfName) return false;
   // A parameter describes its own group, and a call policy describes the use of another group.
   if (distance === DISTANCE.file) return match === MATCH.name && parent[2] !== 'params';
   if (distance === DISTANCE.mapping) return true;

@@ -23,10 +23,8 @@ export function correctKeyword(draft: Draft, at: string, { kind, name }: Unknown
       instruction,
       path.endsWith(']') ? `- ${value}` : `${keys.at(-1)}: ${value}`,
     );
-  const spelt = nearest(
-    name,
-    all.map((each) => each.name),
-  );
+  const names = all.map((each) => each.name);
+  const spelt = nearest(name.replace(/(?<=[a-z])(?=[A-Z])/g, '-'), names);
   const found = lookUp(draft.families, name).filter(applies);
   const isAmount = /^\d/.test(name);
   const similar = all.filter((each) => each.name === spelt);
@@ -39,10 +37,11 @@ export function correctKeyword(draft: Draft, at: string, { kind, name }: Unknown
     const values = isAmount ? withAmount(each.examples[0]!, written) : [renamed, ...asBounds(renamed, each)];
     const value = values.find((text) => fits(draft, path, text, true));
     if (value === undefined) continue;
-    if (value === renamed && each.name === spelt) return undefined;
+    if (value === renamed && each.name === nearest(name, names)) return undefined;
     return each.name === name ? `write:\n- ${value}` : hint(each, 'Write', value);
   }
-  if (isAmount) return undefined;
+  // The example of a step would replace what the user has described.
+  if (isAmount || kind === 'step') return undefined;
   for (const each of [...similar, ...found.filter(({ match }) => match <= MATCH.summary)]) {
     const value = adapted(draft, each, node, similar.includes(each)).find((text) => fits(draft, path, text));
     if (value === undefined) continue;

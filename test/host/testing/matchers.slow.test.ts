@@ -171,7 +171,7 @@ describe('toSatisfy', () => {
         linearisable(app)
         ^
         expected  an expectation such as linearizable(app), p99(app.write) < 50ms,
-                  availability(app) > 90%
+                  availability(app) > 90% (see docs/reference/expectations.md)
         received  linearisable
         hint      did you mean linearizable?"
     `);
