@@ -10,7 +10,7 @@ import { type AnyStep, inOrderOf, keywordOf, STEPS } from './keywords.js';
 import type { Phrase, Step } from './step.js';
 import { wait } from './wait.js';
 
-const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')}`;
+const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')} (see docs/reference/steps.md)`;
 
 /** Parses a list of steps, or a single one; `undefined` after an error, which is reported. */
 export function readSteps(
@@ -64,6 +64,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       expected: EXPECTED,
       received: written === '' ? 'nothing' : received(begins),
       hint,
+      unknown: hint === undefined ? { kind: 'step', name: nameIn(written, keywords) } : undefined,
     });
     return undefined;
   }
@@ -82,8 +83,11 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       if (result.ok) return result.value;
       const { offset, hint, ...problem } = result.problem;
       const [, , unquoted] = /^(['"])(.+)\1$/.exec(args) ?? [];
+      // The first argument may be meant as the second word of another step.
+      const longer = args.includes(' ') && !name.includes(' ') ? nameIn(written, keywords) : name;
       context.report(begins, path, {
         ...problem,
+        unknown: longer === name ? undefined : { kind: 'step', name: longer },
         hint: unquoted === undefined ? hint : `remove the quotes: ${name} ${unquoted}`,
         offset: offset + written.length - args.length,
       });
@@ -110,6 +114,12 @@ function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
     return size === undefined ? 1 : size(step, groups);
   });
   return sizes.reduce((sum, each) => (sum === undefined || each === undefined ? undefined : sum + each), 0);
+}
+
+/** The words of a step that stand for its name: two if the first word begins a longer name, and otherwise one. */
+function nameIn(written: string, keywords: readonly AnyStep[]): string {
+  const words = written.split(/[ (]/);
+  return words.slice(0, keywords.some(({ name }) => name.startsWith(`${words[0]} `)) ? 2 : 1).join(' ');
 }
 
 function meant(written: string, keywords: readonly AnyStep[]): string | undefined {
