@@ -42,6 +42,7 @@ import {
 import { continueWork, engineHandlers } from '../kit/transactions/leader.js';
 import { OPERATIONS } from '../kit/transactions/requests.js';
 import { broker } from '../messaging/api.js';
+import { arbiterOf, hasArbiter } from './database/arbiter.js';
 import { onConnectionCheck, onStatementTimeout } from './database/cancel.js';
 import { recordsIn, rowsOf } from './database/contents.js';
 import { recoveryHandlers, withDroppedTables } from './database/dropped-table.js';
@@ -80,8 +81,9 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
     return [p.failover === 'automatic' && demand.needs(1), connected(load, executed(load))];
   const acks = acksOf(p, load);
   const elects = p.failover === 'automatic' && nodes > 2;
+  const quorum = elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks);
   return demand.on('primary', [
-    demand.needs(elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks)),
+    demand.needs(hasArbiter(p, nodes) ? 1 : quorum),
     connected(load, transacted(load, replicated(load, acks, exchangeOf(load, true)))),
     !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load, acks)),
   ]);
@@ -132,7 +134,7 @@ const store: Model<Database> = {
   leavesOut:
     'SQL, indexes and vacuum: their cost belongs in `service`. Connections cost nothing and stay open, ' +
     'unless the caller’s policy has a `connection`. The nodes elect the primary among themselves, so an automatic failover needs a majority. With two nodes ' +
-    'or a manual failover, no majority is needed, and a partition can leave two primaries. A partitioned primary serves its clients until it learns ' +
+    'or a manual failover, no majority is needed, and a partition can leave two primaries. A synchronous pair without `strictSync` has an arbiter instead, which never fails and is on the side of most callers in a partition. A partitioned primary serves its clients until it learns ' +
     'of its successor. Replay uses no core and never cancels queries. Only the table of the `migration` has a table lock. The outbox relay runs inside the primary and adds no load.',
   operations: OPERATIONS,
   countMax: 100,
@@ -143,6 +145,7 @@ const store: Model<Database> = {
   appliesWhen: {
     ...CAPACITY_APPLIES,
     acks: { replication: ['semi-sync'] },
+    strictSync: { replication: ['semi-sync', 'sync'] },
     pollEvery: { outbox: ['poll'] },
     captureDelay: { outbox: ['cdc'] },
     checkpointEvery: { outbox: ['cdc'] },
@@ -250,6 +253,8 @@ function mayPublish(nodes: readonly NodeView<State>[]): readonly NodeView<State>
 function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
   const protocolGroup = group as unknown as MonitoredGroup<LeaderFollower>;
   const protocol = withLag(protocolMonitor(protocolGroup), protocolGroup, lagView);
+  const arbiter = arbiterOf(group.members, group.params());
+  if (arbiter !== undefined) arbiter.reaches = group.reaches;
   const seenSteps = new Map<NodeId, number>();
   let latest: State['contents'] | undefined;
   let tool: Tool | undefined;

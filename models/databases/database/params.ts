@@ -46,9 +46,13 @@ const definitions = {
   replication: shared.replication(
     ['async', 'semi-sync', 'sync'],
     'async',
-    '`async` acknowledges a commit when it is on the primary’s disk, so a failover can lose it. `semi-sync` also waits for `acks` replicas. `sync` waits for a majority of the nodes and for all responsive replicas',
+    '`async` acknowledges a commit when it is on the primary’s disk, so a failover can lose it. `semi-sync` also waits for `acks` replicas. `sync` waits for a majority of the nodes and for all responsive replicas. For a group of two nodes, see `strictSync`',
   ),
   acks: replicationParams.acks,
+  strictSync: flag(
+    false,
+    'Whether the commits of a group of two nodes wait for a failed standby until it is back (synchronous_mode_strict in Patroni). By default, the remaining node commits alone, and the other node cannot be promoted until it has caught up',
+  ),
   applyTime: applyTime('100us'),
   reads: shared.reads(
     ['any', 'token'],
@@ -140,6 +144,7 @@ export const params = withChanges(definitions, {
   servicePerItem: change.work(),
   cores: change.hardware('cores'),
   replication: REPLICATION_CHANGES,
+  strictSync: change.to(false, 'faults', { givesUp: 'a second copy of commits while a node is down' }),
   applyTime: change.work(),
   reads: change.to('token', 'safety'),
   failover: change.to('automatic', 'faults'),
@@ -173,6 +178,12 @@ export const checkParams = (p: Params, nodes: number | undefined) => [
     p.replication === 'sync' && nodes === 1,
     'replication',
     'the default value, because a database of one node has no replica to wait for (raise count to add replicas)',
+    'count',
+  ),
+  rule(
+    p.strictSync && nodes !== undefined && nodes !== 2,
+    'strictSync',
+    'the default value, because this parameter applies only to a database of two nodes',
     'count',
   ),
   ...(

@@ -22,6 +22,7 @@ import { isFenced, rejectStale } from '../../kit/fencing.js';
 import { keyInData } from '../../kit/key-value.js';
 import { latestVersion } from '../../kit/transactions/data.js';
 import { onRequest as execute } from '../../kit/transactions/requests.js';
+import { arbiterOf } from './arbiter.js';
 import { watch } from './cancel.js';
 import { isStale, waitsForToken } from './fence.js';
 import { advance } from './migration/job.js';
@@ -31,6 +32,7 @@ import { StreamingLog } from './streaming.js';
 import type { Ctx, State } from './types.js';
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
+  arbiterOf(ctx.members, ctx.params)?.callers.add(request.from);
   if (!accepts(state, request, ctx)) redirect(state, request, ctx);
   else if (takeConnection(request, ctx)) enter(state, request, ctx);
 }

@@ -21,6 +21,7 @@ import type {
 } from '../../kit/leader-follower/types.js';
 import { type Replayed, replayAfter } from '../../kit/replay.js';
 import type { StateMachine } from '../../kit/replicated-log.js';
+import { type Arbiter, arbiterOf, hasArbiter } from './arbiter.js';
 import { applyCommand, type Command, type Contents } from './contents.js';
 import type { Params } from './params.js';
 import { type Handover, maintain, newTenure, onHandover, type Tenure } from './recovery.js';
@@ -39,6 +40,7 @@ export class StreamingLog {
   /** Whether the node has applied the log that it found on its disk. Until then, it serves no reads. */
   hasRecovered: boolean;
   private readonly ctx: Ctx;
+  private readonly arbiter: Arbiter | undefined;
   private readonly lengthAtStart: number;
   /** The index and the epoch of the last entry that the state machine has applied. */
   private applied = 0;
@@ -57,6 +59,8 @@ export class StreamingLog {
     checkpointOf(host).custom ??= checkpointFrom(machine.save(), host.params);
     checkpointOf(host).keepsLog = host.params.tableRecovery !== 'none';
     this.protocol = start(durable, this.ctx, true);
+    this.arbiter = arbiterOf(host.members, host.params);
+    this.arbiter?.register(this.protocol);
     const { led, highest, role } = this.protocol;
     this.lengthAtStart = lastIndexOf(this.protocol);
     if (host.params.failover === 'restore') this.protocol.backupIndex = this.protocol.startIndex;
@@ -83,16 +87,20 @@ export class StreamingLog {
 
   receive(message: Received<StreamingMessage>): void {
     this.steps++;
-    if (message.kind === 'beat' && this.tenure !== undefined)
+    this.arbiter?.supervise(this.protocol, this.ctx);
+    if (message.kind === 'beat' && this.protocol.role === 'leader' && this.tenure !== undefined)
       maintain(this.tenure, this.protocol, this.host.params, this.ctx, (handover) =>
         this.host.send(this.host.members[0]!, handover),
       );
     if (message.kind === 'handover') onHandover(this.protocol, message, this.ctx);
+    else if (message.kind === 'suspect' && this.arbiter)
+      this.arbiter.requestPromotion(this.protocol, this.ctx);
     else if (message.kind !== 'replayed') handlers[message.kind](this.protocol, message as never, this.ctx);
     else {
       this.protocol.replay!.done++;
       applyCommitted(this.protocol, this.ctx);
     }
+    this.arbiter?.register(this.protocol);
   }
 
   /** Passes applied entries and changes of role to the state machine, and syncs new entries. */
@@ -152,22 +160,23 @@ export const heartbeatOf = (failoverAfter: number): number =>
   Math.min(100 * MILLISECOND, Math.round(failoverAfter / 5));
 
 /** Chooses the protocol's timers so that a failover takes `failoverAfter`, plus the time of a restore. */
-function protocolParams(
-  { replication, acks, applyTime, failover, failoverAfter, restoreTime, promotable, tableRecovery }: Params,
-  nodes: number,
-): ProtocolParams & Pick<Params, 'applyTime' | 'promotable'> {
+function protocolParams(p: Params, nodes: number): ProtocolParams & Pick<Params, 'applyTime' | 'promotable'> {
+  const { replication, acks, applyTime, failover, failoverAfter, restoreTime, promotable, tableRecovery } = p;
+  const isArbitrated = hasArbiter(p, nodes);
   const heartbeat = heartbeatOf(failoverAfter);
   const electionWait = Math.min(500 * MILLISECOND, Math.round(failoverAfter / 10));
   const total = failoverAfter + (failover === 'restore' ? restoreTime : 0);
   // An election starts after half of `electionWait` on average, and then waits that long for the failed node.
-  const electionTimeout = total - Math.round(1.5 * electionWait - heartbeat / 2);
+  const electionTime = isArbitrated ? 0 : 1.5 * electionWait;
+  const electionTimeout = total - Math.round(electionTime - heartbeat / 2);
   return {
-    replication,
+    // With `sync`, commits would also wait for a standby that is still catching up.
+    replication: isArbitrated ? 'semi-sync' : replication,
     acks,
     applyTime,
     reads: 'any',
-    // Fencing needs more than two nodes, because one survivor out of two is not a majority.
-    fencing: failover === 'automatic' && nodes > 2,
+    // Fencing needs an arbiter or more than two nodes, because one survivor out of two is not a majority.
+    fencing: isArbitrated || (failover === 'automatic' && nodes > 2),
     fencingTokens: false,
     promote: 'most-up-to-date',
     promotable: tableRecovery === 'none' ? promotable : Math.min(promotable, nodes - 1),
@@ -176,7 +185,8 @@ function protocolParams(
     phiThreshold: 1,
     heartbeat,
     electionWait,
-    syncTimeout: 5 * heartbeat,
+    // If only the link between the two nodes fails, the primary must turn to the arbiter before its standby does.
+    syncTimeout: Math.min(5 * heartbeat, isArbitrated ? failoverAfter / 2 : Infinity),
   };
 }
 

@@ -101,7 +101,7 @@ export function onDecide(state: State, ctx: Ctx): void {
 }
 
 /** Only the first `promotable` members can become leader. Only the model `database` sets this parameter. */
-function isPromotable(id: NodeId, ctx: Ctx): boolean {
+export function isPromotable(id: NodeId, ctx: Ctx): boolean {
   const { promotable = Infinity }: Params & { promotable?: number } = ctx.params;
   return ctx.members.indexOf(id) < promotable;
 }

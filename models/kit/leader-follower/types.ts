@@ -126,8 +126,8 @@ export interface State extends DurableLog<Entry> {
    */
   readonly isStreaming: boolean;
   readonly fencing: boolean;
-  /** Number of nodes that have a write on disk when it is acknowledged. */
-  readonly copies: number;
+  /** Number of nodes that have a write on disk when it is acknowledged. The arbiter of a `database` changes it. */
+  copies: number;
   /** Whether acknowledged writes survive every failover. */
   readonly keeps: boolean;
   role: 'follower' | 'claimant' | 'leader';

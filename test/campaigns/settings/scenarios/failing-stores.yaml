@@ -50,6 +50,12 @@ sweep:
       nodes.it.params.acks: 1
       nodes.it.params.applyTime: 1ms
       nodes.it.params.failover: automatic
+    standby:
+      nodes.it.model: database
+      nodes.it.count: 2
+      nodes.it.params.failoverAfter: 200ms
+      nodes.it.params.replication: sync
+      nodes.it.params.strictSync: true
     replica-reads:
       nodes.it.model: database
       nodes.it.params.reads: token
