@@ -373,12 +373,24 @@ function costLines({ groups, currency, assumed }: EstimateResult): Line[] {
   ];
 }
 
+function capacityProblems(parts: EstimateResult['availability'][number]['parts']): string {
+  const problems = parts
+    .filter(({ capacity }) => capacity !== 'sufficient')
+    .map(({ group, capacity }) =>
+      capacity === 'exceeded'
+        ? `${group} is overloaded at the peak even with all nodes up`
+        : `the nodes that ${group} needs depend on its cores (set params.cores)`,
+    );
+  return [...new Set(problems)].join('; ');
+}
+
 /** Shows the parts only for the client group with the most requests. */
 function availabilityLines({ availability, clients }: EstimateResult): Line[] {
   const peakOf = (name: string) => clients.find((each) => each.name === name)!.peak;
   return availability
     .toSorted((a, b) => peakOf(b.clients) - peakOf(a.clients))
     .flatMap(({ clients: name, total, parts }, i) => {
+      if (total === null) return [[name, `not estimated: ${capacityProblems(parts)}`]];
       const down = (1 - total) * 365 * SECONDS_PER_DAY;
       const lost = `${nines(total)}, or ${down < 1 ? 'under 1 s' : time(down)} of downtime per year`;
       if (i > 0) return [[name, lost]];

@@ -358,6 +358,34 @@ describe('availability', () => {
     expect(totalOf(steps)).toEqual(near(API * expected));
   });
 
+  test.each([
+    ['one node carries a light load', '5ms', { cores: 1 }, 1, 1 - 0.01 ** 3],
+    ['a load of 1.5 nodes needs two', '15ms', { cores: 1 }, 2, 0.99 ** 3 + 3 * 0.99 ** 2 * 0.01],
+    ['threads count as capacity', '50ms', { threads: 2 }, 3, 0.99 ** 3],
+    ['less than one core of work needs no stated capacity', '5ms', {}, 1, 1 - 0.01 ** 3],
+  ])('%s', (_, time, params, nodes, total) => {
+    const { availability } = of({ api: service([`compute ${time}`], params, { count: 3 }) });
+    expect(availability).toMatchObject([{ total: near(total), parts: [{ nodes, of: 3 }] }]);
+  });
+
+  test.each([
+    ['exceeded', { cores: 1 }],
+    ['unstated', {}],
+  ])('there is no total if the capacity is %s', (capacity, params) => {
+    const result = of({ api: service(['compute 40ms'], params, { count: 3 }) });
+    expect(result.availability).toMatchObject([{ total: null, parts: [{ capacity }] }]);
+    expect(textOf(result)).not.toContain('downtime');
+  });
+
+  test.each([
+    [false, 1],
+    [true, 2],
+  ])('with strictSync: %s, a write to a synchronous pair needs %i of its nodes', (strictSync, nodes) => {
+    const api = { model: 'database', count: 2, params: { replication: 'sync', strictSync } };
+    const { availability } = of({ api }, { operations: { write: '100%' } });
+    expect(availability[0]!.parts).toMatchObject([{ nodes, of: 2 }]);
+  });
+
   test('a recurring fault replaces the assumed availability', () => {
     const faults = [{ at: '1s', every: '1000s', for: '2s', crash: 'db' }];
     expect(totalOf(['call db'], { faults })).toEqual(near(API * 0.998));

@@ -129,13 +129,19 @@ const group = record('A node group.', {
 
 const availability = record('The availability that a client group sees.', {
   clients: text('The name of the client group.'),
-  total: number('The product of 1 − share × (1 − availability) over all parts.'),
+  total: numberOrNull(
+    'The product of 1 − share × (1 − availability) over all parts. Null unless the capacity of every part is sufficient.',
+  ),
   parts: list(
     'The groups that its requests depend on.',
     record('A dependency.', {
       group: text('The name of the node group.'),
       share: number('The share of the requests that depend on it.'),
-      nodes: number('The number of nodes that must be up.'),
+      nodes: number('The number of nodes that must be up, for a quorum and for the peak load.'),
+      capacity: oneOf(
+        'Whether that many nodes carry the peak load. It is exceeded if even the whole group does not, and unstated if that depends on cores that the scenario leaves unlimited.',
+        ['sufficient', 'exceeded', 'unstated'],
+      ),
       of: number('The number of nodes that can serve the request.'),
       node: number('The availability of one node.'),
       isAssumed: flag('Whether that availability is assumed, because no recurring fault hits the group.'),

@@ -1,24 +1,22 @@
 /** `foretell estimate`: arithmetic on the means of a scenario, without a simulation. */
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
-import { groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
-import { exp, log } from '../../../kernel/math.js';
+import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
-import type { Selector } from '../../../language/selectors/selector.js';
 import type { AnyModel } from '../../../model/model.js';
 import { currencyIn } from '../../../scenario/price.js';
 import { settingProblems } from '../../../scenario/read/params.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { type Fault, kindOf } from '../../../sim/faults/index.js';
+import { kindOf } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
+import { availabilityOf, downtimeOf } from './availability.js';
 import { groupOf } from './group-totals.js';
-import { fewestNodes, type Member } from './groups.js';
-import { covers, touches } from './network.js';
+import { covers } from './network.js';
 import { omissionsOf } from './omissions.js';
 import { type Loaded, reached, resourcesOf } from './resources.js';
 import { isClosed, type Started, settle, startSources } from './sources.js';
 import { System } from './system.js';
-import { merged, type Need, SLOWEST_CALL, type Source, type Visit, withShare } from './visit.js';
+import { SLOWEST_CALL, type Source, type Visit } from './visit.js';
 
 /** `factor` is the multiple of the current load at which the resource saturates. */
 type Filling = { readonly each: Loaded; readonly factor: number };
@@ -82,7 +80,7 @@ export function estimate(
       .filter(({ group }) => !isListener(group))
       .map(({ group, parts }) => ({
         clients: group.name,
-        ...availabilityOf(parts, system, scenario, assumed),
+        ...availabilityOf(parts, system, loaded, scenario, assumed),
       })),
     ignored: ignoredIn(scenario, system, groups),
     // This evaluates the system again, so a search that reads only the resources does not pay for it.
@@ -153,27 +151,6 @@ function withinModel(
   return { nodesNeeded };
 }
 
-/** The availability that a client group sees, from the groups that its operations need. */
-function availabilityOf(
-  places: readonly Started[],
-  system: System,
-  scenario: Scenario,
-  assumed: EstimateResult['assumed'],
-) {
-  const needs = merged(
-    places.flatMap(({ root, share }) => withShare(root.outcome.needs, share)),
-    (a, b) => a + b,
-  );
-  const parts = needs.map((need) =>
-    partOf(need, system.member(need.group), scenario.faults, assumed.nodeAvailability),
-  );
-  const total = parts.reduce(
-    (product, { share, availability }) => product * (1 - share * (1 - availability)),
-    1,
-  );
-  return { total, parts };
-}
-
 /** A pool is not the bottleneck if its holders wait for another resource that saturates at about the same load. */
 function rankOf({ each, factor }: Filling, all: readonly Filling[]): number {
   const causes = all.filter(
@@ -231,53 +208,6 @@ function ignoredIn(
       where.has('') ? what : `${what} (${[...where].join(', ')})`,
     ),
   ];
-}
-
-/** For a rare, recurring fault: the nodes that it stops, and the share of the time that they are down. */
-function downtimeOf({ action, every, duration }: Fault): { of: Selector; share: number } | undefined {
-  if (every === undefined || duration === undefined || (action.kind !== 'crash' && action.kind !== 'pause'))
-    return undefined;
-  return { of: (action as { readonly nodes: Selector }).nodes, share: Math.min(1, duration / every) };
-}
-
-/** `assumed` is the availability of a node that no recurring fault hits. */
-function partOf(
-  need: Need,
-  group: Member,
-  faults: readonly Fault[],
-  assumed: number,
-): EstimateResult['availability'][number]['parts'][number] {
-  const hits = faults.flatMap((fault) => downtimeOf(fault) ?? []).filter(({ of }) => touches(of, group));
-  const running = fewestNodes(group);
-  const together = sumOf(hits, ({ of, share }) => (covers(of, group) ? share : 0));
-  // A fault of a role, such as the primary, always hits the node that a request needs.
-  const nodesHit = (of: Selector) =>
-    of.kind === 'role' && need.of === 1
-      ? running
-      : of.kind === 'random'
-        ? Math.max(of.count, (of.share ?? 0) * running)
-        : 1;
-  const alone = sumOf(hits, ({ of, share }) => (covers(of, group) ? 0 : (share * nodesHit(of)) / running));
-  const down = hits.length === 0 ? 1 - assumed : Math.min(1, alone);
-  const up = Math.max(0, 1 - together);
-  return {
-    ...need,
-    node: up * (1 - down),
-    isAssumed: hits.length === 0,
-    availability: up * (1 - fewerThan(need.nodes, need.of, down)),
-  };
-}
-
-/** The probability that fewer than `least` of `nodes` independent nodes are up. */
-function fewerThan(least: number, nodes: number, down: number): number {
-  if (least > nodes || down === 1) return 1;
-  if (down === 0) return 0;
-  let logWays = 0;
-  const sum = sumOf(numbersFrom(0, least), (up) => {
-    if (up > 0) logWays += log((nodes - up + 1) / up);
-    return exp(logWays + up * log(1 - down) + (nodes - up) * log(down));
-  });
-  return Math.min(1, sum);
 }
 
 /** Growth is compared over this many passes, because it may reach the visits of a loop in turn. */

@@ -7,7 +7,7 @@ import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } 
 import { type Awaited, resourceKeyOf, type Source, type Usage, type Visit } from './visit.js';
 
 /** Absorbs rounding errors in comparisons. */
-const SLACK = 1 + 1e-9;
+export const SLACK = 1 + 1e-9;
 /** With uneven keys, one more node can raise the load of the busiest node. Sizes up to this are tried one by one. */
 const SIZES_TRIED = 64;
 
