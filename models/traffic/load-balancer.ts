@@ -20,7 +20,7 @@ import {
 import { callOneOf } from '../kit/routing-demand.js';
 import { administer, COMMANDS, isCommand } from './load-balancer/admin.js';
 import { clientOf, closeIfIdle, connectionEnded } from './load-balancer/affinity.js';
-import { checkWhileListed, startChecks } from './load-balancer/checks.js';
+import { checkWhileListed, startChecks, timeToRise } from './load-balancer/checks.js';
 import { follow } from './load-balancer/endpoints.js';
 import { measures } from './load-balancer/imbalance.js';
 import { outageOf } from './load-balancer/nginx-failures.js';
@@ -72,7 +72,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   like: DEFAULTS_LIKE,
   appliesWhen,
   checkParams,
-  assumes: (given) => ({ recovery: outageOf(given) }),
+  assumes: (given) => ({ recovery: Math.max(outageOf(given), timeToRise(given)) }),
   measures,
   // The resource `queue` measures the requests that wait for a server, and is what `queue(lb)` refers to. The resource
   // `requests` measures all requests.

@@ -18,6 +18,8 @@ import type { StructuredSpec } from './structured.js';
  */
 export type ParamSpec = KindSpec & { readonly none?: number; readonly changes?: readonly Change[] };
 
+type Values = Readonly<Record<string, unknown>>;
+
 type KindSpec =
   | {
       readonly kind: 'duration';
@@ -42,6 +44,11 @@ type KindSpec =
       readonly kind: 'count';
       readonly per?: string;
       readonly default: CountDefault;
+      /**
+       * Derives the default from the group's other parameters, or from those of the groups that a parameter names. If the
+       * result is `undefined`, `default` applies. A preset of `like` takes precedence.
+       */
+      readonly derive?: (own: Values, named: (param: string) => readonly Values[]) => number | undefined;
       readonly min?: number;
       readonly max?: number;
       readonly unlimited?: boolean;

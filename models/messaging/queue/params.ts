@@ -47,7 +47,14 @@ const definitions = {
     'round-robin',
     'How the broker selects a consumer for a message. With round-robin, it selects the consumer that has had free capacity for longest. With rotation, consumers take turns, and a consumer at its prefetch limit keeps its position until its turn. With random, it selects any consumer with free capacity. With single-active, only the longest-connected consumer receives messages',
   ),
-  prefetch: count(1, 'Maximum number of unacknowledged deliveries per consumer', fromOne),
+  prefetch: {
+    ...count(
+      1,
+      'Maximum number of unacknowledged deliveries per consumer. If the consumers state `threads`, or else `cores`, the default is that number',
+      fromOne,
+    ),
+    derive: concurrencyOfConsumers,
+  },
   prefetchByGroup: counts(
     'A separate prefetch limit for each group, which overrides prefetch. List the limits for the groups in consumers first, then for those in subscribers. A limit of 0 means unlimited',
   ),
@@ -103,7 +110,7 @@ const definitions = {
     unlimited,
   ),
 
-  visibilityTimeout: duration('30s', 'Maximum time that a delivery may stay unacknowledged', unlimited),
+  visibilityTimeout: duration('30min', 'Maximum time that a delivery may stay unacknowledged', unlimited),
   visibilityTimeouts: durations(
     'A list of timeouts for the first, second and later deliveries of a message. It overrides visibilityTimeout. The last timeout applies to all further deliveries',
   ),
@@ -298,6 +305,17 @@ export const params = withChanges(definitions, {
 });
 
 export type Params = ParamsOf<typeof params>;
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** A worker takes a message for each of its threads. Of several groups, the one with the most threads decides. */
+function concurrencyOfConsumers({ ack }: Values, named: (param: string) => readonly Values[]) {
+  const workers = ack === 'auto' ? [] : [...named('consumers'), ...named('subscribers')];
+  return Math.max(
+    1,
+    ...workers.map(({ threads, cores }) => Number([threads, cores, 1].find(Number.isFinite))),
+  );
+}
 
 const NEEDS_ACK = 'the default value, because this parameter has an effect only with ack: manual';
 

@@ -34,6 +34,7 @@ export const PROGRAMS = {
   'nats-jetstream@2.9': {
     prefetch: 'unlimited',
     maxUnacked: 1000,
+    visibilityTimeout: '30s',
     requeue: 'front',
     onDisconnect: 'wait',
     heartbeatTimeout: '6min',
@@ -52,6 +53,7 @@ export const PROGRAMS = {
     requeue: 'back',
     delayEnds: 'on-fetch',
     maxDeliveries: 1,
+    visibilityTimeout: '30s',
     renewEvery: '15s',
     onTimeout: 'stall',
     maxStalls: 1,

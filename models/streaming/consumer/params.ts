@@ -77,9 +77,17 @@ const definitions = {
     'list of topics',
   ),
   ...serviceParams,
-  handlers: count(1, 'Maximum number of partitions whose records a consumer processes concurrently', {
-    min: 1,
-  }),
+  handlers: {
+    ...count(
+      1,
+      'Maximum number of partitions whose records a consumer processes concurrently. If `threads` is stated, the default is that number',
+      {
+        min: 1,
+      },
+    ),
+    derive: ({ threads }: Readonly<Record<string, unknown>>) =>
+      threads === Infinity ? undefined : Number(threads),
+  },
   processBy: choice(
     ['record', 'batch'],
     'record',

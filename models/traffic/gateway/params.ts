@@ -24,7 +24,11 @@ const definitions = {
     'token-bucket',
     'Rate-limiting algorithm. `limit-req` models the limiter of nginx, and `stick-table` models the limiter of HAProxy',
   ),
-  limit: count(100, 'Number of requests allowed per period', { min: 1, unlimited: true, per: 'period' }),
+  limit: count('unlimited', 'Number of requests allowed per period', {
+    min: 1,
+    unlimited: true,
+    per: 'period',
+  }),
   period: duration(
     '1s',
     'Length of the period in which `limit` requests are allowed. Window algorithms use it as the window length',

@@ -12,6 +12,14 @@ import type { Ctx, Server, State } from './types.js';
 /** The operation of a health check without `checkOperation`. */
 export const HEALTH = 'health';
 
+/** How long a recovered server can stay out of rotation: one check times out, and `rise` checks pass. */
+export const timeToRise = (
+  p: Pick<Ctx['params'], 'check' | 'checkInterval' | 'checkTimeout' | 'rise'>,
+): Duration =>
+  p.check === 'none'
+    ? 0
+    : (p.checkTimeout < Infinity ? p.checkTimeout : p.checkInterval) + p.rise * p.checkInterval;
+
 /** Schedules the first health check of each server, staggered over one check interval. */
 export function startChecks({ servers }: State, ctx: Ctx): void {
   const { check, checkInterval } = ctx.params;

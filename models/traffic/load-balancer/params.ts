@@ -30,7 +30,7 @@ const fromOne = { min: 1, unlimited: true };
 const definitions = {
   like: shared.like(['none', NGINX, HAPROXY], 'none'),
 
-  ...upstreamParams('10s', 'The balancer spreads requests over the nodes of these groups'),
+  ...upstreamParams('60s', 'The balancer spreads requests over the nodes of these groups'),
   weights: counts(
     'Relative weights of the servers. If `upstream` has several groups, list one weight per group. Otherwise list one weight per server, followed by one per backup server. A server without a listed weight has weight 1',
   ),
@@ -164,7 +164,7 @@ const definitions = {
 
   check: choice(
     ['none', 'connect', 'request'],
-    'none',
+    'connect',
     'Type of active health check. With `connect`, the balancer opens a connection to the server. With `request`, it sends the operation named in `checkOperation`',
   ),
   checkOperation: names(
@@ -256,6 +256,7 @@ export const DEFAULTS_LIKE = {
     queueScope: 'none',
     attempts: 'unlimited',
     retryTimeouts: true,
+    check: 'none',
     maxFails: 1,
   },
   // HAProxy has no default timeouts, so these values come from the configuration file that Debian ships.
@@ -270,6 +271,7 @@ export const DEFAULTS_LIKE = {
     redispatch: false,
     retryResets: false,
     resend: 'all',
+    check: 'none',
   },
 } satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
 
@@ -384,7 +386,7 @@ export function spreadOf(p: SettingsOf<typeof params>) {
     p.prefer === 'none' &&
     p.balancePer === 'request' &&
     p.connections === 'open' &&
-    p.check === 'none' &&
+    p.check !== 'request' &&
     p.attempts === 1 &&
     p.maxFails === 0 &&
     !hasLimits(p) &&

@@ -26,8 +26,11 @@ export function printElsewhere(
   return printScenario({ ...scenario, nodes, clients, plugins: scenario.plugins.map(modelPath) }, known);
 }
 
-/** Omits parameters that have their default values. */
+/** Omits parameters that have their default values, unless a preset or a derived default would replace them. */
 function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
-  const names = changedParams(group, defaultSettings(models.get(group.model)!));
-  return Object.fromEntries(Object.entries(group.params).filter(([name]) => names.includes(name)));
+  const model = models.get(group.model)!;
+  const names = changedParams(group, defaultSettings(model));
+  const preset = model.like?.[String(group.params.like)] ?? {};
+  const isKept = (name: string) => names.includes(name) || name in preset || 'derive' in model.params[name];
+  return Object.fromEntries(Object.entries(group.params).filter(([name]) => isKept(name)));
 }

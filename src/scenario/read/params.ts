@@ -101,7 +101,15 @@ export function readParams(
     if (setting === undefined) isValid = false;
     else settings[name] = setting;
   }
-  return isValid ? reconciled(context, settings, { model, groups, own, given, path, at }) : undefined;
+  if (!isValid) return undefined;
+  const named = (param: string) =>
+    groupsNamedBy(settings[param]).map((name) => groups.get(name)?.params?.() ?? {});
+  for (const [name, param] of Object.entries(spec)) {
+    const isSet = (given.has(name) && !isNull(given.get(name)!.value)) || defaults?.[name] !== undefined;
+    if ('derive' in param && !isSet)
+      settings[name] = param.derive(visible(settings), named) ?? settings[name]!;
+  }
+  return reconciled(context, settings, { model, groups, own, given, path, at });
 }
 
 interface Written {

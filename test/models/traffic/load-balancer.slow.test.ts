@@ -229,15 +229,18 @@ describe('queues and retries', () => {
     ['resend: all', 'ab'],
   ])('a write is sent again only if that is allowed: %s', (params, path) => {
     expect(
-      balance(`attempts: 2, retryTimeouts: true, ${params}`, [{ at: 1, f: 'order' }], only('a', 'hang'))
-        .paths,
+      balance(
+        `attempts: 2, retryTimeouts: true, timeout: 10s, ${params}`,
+        [{ at: 1, f: 'order' }],
+        only('a', 'hang'),
+      ).paths,
     ).toBe(path);
   });
 
   test.each(['at: 0s, crash: s/2', command(0, 'disable', 2)])(
     'a request that may have been executed keeps an unknown outcome: %s',
     (fault) => {
-      const { seen } = balance('attempts: 2, retryTimeouts: true', atOnce(1), {
+      const { seen } = balance('attempts: 2, retryTimeouts: true, timeout: 10s, check: none', atOnce(1), {
         ...only('a', 'hang'),
         servers: 2,
         faults: [fault],
@@ -256,14 +259,14 @@ describe('known pitfalls', () => {
           faults: ['at: 0s, crash: s/1'],
           latency: '1ms',
         }).share('!', 1.5);
-      expect(lost('')).toBeGreaterThan(0.85);
+      expect(lost('check: none')).toBeGreaterThan(0.85);
       expect(lost('check: connect, checkInterval: 0.2s')).toBe(0);
     },
   );
 
   test('a crash resets requests at once, and a pause lets them time out', () => {
     const outcome = (fault: string) =>
-      balance('', [{ at: 0.5, takes: 1 }], { faults: [`at: 1s, ${fault}: s/1`] }).seen[0];
+      balance('timeout: 10s', [{ at: 0.5, takes: 1 }], { faults: [`at: 1s, ${fault}: s/1`] }).seen[0];
     expect(outcome('crash')).toMatchObject({ took: 0.5, status: 'unknown' });
     expect(outcome('pause')).toMatchObject({ took: 10, status: 'unknown' });
   });

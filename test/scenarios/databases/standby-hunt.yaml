@@ -1,4 +1,8 @@
 # yaml-language-server: $schema=../../../scenarios/foretell.schema.json
+#
+# Either node may commit alone, but the arbiter never promotes a standby that lacks a commit.
+#
+#     foretell hunt test/scenarios/databases/standby-hunt.yaml
 name: A primary with one synchronous standby, hunted
 question: Are acknowledged commits kept under any faults?
 duration: 5s

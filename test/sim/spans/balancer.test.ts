@@ -44,7 +44,7 @@ test.each(['close', 'open'])(
 );
 
 test('handshakes do not lower the share of retries', () => {
-  const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2 }, 2);
+  const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2, check: 'none' }, 2);
   const { timeline } = followed(nodes, LONG_TIMEOUT, { faults: [{ at: '0s', crash: 'b/1' }] });
   expect(timeline.find(({ kind }) => kind === 'retries')).toMatchObject({
     at: 'a → b',
