@@ -56,6 +56,7 @@ sweep:
       nodes.it.params.failoverAfter: 200ms
       nodes.it.params.replication: sync
       nodes.it.params.strictSync: true
+      faults: [ { at: 500ms, for: 1s, crash: it/2 } ]
     replica-reads:
       nodes.it.model: database
       nodes.it.params.reads: token
