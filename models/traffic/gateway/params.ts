@@ -25,7 +25,7 @@ const definitions = {
     'Rate-limiting algorithm. `limit-req` models the limiter of nginx, and `stick-table` models the limiter of HAProxy',
   ),
   limit: count(
-    100,
+    'unlimited',
     'Number of requests allowed per period. With the default period, a rate of 100/s is `limit: 100`',
     { min: 1, unlimited: true, per: 'period' },
   ),

@@ -50,6 +50,13 @@ sweep:
       nodes.it.params.acks: 1
       nodes.it.params.applyTime: 1ms
       nodes.it.params.failover: automatic
+    standby:
+      nodes.it.model: database
+      nodes.it.count: 2
+      nodes.it.params.failoverAfter: 200ms
+      nodes.it.params.replication: sync
+      nodes.it.params.strictSync: true
+      faults: [ { at: 500ms, for: 1s, crash: it/2 } ]
     replica-reads:
       nodes.it.model: database
       nodes.it.params.reads: token
