@@ -1,7 +1,7 @@
 /** Reads what the nodes of a group run: the keys `model`, `code` and `env`, and the `driver` of clients. */
 import { entriesIn, type Node } from '../../language/document.js';
 import { entriesOf, join, plain, quoted, received, type Section } from '../../language/section.js';
-import { didYouMean, someOf } from '../../language/suggest.js';
+import { didYouMean, oneOf, someOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
