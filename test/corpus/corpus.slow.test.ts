@@ -1,0 +1,61 @@
+/** Every question of the corpus gets the answer that its header derives by arithmetic; see README.md. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { blocksOf, mismatches, runAll } from '../support/documents.js';
+import { parsed } from '../support/evaluated.js';
+import { foretellIn } from '../support/foretell.js';
+import { projectWithoutCode } from '../support/outside.js';
+
+const CORPUS = new URL('.', import.meta.url).pathname;
+const out = mkdtempSync(join(tmpdir(), 'foretell-corpus-'));
+const foretell = foretellIn(CORPUS);
+afterAll(() => rmSync(out, { recursive: true }));
+
+const questions = readdirSync(CORPUS, { recursive: true, encoding: 'utf8' }).filter(
+  (path) => path.endsWith('.yaml') && !path.includes('/drafts/'),
+);
+
+const headerOf = (path: string, key: string): string =>
+  new RegExp(`^# ${key}: (.*)$`, 'm').exec(readFileSync(join(CORPUS, path), 'utf8'))![1]!.trim();
+
+/** Returns what the command printed, unless that agrees with `answer`. */
+function disagreement(path: string, answer: string): unknown {
+  const [command, ...options] = headerOf(path, 'Command').split(/ +/);
+  const { stdout, stderr } = foretell(command!, path, ...options, '--out', out, '--no-report', '--json');
+  const result = stdout === '' ? {} : JSON.parse(stdout);
+  const printed = result.verdict?.toUpperCase() ?? result.answer?.number;
+  const asked = /^asks for (\S+)$/.exec(answer)?.[1];
+  if (printed === undefined) return asked && (stdout + stderr).includes(asked) ? undefined : stdout + stderr;
+  const [least, most = least] = answer.split('..').map(Number);
+  return printed === answer || (printed >= least! && printed <= most!) ? undefined : printed;
+}
+
+test.each(questions)('%s gets its known answer', (path) => {
+  expect(disagreement(path, headerOf(path, 'Answer'))).toBeUndefined();
+});
+
+test.each([
+  ['defaults/slow-answers.yaml', 'FAIL'],
+  ['defaults/slow-answers.yaml', 'asks for clients.users.keys'],
+  ['defaults/cache-without-keys.yaml', 'PASS'],
+  ['defaults/four-servers.yaml', '4..5'],
+])('control: the answer to %s is not %s', (path, answer) => {
+  expect(disagreement(path, answer)).toBeDefined();
+});
+
+test('the cheat sheet is a complete, valid file in current spellings', () => {
+  expect(parsed(blocksOf('docs/cheat-sheet.md')[0]!.text)).toMatchObject({
+    ok: true,
+    missing: [],
+    warnings: [],
+  });
+});
+
+test('the page on defaults prints what it shows', () => {
+  const project = projectWithoutCode();
+  const ran = runAll('docs/explanation/defaults.md', project);
+  project.remove();
+  expect([ran.length, mismatches(ran)]).toEqual([1, []]);
+});

@@ -1,0 +1,21 @@
+# Command: run
+# Answer: PASS
+# Because: 20/s x 300 ms = 6 busy workers of 10; the backlog stays under about 20.
+question: Do 10 workers keep up with the email queue?
+duration: 2m
+nodes:
+  api:
+    model: service
+    params:
+      operations:
+        signup: [ compute 2ms, publish emails ]
+  emails: { model: queue }
+  mailer:
+    model: worker
+    count: 10
+    params: { queue: emails, service: 300ms }
+clients:
+  users: { target: api, arrivals: poisson(20/s) }
+expect:
+  - backlog(emails) < 100
+  - p99(users) < 100ms
