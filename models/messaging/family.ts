@@ -4,7 +4,6 @@ import { backlog } from './plugin/backlog-chart.js';
 import { deliveriesChart } from './plugin/deliveries-chart.js';
 import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
-import { unconsumedQueues } from './plugin/notes.js';
 import { deliveries } from './plugin/observer.js';
 import { products } from './plugin/products.js';
 import { publish } from './plugin/publish.js';
@@ -18,7 +17,6 @@ export const messaging = defineFamily({
   steps: [publish, ifRedelivered, ifFirstDelivery],
   expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
-  notes: [unconsumedQueues],
   safeguards: [deliveryGuarantees],
   charts: [backlog, deliveriesChart],
   products,

@@ -14,6 +14,7 @@ import { printDistribution } from '../language/distributions/index.js';
 import { printKeys } from '../language/keys/index.js';
 import { LINK_DEFAULTS, type Link, printLink } from '../language/links/link.js';
 import { durationNotation, notation } from '../language/quantity-format.js';
+import { consumerParamsOf } from '../model/extensions.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
@@ -32,6 +33,7 @@ import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { printConnections } from '../sim/world/server-connections.js';
 import { unusedParams } from './applies-when.js';
+import { groupsCalledBy } from './called-groups.js';
 import { withConnectionsInEffect } from './connection-usage.js';
 import { hasEqualNodes } from './defaults/balance.js';
 import { untimedCallees } from './defaults/timeouts.js';
@@ -208,11 +210,13 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
   const params = Object.entries(used)
     .filter(([name, setting]) => !isOffByDefault(setting, spec[name]) || 'like' in spec)
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
+  // A queue without consumers has to say so.
+  const [unconsumed] = groupsCalledBy(group).length === 0 ? consumerParamsOf(model) : [];
   return {
     ...(group.env ? { code: group.model, env: unlessEmpty(group.env) } : { model: group.model }),
     count: unless(group.count, 1),
     placement: group.placement && printPlacement(group.placement, countOf(group.name) !== group.count),
-    params: unlessEmpty(Object.fromEntries(params)),
+    params: unlessEmpty({ ...Object.fromEntries(params), ...(unconsumed && { [unconsumed]: [] }) }),
     ...printPod(group),
     calls: unlessEmpty(
       Object.fromEntries(

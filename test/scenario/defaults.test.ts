@@ -154,6 +154,19 @@ describe('operations', () => {
   });
 });
 
+test('a queue is asked for its consumers, unless it has some, states none, or only takes dead letters', () => {
+  const missingWith = (params: string) =>
+    read({
+      [STEPS]: '[ publish jobs ]',
+      'nodes.jobs': `{ model: queue, params: { ${params} } }`,
+      'nodes.dead': '{ model: queue }',
+      'nodes.worker': '{ model: service }',
+    }).missing.map(({ path }) => path);
+  expect(missingWith('')).toEqual(['nodes.jobs.params.consumers']);
+  expect(missingWith('consumers: []')).toEqual([]);
+  expect(missingWith('consumers: worker, maxDeliveries: 2, deadLetters: dead')).toEqual([]);
+});
+
 describe('hunts', () => {
   const { scenario } = read({ ...CACHED, faults: '[ { at: 0s, for: 3s, pause: db } ]' });
   const hunted = withHuntDefaults(scenario);

@@ -33,7 +33,7 @@ function writeQueue(draft: Draft, name: string, topic: Topic): void {
   draft.set(['nodes', name], {
     model: 'messaging/queue',
     params: {
-      [key]: groups.length === 0 ? undefined : groups,
+      [key]: groups,
       prefetch: new Commented('unlimited', 'the threads of the consumers limit the work in progress'),
       visibilityTimeout: 'unlimited',
       onFailure: new Commented('reject', 'each traced delivery counts as work, so none is repeated'),

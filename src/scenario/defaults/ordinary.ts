@@ -2,13 +2,15 @@
 import type { Node } from '../../language/document.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { isNull, type PathProblem } from '../../language/section.js';
+import { consumerParamsOf } from '../../model/extensions.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
+import { groupsCalledBy } from '../called-groups.js';
 import { isStatistical } from '../expectations/bounded.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
 import { withUnstated } from './apply.js';
-import { unstatedBalancers } from './balance.js';
+import { type ModelOf, unstatedBalancers } from './balance.js';
 import { type NeedOfKeys, unstatedKeys } from './keys.js';
 import { type Describe, offeredBy } from './operations.js';
 import { unstatedParams } from './params.js';
@@ -44,7 +46,10 @@ export function withOrdinaryDefaults(
   ];
   return {
     scenario: withUnstated(scenario, unstated),
-    missing: keys.needs.map((need) => askForKeys(need, root)),
+    missing: [
+      ...askForConsumers(scenario, root, modelOf, isStated),
+      ...keys.needs.map((need) => askForKeys(need, root)),
+    ],
   };
 }
 
@@ -75,3 +80,28 @@ const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathP
   received: 'nothing',
   hint: `write keys: zipf(100k, 1) or keys: uniform(1000) under clients.${clients}${instead ? `, or ${instead}` : ''}`,
 });
+
+/** Finds the queues whose messages reach no operation. A queue that only takes dead letters needs no consumers. */
+function askForConsumers(
+  { nodes, clients }: Scenario,
+  root: Node,
+  modelOf: ModelOf,
+  isStated: IsStated,
+): PathProblem[] {
+  const producers = nodes.filter(({ name }) => consumerParamsOf(modelOf(name)).length === 0);
+  const used = [...clients.map(({ target }) => target), ...producers.flatMap(groupsCalledBy)];
+  return nodes.flatMap((group) => {
+    const { name } = group;
+    const params = consumerParamsOf(modelOf(name));
+    if (params.length === 0 || !used.includes(name) || groupsCalledBy(group).length > 0) return [];
+    if (params.some((param) => isStated('nodes', name, 'params', param))) return [];
+    const idle = producers.find((each) => !used.includes(each.name))?.name ?? 'workers';
+    return {
+      offset: nodeIn(root, `nodes.${name}`)!.offset,
+      path: `nodes.${name}.params.${params[0]}`,
+      expected: `the group that processes the messages of ${name}`,
+      received: 'nothing',
+      hint: `write ${params[0]}: ${idle} under nodes.${name}.params, or ${params[0]}: [] if the messages are only stored`,
+    };
+  });
+}
