@@ -17,7 +17,7 @@ import {
 import { callOneOf } from '../kit/routing-demand.js';
 import { allBut, lookedUp, maxAgeOf } from './demand.js';
 import { fetchFromOrigin, readWithPlainRatio } from './http-proxy/fetch.js';
-import { lookUp, poll } from './http-proxy/look-up.js';
+import { EXPIRED, lookUp, poll } from './http-proxy/look-up.js';
 import { checkParams, DEFAULTS_LIKE, params } from './http-proxy/params.js';
 import { PROGRAM_DEFAULTS } from './http-proxy/programs.js';
 import { createStore, urlOf } from './http-proxy/store.js';
@@ -39,7 +39,7 @@ export const httpProxy: Model<HttpProxy> = {
   follows: ['upstream'],
   callees: ['named', 'peers'],
   like: DEFAULTS_LIKE,
-  traits: cacheTraits({ timeout: 'timeout' }),
+  traits: cacheTraits({ timeout: 'timeout', events: () => ({ ttl: EXPIRED }) }),
   appliesWhen: unlessPlainRatio(params, ['like', 'upstream', 'timeout', 'attempts', 'cachedOperations'], {
     lockTimeout: { collapse: [true] },
     lockAge: { collapse: [true] },

@@ -12,6 +12,7 @@ import {
   ratio,
   readsStoredValues,
 } from '../../src/model/index.js';
+import { EVICTED } from './start.js';
 
 const NONE = -1;
 
@@ -36,6 +37,7 @@ export const cacheTraits = (own: Parameters<typeof defaultRules>[0] = {}) => [
         : { result: 'the hit ratio', instead: 'hitRatio: 90%' },
     inHunts: { start: 'cold' },
     ...own,
+    events: (params, named) => ({ capacity: !params.memory && EVICTED, ...own.events?.(params, named) }),
   }),
 ];
 

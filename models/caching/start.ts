@@ -11,6 +11,10 @@ import {
   entriesMax,
   type Host,
 } from '../kit/cache.js';
+import type { Cause } from '../kit/eviction/index.js';
+
+/** The counter of evictions. An evicted entry from before the run counts when its key is first used. */
+export const EVICTED = 'entries evicted from the full cache';
 
 export const start = choice(
   ['warm', 'cold'],
@@ -62,7 +66,7 @@ export interface PastUse<V = unknown> extends Place {
 
 export interface Past<V = unknown> {
   /** Returns the entry, if it is still cached at `now`. `count` is the number of entries that the node stores itself. */
-  recall(place: Place, now: number, count: number): Recalled<V> | undefined;
+  recall(place: Place, now: number, count: number, onEvicted?: () => void): Recalled<V> | undefined;
   /** Uses to apply before the run, so that the eviction policy reaches its own steady state. `from` is negative. */
   readonly replay?: { readonly from: number; readonly uses: Iterable<PastUse<V>> };
   /** In a pilot run, receives each use of the cache. */
@@ -90,13 +94,21 @@ export interface StartedCache<V> extends Cache<V> {
 }
 
 /** Creates the cache of a node. `prepared` is the last argument of `init`. */
-export function startCache<V>(format: Format<V>, host: Host, prepared: unknown): StartedCache<V> {
+export function startCache<V>(
+  format: Format<V>,
+  host: Host & { count(name: string): void },
+  prepared: unknown,
+): StartedCache<V> {
   let past = (prepared as Start | undefined)?.(format) as Past<V> | undefined;
-  if (past === undefined) return createCache(format.settings, host);
   /** The time of the use that is being replayed. */
-  let replayedAt = past.replay?.from;
+  let replayedAt = past?.replay?.from;
+  const evicted = () => {
+    if (replayedAt === undefined) host.count(EVICTED);
+  };
+  const onEvict = (_: Entry<V>, cause: Cause) => cause === 'evicted' && evicted();
+  if (past === undefined) return createCache(format.settings, host, onEvict);
   const monotonicClock = () => replayedAt ?? host.monotonicClock();
-  const cache = createCache<V>(format.settings, { monotonicClock, random: () => host.random() });
+  const cache = createCache<V>(format.settings, { monotonicClock, random: () => host.random() }, onEvict);
   /** The names that have been used since the start. `past` is no longer consulted for them. */
   const known = new Set<Json>();
   const capacity = entriesMax(format.settings);
@@ -115,7 +127,7 @@ export function startCache<V>(format: Format<V>, host: Host, prepared: unknown):
   const recall = (name: Json) => {
     if (!learn(name)) return;
     const place = format.placeOf(name);
-    const recalled = place && past!.recall(place, monotonicClock(), cache.count());
+    const recalled = place && past!.recall(place, monotonicClock(), cache.count(), evicted);
     if (recalled === undefined) return;
     const { value, expiresAt } = format.restore(recalled);
     cache.restore({ key: name, value, expiresAt });

@@ -1,5 +1,12 @@
 /** A lock service with leases. Its clients are in `client/`. See docs/how-to/locks-and-leases.md. */
-import { type Duration, demand, type Instant, type Model, type Request } from '../../src/model/index.js';
+import {
+  type Duration,
+  defaultRules,
+  demand,
+  type Instant,
+  type Model,
+  type Request,
+} from '../../src/model/index.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
@@ -30,6 +37,7 @@ export const locks: Model<Locks> = {
   appliesWhen,
   checkParams,
   callees: [],
+  traits: [defaultRules({ events: () => ({ lease: 'a lock is freed by the end of its lease' }) })],
   measures,
   sometimes: ({ like }) =>
     like === KUBERNETES ? [] : ['a client finds a lock taken', 'a lock is freed by the end of its lease'],

@@ -7,6 +7,7 @@
 import {
   connectionLimit,
   type Demand,
+  defaultRules,
   delivers,
   demand,
   type Load,
@@ -167,6 +168,13 @@ const store: Model<Database> = {
   rules: RULES,
   resources,
   traits: [
+    defaultRules({
+      events: () => ({
+        failoverAfter: 'a replica is promoted',
+        deadlockTimeout: 'a deadlock is found within a shard',
+        queueLimit: { queueOf: 'maxConnections' },
+      }),
+    }),
     delivers({
       to: ['upstream'],
       as: ({ isRead }, { outbox }) => (isRead || outbox === 'none' ? undefined : 'publish'),

@@ -68,6 +68,12 @@ interface Pooler {
 }
 type Ctx = Context<Pooler>;
 
+/** The counters that show that a parameter acted. */
+const EVENTS = {
+  poolSize: 'queries that waited at the full pool',
+  queryWaitTimeout: 'queries rejected after waiting',
+};
+
 export const pooler: Model<Pooler> = {
   name: 'databases/pooler',
   kind: 'proxy',
@@ -85,7 +91,7 @@ export const pooler: Model<Pooler> = {
   // The parameters define the policy towards the database, so a scenario cannot state another.
   callees: [],
   traits: [
-    defaultRules({ waitsFor: ['upstream'], timeout: 'timeout' }),
+    defaultRules({ waitsFor: ['upstream'], timeout: 'timeout', events: () => EVENTS }),
     forwards({ to: ['upstream'] }),
     scalable(true),
     connectionLimit(({ maxConnections }) => maxConnections),
@@ -156,8 +162,10 @@ export const pooler: Model<Pooler> = {
     check(state, _timer, ctx) {
       const { waiting } = state;
       state.isCheckDue = false;
-      while (waiting.length > 0 && longestWait(state, ctx) >= ctx.params.queryWaitTimeout)
+      while (waiting.length > 0 && longestWait(state, ctx) >= ctx.params.queryWaitTimeout) {
+        ctx.count(EVENTS.queryWaitTimeout);
         reject(state, waiting.shift()!.request, 'no server connection became free', ctx);
+      }
       abandonLeft(state, ctx);
       dispatch(state, ctx);
     },
@@ -183,7 +191,9 @@ function enqueue(state: State, request: Request, ctx: Ctx): void {
   state.waiting.push(waiter);
   dispatch(state, ctx);
   // Most requests get a connection at once, and their clients have no time to leave.
-  if (state.waiting.length > 0) waiter.wasAwaited = ctx.isAwaited(request);
+  if (state.waiting.length === 0) return;
+  waiter.wasAwaited = ctx.isAwaited(request);
+  if (state.active >= ctx.params.poolSize) ctx.count(EVENTS.poolSize);
 }
 
 /** Gives idle connections to the oldest requests. If requests are left, opens one more connection. */

@@ -19,6 +19,7 @@ import {
   onRenew,
   onReply,
 } from './queue/channels.js';
+import { queueDefaults } from './queue/defaults.js';
 import { queueDemand } from './queue/demand.js';
 import { journalSynced } from './queue/journal.js';
 import { forgetEffects } from './queue/ledger.js';
@@ -58,6 +59,7 @@ export const queue: Model<Broker> = {
   sometimes,
   assumes,
   traits: [
+    queueDefaults,
     enqueues(true),
     delivers({ to: ['consumers', 'subscribers'], as: ({ f }) => (COMMANDS.includes(f) ? undefined : f) }),
     deliveryLimits,

@@ -10,6 +10,7 @@ import {
   type Context,
   change,
   choice,
+  defaultRules,
   delay,
   demand,
   duration,
@@ -76,6 +77,7 @@ const model: Model<ReadModel> = {
   leavesOut: 'replicas, joins of several databases, rebuilding the copy (see streaming/projection)',
   countMax: 1,
   params,
+  traits: [defaultRules({ waitsFor: ['upstream'] })],
   callees: ['named'],
   appliesWhen: { maxWait: { whenBehind: ['wait'] } },
   checkParams: ({ upstream }) => [

@@ -11,6 +11,7 @@
  * All other settings guarantee only that replicas converge once they can communicate (`converges`), given anti-entropy.
  */
 
+import { defaultRules } from '../../src/model/index.js';
 import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
@@ -119,7 +120,10 @@ const withoutEngine = withCapacityParams<Leaderless>({
   contents,
   quorum: ({ r, w }) => Math.max(r, w),
   assumes,
-  traits: [quorumSystem(quorums)],
+  traits: [
+    defaultRules({ events: () => ({ timeout: 'a quorum does not respond in time' }) }),
+    quorumSystem(quorums),
+  ],
   sometimes,
   monitor,
 });

@@ -5,6 +5,7 @@
 import {
   type Context,
   type ControlPlane,
+  defaultRules,
   type Instant,
   MILLISECOND,
   type Model,
@@ -29,6 +30,9 @@ import { beginWindow, endWindow, listen, type Sample, type Window } from './auto
 import { isOfEachNode, type OF_EACH_NODE, outlastsNodes, type Signal } from './autoscaler/signal.js';
 import type { Tracked } from './autoscaler/spec.js';
 import { decide, emptyMemory, type Memory, moveOf } from './autoscaler/stabilise.js';
+
+/** The counter that shows that `max` acted. */
+const CAPPED = 'decisions that wanted more than the maximum';
 
 interface State extends Deciding {
   /** The measurements in progress. Each element holds one window per metric. */
@@ -58,12 +62,16 @@ interface Deciding {
   recommendedAt: Instant;
 }
 
-function nextSize(
-  state: Deciding,
-  samples: readonly Sample[],
-  params: Params,
-  control: ControlPlane,
-): number {
+/** The resource request to which a signal is relative, or 1. */
+const requestOf = ({ kind, group }: Signal, control: ControlPlane) =>
+  kind === 'memory'
+    ? control.resourceRequests(group).memory!
+    : kind === 'cpu'
+      ? cpuRequest(group, control)
+      : 1;
+
+function nextSize(state: Deciding, samples: readonly Sample[], ctx: Ctx): number {
+  const [params, control] = [ctx.params, ctx.controlPlane()];
   const { plan, memory } = state;
   const deployment = control.deployment(plan.group)!;
   const now = control.now();
@@ -78,12 +86,6 @@ function nextSize(
   const rules = { ...plan, min: Math.max(Number(plan.isKubernetes), minAt(now, plan.min, params)) };
   if (plan.isKubernetes && current === 0) return 0;
   if (plan.signals.length === 0) return rules.min;
-  const requestOf = ({ kind, group }: Signal) =>
-    kind === 'memory'
-      ? control.resourceRequests(group).memory!
-      : kind === 'cpu'
-        ? cpuRequest(group, control)
-        : 1;
   if (params.adjustments !== undefined) {
     const { value } = samples[0]!;
     const isDue = value !== undefined && now - state.steppedAt >= params.cooldown;
@@ -92,12 +94,13 @@ function nextSize(
       isDue && own !== undefined
         ? stepped(
             params.adjustments,
-            own / requestOf(plan.signals[0]!),
+            own / requestOf(plan.signals[0]!, control),
             counts,
             !isOfEachNode(plan.signals[0]!, plan.group),
           )
         : current;
     const next = Math.min(rules.max, Math.max(rules.min, wanted));
+    if (wanted > rules.max) ctx.count(CAPPED);
     if (next !== current) state.steppedAt = now;
     return next;
   }
@@ -105,7 +108,7 @@ function nextSize(
     const isCpu = signal.kind === 'cpu';
     const isOfRequest = isCpu || signal.kind === 'memory';
     // Kubernetes compares whole percentages of the request.
-    const scale = isOfRequest ? 100 / requestOf(signal) : 1;
+    const scale = isOfRequest ? 100 / requestOf(signal, control) : 1;
     const goal =
       isOfRequest && target.unit === 'ratio' ? Math.round(1e8 * target.value) / 1e6 : target.value * scale;
     const nodes = nodeReadings(live, sample, now, isCpu).map((node) => ({
@@ -137,7 +140,9 @@ function nextSize(
     deployment.move = moveOf(deployment.move, times, current, recommended, rules);
     state.recommendedAt = now;
   }
-  return decide(memory, now, current, recommended, rules);
+  const size = decide(memory, now, current, recommended, rules);
+  if (size === rules.max && (recommended ?? 0) > size) ctx.count(CAPPED);
+  return size;
 }
 
 /**
@@ -233,6 +238,7 @@ export const autoscaler: Model<Autoscaler> = {
   follows: ['group'],
   callees: [],
   traits: [
+    defaultRules({ events: ({ spec }) => ({ max: !spec && CAPPED }) }),
     resizes((given, groupOf) => {
       const own = given as Params;
       const { group, min, max } = own.spec ?? { ...own, group: groupOf('group') };
@@ -301,7 +307,7 @@ function* measureAndDecide(state: State, until: number, ctx: Ctx): Process {
       'zero',
       samples.every(({ value }) => !value),
     );
-  resize(state, nextSize(state, samples, ctx.params, control), ctx);
+  resize(state, nextSize(state, samples, ctx), ctx);
 }
 
 function* poll(state: State, until: number, ctx: Ctx): Process {

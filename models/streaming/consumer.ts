@@ -20,6 +20,7 @@ import {
 } from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
 import { puller } from '../messaging/api.js';
+import { consumerDefaults } from './consumer/defaults.js';
 import { fetchFrom, findLeaders, RESPONSE_TIMEOUT } from './consumer/fetch.js';
 import { checkPolls, isMember, isSilent, join, memberId, tell, uncommitted } from './consumer/membership.js';
 import { OpenTime } from './consumer/open-time.js';
@@ -132,6 +133,7 @@ export const consumer: Model<Consumer> = {
   checkParams,
   callees: ['named'],
   traits: [
+    consumerDefaults,
     scalable(true),
     startsOperations((p) => recordOperations(p as Params)),
     pullsFrom('log'),

@@ -7,13 +7,14 @@ import {
   broadcasts,
   count,
   dataLossMeasures,
+  defaultRules,
   enqueues,
   type Model,
   type NodeView,
   type Router,
 } from '../../src/model/index.js';
 import { broker } from '../messaging/api.js';
-import { coordinate, isGroupOperation, openDirectory, sampleGroups } from './coordinator/operations.js';
+import { coordinate, IDLE, isGroupOperation, openDirectory, sampleGroups } from './coordinator/operations.js';
 import { logBackground, logDemand } from './demand.js';
 import { clusterOf } from './log/cluster.js';
 import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
@@ -23,7 +24,7 @@ import { monitor } from './log/monitor.js';
 import { COMMANDS, checkParams, type Params, params, topicsOf } from './log/params.js';
 import { closeBatch, onAppend, onPublish } from './log/produce.js';
 import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
-import { learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
+import { FENCED, learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
 import { onShutDown, onStopped } from './log/shutdown.js';
 import { bytes, payloadBytes } from './log/sizes.js';
 import { flush } from './log/storage.js';
@@ -77,6 +78,7 @@ export const log: Model<Log> = {
   isRecovering: ({ replicas, self }) =>
     [...replicas.values()].some(({ partition }) => partition.recovering.includes(self)),
   traits: [
+    defaultRules({ events: ({ topics }) => ({ partitions: !topics && IDLE, nodeTimeout: FENCED }) }),
     enqueues(true),
     broadcasts({ retains: true }),
     broker({

@@ -62,6 +62,7 @@ export const gateway: Model<Gateway> = {
     defaultRules({
       waitsFor: ['upstream'],
       timeout: 'timeout',
+      events: () => ({ storeTimeout: { timeoutOf: ['limiterStore'] } }),
       needsKeys: ({ limitPer }) =>
         limitPer === 'key' || limitPer === 'tenant-and-key' ? { result: 'the rate limit' } : undefined,
     }),

@@ -21,7 +21,7 @@ import {
 import { callOneOf } from '../kit/routing-demand.js';
 import { administer, COMMANDS, isCommand } from './load-balancer/admin.js';
 import { clientOf, closeIfIdle, connectionEnded } from './load-balancer/affinity.js';
-import { checkWhileListed, startChecks, timeToRise } from './load-balancer/checks.js';
+import { checkWhileListed, REMOVED, startChecks, timeToRise } from './load-balancer/checks.js';
 import { follow } from './load-balancer/endpoints.js';
 import { measures } from './load-balancer/imbalance.js';
 import { outageOf } from './load-balancer/nginx-failures.js';
@@ -57,7 +57,17 @@ export const loadBalancer: Model<LoadBalancer> = {
   params,
   follows: ['upstream', 'local', 'backup'],
   traits: [
-    defaultRules({ waitsFor: ['upstream', 'local', 'backup'], timeout: 'timeout' }),
+    defaultRules({
+      waitsFor: ['upstream', 'local', 'backup'],
+      timeout: 'timeout',
+      events: ({ connections }) => ({
+        check: REMOVED,
+        connectTimeout: connections !== 'open' && {
+          timeoutOf: ['upstream', 'local', 'backup'],
+          isHandshake: true,
+        },
+      }),
+    }),
     forwards({
       to: ['upstream', 'local', 'backup'],
       except: COMMANDS,

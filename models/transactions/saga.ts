@@ -1,5 +1,6 @@
 /** Sagas: each request runs local transactions at several participants, and compensates them if one is refused. */
 import {
+  defaultRules,
   duration,
   elapsed,
   type Model,
@@ -10,7 +11,7 @@ import {
 } from '../../src/model/index.js';
 import { emptyJournal, sync, synced, whenDurable } from '../kit/journal.js';
 import { sagaEvents, sagaRole } from './api.js';
-import { drive, recover, save } from './saga/drive.js';
+import { drive, GIVEN_UP, recover, save } from './saga/drive.js';
 import { EVENT, passOn, sagaIn, takesEvents } from './saga/events.js';
 import { memberFor, type Saga } from './saga/flow.js';
 import { CONDITIONS, type Coordinator, type Ctx, type Entry, params, type State } from './saga/types.js';
@@ -149,7 +150,10 @@ export const saga: Model<Coordinator> = {
       nodes.filter(({ state }) => [...(state?.sagas.values() ?? [])].some(isUndecided)).map(({ id }) => id),
   },
   sometimes: CONDITIONS,
-  traits: [sagaRole('coordinator')],
+  traits: [
+    defaultRules({ drives: ['steps'], events: () => ({ stepDeadline: GIVEN_UP }) }),
+    sagaRole('coordinator'),
+  ],
   assumes: () => ({ goneMax: 0 }),
   init(_, ctx) {
     const groups = new Map<string, readonly NodeId[]>();

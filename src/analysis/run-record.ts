@@ -106,9 +106,9 @@ export interface RunRecord extends Observed {
 export interface FailedCalls {
   readonly caller: string;
   readonly callee: string;
-  /** `timeout` does not include requests that reached a deadline first. */
-  readonly cause: 'timeout' | 'refused' | 'shed';
-  /** The timeout of their policy. */
+  /** `timeout` does not include requests that reached a deadline first. `handshake` is an expired `connectTimeout`. */
+  readonly cause: 'timeout' | 'handshake' | 'refused' | 'shed';
+  /** The timeout of their policy, or of their handshake. */
   readonly timeout: Duration;
   count: number;
 }

@@ -1,6 +1,17 @@
 /** How a model declares the meaning of the values that a scenario file leaves out. */
 import { defineTrait } from './extensions.js';
 
+type Values = Readonly<Record<string, unknown>>;
+
+/** How a run shows that a parameter acted. */
+export type Evidence =
+  /** The model records this counter or `sometimes` condition. */
+  | string
+  /** The parameter is the timeout of the requests, or of the handshakes, to the groups that these parameters name. */
+  | { readonly timeoutOf: readonly string[]; readonly isHandshake?: true }
+  /** The parameter sets the queue in front of this limit. If only the limit is stated, it accounts for the rejections. */
+  | { readonly queueOf: string };
+
 /**
  * Declares what Foretell needs to choose defaults for a model, and to report those that acted. A parameter that sets the
  * size of a resource needs no entry, because `change.limit` and `change.hardware` name that resource.
@@ -11,15 +22,26 @@ export const defaultRules = defineTrait<{
   /** The parameter that holds the timeout of these calls. Without it, the timeout is that of the call policy. */
   readonly timeout?: string;
   /**
+   * Like `waitsFor`, for groups to which the model sends its own operations until they succeed. Only a timeout makes it
+   * repeat a lost request, so the least timeout is one second.
+   */
+  readonly drives?: readonly string[];
+  /**
    * Returns the result that depends on the popularity of the keys of an operation, such as `the hit ratio`, if there is
    * one. The file must then state the keys. `instead` is a parameter with an example value that makes them unnecessary.
    */
   readonly needsKeys?: (
-    params: Readonly<Record<string, unknown>>,
+    params: Values,
     operation: string,
   ) => { readonly result: string; readonly instead?: string } | undefined;
-  /** For each timeout or limit, the counter or the `sometimes` condition that records when it acts. */
-  readonly events?: Readonly<Record<string, string>>;
+  /**
+   * Returns the evidence for each timeout or limit, or `false` if a stated value overrides or implies it. `named` returns
+   * the parameters of the groups that a parameter names.
+   */
+  readonly events?: (
+    params: Values,
+    named: (param: string) => readonly Values[],
+  ) => Readonly<Record<string, Evidence | false>>;
   /** The parameters that have another default in hunts. Durations are in ns. */
   readonly inHunts?: Readonly<Record<string, string | number | boolean>>;
 }>('default rules');

@@ -21,7 +21,7 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
   const headers = obeyed(state, response, ctx);
   const { like } = ctx.params;
   const { status } = response.http;
-  const lifetime = headers['no-cache'] ? 0 : lifetimeOf(state, status, headers, ctx);
+  const lifetime = headers['no-cache'] ? 0 : (lifetimeOf(state, status, headers, ctx) ?? ctx.params.ttl);
   const { staleWhileRevalidate, ifError, ifDown } = staleTimesOf(headers, ctx);
   const { countsFetch, expires, statuses } = state.programDefaults;
   const keepsExpired =
@@ -66,14 +66,26 @@ export function copyFor(
   };
 }
 
-function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHeaders, ctx: Ctx): Duration {
-  const { ttl, negativeTtl, errorTtl } = ctx.params;
+/** Whether the parameter `ttl` decides how long the response stays fresh. */
+export function livesForTtl(state: State, response: Response, ctx: Ctx): boolean {
+  const headers = obeyed(state, response, ctx);
+  return !headers['no-cache'] && lifetimeOf(state, response.http.status, headers, ctx) === undefined;
+}
+
+/** The lifetime that follows from the status and the headers, or `undefined` if `ttl` applies. */
+function lifetimeOf(
+  { programDefaults }: State,
+  status: number,
+  headers: HttpHeaders,
+  ctx: Ctx,
+): Duration | undefined {
+  const { negativeTtl, errorTtl } = ctx.params;
   const ofFailure = status >= 500 ? errorTtl : isNotFound(status) ? negativeTtl : 0;
   if (programDefaults.statuses?.includes(status) === false) return ofFailure;
   const stated = headers['s-maxage'] ?? headers['max-age'];
   if (stated !== undefined || !programDefaults.byDefault.includes(status)) return seconds(stated, ofFailure);
   const unchanged = headers['last-modified'];
-  return seconds(unchanged && unchanged * programDefaults.heuristic, ttl);
+  return unchanged && seconds(unchanged * programDefaults.heuristic, 0);
 }
 
 /**

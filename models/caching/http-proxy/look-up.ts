@@ -1,9 +1,13 @@
 /** Decides whether a read is served from the cache, waits for another read's fetch, or starts a fetch. */
 
+import { livesForTtl } from './freshness.js';
 import { NGINX, VARNISH } from './programs.js';
 import { miss, respondWithCopy } from './respond.js';
 import { find } from './store.js';
 import type { Copy, Ctx, Fetch, Flight, Read, State, Waiter } from './types.js';
+
+/** The counter that shows that `ttl` acted. */
+export const EXPIRED = 'responses fetched again after the ttl';
 
 /** Looks up a read, and returns true if it starts a fetch. `waiter` is set if the read is already waiting for a fetch. */
 export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boolean {
@@ -82,6 +86,7 @@ function startFetch(state: State, read: Read, found: Copy | undefined, mode: Fet
   state.fetches.set(id, fetch);
   flight.fetches++;
   read.fetched = true;
+  if (found?.response && livesForTtl(state, found.response, ctx)) ctx.count(EXPIRED);
   const takesLock = flight.locks.size === 0 ? collapse || found !== undefined : like === VARNISH;
   if (takesLock && mode !== 'bypass') {
     flight.locks.add(fetch);

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../src/model/index.js';
 import { phaseOf } from '../../kit/changing.js';
 import { onDeadLetterReply } from './dead-letters.js';
+import { DISCONNECTED } from './defaults.js';
 import { BEATS, isAlive } from './link.js';
 import type { Channel, Command } from './machine/commands.js';
 import { isSameChannel } from './machine/consumers.js';
@@ -74,6 +75,7 @@ export function checkConsumers({ consumers, changed }: State, ctx: Ctx): void {
   for (const [node, link] of consumers) {
     if (link.incarnation < 0) continue;
     if (link.silent++ === 0) ctx.send(node, { kind: 'ping', id: 0 });
+    if (link.silent === BEATS + 1) ctx.count(DISCONNECTED);
     if (!isAlive(link)) changed.add(node);
   }
   ctx.setTimer({ kind: 'watch-consumers' }, Math.ceil(heartbeatTimeout / BEATS));

@@ -2,8 +2,10 @@
 
 import type { NodeId } from '../../../src/model/index.js';
 import { delivering, dropped } from '../contract.js';
+import { WAITED } from './defaults.js';
 import { countEffect } from './ledger.js';
 import type { Deliver, Effect, StoredMessage } from './machine/commands.js';
+import { waitsForSlot } from './machine/dispatch.js';
 import { apply } from './machine.js';
 import { measureAge, measureLength, measureUnfinished } from './measures.js';
 import { countEffects } from './meters.js';
@@ -53,6 +55,7 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
     else if (kind === 'discarded') measureUnfinished(ctx, state.queue, effect.message, effect.wasDelivered);
     else if (kind === 'published') {
       measureLength(ctx, state.queue);
+      if (waitsForSlot(state.queue)) ctx.count(WAITED);
       state.confirmed.push(effect.message);
     } else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
     else if (kind === 'deduplicated') ctx.sometimes('a repeated publish is recognised');

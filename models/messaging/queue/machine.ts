@@ -4,7 +4,7 @@
  * The same commands at the same times give the same state and effects, on every replica and after every restart.
  */
 import type { Instant } from '../../../src/model/index.js';
-import type { Command, Effect } from './machine/commands.js';
+import { type Command, type Effect, TIMED_OUT } from './machine/commands.js';
 import { check, join, leave, renew, setCredit, settle } from './machine/consumers.js';
 import { dispatch } from './machine/dispatch.js';
 import { publish, purge } from './machine/publish.js';
@@ -19,6 +19,7 @@ export function apply(queue: Queue, command: Command, at: Instant): readonly Eff
   if (command.kind === 'leave') leave(queue, command.consumers);
   while (dueAt(queue) <= queue.now) {
     const timer = queue.timers[0]!;
+    if (timer.kind === 'item' && timer.status === 'held') queue.effects.push({ kind: TIMED_OUT });
     if (timer.kind === 'item') wake(queue, timer);
     else if (timer.kind === 'consumer') check(queue, timer);
     dispatch(queue, timer.kind === 'subscription' ? timer : queue.subscriptions[timer.subscription]!);

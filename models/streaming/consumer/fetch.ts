@@ -2,6 +2,7 @@
 import { MILLISECOND, type NodeId, type Process, SECOND } from '../../../src/model/index.js';
 import { visibleIn } from '../partition-reader.js';
 import type { Fetch, Fetched, Metadata } from '../protocol.js';
+import { WAITED } from './defaults.js';
 import { tellLater, uncommitted } from './membership.js';
 import { type Chunk, type Ctx, type Lane, offsetIn, type State } from './types.js';
 
@@ -144,9 +145,10 @@ const joined = (...chunks: readonly [Chunk, Chunk]): Chunk => ({
   offsets: chunks.flatMap((chunk) => chunk.records.map((_, i) => offsetIn(chunk, i))),
 });
 
-export function makeReady({ ready }: State, lane: Lane, ctx: Ctx): void {
+export function makeReady({ ready, busy }: State, lane: Lane, ctx: Ctx): void {
   lane.phase = lane.chunks.length > 0 ? 'ready' : 'idle';
   if (lane.phase === 'idle') return;
+  if (busy + ready.length >= ctx.params.handlers) ctx.count(WAITED);
   if (ctx.params.fetchAhead !== 'one-queue') return void ready.push(lane);
   const { serial } = lane.chunks[0]!;
   ready.splice(ready.findLastIndex(({ chunks }) => (chunks[0]?.serial ?? 0) < serial) + 1, 0, lane);

@@ -1,6 +1,7 @@
 /** A consumer's side of the group protocol: joining, heartbeats, commits and leaving. */
 import { MILLISECOND, type Process } from '../../../src/model/index.js';
 import type { GroupOperation, GroupRequest, GroupResponse, Offsets } from '../coordinator/group.js';
+import { LATE } from './defaults.js';
 import type { Ctx, Lane, State } from './types.js';
 
 /**
@@ -111,6 +112,7 @@ export function checkPolls(state: State, ctx: Ctx): void {
   const limit = ctx.monotonicClock() - pollTimeoutFactor * maxPollInterval;
   if (!state.lanes.some(({ phase, polledAt }) => phase === 'busy' && polledAt < limit)) return;
   ctx.count(REMOVED_WHILE_BUSY);
+  ctx.count(LATE);
   state.due = 'reset';
   if (!staticMembership) tellLater(state, 'leave-group', {}, ctx);
 }

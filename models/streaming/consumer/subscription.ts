@@ -8,13 +8,14 @@ import {
 } from '../../../src/model/index.js';
 import { Group } from '../coordinator/group.js';
 import { directoryOf } from '../coordinator/operations.js';
+import { LATE, SILENT } from './defaults.js';
 import { Progress } from './progress.js';
 import { type Consumer, offsetIn, type State, type Subscription } from './types.js';
 
 /** The part of a context that can be used while its node is not running. */
 type Ctx = Pick<
   Context<Consumer>,
-  'self' | 'members' | 'params' | 'groupName' | 'controlPlane' | 'meter' | 'measure'
+  'self' | 'members' | 'params' | 'groupName' | 'controlPlane' | 'count' | 'meter' | 'measure'
 >;
 
 /** The interval at which the lag is sampled and the poll timeout is checked. */
@@ -69,6 +70,7 @@ function subscribe(ctx: Ctx): Subscription {
     sessionTimeout,
     rebalanceTimeout: maxPollInterval,
     running,
+    expired: (timeout) => ctx.count(timeout === 'session' ? SILENT : LATE),
   });
   // A group that begins without nodes was scaled to zero before the run, so it has committed the empty partitions.
   if (running() === 0) for (const { view } of partitions) coordinator.committed.set(view.name, 0);

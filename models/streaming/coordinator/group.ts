@@ -41,6 +41,8 @@ export interface GroupSettings {
   readonly rebalanceTimeout: Duration;
   /** The number of consumers that are running. An empty group waits briefly for all of them. */
   running(): number;
+  /** Called when a timeout removes a member. */
+  expired?(timeout: 'session' | 'rebalance'): void;
 }
 
 interface Member {
@@ -120,6 +122,13 @@ export class Group {
     if (isCommitted) for (const name in offsets) this.committed.set(name, offsets[name]!);
   }
 
+  /** Whether the member has no partition, because the group has more members than partitions. */
+  isSurplus(id: string): boolean {
+    const { members, owners, rebalance } = this;
+    if (rebalance !== undefined || members.size <= owners.size) return false;
+    return members.has(id) && ![...owners.values()].includes(id);
+  }
+
   private isPending(name: PartitionName): boolean {
     for (const offsets of this.pending) if (name in offsets) return true;
     return false;
@@ -148,7 +157,11 @@ export class Group {
 
   private advance(now: Instant): void {
     const { members, settings } = this;
-    for (const [id, { seenAt }] of members) if (now - seenAt > settings.sessionTimeout) this.remove(id, now);
+    for (const [id, { seenAt }] of members) {
+      if (now - seenAt <= settings.sessionTimeout) continue;
+      this.remove(id, now);
+      settings.expired?.('session');
+    }
     if (this.rebalance === undefined) return;
     const waited = now - this.rebalance.since;
     if (this.rebalance.isFirst && waited < INITIAL_DELAY_MAX && members.size < settings.running()) return;
@@ -156,6 +169,7 @@ export class Group {
       if (owned !== undefined) continue;
       if (waited <= settings.rebalanceTimeout) return;
       this.remove(id, now);
+      settings.expired?.('rebalance');
     }
     if (members.size > 0) this.complete();
   }

@@ -3,6 +3,9 @@ import type { Context, ControlPlane, NodeId, Request } from '../../../src/model/
 import type { PartitionView } from '../protocol.js';
 import type { Group, GroupOperation, GroupRequest } from './group.js';
 
+/** The counter that shows that `partitions` acted. */
+export const IDLE = 'heartbeats of consumers without a partition';
+
 // biome-ignore lint/suspicious/noExplicitAny: brokers and consumers have different types
 type AnyContext = Context<any>;
 
@@ -48,4 +51,5 @@ export function coordinate(request: Request, ctx: AnyContext): void {
   if (group === undefined) ctx.fail(request, 'the sender is not a member of a consumer group');
   else if (request.f === 'join-group') ctx.ok(request, group.join(body, request.from, now));
   else ctx.ok(request, request.f === 'leave-group' ? group.leave(body, now) : group.heartbeat(body, now));
+  if (request.f === 'heartbeat' && group?.isSurplus(body.member)) ctx.count(IDLE);
 }

@@ -14,6 +14,9 @@ import { flush, storedEnd } from './storage.js';
 import { expireTransactions, writeMarkers } from './transactions.js';
 import type { Ctx, Flushed, Follower, Leadership, Replica, State } from './types.js';
 
+/** The counter that shows that `nodeTimeout` acted. */
+export const FENCED = 'brokers fenced for missed heartbeats';
+
 export function start(ctx: Ctx): State {
   const cluster = clusterOf(ctx);
   const replicas = new Map<string, Replica>();
@@ -69,8 +72,10 @@ export function onTick(state: State, ctx: Ctx): void {
   // The controller has no clock, so the brokers measure its timeouts.
   for (const [node, { heartbeats, isLive }] of cluster.brokers) {
     if (seen.get(node)?.heartbeats !== heartbeats) seen.set(node, { heartbeats, at: now });
-    else if (isLive && node !== ctx.self && now - seen.get(node)!.at >= nodeTimeout - heartbeat)
+    else if (isLive && node !== ctx.self && now - seen.get(node)!.at >= nodeTimeout - heartbeat) {
       cluster.fence(node);
+      ctx.count(FENCED);
+    }
   }
   if (cluster.version !== version) ctx.broadcast({ kind: 'roles-changed' });
   if (cluster.isReachableFrom(ctx.self)) learnRoles(state, ctx);

@@ -9,6 +9,9 @@ import { HAPROXY } from './params.js';
 import { update } from './rotation.js';
 import type { Ctx, Server, State } from './types.js';
 
+/** The counter that shows that `check` acted. */
+export const REMOVED = 'servers removed by the health check';
+
 /** The operation of a health check without `checkOperation`. */
 export const HEALTH = 'health';
 
@@ -55,7 +58,10 @@ export function* checkWhileListed(state: State, server: Server, ctx: Ctx): Proce
     if (server.streak < (server.passing ? fall : rise)) continue;
     server.passing = result.ok;
     server.streak = 0;
-    if (!result.ok) state.checkError = String(result.error);
+    if (!result.ok) {
+      state.checkError = String(result.error);
+      ctx.count(REMOVED);
+    }
     update(state, server, ctx);
   }
   server.isChecked = false;

@@ -7,6 +7,9 @@ import { pause, publish } from './events.js';
 import { actorOf, advanceSaga, DONE, isUndoable, mayBeRefused, type Result, type Saga } from './flow.js';
 import type { Ctx, Entry, State } from './types.js';
 
+/** The counter that shows that `stepDeadline` acted. */
+export const GIVEN_UP = 'steps given up at their deadline';
+
 const LOG = 'sagas';
 /** Sagas use session numbers from this value upwards, so that they never collide with those of clients. */
 const SESSIONS_FROM = 2 ** 52;
@@ -49,8 +52,10 @@ function* perform(state: State, saga: Saga, ctx: Ctx): Process<Result> {
       return result.value === 'held' || result.value === 'reserved' ? { kind: result.value } : DONE;
     if (!result.ok && result.status === 'no' && mayBeRefused(saga))
       return { kind: 'refused', why: result.error };
-    if (ctx.monotonicClock() >= giveUpAt)
+    if (ctx.monotonicClock() >= giveUpAt) {
+      ctx.count(GIVEN_UP);
       return { kind: 'silent', why: `the step at ${ctx.name(to)} did not succeed within stepDeadline` };
+    }
     yield* pause(ctx);
   }
 }

@@ -5,6 +5,7 @@ import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Unstated } from '../../scenario/defaults/unstated.js';
+import { SLOTS } from '../../sim/world/listener.js';
 
 /** The amount of each effect that one value had. */
 export type Effects = Partial<Record<Assumed['effect'], number>>;
@@ -29,7 +30,7 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
     case 'timeout': {
       const isWatched = ({ callee, timeout }: FailedCalls) =>
         timeout === watch.timeout && watch.callees.includes(callee);
-      return { 'timed out': failed('timeout', isWatched) };
+      return { 'timed out': failed(watch.isHandshake ? 'handshake' : 'timeout', isWatched) };
     }
     case 'event': {
       const counters = record.counters.filter((each) => each.name === watch.name && isOwn(each));
@@ -42,15 +43,19 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return watch.isHardware ? { 'used hardware': busiest } : { used: busiest };
     }
     case 'limit': {
-      const resource = resourcesIn(metrics).find((of) => of.group === group && of.name === watch.resource);
+      const resourceOf = (name: string) =>
+        resourcesIn(metrics).find((of) => of.group === group && of.name === name);
+      const resource = resourceOf(watch.resource);
       // Another parameter may have set the size of the same resource.
       if (!resource?.time || !(resource.isRate || Math.round(resource.capacity) === watch.capacity))
         return {};
-      // Work that a crash or its own caller has ended was not rejected.
+      // If there is a queue, its own limit or timeout rejects the work.
+      if (resource.waiting > 0) return { waited: resource.waiting / resource.time };
+      // Only a station records why it dropped work. A meter also counts work that failed or was cancelled.
       const { dropped } =
         record.stations.find((of) => of.group === group && of.resource === resource.name) ?? {};
-      const ended = (dropped?.get('crash') ?? 0) + (dropped?.get('cancelled') ?? 0);
-      return { rejected: resource.rejected - ended, waited: resource.waiting / resource.time };
+      const slots = watch.limitsHandshakes ? resourceOf(SLOTS) : undefined;
+      return { rejected: (dropped?.get('full') ?? 0) + (slots?.rejected ?? 0) };
     }
   }
 }

@@ -70,10 +70,12 @@ export function unstatedTimeouts(scenario: Scenario, modelOf: ModelOf, isStated:
     const { name, params, calls } = group;
     const model = modelOf(name);
     const owner = { section: 'nodes', group: name } as const;
+    const leastOf = (callee: string) =>
+      drivenBy(group, model).includes(callee) ? POLICY_DEFAULTS.timeout : TIMEOUT_MIN;
     const ofPolicies = untimedCallees(group, model).map((callee) => ({
       ...owner,
       path: ['calls', callee, 'timeout'],
-      ...entry([callee], timeoutOf(name, callee, calls[callee], TIMEOUT_MIN), undefined),
+      ...entry([callee], timeoutOf(name, callee, calls[callee], leastOf(callee)), undefined),
     }));
     const param = defaultRules.of(model)?.timeout;
     if (param === undefined || isStated('nodes', name, 'params', param) || params[param] === Infinity)
@@ -94,7 +96,12 @@ export function untimedCallees(group: NodeGroup, model: AnyModel | undefined): r
     keywordOf(step).hasOwnTimeout ? [] : (keywordOf(step).callee?.(step)?.group ?? []),
   );
   const ofModel = defaultRules.of(model)?.timeout === undefined ? awaitedBy(group, model) : [];
-  const callees = new Set([...ofSteps, ...ofModel, ...Object.values(group.calls).flatMap(fallbacksOf)]);
+  const callees = new Set([
+    ...ofSteps,
+    ...ofModel,
+    ...drivenBy(group, model),
+    ...Object.values(group.calls).flatMap(fallbacksOf),
+  ]);
   return [...callees].filter((callee) => !hasTimeout(group.calls[callee]));
 }
 
@@ -106,6 +113,9 @@ const fallbacksOf = ({ fallback }: Partial<Policy>): string[] =>
 
 const awaitedBy = ({ params }: NodeGroup, model: AnyModel | undefined): readonly string[] =>
   (defaultRules.of(model)?.waitsFor ?? []).flatMap((param) => groupsNamed(params[param] ?? false));
+
+const drivenBy = ({ params }: NodeGroup, model: AnyModel | undefined): readonly string[] =>
+  (defaultRules.of(model)?.drives ?? []).flatMap((param) => groupsNamed(params[param] ?? false));
 
 /** Returns a function that computes the timeout of the calls from one group to another. */
 function createTimeouts(scenario: Scenario, modelOf: ModelOf, isStated: IsStated) {

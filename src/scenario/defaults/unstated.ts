@@ -15,14 +15,24 @@ export interface Unstated {
 }
 
 export type Watch =
-  /** Requests to these groups reach this timeout. */
-  | { readonly kind: 'timeout'; readonly callees: readonly string[]; readonly timeout: Duration }
+  /** Requests to these groups, or their handshakes, reach this timeout. */
+  | {
+      readonly kind: 'timeout';
+      readonly callees: readonly string[];
+      readonly timeout: Duration;
+      readonly isHandshake?: true | undefined;
+    }
   /** The balancer chooses a node of these groups that is down. */
   | { readonly kind: 'balancer'; readonly callees: readonly string[] }
   /** Clients shed operations. */
   | { readonly kind: 'shedding' }
   /** A resource with this capacity per node rejects work, or makes it wait. */
-  | { readonly kind: 'limit'; readonly resource: string; readonly capacity: number }
+  | {
+      readonly kind: 'limit';
+      readonly resource: string;
+      readonly capacity: number;
+      readonly limitsHandshakes: boolean;
+    }
   /** A node uses more than one unit of an unlimited resource on average. */
   | { readonly kind: 'unlimited'; readonly resource: string; readonly isHardware: boolean }
   /** The model records this counter or condition. */

@@ -327,7 +327,9 @@ export class Calls implements Engine {
     if (attempt.isConnecting) {
       // An expired `connectTimeout` is a connection error, after which another node may be tried.
       const { operation } = attempt;
-      const hasTime = operation.edge.transport!.connectTimeout < Infinity && !this.isLate(operation);
+      const { connectTimeout } = operation.edge.transport!;
+      const hasTime = connectTimeout < Infinity && !this.isLate(operation);
+      if (hasTime) this.port.countFailure?.(operation.edge, 'handshake', connectTimeout);
       this.failed(attempt, UNREACHABLE, hasTime ? 'refused' : 'timeout');
       return;
     }

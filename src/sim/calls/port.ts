@@ -16,8 +16,8 @@ export interface CallsPort {
   readonly run: (node: NodeId, run: () => void) => void;
   /** Increments a counter of the node: `retries`, `hedges`. */
   readonly count: (node: NodeId, what: string) => void;
-  /** Counts a request that reached the timeout of its policy, or a node that is down. */
-  readonly countFailure?: (edge: Edge, cause: 'timeout' | 'refused', timeout: number) => void;
+  /** Counts a request that reached the timeout of its policy or of its handshake, or a node that is down. */
+  readonly countFailure?: (edge: Edge, cause: 'timeout' | 'handshake' | 'refused', timeout: number) => void;
   readonly name: (node: NodeId) => string;
   /** Whether the node exists and can respond to requests. */
   readonly canRespond: (node: NodeId) => boolean;

@@ -26,7 +26,7 @@ export function pastOf(
   const uses = pastUses(usage, behaviour, steady, states.ends, span, createStreams(seed).named(name));
   return {
     ...(span > 0 && { replay: { from: -span, uses } }),
-    recall({ space, key }, now, count) {
+    recall({ space, key }, now, count, onEvicted) {
       const load = steady.loads.get(space)?.[firstAbove(states.ends, key)];
       if (load === undefined) return undefined;
       const base = mix(mix(salt, hashOf(space)), key);
@@ -35,9 +35,13 @@ export function pastOf(
       const own = samples.get(space)!;
       const { value, ttl } = own[key % own.length]!;
       // Sampled entries are older than the entries stored during the run, so they are evicted first.
-      const isEvicted = (idle: number) =>
-        characteristic < Infinity &&
-        (idle >= characteristic || steady.occupancy(characteristic - idle) < count);
+      const isEvicted = (idle: number) => {
+        const isGone =
+          characteristic < Infinity &&
+          (idle >= characteristic || steady.occupancy(characteristic - idle) < count);
+        if (isGone) onEvicted?.();
+        return isGone;
+      };
       const entry = sampleEntry(load, { ...steady.lifetime(space), ttl }, now + span, isEvicted, draw);
       if (entry === undefined) return undefined;
       return {

@@ -1,6 +1,9 @@
 /** The commands and effects of the queue's state machine. They are immutable, so replicas and disks can share them. */
 import type { Duration, Instant, Json, NodeId } from '../../../../src/model/index.js';
 
+/** The effect, and the counter, of a delivery that was not acknowledged in time. */
+export const TIMED_OUT = 'deliveries that timed out';
+
 /** A published message. */
 export interface StoredMessage {
   readonly id: number;
@@ -81,7 +84,7 @@ export type Death = keyof typeof DEATHS;
 
 export type Effect =
   | Deliver
-  | { readonly kind: 'deduplicated' }
+  | { readonly kind: 'deduplicated' | typeof TIMED_OUT }
   | { readonly kind: 'published' | 'refused' | Death; readonly message: StoredMessage }
   /** A delivery no longer counts towards `maxUnackedPerKey`. `after` is the time for which it counted. */
   | {

@@ -1,6 +1,6 @@
 /** Handles consumers that connect, respond and leave. Their messages are acknowledged or requeued. */
 import type { NodeId } from '../../../../src/model/index.js';
-import type { Channel, Receipt, Verdict } from './commands.js';
+import { type Channel, type Receipt, TIMED_OUT, type Verdict } from './commands.js';
 import { checkAt, dispatch, hold, updateTurn } from './dispatch.js';
 import { remove } from './heap.js';
 import { finish, kill, makeReady } from './items.js';
@@ -100,7 +100,9 @@ export function check(queue: Queue, consumer: Consumer): void {
   const subscription = queue.subscriptions[consumer.subscription]!;
   checkAt(queue, consumer, now + checkEvery);
   if (onTimeout === 'disconnect') {
-    if (heldBy(queue, consumer).some(({ deadline }) => deadline < now)) leave(queue, [consumer.node]);
+    if (!heldBy(queue, consumer).some(({ deadline }) => deadline < now)) return;
+    queue.effects.push({ kind: TIMED_OUT });
+    leave(queue, [consumer.node]);
     return;
   }
   // In BullMQ, any worker checks all active jobs, unless another worker has done so within the interval.
@@ -108,8 +110,12 @@ export function check(queue: Queue, consumer: Consumer): void {
   subscription.checkedAt = now;
   for (const item of subscription.items.values()) {
     if (item.status !== 'held') continue;
-    if (!item.suspect || item.deadline > now) item.suspect = true;
-    else if (++item.stalls > maxStalls) kill(queue, item, 'stalled');
+    if (!item.suspect || item.deadline > now) {
+      item.suspect = true;
+      continue;
+    }
+    queue.effects.push({ kind: TIMED_OUT });
+    if (++item.stalls > maxStalls) kill(queue, item, 'stalled');
     else makeReady(queue, item, 'first');
   }
 }

@@ -54,6 +54,15 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
   return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;
 }
 
+/** Whether a message is ready, and a consumer cannot take it because of its prefetch limit. */
+export const waitsForSlot = ({ subscriptions, setup }: Queue): boolean =>
+  subscriptions.some(
+    ({ ready, unacked, consumers }) =>
+      ready.length > 0 &&
+      unacked < setup.params.maxUnacked &&
+      consumers.some(({ outstanding, prefetch }) => outstanding.size >= prefetch),
+  );
+
 const hasRoom = ({ credit, outstanding, prefetch }: Consumer): boolean =>
   credit > 0 && outstanding.size < prefetch;
 
