@@ -82,10 +82,11 @@ export function unstatedTimeouts(scenario: Scenario, modelOf: ModelOf, isStated:
       return ofPolicies;
     const own = params[param] as Duration;
     const callees = awaitedBy(group, model);
-    // A model that imitates a program keeps that program's timeout.
-    const fitted = model.like?.[String(params.like)] ? [] : callees.map((to) => timeoutOf(name, to, {}, own));
-    const timeout = Math.max(own, ...fitted);
-    return [...ofPolicies, { ...owner, path: ['params', param], ...entry(callees, timeout, own) }];
+    // A model that imitates a program keeps that program's timeout, also in the variants of an experiment.
+    const isPreset = model.like?.[String(params.like)] !== undefined;
+    const timeout = Math.max(own, ...(isPreset ? [] : callees).map((to) => timeoutOf(name, to, {}, own)));
+    const { values, ...observed } = entry(callees, timeout, own);
+    return [...ofPolicies, { ...owner, path: ['params', param], ...observed, ...(!isPreset && { values }) }];
   });
   return [...ofClients, ...ofNodes];
 }

@@ -197,8 +197,11 @@ class Driver {
   start(): void {
     const { group, world } = this;
     if (group.arrivals.kind === 'closed') {
+      // With a constant think time, clients that began together would arrive as one batch in every round.
+      const isSpread = group.arrivals.think.kind === 'constant';
       for (let client = 0; client < group.count; client++) {
-        world.kernel.post(group.from + this.thinkTime(), this.event.think, client, 0, undefined);
+        const first = Math.round(this.thinkTime() * (isSpread ? (client + 1) / group.count : 1));
+        world.kernel.post(group.from + first, this.event.think, client, 0, undefined);
       }
       return;
     }
