@@ -103,7 +103,7 @@ export function readFields<F extends Fields>(
     const result = schema.safeParse(value === null ? undefined : value);
     if (result.success) values[key] = result.data;
     else if (entry !== undefined || !meant.has(key))
-      reportIssues(context, result.error.issues, entry?.value, join(path, key), at);
+      reportIssues(context, schema, result.error.issues, entry?.value, join(path, key), at);
   }
   return { values: values as Values<F>, node: (key) => byKey.get(key)?.value, misspelled: meant };
 }
@@ -158,6 +158,7 @@ export function unknownKey(
 
 function reportIssues(
   context: ParseContext,
+  schema: Fields[string],
   issues: readonly z.core.$ZodIssue[],
   node: Node | undefined,
   path: string,
@@ -178,10 +179,20 @@ function reportIssues(
             expected: issue.message,
             received: target === undefined || missing ? 'nothing' : received(target),
             hint: undefined,
+            ...(target?.kind === 'scalar' && scalarAdvice(target.text, where, schema)),
           };
     if (target === undefined) context.reportAt(at, where, params);
     else context.report(target, where, params);
   }
+}
+
+/** Advice on a value of the wrong YAML type: a factor such as `20x` for a number, or `true` for a keyword. */
+function scalarAdvice(text: string, path: string, schema: Fields[string]): Partial<IssueParams> {
+  if (text === 'true') return { unknown: { kind: 'keyword', name: text } };
+  const factor = /^([\d.]+) ?[x×]$/.exec(text)?.[1];
+  return factor !== undefined && schema.safeParse(Number(factor)).success
+    ? { hint: `write:\n${path.split('.').at(-1)}: ${factor}` }
+    : {};
 }
 
 function reportUnrecognized(

@@ -154,7 +154,11 @@ export function parseScenario(
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0) {
     const problemsOf = (changed: Node) => readChanged(context, changed, options).problems;
-    const corrected = withCorrections({ root: current.root, families: options.families, problemsOf }, found);
+    const upgraded = (changed: Node) => upgrade(changed, options.renames ?? [], options.models).root;
+    const corrected = withCorrections(
+      { root: current.root, families: options.families, problemsOf, upgraded },
+      found,
+    );
     return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, corrected)) };
   }
   const ordinary = withOrdinaryDefaults(scenario, expanded, options.models);

@@ -33,6 +33,17 @@ test.each([
   ['faults', '[ { at: 1s, kill: db } ]', '- { at: 1s, crash: db }'],
   ['expect', '[ availability(users) == 100% ]', '- availability(users) >= 100%'],
   ['expect', '[ successRate(users) > 99% ]', '- availability(users) > 99%'],
+  ['expect', '[ median(users) < 1s ]', '- p50(users) < 1s'],
+  ['expect', '[ avg(users) < 1s ]', '- mean(users) < 1s'],
+  ['slo', '{ p95: 1s, availability: 99% }', 'expect: [ p95(users) <= 1s, availability(users) >= 99% ]'],
+  ['clients.users.region', 'us', 'placement: us'],
+  ['nodes.api.region', 'us', 'placement: us'],
+  ['nodes.lb', '{ model: load-balancer, params: { upstream: api, healthCheck: 1s } }', 'checkInterval: 1s'],
+  ['nodes.api.calls.db.fallback', 'true', 'fallback: value(null)'],
+  ['faults', '[ { at: 2s, until: 5s, crash: db } ]', 'for: 3s'],
+  ['faults', '[ { at: 2s, slow: db, by: 20x } ]', 'by: 20'],
+  ['clients.users.operations', '[ write ]', 'operations: { write: 100% }'],
+  ['clients.users.arrivals', 'step(1/s, 2/s)', 'arrivals: profile(0s 100/s, 30s 100/s, 30s 500/s)'],
 ])('%s: %s is corrected to %s', (path, value, line) => {
   expect(linesFor(path, value)).toEqual([line]);
 });
@@ -43,8 +54,43 @@ test.each([
   ['nodes.db.model', 'banana'],
   ['nodes.api.params.operations', '[ above: [ call db ] ]'],
   ['expect', '[ metastable(users) < 1% ]'],
+  ['faults', '[ { at: 2s, slow: db, by: 20ms } ]'],
+  ['faults', '[ { at: 5s, until: 2s, crash: db } ]'],
+  ['nodes.api.count', 'true'],
+  ['slo', '{ banana: 1s }'],
 ])('%s: %s gets no line to paste', (path, value) => {
   expect(linesFor(path, value)).toEqual(['']);
+});
+
+test.each([
+  ['qps: 50', 'arrivals: poisson(50/s)'],
+  ['thinkTime: 2s', 'arrivals: closed(think=2s)'],
+])('a client with %s is given %s', (entry, line) => {
+  expect(linesFor('clients.users', `{ target: api, ${entry} }`)).toContain(line);
+});
+
+test.each([
+  ['mysql, count: 2', 'database count: 2'],
+  ['kafka, params: { partitions: 3 }', 'streaming/log params: partitions: 3'],
+  ['cdn, params: { origin: api }', 'caching/http-proxy params: upstream: api'],
+  ['cdn', 'caching/http-proxy params: upstream: api # example value'],
+  [
+    'rate-limiter, params: { upstream: api, limit: 40/min, per: client }',
+    'traffic/gateway params: upstream: api limit: 40 period: 1min limitPer: client',
+  ],
+])('the group for %s has only stated and required values', (written, group) => {
+  const [lines] = linesFor('nodes.x', `{ model: ${written} }`);
+  expect(lines!.replace(/\s+/g, ' ')).toBe(`x: model: ${group}`);
+  expect(parsed(TEXT.replace('clients:', `${lines!.replace(/^/gm, '  ')}\nclients:`)).ok).toBe(true);
+});
+
+test('the models are listed only if there is no hint', () => {
+  expect(problemsWith('nodes.db.model', 'mysql')[0]!.expected).not.toContain('raft');
+  expect(problemsWith('nodes.db.model', 'banana')[0]!.expected).toContain('raft');
+});
+
+test('an unknown resource is reported with the resources of the group', () => {
+  expect(problemsWith('expect', '[ utilisation(api.cpu) < 50% ]')[0]!.expected).toContain('cores');
 });
 
 test('a key that names a model is corrected to a valid group with the stated values', () => {
@@ -70,7 +116,10 @@ test('a shortened list names the command that shows the rest', () => {
 test('an invalid value causes no search', () => {
   const problems = [{ offset: 0, path: 'runs', expected: 'a number', received: 'x', hint: undefined }];
   const root = { kind: 'map', entries: [], offset: 0 } as const;
-  expect(withCorrections({ root, families: [], problemsOf: () => expect.unreachable() }, problems)).toBe(
-    problems,
-  );
+  expect(
+    withCorrections(
+      { root, families: [], problemsOf: () => expect.unreachable(), upgraded: () => root },
+      problems,
+    ),
+  ).toBe(problems);
 });

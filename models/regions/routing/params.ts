@@ -34,7 +34,7 @@ export const routingParams = (routing: 'failover' | 'latency') =>
         'Name of the operation that a health check sends, for `check: request`. The default name is `health`',
       ),
       checkInterval: duration('10s', 'Interval between health checks. It is measured from start to start'),
-      checkTimeout: duration('4s', 'Timeout for a health check'),
+      checkTimeout: duration('4s', 'Timeout for each check. A health check that takes longer fails'),
       fall: count(3, 'Number of consecutive failed health checks that take a server out of rotation', {
         min: 1,
       }),

@@ -175,7 +175,10 @@ const definitions = {
     'Interval between health checks. It runs from the end of one to the start of the next',
   ),
   checkTimeout: orNone(
-    duration('none', 'Timeout for a health check. By default, the timeout equals `checkInterval`'),
+    duration(
+      'none',
+      'Timeout for each check. A health check that takes longer fails. By default, the timeout equals `checkInterval`',
+    ),
     Infinity,
   ),
   fall: count(3, 'Number of consecutive failed health checks that take a server out of rotation', { min: 1 }),

@@ -20,7 +20,7 @@ const EXAMPLE = 'profile(0s 100/s, 30s 500/s)';
 export const profile: ArrivalProcess<Profile> = {
   name: 'profile',
   about:
-    'Poisson arrivals at a rate that changes linearly between the given points in time. Two rates at the same instant make a step, as in profile(0s 100/s, 30s 100/s, 30s 500/s).',
+    'Poisson arrivals at a rate that changes linearly between the given points in time. Two rates at the same instant make a step, as in `profile(0s 100/s, 30s 100/s, 30s 500/s)`.',
   example: EXAMPLE,
   read,
   print: ({ points }) =>

@@ -34,6 +34,14 @@ const QUALIFIERS = new Set(termsOf('max num number count size time duration poli
 
 export const sentencesOf = (text: string): readonly string[] => text.split(/(?<=\.) /);
 
+/** The name of the only argument of a keyword, such as `think` in `closed(think=10ms)`. */
+export const soleArgumentOf = ([example = '']: readonly string[]): string | undefined =>
+  /^[\w-]+\((\w+)=[^,]*\)$/.exec(example)?.[1];
+
+/** Whether a word is this keyword. Numbers are ignored, because `p99` stands for all percentiles. */
+export const isFormOf = (word: string, { name }: Definition): boolean =>
+  word.replace(/[\d.]+$/, '0') === name.replace(/\d+$/, '0');
+
 /** Returns the definitions that contain all words of the query, best first. */
 export function lookUp(families: readonly Family[], query: string): readonly Hit[] {
   const definitions = definitionsOf(families);
@@ -41,9 +49,10 @@ export function lookUp(families: readonly Family[], query: string): readonly Hit
   const specific = all.filter((term) => !QUALIFIERS.has(term));
   const required = specific.length > 0 ? specific : all;
   const isIn = (text: string) => required.every((term) => termsOf(text).includes(term));
-  const matchOf = ({ name, about }: Definition): number => {
+  const matchOf = ({ kind, name, about, examples }: Definition): number => {
     if ([all.join(''), required.join('')].includes(termsOf(name).join(''))) return MATCH.name;
     if (isIn(name)) return MATCH.partOfName;
+    if (kind === 'keyword' && isIn(soleArgumentOf(examples) ?? '')) return MATCH.partOfName;
     return sentencesOf(about).findIndex((sentence) => isIn(`${name} ${sentence}`)) === 0
       ? MATCH.summary
       : MATCH.description;

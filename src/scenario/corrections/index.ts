@@ -44,7 +44,15 @@ export function withCorrections(file: Draft, found: readonly PathProblem[]): rea
   };
   return [
     ...others,
-    ...unknown.map((each) => ({ ...each, hint: hintFor(draft, file.root, each) ?? each.hint })),
+    ...unknown.map((each) => {
+      const hint = hintFor(draft, file.root, each) ?? each.hint;
+      const namesModel = each.unknown!.kind === 'model' && hint !== undefined;
+      return {
+        ...each,
+        hint,
+        expected: namesModel ? 'a model (run foretell models for the list)' : each.expected,
+      };
+    }),
   ];
 }
 

@@ -1,11 +1,20 @@
 /** Corrects an unknown key. The setting may have another name, belong elsewhere, or be a step or a model. */
-import { flowText, type Node } from '../../language/document.js';
+import { childOf, entriesIn, flowText, type Node } from '../../language/document.js';
 import { termsOf } from '../../language/search.js';
 import { nearest } from '../../language/suggest.js';
 import { nodeIn, textIn } from '../settings.js';
-import { type Definition, definitionsOf, type Hit, lookUp, lookUpModel, MATCH } from './definitions.js';
+import {
+  type Definition,
+  definitionsOf,
+  type Hit,
+  isFormOf,
+  lookUp,
+  lookUpModel,
+  MATCH,
+  soleArgumentOf,
+} from './definitions.js';
 import { type Draft, excerptOf, fits, groupsIn, hintText, withAmount } from './draft.js';
-import { groupExample } from './models.js';
+import { groupHint } from './models.js';
 
 /** How far a setting is from the unknown key. */
 const DISTANCE = { mapping: 0, group: 1, file: 2 } as const;
@@ -51,13 +60,15 @@ export function correctKey(draft: Draft, path: string, name: string, node: Node)
   return (
     // A description that translates the word with an example warns that the value does not carry over.
     first('write, for example', (each) => quotedExamples(each, name)) ??
-    first('write', (each) => carried(each, flowText(node))) ??
+    first('write', (each) =>
+      each.name === 'expect' ? asExpectations(draft, node) : carried(each, flowText(node)),
+    ) ??
     asGroup(draft, parent, name, node) ??
-    first('write, for example', ({ match, distance, examples }) =>
+    first('write, for example', ({ kind, match, distance, examples }) =>
       (
         isSwitch(node)
           ? distance < DISTANCE.file && match <= MATCH.summary
-          : distance === DISTANCE.mapping && match === MATCH.name
+          : kind === 'key' && distance === DISTANCE.mapping && match === MATCH.name
       )
         ? examples
         : [],
@@ -131,10 +142,26 @@ const quotedExamples = (candidate: Candidate, query: string): readonly string[] 
   );
 
 /** The ways to write the user's value for a candidate. */
-const carried = ({ kind, name, examples }: Candidate, value: string): readonly string[] =>
-  kind === 'step'
-    ? [`${name} ${value}`]
-    : [...(kind === 'key' ? [value] : []), ...examples.flatMap((example) => withAmount(example, value))];
+function carried({ kind, name, examples }: Candidate, value: string): readonly string[] {
+  if (kind === 'step') return [`${name} ${value}`];
+  const amounts = examples.flatMap((example) => withAmount(example, value));
+  if (kind === 'key') return [value, ...amounts];
+  const argument = soleArgumentOf(examples);
+  return argument === undefined ? amounts : [`${name}(${argument}=${value})`];
+}
+
+/** Writes a value as a list of expectations. A mapping such as `{ p99: 1s }` bounds the metrics of all clients. */
+function asExpectations(draft: Draft, node: Node): readonly string[] {
+  if (node.kind !== 'map') return [flowText(node), `[ ${flowText(node)} ]`];
+  const known = definitionsOf(draft.families).filter(({ kind }) => kind === 'expectation');
+  const bounds = node.entries.flatMap(({ key, value }) => {
+    const sign = known.find((each) => isFormOf(key, each))?.examples[0]?.includes('>') ? '>=' : '<=';
+    return entriesIn(childOf(draft.root, 'clients')).map(
+      (group) => `${key}(${group.key}) ${sign} ${flowText(value)}`,
+    );
+  });
+  return bounds.length === 0 ? [] : [`[ ${bounds.join(', ')} ]`];
+}
 
 function hintOf(draft: Draft, candidate: Candidate, query: string, verb: string, value: string): string {
   const { kind, name, target } = candidate;
@@ -167,7 +194,8 @@ function asGroup(draft: Draft, parent: readonly string[], name: string, node: No
   const group = groupsIn(draft, 'nodes').find(
     (each) => each === flowText(node) && modelOf(draft, each) === hits[0]!.model,
   );
-  const lines = groupExample(draft, hits, { name: group ?? name, params: node, serves: parent[1] });
-  const instruction = 'It is a separate group. Under nodes, write, for example';
-  return hintText(`the model ${hits[0]!.model}`, excerptOf(hits[0]!, name), instruction, lines);
+  const existing = group === undefined ? undefined : nodeIn(draft.root, `nodes.${group}`);
+  const params = existing === undefined ? node : childOf(existing, 'params');
+  const written = { name: group ?? name, group: existing, params, serves: parent[1] };
+  return groupHint(draft, hits[0]!, written, 'It is a separate group. Under nodes, write');
 }

@@ -3,7 +3,7 @@ import { childOf, entriesIn, flowText, type Node } from '../../language/document
 import type { UnknownName } from '../../language/quantity.js';
 import { nearest } from '../../language/suggest.js';
 import { nodeIn } from '../settings.js';
-import { type Definition, definitionsOf, lookUp, MATCH } from './definitions.js';
+import { type Definition, definitionsOf, isFormOf, lookUp, MATCH } from './definitions.js';
 import { type Draft, excerptOf, fits, groupsIn, hintText, withAmount } from './draft.js';
 
 /** Returns a hint with the corrected line, or `undefined` if there is none or the name is only misspelt. */
@@ -16,16 +16,24 @@ export function correctKeyword(draft: Draft, at: string, { kind, name }: Unknown
     each.kind === kind && each.path.every((key, i) => key === '*' || key === keys[i]);
   const all = definitionsOf(draft.families).filter(applies);
   const written = kind === 'step' ? flowText(node).replace(/^\{ (.*) \}$/, '$1') : flowText(node);
+  const isSwitch = kind === 'keyword' && name === 'true';
   const hint = (definition: Definition, instruction: string, value: string) =>
     hintText(
       definition.name,
-      excerptOf(definition, name),
+      excerptOf(definition, isSwitch ? '' : name),
       instruction,
       path.endsWith(']') ? `- ${value}` : `${keys.at(-1)}: ${value}`,
     );
   const names = all.map((each) => each.name);
   const spelt = nearest(name.replace(/(?<=[a-z])(?=[A-Z])/g, '-'), names);
   const found = lookUp(draft.families, name).filter(applies);
+  // A description may translate the word, which is then not a misspelling.
+  for (const each of spelt === name ? [] : found) {
+    const [, word = '', values] = /`([\w.-]+)(\([^`]*\))?`/.exec(excerptOf(each, name)) ?? [];
+    const value = values === undefined ? written.replace(name, word) : word + values;
+    if (isFormOf(word, each) && fits(draft, path, value, true))
+      return hint({ ...each, name: word }, values === undefined ? 'Write' : 'For example', value);
+  }
   const isAmount = /^\d/.test(name);
   const similar = all.filter((each) => each.name === spelt);
   for (const each of isAmount
@@ -42,7 +50,7 @@ export function correctKeyword(draft: Draft, at: string, { kind, name }: Unknown
   }
   // The example of a step would replace what the user has described.
   if (isAmount || kind === 'step') return undefined;
-  for (const each of [...similar, ...found.filter(({ match }) => match <= MATCH.summary)]) {
+  for (const each of isSwitch ? all : [...similar, ...found.filter(({ match }) => match <= MATCH.summary)]) {
     const value = adapted(draft, each, node, similar.includes(each)).find((text) => fits(draft, path, text));
     if (value === undefined) continue;
     return each.name === name ? `for example:\n- ${value}` : hint(each, 'For example', value);

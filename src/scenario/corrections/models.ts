@@ -1,64 +1,135 @@
-/** Writes an example of a node group from the snippet of a product, with the user's names and values. */
+/** Rewrites a node group for another model. It has the user's values, and example values only where they are required. */
 import { childOf, entriesIn, flowText, type Node, readDocument } from '../../language/document.js';
 import { termsOf } from '../../language/search.js';
+import { splitRate } from '../read/params.js';
 import { nodeIn, textIn } from '../settings.js';
-import { type Hit, lookUpModel, MATCH } from './definitions.js';
+import { definitionsOf, type Hit, lookUpModel, MATCH } from './definitions.js';
 import { type Draft, excerptOf, fits, groupsIn, hintText, withValue } from './draft.js';
 
 interface Written {
   readonly name: string;
-  readonly count?: Node | undefined;
+  /** The group, if the file has it already. */
+  readonly group: Node | undefined;
   readonly params: Node | undefined;
   /** The group that replaces the other groups of the snippet. */
   readonly serves?: string | undefined;
 }
 
-/** Returns a hint with the group as it could be written, or `undefined` if no model matches. */
-export function correctModel(draft: Draft, written: Node, name: string, model: string): string | undefined {
-  const hits = lookUpModel(draft.families, model);
-  const [best] = hits;
-  if (best === undefined) return undefined;
-  const [count, params] = ['count', 'params'].map((key) => nodeIn(written, `nodes.${name}.${key}`));
-  const lines = groupExample(draft, hits, { name, count, params });
-  return hintText(best.model!, excerptOf(best, model), 'For example', lines);
+interface Param {
+  readonly key: string;
+  readonly text: string;
+  /** Whether the value comes from a snippet and not from the user. */
+  readonly isExample?: boolean;
 }
 
-/** Returns the lines of a group that runs the model of the first hit. */
-export function groupExample(draft: Draft, hits: readonly Hit[], written: Written): string {
-  const model = hits[0]!.model!;
-  const own = draft.families.find(({ models }) => models.some(({ name }) => name === model));
-  const snippet = hits[0]!.examples[0] ?? own?.products.find((product) => product.model === model)?.snippet;
-  const document = readDocument(snippet ?? '');
-  const groups = document.ok ? entriesIn(document.root) : [];
-  const example = groups.find(({ value }) => textIn(value, 'model') === model)?.value;
-  const params = new Map<string, string>();
-  for (const { key, value } of entriesIn(childOf(example, 'params'))) {
-    const text = flowText(value);
-    const other = groups.find((group) => group.key === text)?.value;
-    const alike = groupsIn(draft, 'nodes').filter(
-      (name) => other && textIn(draft.root, `nodes.${name}.model`) === textIn(other, 'model'),
-    );
-    params.set(key, other === undefined ? text : (written.serves ?? (alike.length === 1 ? alike[0]! : text)));
-  }
-  // A preset applies only if the user has named the product.
-  if (hits[0]!.examples.length === 0 || hits[0]!.match !== MATCH.name) params.delete('like');
+/** Returns a hint with the group as it could be written, or `undefined` if no model matches. */
+export function correctModel(draft: Draft, written: Node, name: string, model: string): string | undefined {
+  const [best] = lookUpModel(draft.families, model);
+  const group = nodeIn(written, `nodes.${name}`);
+  return best && groupHint(draft, best, { name, group, params: childOf(group, 'params') }, 'Write');
+}
+
+/** Names the model of a hit. The lines of the group follow if the parser accepts them. */
+export function groupHint(draft: Draft, hit: Hit, written: Written, instruction: string): string {
+  // The description of a product is about its snippet, most of which is left out.
+  const model = definitionsOf(draft.families).find(
+    (each) => each.kind === 'model' && each.model === hit.model && each.examples.length === 0,
+  )!;
+  const topic = hit.examples.length > 0 ? hit.name : hit.model;
+  const about = `${excerptOf(model, '')} For its settings, run foretell models ${topic}.`;
+  const lines = groupLines(draft, hit, written);
+  return lines === undefined
+    ? `did you mean ${hit.model}? ${about}`
+    : hintText(hit.model!, about, instruction, lines);
+}
+
+function groupLines(file: Draft, hit: Hit, written: Written): string | undefined {
   const path = `nodes.${written.name}`;
-  const root = withValue(draft.root, path, `{ model: ${model} }`, 0) ?? draft.root;
-  const omitted: string[] = [];
-  const main = [...params.keys()];
-  for (const { key, value } of entriesIn(written.params)) {
-    const names = [key, ...main.filter((name) => termsOf(key)[0] === name)];
-    const name = names.find((each) => fits({ ...draft, root }, `${path}.params.${each}`, flowText(value)));
-    if (name !== undefined) params.set(name, flowText(value));
-    else omitted.push(key);
+  const named =
+    withValue(file.root, `${path}.model`, hit.model!, 0) ??
+    withValue(file.root, path, `{ model: ${hit.model} }`, 0);
+  const root = named && withValue(named, `${path}.params`, '{}', 0);
+  if (root === undefined) return undefined;
+  const draft = { ...file, root };
+  const offered = snippetParams(draft, hit, written.serves);
+  const { carried, omitted } = carriedParams(draft, hit, written, offered);
+  const problemCount = (params: readonly Param[]): number => {
+    const changed = withValue(root, `${path}.params`, mappingOf(params));
+    const problems = changed && draft.problemsOf(changed);
+    return problems?.filter((each) => each.path.startsWith(`${path}.params`)).length ?? Infinity;
+  };
+  let params = [...offered.filter(({ key }) => carried.every((each) => each.key !== key)), ...carried];
+  for (const example of params.filter(({ isExample }) => isExample).reverse()) {
+    const others = params.filter((each) => each !== example);
+    const count = problemCount(others);
+    if (count === 0 || count <= problemCount(params)) params = others;
   }
-  const count = written.count ?? childOf(example, 'count');
+  if (problemCount(params) > 0) return undefined;
   return [
     `${written.name}:`,
-    `  model: ${model}`,
-    ...(count === undefined ? [] : [`  count: ${flowText(count)}`]),
-    ...(params.size === 0 ? [] : ['  params:']),
-    ...Array.from(params, ([key, value]) => `    ${key}: ${value}`),
-    ...(omitted.length === 0 ? [] : [`  # Not carried over: ${omitted.join(', ')}`]),
+    `  model: ${hit.model}`,
+    ...entriesIn(written.group)
+      .filter(({ key }) => key !== 'model' && key !== 'params')
+      .map(({ key, value }) => `  ${key}: ${flowText(value)}`),
+    ...(params.length === 0 ? [] : ['  params:']),
+    ...params.map(({ key, text, isExample }) => `    ${key}: ${text}${isExample ? ' # example value' : ''}`),
+    ...omitted.map(({ key, text }) => `  # Not carried over: ${key}: ${text}`),
   ].join('\n');
+}
+
+const mappingOf = (params: readonly Param[]): string =>
+  `{ ${params.map(({ key, text }) => `${key}: ${text}`).join(', ')} }`;
+
+/** The parameters in the snippet of a product, with the groups of the file in place of its other groups. */
+function snippetParams(draft: Draft, { model, examples, match }: Hit, serves?: string): readonly Param[] {
+  const own = draft.families.find(({ models }) => models.some(({ name }) => name === model));
+  const document = readDocument(
+    examples[0] ?? own?.products.find((each) => each.model === model)?.snippet ?? '',
+  );
+  const groups = document.ok ? entriesIn(document.root) : [];
+  const example = groups.find(({ value }) => textIn(value, 'model') === model)?.value;
+  return entriesIn(childOf(example, 'params')).flatMap(({ key, value }): Param | [] => {
+    const text = flowText(value);
+    // A preset applies only if the user has named its product.
+    if (key === 'like') return examples.length > 0 && match === MATCH.name ? { key, text } : [];
+    const other = groups.find((group) => group.key === text)?.value;
+    if (other !== undefined && serves !== undefined) return { key, text: serves };
+    const alike = groupsIn(draft, 'nodes').find(
+      (name) => other && textIn(draft.root, `nodes.${name}.model`) === textIn(other, 'model'),
+    );
+    return { key, text: alike ?? text, isExample: true };
+  });
+}
+
+/** Divides the user's parameters into those that the model accepts, in their current spelling, and the others. */
+function carriedParams(draft: Draft, { model }: Hit, { name, params }: Written, offered: readonly Param[]) {
+  const path = `nodes.${name}.params`;
+  const specs = draft.families.flatMap(({ models }) => models).find((each) => each.name === model)?.params;
+  const root = params && withValue(draft.root, path, flowText(params));
+  const current = (root && nodeIn(draft.upgraded(root), path)) ?? params;
+  const stated = entriesIn(current).map(({ key, value }) => ({ key, text: flowText(value) }));
+  // In `rateLimit: 40/s`, the last word says what the value is.
+  if (params !== undefined && params.kind !== 'map' && !['true', ''].includes(flowText(params)))
+    stated.push({ key: name.replace(/.*(?=[A-Z])/, '').toLowerCase(), text: flowText(params) });
+  const carried: Param[] = [];
+  const omitted: Param[] = [];
+  for (const { key, text } of stated) {
+    const rate = splitRate(text);
+    const isFree = (param: Param) =>
+      param.key === key || [...stated, ...carried].every((each) => each.key !== param.key);
+    const form = [key, ...offered.map((each) => each.key).filter((each) => each === termsOf(key)[0])]
+      .map((each): readonly Param[] => {
+        const per: string | undefined = specs?.[each]?.per;
+        return rate && per
+          ? [
+              { key: each, text: rate.count },
+              { key: per, text: rate.period },
+            ]
+          : [{ key: each, text }];
+      })
+      .find((each) => each.every(isFree) && fits(draft, path, mappingOf(each), true));
+    if (form === undefined) omitted.push({ key, text });
+    else carried.push(...form);
+  }
+  return { carried, omitted };
 }

@@ -42,14 +42,14 @@ export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'quantile',
     shown: 'p99',
-    about: `Any percentile of the latency, such as p50 or p99.9. Failed operations count as slower than any bound, so a p99 exists only if 99 % succeeded. ${TIMES}`,
+    about: `Any percentile of the latency, such as p50 or p99.9. The median is \`p50\`. Failed operations count as slower than any bound, so a p99 exists only if 99 % succeeded. ${TIMES}`,
     example: 'p99(app.write) < 50ms outside faults',
     unit: 'duration',
     of: 'both',
   },
   {
     name: 'mean',
-    about: `The mean latency. ${TIMES}`,
+    about: `The mean latency, or average (avg). ${TIMES}`,
     example: 'mean(app) < 5ms',
     unit: 'duration',
     of: 'both',

@@ -356,7 +356,10 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
   if (more !== undefined || (jobClass !== undefined && !isOfMeasure(metric)))
     return {
       keyword: jobClass!,
-      expected: `a closing parenthesis, or a statistic as in mean(${of}.wait)`,
+      expected:
+        jobClass === part
+          ? `a resource of ${of}: ${oneOf(resources)}`
+          : `a closing parenthesis, or a statistic as in mean(${of}.wait)`,
       hint: didYouMean(jobClass!, [...STATISTICS, ...resources]),
     };
   if (jobClass !== undefined && known.keyClasses?.some(({ name }) => name === jobClass))

@@ -1,8 +1,10 @@
 /** Reads and prints the key `placement` of node groups and client groups. */
+
 import { sumOf } from '../../kernel/collect.js';
 import type { Node } from '../../language/document.js';
 import { notation, percentNotation } from '../../language/quantity-format.js';
 import { isNull, join, quoted, readFields, received } from '../../language/section.js';
+import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
@@ -117,6 +119,7 @@ const reportNoRegions = (context: ScenarioContext, node: Node, path: string): vo
     expected: 'a scenario with regions',
     received: received(node),
     hint: 'add them at the top level of the file, as in regions: { us: { zones: 3 } }',
+    hasNoEffect: node.kind !== 'scalar' || NAME.test(node.text),
   });
 
 function readPlaces(context: ScenarioContext, node: Node, path: string): Placement | undefined {

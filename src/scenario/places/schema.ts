@@ -34,12 +34,12 @@ export function placeSchemas(section: (fields: Fields, more?: Schema) => Schema)
     },
     ofNodes: {
       description:
-        'The regions and zones of the nodes. In a scenario with one region, the default is that region.',
+        'The regions and zones of the nodes, from those declared under `regions`. In a scenario with one region, the default is that region.',
       anyOf: [places!, section(placementFields)],
     },
     ofClients: {
       description:
-        'The regions or zones of the clients, as in us, [us, eu] or { us: 60%, eu: 40% }. In a scenario with one region, the default is that region. The default count is one client for each place.',
+        'The regions or zones of the clients, from those declared under `regions`, as in us, [us, eu] or { us: 60%, eu: 40% }. In a scenario with one region, the default is that region. The default count is one client for each place.',
       anyOf: [places!, byName(share!)],
     },
   };

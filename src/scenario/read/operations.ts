@@ -1,9 +1,9 @@
 /** Reads the operations of a client group with their shares, and the data type of its keys. */
 import { WEIGHT_TOLERANCE } from '../../language/distributions/weighted.js';
-import type { Node } from '../../language/document.js';
+import { flowText, type Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
 import { notation, percentNotation } from '../../language/quantity-format.js';
-import { entriesOf, join, type ParseContext, plain, quoted, received } from '../../language/section.js';
+import { join, type ParseContext, plain, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { weightField } from '../fields.js';
@@ -19,14 +19,13 @@ export function readOperations(
 ): Operations | undefined {
   if (node === undefined || (node.kind === 'scalar' && node.value === null))
     return offered().map((f, _, { length }) => ({ f, weight: 1 / length }));
-  const entries = entriesOf(
-    context,
-    node,
-    path,
-    'operations with their shares, such as { read: 90%, write: 10% }',
-  );
-  let isValid = node.kind === 'map';
-  const operations = entries.map(({ key: f, keyOffset, value }) => {
+  if (node.kind !== 'map') {
+    const expected = 'operations with their shares, such as { read: 90%, write: 10% }';
+    context.report(node, path, { expected, received: received(node), hint: sharesHint(node) });
+    return undefined;
+  }
+  let isValid = true;
+  const operations = node.entries.map(({ key: f, keyOffset, value }) => {
     const weight = weightField.safeParse(plain(value));
     if (!NAME.test(f)) {
       const expected = 'a name that starts with a letter and has only letters, digits, - and _';
@@ -49,6 +48,15 @@ export function readOperations(
   const received_ = operations.length === 0 ? 'nothing' : `${shares} = ${percentNotation(sum)}`;
   context.report(node, path, { expected: 'shares that sum to 100%', received: received_, hint: undefined });
   return undefined;
+}
+
+/** The hint for names without shares. The first operation takes the remainder of the division. */
+function sharesHint(node: Node): string | undefined {
+  const names = [...new Set((node.kind === 'list' ? node.items : [node]).map(flowText))];
+  if (names.length === 0 || !names.every((name) => NAME.test(name))) return undefined;
+  const share = Math.floor(100 / names.length);
+  const shares = names.map((name, i) => `${name}: ${share + (i === 0 ? 100 % names.length : 0)}%`);
+  return `${names.length === 1 ? 'write' : 'for example'}:\noperations: { ${shares.join(', ')} }`;
 }
 
 /** Returns the data type of the keys. It is inferred from the operations if `object` is not set. */

@@ -347,13 +347,17 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
   }
 }
 
-/** Splits a rate such as `100/s` into a count and the parameter `per`, which holds the period. */
-function rateHint(given: unknown, per: string | undefined): string | undefined {
+/** Splits a rate such as `100/s` into a count and a period. */
+export function splitRate(given: unknown): { count: string; period: string } | undefined {
   const [, count, length, unit] = /^(\w+)\s*\/\s*(\d*)([a-z]+)$/.exec(String(given)) ?? [];
   const period = `${length || 1}${unit}`;
-  return per && parseQuantity('duration', period).ok
-    ? `write ${count} here, and set ${per}: ${period}`
-    : undefined;
+  return parseQuantity('duration', period).ok ? { count: count!, period } : undefined;
+}
+
+/** The hint for a rate in place of a count. The parameter `per` holds the period. */
+function rateHint(given: unknown, per: string | undefined): string | undefined {
+  const rate = splitRate(given);
+  return per && rate && `write ${rate.count} here, and set ${per}: ${rate.period}`;
 }
 
 function nodesSetting(

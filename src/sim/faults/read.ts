@@ -3,6 +3,7 @@
 import type { Node } from '../../language/document.js';
 import { field } from '../../language/field.js';
 import { withKeyword } from '../../language/keyword.js';
+import { durationNotation } from '../../language/quantity-format.js';
 import type { ParseContext } from '../../language/section.js';
 import { type Fields, itemsOf, join, readFields, received, type Section } from '../../language/section.js';
 import type { Selector } from '../../language/selectors/selector.js';
@@ -155,7 +156,7 @@ function readTimes(
     return report(
       'until',
       '"every" when "until" is set',
-      'to set how long a single fault lasts, use the key "for"',
+      `to set how long a single fault lasts, use the key "for"${until > at ? `:\nfor: ${durationNotation(until - at)}` : ''}`,
     );
   if (every === undefined) return { at: [at], duration: lasts };
   if (lasts !== undefined && lasts > every)
