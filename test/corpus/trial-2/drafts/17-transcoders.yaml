@@ -1,0 +1,11 @@
+# Command: size --vary nodes.ffmpeg.count=1..15
+# Answer: 8
+# Because: 10/min x 45 s = 7.5 workers; with 7 the wait grows by 8 min in 2 h
+duration: 2h
+nodes:
+  videos: { model: queue, params: { consumers: ffmpeg } }
+  ffmpeg: { model: service, params: { threads: 1, operations: [ compute 45s ] } }
+clients:
+  uploads: { target: videos, arrivals: constant(10/min) }
+expect:
+  - lag(videos) < 2min
