@@ -15,10 +15,11 @@ nodes:
   api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
 network: { latency: 0.5ms }
 clients:
-  quiet: { target: gateway, arrivals: poisson(50/s), operations: { read: 100% } }
+  quiet: { target: gateway, arrivals: poisson(50/s), timeout: 1s, operations: { read: 100% } }
   noisy:
     target: gateway
     arrivals: profile(0s 50/s, 10s 50/s, 10s 400/s, 25s 400/s, 25s 50/s)
+    timeout: 1s
     operations: { read: 100% }
 expect:
   - availability(quiet) > 99%

@@ -16,8 +16,8 @@ nodes:
   api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
 network: { latency: 0.5ms }
 clients:
-  users: { target: gateway, arrivals: poisson(40/s), operations: { read: 100% } }
-  scraper: { target: gateway, arrivals: poisson(260/s), operations: { read: 100% } }
+  users: { target: gateway, arrivals: poisson(40/s), timeout: 1s, operations: { read: 100% } }
+  scraper: { target: gateway, arrivals: poisson(260/s), timeout: 1s, operations: { read: 100% } }
 faults:
   - { at: 10s, for: 10s, pause: counters }
 expect:

@@ -25,6 +25,7 @@ clients:
   users:
     target: api
     arrivals: daily(10/s, peak=2.5, at=20:00, day=48min)
+    timeout: 1s
     operations: { request: 100% }
 expect:
   - p95(users) < 1s in every 2min

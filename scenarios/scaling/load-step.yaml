@@ -25,6 +25,7 @@ clients:
   users:
     target: api
     arrivals: profile(0s 8/s, 120s 8/s, 120s 40/s)
+    timeout: 1s
     operations: { request: 100% }
 expect:
   - p99(users) < 1s

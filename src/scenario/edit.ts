@@ -1,10 +1,7 @@
 /** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
 import { isCollection, parseDocument, stringify } from 'yaml';
 import { type Node, readDocument } from '../language/document.js';
-import type { Rename } from './rename.js';
 import { applySettings, inheritedList, nodeIn, type Setting } from './settings.js';
-import type { Models } from './source.js';
-import { upgrade } from './upgrade.js';
 
 /** Applies the settings to the text, and drops comments and `sweep`. Without settings, returns the text unchanged. */
 export function rewritten(text: string, settings: readonly Setting[]): string {
@@ -15,15 +12,7 @@ export function rewritten(text: string, settings: readonly Setting[]): string {
   return stringify(rest, { lineWidth: 0 });
 }
 
-/** Replaces deprecated names and drops comments. Returns the text unchanged if it has no deprecated names. */
-export function upgraded(text: string, renames: readonly Rename[], models: Models): string {
-  const read = readDocument(text);
-  if (!read.ok) return text;
-  const { root, used } = upgrade(read.root, renames, models);
-  return used.length === 0 ? text : stringify(dataOf(root), { lineWidth: 0 });
-}
-
-function dataOf(node: Node): unknown {
+export function dataOf(node: Node): unknown {
   if (node.kind === 'list') return node.items.map(dataOf);
   if (node.kind === 'scalar') return node.value;
   // Keep the seed as it was written, because the seeds 007 and 7 are different.

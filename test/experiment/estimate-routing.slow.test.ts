@@ -103,7 +103,10 @@ test.each([
 );
 
 test.each([1, 2])('more than %i nodes do not help one sticky client, and the output says why', (count) => {
-  const { resources, text } = of({ api: service(['compute 90ms'], count, { cores: 1 }) });
+  const { resources, text } = of(
+    { api: service(['compute 90ms'], count, { cores: 1 }) },
+    { balance: 'sticky' },
+  );
   expect(resources[0]).toMatchObject({
     resource: 'cores',
     utilisation: expect.closeTo(0.9, 6),

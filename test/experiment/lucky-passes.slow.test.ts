@@ -121,7 +121,7 @@ nodes:
   cache: { model: caching/cache }
   db: { model: database, params: { inbox: true } }
 clients:
-  users: { target: jobs, arrivals: 'trace([1s])', operations: { write: 100% } }
+  users: { target: jobs, arrivals: 'trace([1s])', operations: { write: 100% }, keys: uniform(10) }
 faults: [ { at: 1200ms, for: 100ms, crash: worker } ]
 expect: [ no-duplicates(jobs) ]`;
 

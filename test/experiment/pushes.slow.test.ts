@@ -155,7 +155,11 @@ describe('the timeline', () => {
 });
 
 test('with a lifecycle, a balancer stops sending sessions to a crashed node', () => {
-  const pod = { ...fault('crash: gateways/1'), 'nodes.gateways.runtime': '{ memory: { base: 100Mi } }' };
+  const pod = {
+    ...fault('crash: gateways/1'),
+    'nodes.lb.params.check': 'none',
+    'nodes.gateways.runtime': '{ memory: { base: 100Mi } }',
+  };
   const held = (settings: Settings) => measured(TICKER, { ...pod, ...settings }).connections('gateways', 20);
   expect(held({})).toEqual([0, 50]);
   expect(held({ 'nodes.gateways.lifecycle': '{ gracePeriod: 30s }' })).toEqual([0, 100]);

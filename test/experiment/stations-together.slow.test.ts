@@ -55,7 +55,7 @@ test('the busiest node is reported if nodes differ', () => {
   const group = { count: 4, arrivals: 'poisson(700/s)' };
   expect(printed({ ...group, clients: ', balance: random' }).text).not.toContain('busiest');
   // A single sticky client sends all requests to one node.
-  const uneven = printed({ ...group, clients: ', count: 1' });
+  const uneven = printed({ ...group, clients: ', balance: sticky' });
   expect(uneven.statistic('in busiest node')).toBeCloseTo(uneven.statistic('in system'), 1);
 });
 

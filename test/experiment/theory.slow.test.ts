@@ -141,7 +141,7 @@ describe('no theory is shown', () => {
     ['with retries', { station: 'queueLimit: 2, retries: 3, service: exponential(1ms)' }],
     ['with balking', { station: 'balking: discouraged, service: exponential(1ms)' }],
     ['where clients start late', { clients: ', from: 1s' }],
-    ['with sticky routing', { count: 2 }],
+    ['with sticky routing', { count: 2, clients: ', balance: sticky' }],
     [
       'for renewal arrivals with network jitter',
       { arrivals: 'constant(700/s)', latency: 'exponential(1ms)' },

@@ -77,6 +77,7 @@ describe('a bound on the utilisation of a deployment', () => {
       ...LIFECYCLE,
       'nodes.web.resources': '{ limits: { cpu: 500m } }',
       'nodes.web.params.operations': '[ compute 12ms ]',
+      'clients.users.balance': 'sticky',
       expect: '[ utilisation(web) < 55%, utilisation(web.cores) < 27% ]',
       ...settings,
     });

@@ -12,7 +12,7 @@ const models = new Map(builtinModels.map((model) => [model.name, model]));
 const stores = builtinModels.flatMap(({ name, operations }) =>
   operations === undefined ||
   'throttle' in operations ||
-  /^(scaling|releases|streaming)\/|\/(locks|postgres)$/.test(name)
+  /^(scaling|releases|streaming)\/|\/(locks|postgres-server)$/.test(name)
     ? []
     : [name],
 );

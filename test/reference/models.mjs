@@ -1,5 +1,7 @@
 /** One reference page for each family of models, and their index. */
 import { builtinFamilies } from '../../dist/models/index.js';
+import { modelsOf } from '../../dist/src/scenario/family.js';
+import { acceptedNamesOf } from '../../dist/src/scenario/model-names.js';
 import { anchorOf, code, plain, sentence, table } from './markdown.mjs';
 import { keysTable, schema } from './schema.mjs';
 
@@ -14,9 +16,13 @@ const index = () => [
   '# Models',
   'The key `model` of a node group names one of these models, or a file with [your own model](../../tutorials/write-a-model.md). `npx foretell models NAME` prints the description of a model in the terminal.',
   table(
-    ['Model', 'Description'],
+    ['Model', 'Short names', 'Description'],
     builtinFamilies.flatMap((family) =>
-      family.models.map(({ name, about }) => [linkTo(name, `${family.name}.md`), plain(about)]),
+      family.models.map((model) => [
+        linkTo(model.name, `${family.name}.md`),
+        shortNamesOf(model),
+        plain(model.about),
+      ]),
     ),
   ),
 ];
@@ -47,4 +53,9 @@ function modelSection(model) {
     ...titled('Parameters', keysTable(schema.$defs[`params.${name.replaceAll('/', '.')}`], '../')),
     ...titled('Measures', table(['Measure', 'Kind', 'Description'], measureRows)),
   ];
+}
+
+function shortNamesOf(model) {
+  const [, ...short] = acceptedNamesOf(model, modelsOf(builtinFamilies));
+  return short.map((name) => `\`${name}\``).join(', ');
 }

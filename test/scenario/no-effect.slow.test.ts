@@ -35,10 +35,10 @@ test.each([
   ['backoff', 'backoff: constant(1s)', 'backoff: constant(1s), attempts: 2'],
   ['backoff', 'like: got, attempts: 1, backoff: constant(1s)', 'like: got, attempts: 1'],
   ['budget', 'budget: share(10%), attempts: 1', 'budget: share(10%), like: got'],
-  ['hedge', 'hedge: after(1s)', 'hedge: after(999ms)'],
+  ['hedge', 'hedge: after(1s), timeout: 1s', 'hedge: after(999ms), timeout: 1s'],
   ['hedge', 'hedge: after(2s), timeout: 2s, attempts: 3', 'hedge: after(2s), timeout: 3s'],
   ['hedge', 'hedge: after(200ms), deadline: 100ms', 'hedge: after(2s), deadline: 3s'],
-  ['hedge', 'hedge: after(2s)', 'hedge: after(2s, onFailure=true)'],
+  ['hedge', 'hedge: after(2s), timeout: 1s', 'hedge: after(2s, onFailure=true), timeout: 1s'],
   ['retry', 'retry: safe', 'retry: safe, attempts: 2'],
   ['limit', 'limit: pool(5, queueLimit=0, queueTimeout=1s)', 'limit: pool(5, queueLimit=1, queueTimeout=1s)'],
   ['pushback', 'pushback: exactly', 'pushback: ignore'],
@@ -237,7 +237,7 @@ describe('defaults do not override written values', () => {
     ['limit: aimd(initial=5)', { limit: { min: 5, max: 200 } }],
     ['limit: gradient(max=10)', { limit: { min: 1, max: 10 } }],
     ['deadline: 5s', { timeout: 5e9 }],
-    ['deadline: 5s, attempts: 3', { timeout: 1e9 }],
+    ['deadline: 5s, attempts: 3', { timeout: 10e9 }],
     ['deadline: 5s, timeout: 1s', { timeout: 1e9 }],
   ])('%s, also after printing', (policy, expected) => {
     const scenario = scenarioOf(calling(policy));

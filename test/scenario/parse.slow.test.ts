@@ -9,6 +9,7 @@ import { formatProblems } from '../../src/scenario/format-problems.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';
 import { effort } from '../support/effort.js';
+import { valuesOf } from '../support/scenario.js';
 import { example, models } from './models.js';
 
 const s = 1e9;
@@ -25,7 +26,7 @@ function parsed(text: string): Scenario {
 test('the example parses to the expected scenario', () => {
   const leader = { kind: 'role', role: 'leader', group: 'db' };
   const bound = { kind: 'bound', of: 'app', station: undefined };
-  expect(parsed(example)).toEqual({
+  expect(valuesOf(parsed(example))).toEqual({
     name: 'Raft loses its leader to a partition',
     plugins: [],
     families: builtinFamilies,

@@ -16,7 +16,11 @@ export const failingChecks: NoteWriter = ({ nodes, operations }) =>
       .filter((group) => groupsCalledBy(balancer).includes(group.name))
       .filter((group) => {
         const known = stepsOf(group);
-        return known.length > 0 && !known.some(({ operation }) => handlers.includes(operation));
+        // A group with only one operation runs it for every request.
+        return (
+          new Set(known.map(({ operation }) => operation)).size > 1 &&
+          !known.some(({ operation }) => handlers.includes(operation))
+        );
       })
       .map((group) => ({
         text: `Every health check of ${name} fails at ${group.name}, which has no operation ${checked}. Add that operation, or name another in checkOperation`,

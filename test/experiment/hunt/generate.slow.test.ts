@@ -14,7 +14,7 @@ import type { Fault } from '../../../src/sim/faults/index.js';
 import { FAULTS } from '../../../src/sim/faults/index.js';
 import { raftGroup } from '../../models/consensus/raft-scenarios.js';
 import { effort } from '../../support/effort.js';
-import { clientGroup, MS, nodeGroup, S } from '../../support/scenario.js';
+import { clientGroup, MS, nodeGroup, S, valuesOf } from '../../support/scenario.js';
 import {
   casesOf,
   file,
@@ -36,7 +36,7 @@ const readBack = (of: Scenario, known = models): Scenario => {
   const text = printScenario(of, known);
   const parsed = parseScenario(text, { file: 'drawn.yaml', models: known, readFile: () => undefined });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems)}\n${text}`);
-  return parsed.scenario;
+  return valuesOf(parsed.scenario);
 };
 
 test('generated clients keep a balancer that sends writes to the primary', () => {

@@ -14,7 +14,7 @@ import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
 import { faultText } from '../../../src/sim/faults/index.js';
-import { clientGroup, MS, nodeGroup, retrying, S, scenario } from '../../support/scenario.js';
+import { clientGroup, MS, nodeGroup, retrying, S, scenario, valuesOf } from '../../support/scenario.js';
 
 const db = { kind: 'group', group: 'db' } as const;
 const node = (index: number): Selector => ({ kind: 'node', group: 'db', index });
@@ -291,7 +291,7 @@ for (const [name, faultsMax, model] of BROKEN)
       ),
     ).toBe(true);
     const { scenario: again } = readRaft(printScenario(smallest, models), models);
-    expect(again).toEqual(smallest);
+    expect(valuesOf(again)).toEqual(smallest);
     expect(failureOf(again, models)?.signature).toBe(failure.signature);
   });
 

@@ -106,7 +106,9 @@ test.each<[string, System, string]>([
     'clients.users.balance',
   ],
   ['exhausted threads beside idle cores', [threads(1, '2ms')], 'nodes.a.params.threads'],
-  ['exhausted threads beside busy cores', [threads(4, '20ms')], 'nodes.a.params.cores'],
+  // A second node doubles both resources, but only for clients that use it.
+  ['exhausted threads beside busy cores', [threads(4, '20ms')], 'nodes.a.count'],
+  ['the same with a sticky client', [threads(4, '20ms'), { balance: 'sticky' }], 'nodes.a.params.cores'],
   ['slow consumers', consumers(1, '80ms', '2ms'), 'nodes.w.params.handlers'],
   ['consumers that wait for their store', consumers(8, '20ms', '80ms'), 'nodes.db.params.cores'],
   ['an overload by first attempts', retrying('constant(90/s)'), 'nodes.a.params.cores'],

@@ -19,7 +19,7 @@ nodes:
     count: 3
     resources: { limits: { memory: 230MB } }
     runtime: { memory: { base: 100MB } }
-    params: { operations: { connect: [ compute 1ms ] } }
+    params: { operations: { connect: [ compute 1ms ], send: [ compute 1ms ] } }
 clients:
   users: { target: lb, sessions: 300, connection: websocket(memory=1MB) }
 faults: [ { at: 10s, for: 10s, crash: gateways/1 } ]

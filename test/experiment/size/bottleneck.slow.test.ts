@@ -13,7 +13,7 @@ duration: 6s
 warmUp: 1s
 nodes:${nodes}
 clients:
-  users: { target: api, operations: { get: 100% }, arrivals: poisson(80/s), timeout: 5s }
+  users: { target: api, operations: { get: 100% }, arrivals: poisson(80/s), timeout: 5s, balance: sticky }
 ${rest}
 expect: [ ${bound} ]`;
 

@@ -18,7 +18,7 @@ nodes:
   cache: { model: caching/cache }
   db: { model: database, count: 3 }
 clients:
-  users: { target: api, balance: round-robin, attempts: 2, operations: { write: 100% }, arrivals: poisson(20/s) }
+  users: { target: api, balance: round-robin, attempts: 2, operations: { write: 100% }, arrivals: poisson(20/s), keys: uniform(10), timeout: 1s }
 `;
 
 function notesOf(...args: string[]) {

@@ -114,7 +114,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await named(/^link api → db/).press('Enter');
     await waitForText('#part-metrics', /Requests[\d.]+\/s/);
     const timeout = page.getByRole('combobox', { name: 'Timeout' });
-    expect(await timeout.inputValue()).toBe('1s');
+    expect(await timeout.inputValue()).toBe('10s');
     await timeout.fill('80ms');
     await timeout.press('Enter');
     await timeout.press('Escape');
@@ -129,7 +129,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     );
     expect(shown).toBe(resultOfCommand('saved.yaml'));
     await named('Undo').click();
-    await expect.poll(() => timeout.inputValue(), { timeout: 60_000 }).toBe('1s');
+    await expect.poll(() => timeout.inputValue(), { timeout: 60_000 }).toBe('10s');
   });
 
   test('an edit makes the results stale at once, and shows progress', async () => {

@@ -9,6 +9,7 @@ import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { FAULTS, type Fault } from '../../../src/sim/faults/index.js';
 import { effort } from '../../support/effort.js';
+import { valuesOf } from '../../support/scenario.js';
 
 /** Only programs have connections that can be reset. */
 const KINDS = FAULTS.filter(({ name, isDrawnByDefault = true }) => isDrawnByDefault && name !== 'reset').map(
@@ -26,7 +27,7 @@ function readAgain(scenario: Scenario, { models }: Loaded): Scenario {
   const text = printScenario(scenario, models);
   const parsed = parseScenario(text, { file: 'drawn.yaml', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems, null, 1)}\n${text}`);
-  return parsed.scenario;
+  return valuesOf(parsed.scenario);
 }
 
 /** All values that one shrink step produces. */
@@ -52,7 +53,7 @@ describe('fault plans', () => {
         const steps = stepsOf(plans, faults);
         for (const plan of [faults, ...(steps.length === 0 ? [] : [steps[which % steps.length]!])]) {
           const scenario = { ...raft.scenario, faults: plan };
-          expect(readAgain(scenario, raft)).toEqual(scenario);
+          expect(readAgain(scenario, raft)).toEqual(valuesOf(scenario));
         }
       }),
       { ...FIXED, numRuns: effort(30, 200) },
@@ -148,7 +149,7 @@ describe('cases', () => {
         for (const { scenario } of steps) expect(scenario.seed).toBe(first.scenario.seed);
         if (steps.length === 0) return;
         const { scenario } = steps[which % steps.length]!;
-        expect(readAgain(scenario, raft)).toEqual(scenario);
+        expect(readAgain(scenario, raft)).toEqual(valuesOf(scenario));
       }),
       { ...FIXED, numRuns: effort(12, 50) },
     );
@@ -184,7 +185,7 @@ describe.each([
     const generated = fc.sample(partsOf(raft) as fc.Arbitrary<Partial<Scenario>>, { ...FIXED, numRuns: 50 });
     for (const parts of generated) {
       const scenario = { ...raft.scenario, ...parts };
-      expect(readAgain(scenario, raft)).toEqual(scenario);
+      expect(readAgain(scenario, raft)).toEqual(valuesOf(scenario));
     }
     expect(new Set(generated.map((parts) => JSON.stringify(parts))).size).toBeGreaterThan(40);
   });

@@ -57,7 +57,7 @@ export function parsed({
       cache: {
         model: place === 'program' ? 'caching/service' : 'caching/cache',
         count,
-        params: { ...own, ...params },
+        params: { ...own, ...(!('hitRatio' in (params ?? {})) && { start: 'cold' }), ...params },
       },
       db: db ?? { model: 'consensus/raft' },
     },

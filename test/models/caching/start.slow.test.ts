@@ -55,11 +55,11 @@ function missesOf(text: string): number[] {
 const READS = { operations: { read: '100%' } };
 const FOREVER = { ttl: '1000h' };
 
-test('a cache starts warm if the scenario has a warm-up, unless it is set to start cold', () => {
+test('a cache starts warm with or without a warm-up, unless it is set to start cold', () => {
   const first = (params: object, rest: object) => missesOf(file('read-through', params, READS, rest))[0];
   expect(first({}, { warmUp: '1ms' })).toBe(0);
-  expect(first({ start: 'warm' }, {})).toBe(0);
-  expect(first({}, {})).toBeGreaterThan(50);
+  expect(first({}, {})).toBe(0);
+  expect(first({ start: 'cold' }, {})).toBeGreaterThan(50);
   expect(first({ start: 'cold' }, { warmUp: '1ms' })).toBeGreaterThan(50);
 });
 

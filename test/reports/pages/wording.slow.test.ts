@@ -32,7 +32,7 @@ test('the usual latency of one slow query is not shown as an outage', async () =
     await reportOf({
       runs: '1',
       'nodes.slow': '{ model: service, params: { operations: [ wait 5s ] } }',
-      'clients.analyst': '{ target: slow, arrivals: trace([2s]), timeout: 1min }',
+      'clients.analyst': '{ target: slow, arrivals: trace([2s]), keys: uniform(10), timeout: 1min }',
       faults: '[{ at: 1s, for: 2s, crash: db }]',
     }),
   );

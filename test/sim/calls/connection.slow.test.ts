@@ -10,7 +10,7 @@ network: { latency: 1ms }
 nodes:
   api: { model: service, params: { operations: [ wait 10ms ] } }
 clients:
-  app: { target: api, arrivals: "trace([1s, 2s, 9s])", operations: { read: 100% }, connection: tcp }
+  app: { target: api, arrivals: "trace([1s, 2s, 9s])", operations: { read: 100% }, connection: tcp, timeout: 1s }
 observe: [ "max(api.open-connections) < 1000" ]
 `;
 

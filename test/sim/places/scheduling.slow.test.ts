@@ -75,12 +75,14 @@ test('without a controller, the pods of lost machines are replaced at once', () 
 });
 
 test('a sticky client notices the loss of a zone only if its pod is in that zone', () => {
-  const file = readFileSync('scenarios/regions/kubernetes-zone-loss.yaml', 'utf8').replace(
-    ' balance: round-robin,',
-    '',
-  );
+  const file = readFileSync('scenarios/regions/kubernetes-zone-loss.yaml', 'utf8');
   const cases = Array.from({ length: 8 }, (_, seed) => {
-    const { record, operations } = run(file, { duration: '70s' }, models, `${seed}`);
+    const { record, operations } = run(
+      file,
+      { duration: '70s', 'clients.users.balance': 'sticky' },
+      models,
+      `${seed}`,
+    );
     const used = distinct(operations.filter(({ at }) => at < 59_000).map(({ node }) => node));
     const isLost = record.faults[0]!.nodes.includes(used[0]!);
     const fails = operations.some(({ at, isOk }) => at < 65_000 && !isOk);

@@ -17,7 +17,7 @@ nodes:
     price: { node: $1/h, core: $1/h }
     params: { cores: 2, operations: [compute 100ms] }
 clients:
-  users: { target: api, placement: ${clients}, arrivals: constant(15/s), timeout: 1s }
+  users: { target: api, placement: ${clients}, arrivals: constant(15/s), timeout: 1s, balance: sticky }
 expect:
   - p50(users) < 500ms
 `;

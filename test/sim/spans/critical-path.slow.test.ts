@@ -174,7 +174,7 @@ test.each([
 });
 
 test.each(['lock', 'single-flight'])('waiting at a cache with %s does not count as work', (stampede) => {
-  const a = { model: 'caching/cache', params: { upstream: 'b', stampede } };
+  const a = { model: 'caching/cache', params: { upstream: 'b', stampede, start: 'cold' } };
   const arrivals = 'trace([1s, 1.01s, 1.02s])';
   const system = followed({ a, b: station({ service: '100ms' }) }, { arrivals, keys: 'uniform(1)' });
   const atCache = system.paths[0]!.hops.filter(({ at, mean_ms }) => at === 'a' && mean_ms > 1);

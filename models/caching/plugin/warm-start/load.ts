@@ -26,8 +26,8 @@ const BATCH_MAX = 10_000;
 /** The client groups that send operations when the measurement begins. */
 export const activeClients = ({ clients, warmUp }: Scenario): readonly ClientGroup[] =>
   clients.filter(
-    ({ from, until, script, maxOperations }) =>
-      from <= warmUp && until > warmUp && script === undefined && maxOperations > 0,
+    ({ from, until, script, schedule, maxOperations }) =>
+      from <= warmUp && until > warmUp && (script ?? schedule) === undefined && maxOperations > 0,
   );
 
 export function flowsOf(scenario: Scenario): readonly Flow[] {

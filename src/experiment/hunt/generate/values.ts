@@ -4,12 +4,12 @@
  */
 
 import { type Choose, oneOf, spread } from '../../../kernel/choose.js';
-import { upgraded } from '../../../scenario/edit.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import type { Rename } from '../../../scenario/rename.js';
 import type { Family, Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
+import { upgraded } from '../../../scenario/upgraded-text.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
 import type { Models } from '../../run/simulate.js';
 

@@ -120,7 +120,7 @@ describe('nginx', () => {
 duration: 5s
 network: { latency: 0ms }
 nodes:
-  proxy: { model: caching/http-proxy, params: { like: nginx, upstream: origin, memory: 5MiB, valueSize: 10kB } }
+  proxy: { model: caching/http-proxy, params: { like: nginx, upstream: origin, memory: 5MiB, valueSize: 10kB, start: cold } }
   origin: { model: caching/http-origin, params: { headers: max-age=600, service: 0ms } }
 clients: { users: { target: proxy, arrivals: constant(1000/s), operations: { read: 100% }, keys: uniform(${keys}) } }`,
         {},

@@ -74,7 +74,7 @@ test('every read gets a response, for any parameters and origin responses', () =
 const site = ({ proxy = 'upstream: origin', headers = 'max-age=3', fault = '', users = '' }) => `
 duration: 10s
 nodes:
-  cdn: { model: caching/http-proxy, count: 2, params: { ${proxy} } }
+  cdn: { model: caching/http-proxy, count: 2, params: { start: cold, ${proxy} } }
   lb: { model: traffic/load-balancer, params: { upstream: gateway } }
   gateway: { model: traffic/gateway, params: { upstream: origin } }
   origin: { model: caching/http-origin, params: { headers: ${headers} } }
