@@ -32,7 +32,6 @@ clients:
     operations: { read: 99%, write: 1% }
     keys: zipf(10000, 1.25)
     history: false
-    timeout: 1s
 sweep:
   remedy:
     none: {}

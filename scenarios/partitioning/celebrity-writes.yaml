@@ -24,7 +24,6 @@ clients:
     operations: { read: 5%, write: 95% }
     keys: zipf(10000, 1.25)
     history: false
-    timeout: 1s
 sweep:
   remedy:
     none: {}

@@ -17,7 +17,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  users: { target: server, arrivals: poisson(80/s), operations: { request: 100% }, history: false, timeout: 1s }
+  users: { target: server, arrivals: poisson(80/s), operations: { request: 100% }, history: false }
 sweep:
   nodes.server.params.service:
     - 10ms

@@ -25,7 +25,6 @@ clients:
   users:
     target: api
     arrivals: profile(0s 8/s, 120s 8/s, 120s 40/s)
-    timeout: 1s
     operations: { request: 100% }
 expect:
   - p99(users) < 1s

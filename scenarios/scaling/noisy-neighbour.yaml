@@ -26,7 +26,7 @@ nodes:
     params: { operations: [ parallel: [ compute 1s, compute 1s, compute 1s, compute 1s ] ] }
 clients:
   users: { target: api, arrivals: poisson(50/s), timeout: 5s }
-  reports: { target: batch, arrivals: constant(0.1/s), timeout: 1s }
+  reports: { target: batch, arrivals: constant(0.1/s) }
 expect:
   - p99(users) < 200ms
 sweep:
