@@ -130,6 +130,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     expect(shown).toBe(resultOfCommand('saved.yaml'));
     await named('Undo').click();
     await expect.poll(() => timeout.inputValue(), { timeout: 60_000 }).toBe('10s');
+    // The calls that a later fault loses must time out within the run.
+    await timeout.fill('1s');
+    await timeout.press('Enter');
   });
 
   test('an edit makes the results stale at once, and shows progress', async () => {
