@@ -21,7 +21,7 @@ import { parseArgs } from 'node:util';
 import { readableOf } from '../../dist/src/experiment/hunt/generate/values.js';
 import { createCases } from '../../dist/src/experiment/hunt/generate.js';
 import { variations } from '../../dist/src/experiment/hunt/run.js';
-import { openScenario } from '../../dist/src/host/files/scenario-file.js';
+import { openForHunt } from '../../dist/src/host/files/scenario-file.js';
 import { loadProgram } from '../../dist/src/host/programs/load.js';
 import { campaign } from './campaign.mjs';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
@@ -146,7 +146,7 @@ async function casesOf(file) {
 }
 
 function readCases(file, { models: builtin, families }) {
-  const source = openScenario(file);
+  const source = openForHunt(file);
   const programs = source.modelFiles([]).programs.map((each) => [each.path, loadProgram(each)]);
   const models = new Map([...builtin, ...programs]);
   const { hunting } = source.loadWith(models, [], families);

@@ -155,7 +155,7 @@ warmUp: 0s
 nodes:
   db: { model: database, count: ${count}, params: { failoverAfter: 1s, migration: ${migration} } }
 clients:
-  app: { target: db, arrivals: poisson(20/s), keys: uniform(1000) }
+  app: { target: db, arrivals: poisson(20/s), keys: uniform(1000), timeout: 1s }
 faults: [ { at: 1s, migrate: db }, ${faults} ]
 expect: [ max(db.migration-time) < 20s ]`;
   const backfill = (commit: string) =>
