@@ -36,7 +36,8 @@ function withSharedTimeouts(
   const offers = new Map(other.unstated?.map((each) => [settingOf(each), each]));
   const unstated = scenario.unstated?.map((own): Unstated => {
     const offer = offers.get(settingOf(own));
-    if (own.watch?.kind !== 'timeout' || offer?.watch?.kind !== 'timeout' || !own.values || !offer.values) return own;
+    if (own.watch?.kind !== 'timeout' || offer?.watch?.kind !== 'timeout' || !own.values || !offer.values)
+      return own;
     const { timeout } = offer.watch;
     return takes(timeout, own.watch.timeout) ? { ...offer, watch: { ...own.watch, timeout } } : own;
   });
