@@ -1,5 +1,5 @@
 /** Embeds a scenario in the interactive page of `foretell open`, and opens files in the browser. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Block } from '../../../reports/pages/page.js';
@@ -42,10 +42,17 @@ export async function pageWith({ advice }: PageOptions, packed?: PackedFile): Pr
     preview.push(reply);
   const opened: Opened = { starts, preview, advice };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
-  return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
-    'id="opened">null',
-    () => `id="opened">${json}`,
-  );
+  return (await emptyPage()).replace('id="opened">null', () => `id="opened">${json}`);
+}
+
+/** The package contains the page. A clone of the repository builds it on first use. */
+async function emptyPage(): Promise<string> {
+  const page = inPackage('dist/page.html');
+  if (!existsSync(page)) {
+    const { execFileSync } = await import('node:child_process');
+    execFileSync(process.execPath, ['src/host/page/bundle.js'], { cwd: inPackage('.') });
+  }
+  return readFileSync(page, 'utf8');
 }
 
 /**

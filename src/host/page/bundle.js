@@ -1,10 +1,10 @@
 /** Builds `dist/page.html`: the markup with its style, its scripts, and the sources of its workers. */
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import { build } from 'esbuild';
-import { licencesOf } from '../licences.js';
+import { licencesOf } from '../build/licences.js';
 
 /** Imports a TypeScript module, so that the page can be built without the compiler's output. */
 async function importSource(path) {
@@ -75,7 +75,10 @@ const PARTS = {
   ].join('\n'),
 };
 const markup = readFileSync('src/host/page/page.html', 'utf8');
+// Two commands may build the page at once, and neither must read half of it.
+const unfinished = `dist/page.${process.pid}`;
 writeFileSync(
-  'dist/page.html',
+  unfinished,
   markup.replace(/<!-- (\w+) -->/g, (_, name) => PARTS[name]),
 );
+renameSync(unfinished, 'dist/page.html');

@@ -6,6 +6,7 @@ import { builtinModules, createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BuildFailure, BuildOptions, BuildResult } from 'esbuild';
+import { quoted } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 
 /** Plain data. */
@@ -121,9 +122,15 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (first === undefined) throw error;
     const { text, location: at } = first;
-    const hint = UNRESOLVED_PACKAGE.test(text) ? '; install the package with npm install' : '';
+    const hint = UNRESOLVED_PACKAGE.test(text) ? `; install the package with: ${installCommand(root)}` : '';
     throw new UsageError(`${text}${at ? ` (${at.file}:${at.line}:${at.column + 1})` : ''}${hint}`);
   }
+}
+
+/** The command that installs the dependencies of the package in `folder`, from the working directory. */
+function installCommand(folder: string): string {
+  const path = relative('.', folder);
+  return path === '' ? 'npm install' : `npm install --prefix ${quoted(path)}`;
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Packs the sources, and the packages that they use, into `dist/bundle`. Types are not checked.
  *
- * The code is in CommonJS chunks, which `files/code-cache.ts` loads. Each entry point is a short ES module that loads
+ * The code is in CommonJS chunks, which `../files/code-cache.ts` loads. Each entry point is a short ES module that loads
  * its chunk. All entry points share the chunks, so a model that imports `foretell/model` gets the same modules as the
  * command that runs it. Unchanged files are not rewritten, so that a command that runs during the build can still find
  * them.
@@ -12,7 +12,7 @@ import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
 import { licencesOf } from './licences.js';
-import { bundleRuntime } from './programs/bundle-runtime.js';
+import { bundleRuntime } from '../programs/bundle-runtime.js';
 
 const FOLDER = 'dist/bundle';
 
