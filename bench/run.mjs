@@ -4,7 +4,7 @@
  *     npm run bench -- NAME [ARGUMENTS]
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { BUILD, runByName } from '../test/support/by-name.mjs';
+import { BUILD, INSTALL_PROGRAMS, runByName } from '../test/support/by-name.mjs';
 
 const STANDARD =
   `orders kernel mm1 memory sweep queue random histogram check transactions counting partitioning hunt spans
@@ -28,5 +28,10 @@ const names = readdirSync('bench')
   .filter((name) => readFileSync(`bench/${name}.ts`, 'utf8').includes(`npm run bench -- ${name}`));
 
 const commands = Object.fromEntries(names.map((name) => [name, [BUILD, commandOf(name)]]));
+commands.programs.unshift(INSTALL_PROGRAMS);
 const [name = 'standard', ...args] = process.argv.slice(2);
-process.exitCode = runByName({ ...commands, standard: [BUILD, ...STANDARD.map(commandOf)] }, name, args);
+process.exitCode = runByName(
+  { ...commands, standard: [INSTALL_PROGRAMS, BUILD, ...STANDARD.map(commandOf)] },
+  name,
+  args,
+);

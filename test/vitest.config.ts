@@ -11,6 +11,9 @@ const SLOW = 'test/**/*.slow.test.ts';
 /** These files need their own process, because they mock modules or require them to be unloaded. */
 const ALONE = ['test/reports/pages/lazy.slow.test.ts'];
 
+/** Packages may contain tests of their own. */
+const INSTALLED = '**/node_modules/**';
+
 export default defineConfig({
   test: {
     root: new URL('..', import.meta.url).pathname,
@@ -28,7 +31,7 @@ export default defineConfig({
         test: {
           name: 'quick',
           include: ['test/**/*.test.ts'],
-          exclude: [SLOW],
+          exclude: [SLOW, INSTALLED],
           isolate: false,
           // Quick tests end before inlining repays its compilation.
           execArgv: ['--no-turbo-inlining'],
@@ -37,7 +40,7 @@ export default defineConfig({
       {
         extends: true,
         plugins: compiled(),
-        test: { name: 'slow', include: [SLOW], exclude: ALONE, isolate: false },
+        test: { name: 'slow', include: [SLOW], exclude: [...ALONE, INSTALLED], isolate: false },
       },
       { extends: true, test: { name: 'alone', include: ALONE } },
     ],

@@ -1,5 +1,6 @@
 /** The service of `server.mjs`, written with express. */
-import express from 'express';
+// Express is installed with the example programs.
+import express from '../../scenarios/programs/node_modules/express/index.js';
 
 async function store(key, init) {
   const response = await fetch(`http://db/${key}`, init);

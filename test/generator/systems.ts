@@ -79,7 +79,9 @@ export function systemOf(number: number, load?: number, capacities: Capacities =
     return redrawn();
   if (at > 0 && built[at]!.slowsEarly) return redrawn();
   const title = chain.map(({ name }, i) => (i === at ? `*${name}` : name)).join(' > ');
-  const plain = scenarioOf(title, built, capacity * (load ?? between(30, 150) / 100));
+  const perSecond = capacity * (load ?? between(30, 150) / 100);
+  // Every fifth system leaves the policy of its clients to the defaults.
+  const plain = scenarioOf(title, built, perSecond, number % 5 === 3 ? {} : { timeout: '10s', attempts: 1 });
   // A single key cannot be divided into classes.
   const classed = number % 4 === 2 && !built.some(({ hasOneKey }) => hasOneKey) ? withClasses(plain) : plain;
   const scenario = hasZones(number) ? inZones(classed) : classed;
@@ -100,7 +102,7 @@ function keysOf(built: readonly Built[]): string {
   return built.some(({ hasRandomKeys }) => hasRandomKeys) ? 'uniform(1M)' : 'scan(1000)';
 }
 
-const scenarioOf = (name: string, built: readonly Built[], perSecond: number) => ({
+const scenarioOf = (name: string, built: readonly Built[], perSecond: number, policy: object) => ({
   name,
   duration: '20s',
   warmUp: '4s',
@@ -112,8 +114,7 @@ const scenarioOf = (name: string, built: readonly Built[], perSecond: number) =>
       arrivals: `constant(${perSecond.toFixed(2)}/s)`,
       operations: { write: '100%' },
       keys: keysOf(built),
-      timeout: '10s',
-      attempts: 1,
+      ...policy,
       history: false,
     },
     ...(Object.assign({}, ...built.map(({ clients }) => clients)) as object),

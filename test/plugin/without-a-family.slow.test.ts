@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { effort } from '../support/effort.js';
 import { QUIET } from '../support/outside.js';
+import { isNotInstalled } from '../support/packages.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const folder = mkdtempSync(join(tmpdir(), 'foretell-without-'));
@@ -27,7 +28,7 @@ const foretell = (args: string) => run(`node dist/bundle/cli.js ${args} --jobs 1
 
 beforeAll(() => {
   for (const part of ['src', 'models', 'reports', 'bench', 'scenarios', 'package.json', 'tsconfig.json'])
-    cpSync(join(ROOT, part), join(folder, part), { recursive: true });
+    cpSync(join(ROOT, part), join(folder, part), { recursive: true, filter: isNotInstalled });
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   for (const family of ['messaging', 'databases', 'streaming'])
     rmSync(join(folder, 'models', family), { recursive: true });
@@ -64,5 +65,5 @@ report: [backlog]
 
 // In the test suite, the bundle and `import-rules.test.ts` show that no module imports the missing families.
 test.runIf(effort(false, true))('the remaining code compiles', () => {
-  expect(run('npm run -s tsc && node src/host/declarations.js')).toEqual({ status: 0, output: '' });
+  expect(run('npm run -s tsc && node src/host/build/declarations.js')).toEqual({ status: 0, output: '' });
 });

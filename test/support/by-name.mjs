@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 const USAGE_ERROR = 64;
 
 export const BUILD = 'npm run -s build';
+export const INSTALL_PROGRAMS = 'npm run -s install:programs';
 
 /**
  * `commands` maps each name to command lines without quotes. They run in order until one fails, and the last one also

@@ -35,8 +35,8 @@ function lastChange(root: string, extension: string): number {
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
     );
-  // The page is bundled from its sources, and a benchmark installs packages of its own.
+  // A benchmark installs packages of its own.
   const counts = (file: string) =>
-    file.endsWith(extension) && !/^src\/host\/page\/|\/node_modules\//.test(relative(ROOT, file));
+    file.endsWith(extension) && !/\.d\.ts$|\/node_modules\//.test(relative(ROOT, file));
   return Math.max(...files.filter(counts).map((file) => statSync(file).mtimeMs));
 }

@@ -1,4 +1,4 @@
-/** Appends the CPU seconds of each file of tests to the file named by `CPU_LOG`, for `../cpu.mjs`. */
+/** Appends the CPU seconds of each file of tests to the file named by `CPU_LOG`, for `../campaigns/cpu.mjs`. */
 import { appendFileSync } from 'node:fs';
 import { afterAll, expect } from 'vitest';
 import { cpuSeconds } from './cpu-seconds.mjs';

@@ -5,7 +5,6 @@ import {
   cpSync,
   mkdirSync,
   mkdtempSync,
-  readdirSync,
   realpathSync,
   rmSync,
   symlinkSync,
@@ -14,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { foretellIn, SHORT_LIVED } from './foretell.js';
+import { isNotInstalled, linkPackages } from './packages.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const MAIN = 'dist/bundle/cli.js';
@@ -46,9 +46,7 @@ export function projectOutside({ type = 'commonjs', without = [], isPacked = fal
   const modules = join(folder, 'node_modules');
   const commands = join(modules, '.bin');
   mkdirSync(commands, { recursive: true });
-  for (const name of readdirSync(join(ROOT, 'node_modules')))
-    if (!name.startsWith('.') && !without.includes(name))
-      symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'dir');
+  linkPackages(folder, without);
   if (isPacked) unpack(join(modules, 'foretell'));
   else copyBuild(join(modules, 'foretell'));
   chmodSync(join(modules, 'foretell', MAIN), 0o755);
@@ -99,7 +97,7 @@ export const projectIn = (
 /** The code is copied, so that its real path is in `node_modules`, as after an installation. The many type files are linked. */
 function copyBuild(folder: string): void {
   for (const part of ['package.json', 'dist/bundle', 'scenarios'])
-    cpSync(join(ROOT, part), join(folder, part), { recursive: true });
+    cpSync(join(ROOT, part), join(folder, part), { recursive: true, filter: isNotInstalled });
   for (const part of ['dist/src', 'dist/models']) symlinkSync(join(ROOT, part), join(folder, part), 'dir');
 }
 

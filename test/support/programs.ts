@@ -1,12 +1,12 @@
 /** Writes programs and their scenario to a temporary folder, and runs them. */
-import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { loadScenario } from '../../src/host/testing/load.js';
 import type { Runnable } from '../../src/host/testing/run.js';
-import { ROOT } from './repository.js';
+import { linkPackages } from './packages.js';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -14,7 +14,7 @@ type Files = Readonly<Record<string, string>>;
 export function programFolder(initial: Files = {}) {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-programs-')));
   afterAll(() => rmSync(folder, { recursive: true }));
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
+  linkPackages(folder);
   const write = (files: Files) => {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   };

@@ -11,8 +11,8 @@ import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
-import { licencesOf } from './licences.js';
 import { bundleRuntime } from '../programs/bundle-runtime.js';
+import { licencesOf } from './licences.js';
 
 const FOLDER = 'dist/bundle';
 

@@ -5,19 +5,19 @@
  */
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { TsconfigCache, transformSync } from 'rolldown/utils';
+import { transformSync } from 'rolldown/utils';
 import { sourceFiles } from './sources.js';
 
 /** Unlike the time of modification, this time also advances when an older file is moved into place. */
 const changedAtMs = (path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
 const configuredAtMs = Math.max(changedAtMs('tsconfig.json'), changedAtMs('package.json'));
-const configurations = new TsconfigCache();
+const tsconfig = { compilerOptions: JSON.parse(readFileSync('tsconfig.json', 'utf8')).compilerOptions };
 
 for (const source of sourceFiles().filter((path) => /(?<!\.d)\.ts$/.test(path))) {
   const output = `dist/${source.replace(/ts$/, 'js')}`;
   if (changedAtMs(output) > Math.max(changedAtMs(source), configuredAtMs)) continue;
-  const { code, errors } = transformSync(source, readFileSync(source, 'utf8'), {}, configurations);
+  const { code, errors } = transformSync(source, readFileSync(source, 'utf8'), { tsconfig });
   if (errors.length > 0) {
     for (const { message } of errors) console.error(message);
     process.exitCode = 1;

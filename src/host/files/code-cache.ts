@@ -1,5 +1,5 @@
 /**
- * Loads the chunks of the bundle (`bundle.js`) with V8's code cache, so that a command compiles them only once.
+ * Loads the chunks of the bundle (`build/bundle.js`) with V8's code cache, so that a command compiles them only once.
  *
  * Chunks are CommonJS, because Node 20 has no code cache for ES modules. The cache contains executable code, so it is
  * stored next to the bundle with the same permissions. If that folder is read-only, commands just start more slowly.

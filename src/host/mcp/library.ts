@@ -85,7 +85,7 @@ const docs = (): Entry[] =>
 const filesIn = (folder: string, pattern: RegExp): (readonly [path: string, text: string])[] =>
   readdirSync(inPackage(folder), { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => pattern.test(path))
+    .filter((path) => pattern.test(path) && !path.includes('node_modules/'))
     .toSorted()
     .map((path) => [path, readFileSync(inPackage(`${folder}/${path}`), 'utf8')]);
 

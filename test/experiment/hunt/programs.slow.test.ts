@@ -1,14 +1,19 @@
 /** Hunts of programs: they find the lost delete of lru-cache, shrink and explain it, and do not pass vacuously. */
+
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { projectOutside } from '../../support/outside.js';
+import { isNotInstalled } from '../../support/packages.js';
 
 const project = projectOutside();
 afterAll(project.remove);
 const inProject = (path: string) => join(project.folder, path);
-cpSync(new URL('../../../scenarios/programs', import.meta.url), project.folder, { recursive: true });
+cpSync(new URL('../../../scenarios/programs', import.meta.url), project.folder, {
+  recursive: true,
+  filter: isNotInstalled,
+});
 cpSync(new URL('../../zoo/programs', import.meta.url), inProject('zoo'), { recursive: true });
 
 function hunt(args: string) {

@@ -56,7 +56,7 @@ test('two jobs give the result of one', () => {
 
 test('the time zone and the locale of the machine have no effect', () => {
   const digests = (TZ: string, LC_ALL: string) =>
-    execFileSync(process.execPath, [join(ROOT, 'test/golden-digests.mjs'), 'unruly'], {
+    execFileSync(process.execPath, [join(ROOT, 'test/determinism/golden-digests.mjs'), 'unruly'], {
       encoding: 'utf8',
       env: { ...process.env, TZ, LC_ALL, LANG: LC_ALL },
     });

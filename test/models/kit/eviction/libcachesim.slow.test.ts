@@ -1,4 +1,4 @@
-/** The policies against libCacheSim, commit aa0fc40914b2b786f4b9f4dafb099f8f332b216a, as recorded by test/libcachesim.mjs. */
+/** The policies against libCacheSim, commit aa0fc40914b2b786f4b9f4dafb099f8f332b216a, as recorded by test/peers/libcachesim.mjs. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createKeyCache, type PolicyName } from '../../../../models/kit/eviction/index.js';

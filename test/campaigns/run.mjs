@@ -1,0 +1,42 @@
+/**
+ * Runs a check that is too long for the test suite. CONTRIBUTING.md describes each of them.
+ *
+ *     npm run campaign -- NAME [ARGUMENTS]
+ */
+import { BUILD, INSTALL_PROGRAMS, runByName } from '../support/by-name.mjs';
+
+const VITEST = 'CAMPAIGN=1 vitest run --config test/vitest.config.ts';
+const ZOO = 'node test/zoo/zoo.mjs';
+const hunt = (file) => `node dist/bundle/cli.js hunt scenarios/${file} --runs 10000`;
+
+const CAMPAIGNS = {
+  advice: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/advice`],
+  agreement: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/agreement`],
+  'bad-input': [BUILD, `${VITEST} test/campaigns/bad-input`],
+  collapse: [BUILD, `${VITEST} test/experiment/collapse`],
+  coverage: [BUILD, 'node test/campaigns/coverage/intervals.mjs'],
+  errata: [BUILD, 'node test/zoo/errata.mjs'],
+  fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
+  full: [
+    INSTALL_PROGRAMS,
+    BUILD,
+    `${ZOO} --campaigns 1`,
+    `${ZOO} --clean 300`,
+    'vitest run --config test/campaigns/vitest.config.ts --maxWorkers 2',
+  ],
+  generator: [BUILD, `${VITEST} test/generator`],
+  'hunt-speed': [BUILD, 'node test/zoo/speed.mjs'],
+  log: [BUILD, hunt('streaming/log-hunt.yaml')],
+  'node-versions': ['npm run -s compile', 'node test/determinism/node-versions.mjs'],
+  page: [BUILD, `${VITEST} test/host/page -t digest`],
+  postgres: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/postgres`],
+  raft: [BUILD, 'node test/zoo/raft.mjs'],
+  redis: [INSTALL_PROGRAMS, BUILD, `${VITEST} --maxWorkers 1 test/campaigns/redis test/models/caching/redis`],
+  settings: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/settings`],
+  'test-cpu': ['node test/campaigns/cpu.mjs'],
+  verdicts: [BUILD, `${VITEST} test/campaigns/verdicts`],
+  zoo: [BUILD, ZOO],
+};
+
+const [name, ...args] = process.argv.slice(2);
+process.exitCode = runByName(CAMPAIGNS, name, args);

@@ -1,0 +1,49 @@
+/** Keeps the public names and the scripts of the package few, and every change to the names deliberate. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { exportsOf, publicNames } from '../reference/public-names.mjs';
+import { ROOT } from '../support/repository.js';
+
+const SCRIPTS_MAX = 15;
+
+const read = (path: string) => readFileSync(`${ROOT}/${path}`, 'utf8');
+const { scripts, dependencies } = JSON.parse(read('package.json'));
+
+test('the public names equal the committed list (run npm run docs)', () => {
+  expect(publicNames()).toEqual(read('test/golden/public-names.txt').trimEnd().split('\n'));
+});
+
+test('every form of export is counted, and export * is refused', () => {
+  const source = `export { a, type B, x as c } from './x.js';
+export type { D } from './x.js';
+export * as e from './x.js';
+export interface F<T> { g: T }
+export type G = { h: 1 };
+export const h = <T>(x: T): T => x;
+export function i(): void {}
+const hidden = 1;`;
+  expect(exportsOf(source)).toEqual(['a', 'B', 'c', 'D', 'e', 'F', 'G', 'h', 'i']);
+  expect(() => exportsOf("export * from './x.js';")).toThrow();
+});
+
+test(`package.json has at most ${SCRIPTS_MAX} scripts`, () => {
+  expect(Object.keys(scripts).length).toBeLessThanOrEqual(SCRIPTS_MAX);
+});
+
+test.each([
+  ['bench', 'beside'],
+  ['campaign', 'advice'],
+])('npm run %s lists its names if the name is unknown', (script, known) => {
+  const { status, stderr } = spawnSync(`${scripts[script]} nothing`, {
+    cwd: ROOT,
+    shell: true,
+    encoding: 'utf8',
+  });
+  expect(stderr.split(/[\s,;]+/)).toContain(known);
+  expect(status).toBe(64);
+});
+
+test('fengari is pinned, because the Lua interpreter patches its internal modules', () => {
+  expect(dependencies.fengari).toMatch(/^\d+\.\d+\.\d+$/);
+});

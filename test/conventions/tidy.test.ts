@@ -1,0 +1,121 @@
+/** Conventions checked on the source text: determinism, opening comments, and no machine-specific paths. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { filesIn, ROOT } from '../support/repository.js';
+
+interface Source {
+  readonly path: string;
+  readonly text: string;
+}
+
+interface Convention {
+  readonly name: string;
+  readonly applies: (path: string) => boolean;
+  /** What is wrong with a file, if anything. */
+  readonly violation: (source: Source) => string | undefined;
+  /** A file that must be caught. */
+  readonly bad: Source;
+}
+
+const isCode = (path: string) => /^(src|models|reports)\/.*\.ts$/.test(path) && !path.endsWith('.d.ts');
+const isPure = (path: string) =>
+  isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
+/** These files may use `await`. They process outcomes in seed order (`experiment/run/runs.ts`), so results stay deterministic. */
+const WAITING =
+  /^src\/(experiment\/(experiment|local-runner|run-scenario|sustaining-loop|collapse\/(splitting|excursions)|run\/(runs|variants|memo)|explain\/(cause(\/search)?|interventions\/.+|yearly|uncertainty\/(effects|ends))|search\/.+|hunt\/(run|plan|remedies(\/.+)?))|scenario\/source)\.ts$/;
+const isMath = (path: string) => /^src\/kernel\/math(\.ts|\/)/.test(path);
+
+/** The code without its comments, so that comments may mention what code must not use. */
+const code = (text: string) => text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|\s)\/\/.*$/gm, '');
+
+const forbids =
+  (pattern: RegExp) =>
+  ({ text }: Source) =>
+    code(text).match(pattern)?.[0];
+
+const CONVENTIONS: readonly Convention[] = [
+  {
+    name: 'pure code uses neither the wall clock nor unseeded randomness',
+    applies: isPure,
+    violation: forbids(/Date\.now|Math\.random|new Date\(|performance\.now|crypto\./),
+    bad: { path: 'src/sim/world/x.ts', text: 'const t = Date.now();' },
+  },
+  {
+    name: 'no engine-dependent mathematics outside the deterministic math files',
+    applies: (path) => isPure(path) && !isMath(path),
+    violation: forbids(
+      /Math\.(pow|exp|expm1|log|log2|log10|log1p|sin|cos|tan|asin|acos|atan|atan2|sinh|cosh|tanh|cbrt|hypot)\b|(?<!\b2 )\*\*|\*\* (?!\d+\b)/,
+    ),
+    bad: { path: 'src/analysis/stats/x.ts', text: 'const y = x ** 2;' },
+  },
+  {
+    name: 'pure code is synchronous, except where experiments wait for runs',
+    applies: (path) => isPure(path) && !WAITING.test(path),
+    // The scenario keyword with the same name is allowed: it is quoted, or it ends a line of YAML.
+    violation: forbids(/\basync\b(?!['`\n])|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
+    bad: { path: 'src/sim/world/x.ts', text: 'export const f = async () => 1;' },
+  },
+  {
+    // V8 allocates such a function in the old generation. There it keeps a whole run alive until the next full collection.
+    // Initialisers of class fields are compiled to such assignments.
+    name: 'no function literal is assigned to a property in code that runs',
+    applies: isPure,
+    violation: forbids(/(\.\w+|^ {2}(private|readonly) .*) = (function\b|(\([^()]*\)(: \w+)?|\w+) =>)/m),
+    bad: { path: 'src/sim/world/x.ts', text: 'this.next = (at) => at + 1;' },
+  },
+  {
+    name: 'no any, no enums, no default exports',
+    applies: isCode,
+    violation: forbids(/^\s*export default|^\s*(export )?(const )?enum /m),
+    bad: { path: 'models/x/y.ts', text: 'export default 1;' },
+  },
+  {
+    name: 'no object literal is spread into another, which only saves lines',
+    applies: (path) => path.endsWith('.ts') && path !== 'test/conventions/tidy.test.ts',
+    violation: forbids(/^\s*\.\.\.\{ ?\w.*\},?$/m),
+    bad: { path: 'src/sim/world/x.ts', text: 'const a = {\n  ...{ b, c },\n};' },
+  },
+  {
+    name: 'every source file starts with a comment',
+    applies: isCode,
+    violation: ({ text }) => (/^(#!.*\n)?\/\*\*/.test(text) ? undefined : text.slice(0, 40)),
+    bad: { path: 'src/sim/world/x.ts', text: "import { x } from './y.js';" },
+  },
+  {
+    name: 'there are no to-do markers, and no skipped or focused tests',
+    applies: (path) => isCode(path) || path.startsWith('test/'),
+    violation: ({ text }) =>
+      (text.match(
+        new RegExp(`${'TO'}DO|${'FIX'}ME|${'XX'}X\\b|\\b(it|test|describe)\\.(only|todo|skip)\\(`),
+      ) ?? [])[0],
+    bad: { path: 'src/sim/world/x.ts', text: `// ${'TO'}DO: later` },
+  },
+  {
+    name: 'no file contains machine-specific paths or registry hosts',
+    applies: (path) => path !== 'test/conventions/tidy.test.ts',
+    violation: ({ text }) =>
+      text.match(/\/(work|root|home|tmp)\/[a-z]|"resolved": "http|registry\.npmjs/)?.[0],
+    bad: { path: 'README.md', text: `cd ${'/home'}/somebody` },
+  },
+];
+
+const sources = filesIn()
+  .filter((path) => !/\.(png|ttf|svg)$/.test(path))
+  .map((path): Source => ({ path, text: readFileSync(`${ROOT}/${path}`, 'utf8') }));
+
+test('there are files to check', () => {
+  expect(sources.filter(({ path }) => isPure(path)).length).toBeGreaterThan(50);
+});
+
+for (const convention of CONVENTIONS) {
+  test(convention.name, () => {
+    const violations = sources
+      .filter(({ path }) => convention.applies(path))
+      .map((source) => ({ path: source.path, found: convention.violation(source) }))
+      .filter(({ found }) => found !== undefined);
+    expect(violations).toEqual([]);
+    expect(
+      convention.applies(convention.bad.path) && convention.violation(convention.bad) !== undefined,
+    ).toBe(true); // negative control
+  });
+}
