@@ -13,7 +13,8 @@ import { median, usedMs } from './measure.js';
 
 const ROUNDS = Number(process.argv[2] ?? 15);
 const WARM_UP = 2;
-const [RATE_PER_S, SECONDS] = [2000, 10];
+const RATE_PER_S = 2000;
+const SECONDS = 10;
 const CAPACITY = 'cores: 8, service: exponential(2ms), maxConnections: 100';
 
 const serviceOf = (policy: string) =>

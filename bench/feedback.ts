@@ -31,8 +31,10 @@ for (const [protocol, flaw] of ERRATA) {
   const cases = createCases([scenario], hunting, models);
   for (const hasFeedback of [false, true]) {
     const choose = chooseBy(createStreams(flaw).named('feedback'));
-    const [orders, corpus] = [new Set<string>(), [] as Scenario[]];
-    let [runs, found] = [0, 0];
+    const orders = new Set<string>();
+    const corpus: Scenario[] = [];
+    let runs = 0;
+    let found = 0;
     for (const began = usedMs(); usedMs() - began < BUDGET_MS; runs++) {
       const fresh = generateScenario(cases, models, String(runs));
       const next =

@@ -57,7 +57,12 @@ const heapJs: Contender = (customers, seed) => {
   const { arrival, service } = draws(seed);
   const heap = new Heap<{ at: number; seq: number; run: () => void }>((a, b) => a.at - b.at || a.seq - b.seq);
   const waiting: number[] = [];
-  let [now, seq, busy, left, sum, head] = [0, 0, 0, customers, 0, 0];
+  let now = 0;
+  let seq = 0;
+  let busy = 0;
+  let left = customers;
+  let sum = 0;
+  let head = 0;
   const schedule = (delay: number, run: () => void) => heap.push({ at: now + delay, seq: seq++, run });
   const serve = (arrivedAt: number) =>
     schedule(service(), () => {
@@ -85,7 +90,10 @@ const heapJs: Contender = (customers, seed) => {
 const typedArrays: Contender = (customers, seed) => {
   const { arrival, service } = draws(seed);
   let waiting = new Float64Array(1024);
-  let [head, tail, sum, left] = [0, 0, 0, customers];
+  let head = 0;
+  let tail = 0;
+  let sum = 0;
+  let left = customers;
   let nextArrival = arrival();
   let nextDeparture = Infinity;
   let serving = 0;

@@ -46,7 +46,8 @@ clients:
 
 console.log('CPU time with monitoring, relative to a run without it');
 for (const [name, front] of Object.entries(FRONTS)) {
-  const [plain, monitored] = [timerOf(front, ''), timerOf(front, MONITORING)];
+  const plain = timerOf(front, '');
+  const monitored = timerOf(front, MONITORING);
   const round = () => monitored() / plain();
   for (let i = 0; i < 3; i++) round();
   const ratios = Array.from({ length: Number(process.argv[2] ?? 21) }, round);

@@ -19,7 +19,8 @@ const ROUNDS = 3;
 const SECONDS = 2000;
 /** SimPy simulates a shorter time, to keep the benchmark under a minute. Its start-up takes about 1 % of that run. */
 const SIMPY_SECONDS = 200;
-const [RATE_PER_S, WARM_UP_S] = [250, 5];
+const RATE_PER_S = 250;
+const WARM_UP_S = 5;
 
 function foretell(): Measured {
   const { cpuMs, stdout } = measureNode([
@@ -73,7 +74,8 @@ const print = (name: string, ...cells: readonly string[]) =>
 
 print('simulator', 'p50', 'p99', 'CPU / request', 'Foretell / simulator');
 for (const [i, [name]] of contenders.entries()) {
-  const [ours, its] = [rounds[0]![0]!, rounds[0]![i]!];
+  const ours = rounds[0]![0]!;
+  const its = rounds[0]![i]!;
   print(
     name,
     `${its.p50Ms.toFixed(1)} ms`,

@@ -11,7 +11,8 @@ import { loadScenario } from '../src/host/files/scenario-file.js';
 import { invariant } from '../src/kernel/invariant.js';
 import { median, usedMs } from './measure.js';
 
-const [WARM_UP, ROUNDS] = [3, 101];
+const WARM_UP = 3;
+const ROUNDS = 101;
 
 const load = (more: Readonly<Record<string, string>>) =>
   loadScenario(
@@ -27,10 +28,8 @@ const designs = [
 ];
 
 const ratios = Array.from({ length: WARM_UP + ROUNDS }, (_, round) => {
-  const [cpuMs, events] = [
-    [0, 0],
-    [0, 0],
-  ];
+  const cpuMs = [0, 0];
+  const events = [0, 0];
   for (const i of round % 2 === 0 ? [0, 1] : [1, 0]) {
     const began = usedMs();
     events[i] = simulate(designs[i]!.scenario, designs[i]!.models, { seed: '1' }).record.events;

@@ -10,7 +10,8 @@ import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { median, usedMs } from './measure.js';
 
-const [RATE, SECONDS] = [5000, 20];
+const RATE = 5000;
+const SECONDS = 20;
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 
 function microsecondsPerMessage(keys: number, discipline: string): number {

@@ -110,7 +110,8 @@ const bare = nanoseconds(CALLS, loop(createStreams('bench').named('bare')));
 print('draws, ns each', [
   ['a uniform, of which every draw takes one', bare.toFixed(1)],
   ...distributions.map((d) => {
-    const [u, inverse] = [createStreams('bench').named('draw'), quantile(d)];
+    const u = createStreams('bench').named('draw');
+    const inverse = quantile(d);
     const time = nanoseconds(
       CALLS / 4,
       loop(() => inverse(u())),

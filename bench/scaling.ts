@@ -45,7 +45,8 @@ function msOf(scenario: ReturnType<typeof scenarioOf>): number {
 
 console.log('CPU time per request in an autoscaled group, relative to a fixed group');
 for (const [name, front] of Object.entries(FRONTS)) {
-  const [fixed, scaled] = [system(front, false), system(front, true)];
+  const fixed = system(front, false);
+  const scaled = system(front, true);
   const round = () => msOf(scaled) / msOf(fixed);
   round();
   const ratios = Array.from({ length: Number(process.argv[2] ?? 7) }, round);

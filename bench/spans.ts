@@ -33,7 +33,8 @@ const cpuMs = (follow: Follow | undefined): number =>
       return usedMs() - began;
     }),
   );
-const [plain, followed] = [cpuMs(undefined), cpuMs('system')];
+const plain = cpuMs(undefined);
+const followed = cpuMs('system');
 console.log(`20 s of eight hops: ${plain.toFixed(0)} ms of CPU, followed ${followed.toFixed(0)} ms`);
 
 for (const duration of ['30s', '300s']) {

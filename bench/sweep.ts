@@ -30,13 +30,15 @@ function sweep(jobs: number): { readonly seconds: number; readonly result: strin
 const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 const times = { one: [] as number[], all: [] as number[] };
 for (let i = 0; i < rounds; i++) {
-  const [one, all] = [sweep(1), sweep(cores)];
+  const one = sweep(1);
+  const all = sweep(cores);
   if (one.result !== all.result) throw new Error('the results differ');
   times.one.push(one.seconds);
   times.all.push(all.seconds);
 }
 rmSync(out, { recursive: true, force: true });
-const [one, all] = [median(times.one), median(times.all)];
+const one = median(times.one);
+const all = median(times.all);
 console.log(`${SCENARIO}, median of ${rounds}`);
 console.log(`1 thread   ${one.toFixed(1)} s`);
 console.log(`${cores} threads  ${all.toFixed(1)} s   ${(all / one).toFixed(2)} of it, the same bytes`);

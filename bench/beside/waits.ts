@@ -41,7 +41,8 @@ export async function measureWait(name: string, build: string, old: string): Pro
 /** Opens the web stack, waits for its verdict and chart, and lowers the load by one step. */
 function sliderUntil(selector: string): WaitRow['measure'] {
   return async (checkout, folder, old) => {
-    const [scenario, file] = [`${old}/scenarios/designs/web-stack.yaml`, `${folder}/page.html`];
+    const scenario = `${old}/scenarios/designs/web-stack.yaml`;
+    const file = `${folder}/page.html`;
     execFileSync(process.execPath, [`${checkout}/dist/bundle/cli.js`, 'open', scenario, '--out', file]);
     const browser = await chromium.launch({
       executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium',

@@ -13,20 +13,39 @@ export interface Latencies {
   readonly p99Ms: number;
 }
 
-const [SERVERS, RATE_PER_MS, WARM_UP, LINK, COMPUTE] = [3, 0.25, 5000, 1, 3];
-const [TIMEOUT, ATTEMPTS, FAILURE_RATE] = [1000, 2, 0.01];
+const SERVERS = 3;
+const RATE_PER_MS = 0.25;
+const WARM_UP = 5000;
+const LINK = 1;
+const COMPUTE = 3;
+const TIMEOUT = 1000;
+const ATTEMPTS = 2;
+const FAILURE_RATE = 0.01;
 /** The 99th percentile of the standard normal distribution. */
 const Z99 = 2.3263478740408408;
-const [DATABASE_P50, DATABASE_SIGMA] = [6, Math.log(40 / 6) / Z99];
-const [PAYMENT_P50, PAYMENT_SIGMA] = [80, Math.log(600 / 80) / Z99];
+const DATABASE_P50 = 6;
+const DATABASE_SIGMA = Math.log(40 / 6) / Z99;
+const PAYMENT_P50 = 80;
+const PAYMENT_SIGMA = Math.log(600 / 80) / Z99;
 /** The maximum number of requests in progress; a power of two. */
 const REQUESTS_MAX = 4096;
 /** The histogram has buckets of 0.1 ms. The last one counts failures and latencies above 5 s. */
-const [BUCKETS_PER_MS, BUCKETS] = [10, 50_000];
+const BUCKETS_PER_MS = 10;
+const BUCKETS = 50_000;
 
 // An event is the number of its request times 16, plus one of these kinds.
-const [ARRIVAL, AT_API, COMPUTED, AT_DATABASE, QUERIED, FROM_DATABASE] = [0, 1, 2, 3, 4, 5];
-const [AT_PAYMENTS, CHARGED, PAID, NOT_PAID, SUCCESS, FAILURE] = [6, 7, 8, 9, 10, 11];
+const ARRIVAL = 0;
+const AT_API = 1;
+const COMPUTED = 2;
+const AT_DATABASE = 3;
+const QUERIED = 4;
+const FROM_DATABASE = 5;
+const AT_PAYMENTS = 6;
+const CHARGED = 7;
+const PAID = 8;
+const NOT_PAID = 9;
+const SUCCESS = 10;
+const FAILURE = 11;
 
 /** Simulates the service for this many seconds. */
 export function ordersLoop(seconds: number, threads = 32): Latencies {

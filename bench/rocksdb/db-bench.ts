@@ -12,7 +12,8 @@ const FIXED = { compression_type: 'none', rate_limiter_refill_period_us: 5000, s
 
 export async function measureRocksDb(flags: Flags): Promise<Measurement> {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'foretell-rocksdb-'));
-  const [loaded, db] = [join(folder, 'loaded'), join(folder, 'probe')];
+  const loaded = join(folder, 'loaded');
+  const db = join(folder, 'probe');
   try {
     // Every key is written once and then overwritten at random, without a limit on compaction, to reach the steady state.
     const loading = {

@@ -70,7 +70,8 @@ export function writeTo(settings: Settings, bytesPerSecond: number, total: numbe
   // Writes use no random numbers.
   const engine = lsm.start(settings, { ...clock, volume, meter } as unknown as Host);
   const burst = bytesPerSecond / BURSTS_PER_SECOND / settings.recordSize;
-  let [records, stalled] = [0, 0];
+  let records = 0;
+  let stalled = 0;
   const write = () => {
     const since = now;
     engine.write(burst, () => {

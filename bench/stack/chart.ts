@@ -23,7 +23,8 @@ export async function chartOf(comparisons: readonly Comparison[]): Promise<strin
 function pointsOf({ title, quantity, measured, first, corrected }: Comparison) {
   if (quantity === 'slo') return [];
   return Object.entries({ [FIRST]: first, corrected }).flatMap(([prediction, answer]) => {
-    const [real, error] = [measured?.[quantity], errorOf(quantity, answer, measured)];
+    const real = measured?.[quantity];
+    const error = errorOf(quantity, answer, measured);
     if (real === undefined || error === undefined) return [];
     const { value, low = value, high = value } = real;
     return {

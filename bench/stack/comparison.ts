@@ -50,7 +50,8 @@ export function comparisonsIn(results: Results): readonly Comparison[] {
 /** The error relative to the measurement, if both have a value. */
 export function errorOf(quantity: Quantity, predicted?: Answer, measured?: Answer): number | undefined {
   if (quantity === 'slo') return undefined;
-  const [ours, real] = [predicted?.[quantity], measured?.[quantity]];
+  const ours = predicted?.[quantity];
+  const real = measured?.[quantity];
   return ours && real && ours.value / real.value - 1;
 }
 
@@ -81,7 +82,8 @@ export function repairsIn(results: Results): readonly Repair[] {
       const works = before?.slo === 'fail' && after?.slo === 'pass';
       return { experiment, isCorrected, remedy: remedy ?? undefined, before, after, works };
     };
-    const [first, corrected] = [results.read('first')[name], results.read('corrected')[name]];
+    const first = results.read('first')[name];
+    const corrected = results.read('corrected')[name];
     const differs = corrected && JSON.stringify(corrected.remedy?.set) !== JSON.stringify(first?.remedy?.set);
     return [repairOf(first?.remedy, false), ...(differs ? [repairOf(corrected.remedy, true)] : [])];
   });

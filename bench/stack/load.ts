@@ -29,9 +29,11 @@ export async function generate(port: number, load: Load, settings: Settings): Pr
   const client = new Client(port, settings);
   const began = performance.now();
   const samples: Sample[] = [];
-  let [sent, inFlight] = [0, 0];
+  let sent = 0;
+  let inFlight = 0;
   for (let at = 0; at < load.duration || samples.length < sent; ) {
-    const [arrival, due] = [at, began + 1000 * at];
+    const arrival = at;
+    const due = began + 1000 * at;
     // Timers have a resolution of 1 ms, so a request may leave that much early. It then counts from its departure.
     if (due - performance.now() > 1) await sleep(Math.floor(due - performance.now()));
     const latenessMs = Math.max(0, performance.now() - due);

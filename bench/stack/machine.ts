@@ -33,7 +33,9 @@ export function invalidity(
 
 /** Returns a function that gives the CPU use since this call. */
 export function watchCpu(): () => Pick<Strain, 'ownCores' | 'otherCores'> {
-  const [began, own, all] = [performance.now(), ownTicks(), allTicks()];
+  const began = performance.now();
+  const own = ownTicks();
+  const all = allTicks();
   return () => {
     const ticks = ((performance.now() - began) / 1000) * TICKS_PER_S;
     const ownCores = (ownTicks() - own) / ticks;

@@ -21,7 +21,9 @@ export function findPrograms(path = `${process.env.PATH}${delimiter}/usr/sbin`, 
       .split(delimiter)
       .map((folder) => join(folder, name))
       .find(existsSync);
-  const [nginx, redis, postgres] = [find('nginx'), find('redis-server'), orUndefined(postgresOf)];
+  const nginx = find('nginx');
+  const redis = find('redis-server');
+  const postgres = orUndefined(postgresOf);
   if (nginx && redis && postgres) return { nginx, redis, postgres };
   const missing = [!nginx && 'nginx', !redis && 'redis-server', !postgres && 'postgresql'].filter(Boolean);
   throw new UsageError(`Programs are missing. Install them with: sudo apt-get install ${missing.join(' ')}`);

@@ -70,7 +70,8 @@ export function capacityOf(levels: readonly Level[]): { all: Estimate; each: rea
     );
     const first = p99s.findIndex((p99) => p99 >= P99_MS_MAX);
     if (first <= 0) return sorted.at(first)!.ratePerS;
-    const [below, above] = [sorted[first - 1]!.ratePerS, sorted[first]!.ratePerS];
+    const below = sorted[first - 1]!.ratePerS;
+    const above = sorted[first]!.ratePerS;
     const share = Math.log(P99_MS_MAX / p99s[first - 1]!) / Math.log(p99s[first]! / p99s[first - 1]!);
     return below + share * (above - below);
   };

@@ -37,7 +37,8 @@ export function hitRatio(
   runs: number,
 ): number {
   const scenario = scenarioOf(system, { duration: `${to}s`, warmUp: `${from}s` }, start);
-  let [hits, reads] = [0, 0];
+  let hits = 0;
+  let reads = 0;
   for (let seed = 1; seed <= runs; seed++) {
     const { measures } = simulate(scenario, models, { seed: `${seed}` }).record;
     const { windows } = measures.find(({ group, key }) => group === 'cache' && key === 'hit')!;

@@ -58,7 +58,8 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
     commit: (state, held, ctx) => commit(clockOf(state.clock), state, held, ctx),
     news(state, { write }, ctx) {
       const clock = clockOf(state.clock);
-      const [last, reading] = [lastStamp(clock, state), readingOf(ctx)];
+      const last = lastStamp(clock, state);
+      const reading = readingOf(ctx);
       const stamp = clock.receipt(last, write.stamp, reading);
       if (clock.isBefore(clock.event(last, reading), stamp)) ctx.sometimes('a message advances a clock');
       recordEvent(state, stamp, ctx, write);

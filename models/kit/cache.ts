@@ -120,7 +120,8 @@ export function entriesMax(settings: CacheSettings): number {
   const { capacity, memory, valueSize, admitSize } = sizesOf(settings);
   if (valueSize > (admitSize || Infinity)) return 0;
   if (memory === 0) return capacity;
-  const [policy, size] = [policyOf(settings), Math.ceil(valueSize)];
+  const policy = policyOf(settings);
+  const size = Math.ceil(valueSize);
   if (policy.startsWith('redis')) return Math.floor((memory - REDIS_EMPTY_BYTES) / redisMemoryOf(size));
   return policy.startsWith('memcached') ? memcachedItemsIn(memory, size) : Math.floor(memory / size);
 }

@@ -60,7 +60,8 @@ function watching<T extends ModelTypes, Write>(
   >();
   const crashes: { readonly state: T['state']; readonly at: Instant }[] = [];
   const kept = new Map<number | string, { readonly write: Write; readonly at: Instant }>();
-  let [lost, longest] = [0, 0];
+  let lost = 0;
+  let longest = 0;
 
   function lose(slot: number | string, now: Instant): void {
     const { write, at } = kept.get(slot)!;

@@ -91,7 +91,8 @@ function report(layout: Layout, { keys, balance, busiest, moves, probes }: Place
   }
   if (busiest !== undefined) ctx.measure('busiest', busiest);
   for (const kind of CHANGES) {
-    const [change, expected] = [moves?.[kind], movedExpected(layout, kind)];
+    const change = moves?.[kind];
+    const expected = movedExpected(layout, kind);
     if (change !== undefined)
       ctx.measure(kind, change.moved / change.least, { theory: expected && expected.moved / expected.least });
   }

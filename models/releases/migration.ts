@@ -55,7 +55,8 @@ export const migration: Model<Migration> = {
   sometimes: ({ versioned }) => [versioned && CONDITIONS.conflict, CONDITIONS.retired],
   appliesWhen: { backfillRate: { backfillRows: { above: 0 } }, maxBatch: { backfillRows: { above: 0 } } },
   checkParams({ versioned, backfillRate }, groupsOf) {
-    const [from, to] = [groupsOf('from'), groupsOf('to')];
+    const from = groupsOf('from');
+    const to = groupsOf('to');
     return [
       rule(from.length !== 1, 'from', 'the name of one node group, which is the old store'),
       rule(

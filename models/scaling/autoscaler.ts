@@ -71,7 +71,8 @@ const requestOf = ({ kind, group }: Signal, control: ControlPlane) =>
       : 1;
 
 function nextSize(state: Deciding, samples: readonly Sample[], ctx: Ctx): number {
-  const [params, control] = [ctx.params, ctx.controlPlane()];
+  const params = ctx.params;
+  const control = ctx.controlPlane();
   const { plan, memory } = state;
   const deployment = control.deployment(plan.group)!;
   const now = control.now();

@@ -179,7 +179,8 @@ function giveUp(state: State, partition: PartitionName, ctx: Ctx): void {
 function apply(state: State, records: readonly LogRecord[], ctx: Ctx): void {
   const { rows } = state.view;
   for (const { key, value } of records) {
-    const [name, change] = [JSON.stringify(key), changeIn(value)];
+    const name = JSON.stringify(key);
+    const change = changeIn(value);
     if (change.version >= (rows[name]?.version ?? 0)) rows[name] = change;
   }
   if (state.rebuild !== undefined) state.rebuild.replayed += records.length;

@@ -65,7 +65,8 @@ export const nameAxis = (field: string, names: readonly string[], axis: Spec = {
 
 /** Whether to use a logarithmic axis for these swept values, which must be in ascending order. */
 export function isLogAxis(values: readonly number[]): boolean {
-  const [low = 0, high = 0] = [values[0], values.at(-1)];
+  const low = values[0] ?? 0;
+  const high = values.at(-1) ?? 0;
   const middle = values[Math.floor(values.length / 2)] ?? 0;
   // Evenly spaced values are most readable on a linear axis.
   return low > 0 && high > LOG_FROM * low && middle < high / 4;
@@ -78,7 +79,8 @@ export function sweptAxis(
   unit: string | null,
   even = false,
 ): Spec {
-  const [low = 0, high = 0] = [values[0], values.at(-1)];
+  const low = values[0] ?? 0;
+  const high = values.at(-1) ?? 0;
   const log = !even && isLogAxis(values);
   const ticks = values.length <= TICKS_MAX ? { values: [...values] } : { tickCount: 10 };
   // Padding keeps the outermost points away from the frame.

@@ -34,7 +34,10 @@ export interface BarColumn {
 /** The largest number of columns that leaves room for the bars. */
 export const COLUMNS_MAX = 4;
 const WIDTH = CHART_WIDTH - 2 * PADDING;
-const [GAP, LINE, BAR, NAME_LENGTH] = [16, 15, 14, 24];
+const GAP = 16;
+const LINE = 15;
+const BAR = 14;
+const NAME_LENGTH = 24;
 
 interface Box {
   readonly left: number;

@@ -23,7 +23,8 @@ export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, s
   const rows = (periods ?? [span]).map(([from_s, to_s]) => ({ from_s, to_s, bound: value }));
   const encoding = { x: timeScale(span, 'from_s'), y: { ...y, field: 'bound' } };
   // Put the label at whichever end of the line is nearer to an edge of the panel.
-  const [start, end] = [rows[0]?.from_s ?? 0, rows.at(-1)?.to_s ?? 0];
+  const start = rows[0]?.from_s ?? 0;
+  const end = rows.at(-1)?.to_s ?? 0;
   const isAtEnd = span[1] - end <= start - span[0] && end > (span[0] + span[1]) / 2;
   const text = {
     type: 'text',

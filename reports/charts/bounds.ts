@@ -11,7 +11,8 @@ import { unmeasuredText } from './unmeasured.js';
 import { type Bounded, boundsOf, intervalText, verdictTitle } from './verdicts.js';
 
 const ROWS_MAX = 4;
-const [WIDTH, HEIGHT] = [640, 34];
+const WIDTH = 640;
+const HEIGHT = 34;
 const COLORS = { pass: OKABE_ITO.blue, fail: FAILING, inconclusive: INK.soft };
 const VERBS = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
 

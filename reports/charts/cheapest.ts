@@ -56,7 +56,9 @@ const headline = (result: CheapestResult): string =>
 
 const HEIGHT = 300;
 /** Half the size of a mark, of the ring around the answer, and of a line of text, in pixels. */
-const [MARK, RING, TEXT] = [6, 12, 7];
+const MARK = 6;
+const RING = 12;
+const TEXT = 7;
 
 function panel(result: CheapestResult): Spec {
   const { designs, answer, unit, costUnit, budget = Infinity } = result;

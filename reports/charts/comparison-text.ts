@@ -258,7 +258,8 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   if (hasLowerBound(row)) return lowerBoundFinding(result, row, what);
   if (row.a === null || row.b === null || row.difference === null)
     return `Too few operations to compare the ${what}`;
-  const [a, b] = [brief(row.a, row.unit), brief(row.b, row.unit)];
+  const a = brief(row.a, row.unit);
+  const b = brief(row.b, row.unit);
   if (row.ciLow === null || row.ciHigh === null)
     return `The ${what} is ${a} in A and ${b} in B, with too few runs to determine whether they differ`;
   const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
@@ -269,7 +270,8 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
 }
 
 function lowerBoundFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
-  const [a, b] = [sideText(row, 'a'), sideText(row, 'b')];
+  const a = sideText(row, 'a');
+  const b = sideText(row, 'b');
   return isShown(row)
     ? `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}${exceptionText(result)}`
     : `The ${what} is ${a} in A and ${b} in B. The runs end too early to show the difference`;

@@ -20,7 +20,8 @@ import { boundOn, cellOf, measuredText } from './sweep-values.js';
 import { capital, number, shortNames } from './text.js';
 import { isUnbounded } from './unmeasured.js';
 
-const [COLUMNS, ROWS_MAX] = [3, 6];
+const COLUMNS = 3;
+const ROWS_MAX = 6;
 const SIDES = ['a', 'b'] as const;
 
 export const comparison: Chart<ComparisonResult> = {
@@ -159,6 +160,7 @@ function pairsText(result: ComparisonResult): string | false {
   const row = mainRow(result);
   if (row === undefined || row.pairs.length < 2) return false;
   const { pairs } = row;
-  const [lower, higher] = [pairs.filter(({ a, b }) => b < a), pairs.filter(({ a, b }) => b > a)];
+  const lower = pairs.filter(({ a, b }) => b < a);
+  const higher = pairs.filter(({ a, b }) => b > a);
   return `Of ${pairs.length} pairs of runs with the same seed, B has the lower ${comparedName(row)} in ${lower.length} and the higher in ${higher.length}.`;
 }

@@ -171,7 +171,8 @@ export function faultLabels(
   for (const [text, alike] of groups.slice(0, BANDS_MAX).reverse()) {
     const label = alike.length > 1 ? `${text} (${alike.length} times)` : text;
     const { from_s } = alike[0]!;
-    const [tick, length] = [pixel(from_s), Math.ceil(textWidth(label, LABEL_SIZE))];
+    const tick = pixel(from_s);
+    const length = Math.ceil(textWidth(label, LABEL_SIZE));
     const sides = [tick + 4, tick - 4 - length].filter((left) => left >= 0 && left + length <= width);
     const free = Array.from({ length: LINES_MAX }, (_, line) => line)
       .flatMap((line) => sides.map((left): Label => ({ from_s, label, left, right: left + length, line })))

@@ -102,7 +102,8 @@ function awaitedAmong(saturations: readonly TimelineEvent[], { system, expectati
 
 /** The range of time windows that matches a period most closely. Its end is exclusive, and it is never empty. */
 export function windowsDuring({ step_s }: Diagram, [from, to]: Span): Span {
-  const [first, end] = [Math.round(from / step_s), Math.round(to / step_s)];
+  const first = Math.round(from / step_s);
+  const end = Math.round(to / step_s);
   const middle = Math.floor((from + to) / 2 / step_s);
   return first < end ? [first, end] : [middle, middle + 1];
 }
@@ -117,7 +118,8 @@ export function extremesOf({ members = [] }: DiagramResource, windows: Span) {
   const sorted = members
     .map((member) => ({ ...member, utilisation: meanIn(member.utilisations, windows) }))
     .sort((a, b) => b.utilisation - a.utilisation);
-  const [most, least] = [sorted[0], sorted.at(-1)];
+  const most = sorted[0];
+  const least = sorted.at(-1);
   return most && least && most.utilisation - least.utilisation >= UNEVEN_MIN ? { most, least } : undefined;
 }
 
@@ -127,7 +129,8 @@ export const periodText = ([from, to]: Span): string =>
 
 /** States the finding about a resource, as in `utilisation of the cores of db/3 is 99 % from 15 to 19 s`. */
 export function subjectText({ group, node = group, resource, utilisation, queueMax }: Subject, period: Span) {
-  const [name, when] = [`the ${resource} of ${node}`, periodText(period)];
+  const name = `the ${resource} of ${node}`;
+  const when = periodText(period);
   if (utilisation !== undefined)
     return `utilisation of ${name} is ${formatRatio(utilisation, 2)} ${when}${queueMax ? `, with up to ${counted(queueMax)} waiting` : ''}`;
   return queueMax

@@ -8,13 +8,15 @@ type Point = Readonly<Record<'x' | 'y', number>>;
 /** The distance between the places that are tried, in pixels. */
 const STEP = 3;
 /** The costs of covering a box and of crossing the curve, in pixels of distance from the preferred place. */
-const [COVERING, CROSSING] = [10_000, 40];
+const COVERING = 10_000;
+const CROSSING = 40;
 
 const overlap = (a: Box, b: Box): boolean => a.x < b.x2 && b.x < a.x2 && a.y < b.y2 && b.y < a.y2;
 
 /** Whether the line from `a` to `b`, which runs from left to right, passes through the box. */
 function crosses(box: Box, a: Point, b: Point): boolean {
-  const [from, to] = [Math.max(box.x, a.x), Math.min(box.x2, b.x)];
+  const from = Math.max(box.x, a.x);
+  const to = Math.min(box.x2, b.x);
   if (from >= to) return false;
   const at = (x: number) => a.y + ((b.y - a.y) * (x - a.x)) / (b.x - a.x);
   return Math.min(at(from), at(to)) < box.y2 && Math.max(at(from), at(to)) > box.y;

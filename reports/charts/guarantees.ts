@@ -28,7 +28,11 @@ const MEANINGS = {
 /** From worst to best. */
 const FINDINGS = ['fail', 'inconclusive', 'pass', 'not checked'] as const;
 const SIGNS = { pass: '✓', fail: '✗', inconclusive: '?', 'not checked': '–' };
-const [CELL_MAX, CELL_MIN, ROW, NAME_MAX, GAP] = [180, 18, 17, 30, 12];
+const CELL_MAX = 180;
+const CELL_MIN = 18;
+const ROW = 17;
+const NAME_MAX = 30;
+const GAP = 12;
 const DESIGNS_MAX = 40;
 
 export const guarantees: Chart<SweepResult> = {

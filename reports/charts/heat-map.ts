@@ -21,7 +21,9 @@ import { CHART_WIDTH, INK, LABEL_SIZE, PADDING, textWidth, widestOf } from './th
 const FILLS = { within: '#d6ecf7', over: '#f8cdb4', overloaded: '#e8915c', empty: '#f1f1f1' };
 /** Values that span more than this factor get a logarithmic scale. */
 const LOG_FROM = 8;
-const [ROW_MAX, ROW_MIN, HEIGHT] = [40, 12, 280];
+const ROW_MAX = 40;
+const ROW_MIN = 12;
+const HEIGHT = 280;
 
 export const heatMap: Chart<SweepResult> = {
   name: 'heat-map',
@@ -166,7 +168,8 @@ function boundary(
 /** The colour scale, and the threshold above which cells are too dark for black text. */
 function colorScale(view: HeatView): { color: Spec; dark: number } {
   const values = scaledValues(view);
-  const [low = 0, high = 0] = [values[0], values.at(-1)];
+  const low = values[0] ?? 0;
+  const high = values.at(-1) ?? 0;
   const log = low > 0 && high > LOG_FROM * low;
   const dark = log
     ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low)))

@@ -56,7 +56,8 @@ export function heatView(result: SweepResult): HeatView | undefined {
   // The parameter with more values is horizontal.
   const [across, up] = varying.toSorted((a, b) => count(b) - count(a)) as [number, number];
   const level = mainLevel(result.points, subject);
-  const [columns, rows] = [ordinals(result, across), ordinals(result, up)];
+  const columns = ordinals(result, across);
+  const rows = ordinals(result, up);
   const all = rows.flatMap((row, y) =>
     columns.map((column, x): Combination => {
       const point = result.points.find(({ at }) => at[across] === column && at[up] === row);

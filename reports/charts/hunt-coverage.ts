@@ -13,7 +13,9 @@ import { CHART_WIDTH, LABEL_SIZE, textWidth, widestOf, widthBeside } from './the
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';
-const [CELL_MAX, CELL_MIN, ROW] = [92, 46, 20];
+const CELL_MAX = 92;
+const CELL_MIN = 46;
+const ROW = 20;
 const ROWS_MAX = 60;
 /** Cells with at least this share are too dark for black text. */
 const DARK = 0.6;

@@ -36,9 +36,11 @@ export function kneeOf(
   const step = high > low ? 1 : -1;
   let at = low;
   while (curve[at]!.y < 2 * lowest) at += step;
-  const [after, before] = [curve[at]!, curve[at - step]!];
+  const after = curve[at]!;
+  const before = curve[at - step]!;
   const place = (value: number, logarithmic: boolean) => (logarithmic ? ln(value) : value);
-  const [from, to] = [place(before.y, log.y), place(after.y, log.y)];
+  const from = place(before.y, log.y);
+  const to = place(after.y, log.y);
   const share = (place(2 * lowest, log.y) - from) / (to - from);
   const x = place(before.x, log.x) + share * (place(after.x, log.x) - place(before.x, log.x));
   return {

@@ -115,7 +115,8 @@ function finding(rows: readonly Point[], name: string, detail: RunDetail): strin
   const changes = taken.filter(({ node }, i) => i > 0 && node !== taken[i - 1]!.node);
   const groups = new Set(taken.map(({ node }) => node.split('/')[0]));
   if (groups.size === 1) {
-    const [{ node, value, from_s }, [next]] = [taken[0]!, changes];
+    const { node, value, from_s } = taken[0]!;
+    const [next] = changes;
     if (next === undefined) return `${node} is the only ${value}, from ${seconds(from_s, 2)} on`;
     if (changes.length === 1)
       return `${next.node} takes over from ${node} as ${value} at ${seconds(next.from_s, 2)}`;

@@ -16,7 +16,10 @@ import { collapseOf, outcomeText, stabilityFinding, triggerName } from './stabil
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 3;
-const [HEIGHT, RESOURCES_WIDTH, GAP, ROW] = [84, 170, 18, 30];
+const HEIGHT = 84;
+const RESOURCES_WIDTH = 170;
+const GAP = 18;
+const ROW = 30;
 
 export const limit: Chart<LimitResult> = {
   name: 'limit',

@@ -92,7 +92,8 @@ function spec(result: LimitResult): Spec {
 function regions({ stability }: LimitResult, pixelOf: (load: number) => number, isLimit: boolean): Spec[] {
   const { margin: thresholds = [], load, shed } = stability!;
   const lowest = Math.min(load, ...thresholds.flatMap((each) => (each.size_s === null ? [] : each.load)));
-  const [from, to] = [pixelOf(Math.min(lowest, shed ? (shed.load ?? 0) : load)), pixelOf(load)];
+  const from = pixelOf(Math.min(lowest, shed ? (shed.load ?? 0) : load));
+  const to = pixelOf(load);
   const all = [
     { text: 'stable', x: 0, x2: from, color: OKABE_ITO.green },
     { text: 'vulnerable', x: from, x2: to, color: OKABE_ITO.orange },

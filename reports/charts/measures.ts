@@ -145,7 +145,8 @@ function finding(rows: Rows): string {
 /** A logarithmic axis with padding, so that curves stay away from its ends. 0 is drawn at the edge. */
 function logAxis(values: readonly number[], measure: string, unit: string): Spec {
   const positive = values.filter((value) => value > 0);
-  const [low, high] = [tidy(Math.min(...positive) / 1.1, 3), tidy(highest(positive) * 1.1, 3)];
+  const low = tidy(Math.min(...positive) / 1.1, 3);
+  const high = tidy(highest(positive) * 1.1, 3);
   const encoding = {
     type: 'quantitative',
     scale: { type: 'log', domain: [low, high], nice: false, clamp: true },

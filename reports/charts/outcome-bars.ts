@@ -36,7 +36,8 @@ export function bars(
       order: KINDS.indexOf(row.outcome),
       rate_per_s: row.rate_per_s,
     }));
-  const [names, colors] = [KINDS.map((kind) => REPORTED[kind]), KINDS.map((kind) => OUTCOMES[kind].color)];
+  const names = KINDS.map((kind) => REPORTED[kind]);
+  const colors = KINDS.map((kind) => OUTCOMES[kind].color);
   return {
     data: { values },
     mark: { type: 'bar', binSpacing: 0, stroke: null },

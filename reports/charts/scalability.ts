@@ -96,7 +96,8 @@ function laws({ of, sigma, kappa, lambda_per_s, rSquared }: ScalabilityFit, name
 
 function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean): Spec {
   const xs = [...new Set(rows.map(({ x }) => x))].sort((a, b) => a - b);
-  const [low, high] = [xs[0]!, xs.at(-1)!];
+  const low = xs[0]!;
+  const high = xs.at(-1)!;
   const curve = fit.curve
     .filter(({ n }) => n >= low && n <= high)
     .map(({ n, throughput_per_s }) => ({ x: n, value: throughput_per_s }));

@@ -124,7 +124,9 @@ export function verticalAxis(
 }
 
 /** Half the size of a mark, of the ring around the answer, and of a line of text, in pixels. */
-const [MARK, RING, TEXT] = [6, 12, 7];
+const MARK = 6;
+const RING = 12;
+const TEXT = 7;
 
 /** Labels the bound, the chosen value and the next cheaper one, where they cover no mark, interval or other label. */
 function labels(

@@ -30,7 +30,8 @@ export function smallMultiples(panel: SweptPanel): Spec {
   const step = Math.max(1, Math.ceil((xs.length - 1) / (TICKS_MAX - 1)));
   const values = xs.filter((_, i) => (xs.length - 1 - i) % step === 0);
   const cell = (name: string, place: number): Spec => {
-    const [first, last] = [place % COLUMNS === 0, place + COLUMNS >= drawn.length];
+    const first = place % COLUMNS === 0;
+    const last = place + COLUMNS >= drawn.length;
     const encoding = {
       x: small(panel.x ?? sweptAxis(xs, xTitle, xUnit), last, {
         values,

@@ -53,7 +53,8 @@ export function arrows(messages: readonly MessageRow[], grid: Grid): Arrow[] {
     .map(({ from, to, kind, fate, sent_s, received_s, says = '' }) => {
       const lost = received_s === null;
       const end = received_s ?? sent_s + typical;
-      const [a, b] = [grid.nodes.indexOf(from), grid.nodes.indexOf(to)];
+      const a = grid.nodes.indexOf(from);
+      const b = grid.nodes.indexOf(to);
       const part = lost && fate !== 'down' && a !== b ? 1 - LOST_BEFORE / Math.abs(b - a) : 1;
       const whole = { from_s: sent_s, from: a, to_s: sent_s + (end - sent_s) * part, to: a + (b - a) * part };
       const line = cut(whole, low, high);
@@ -68,17 +69,20 @@ function cut(line: Line, low: number, high: number): Line {
   const length = line.to_s - line.from_s;
   const at = (time: number): number =>
     length > 0 ? line.from + ((line.to - line.from) * (time - line.from_s)) / length : line.to;
-  const [from_s, to_s] = [Math.max(low, line.from_s), Math.min(high, line.to_s)];
+  const from_s = Math.max(low, line.from_s);
+  const to_s = Math.min(high, line.to_s);
   return { from_s, from: at(from_s), to_s, to: at(to_s) };
 }
 
 /** The two strokes of an arrow's head, computed in pixels and converted to the units of the axes. */
 function head(line: Line, grid: Grid): Line[] {
   const perSecond = grid.width / (grid.span[1] - grid.span[0]);
-  const [dx, dy] = [(line.to_s - line.from_s) * perSecond, (line.to - line.from) * grid.laneHeight];
+  const dx = (line.to_s - line.from_s) * perSecond;
+  const dy = (line.to - line.from) * grid.laneHeight;
   const length = Math.sqrt(dx * dx + dy * dy);
   if (length < HEAD_LENGTH) return [];
-  const [ux, uy] = [dx / length, dy / length];
+  const ux = dx / length;
+  const uy = dy / length;
   return [HEAD_WIDTH, -HEAD_WIDTH].map((side) => ({
     from_s: line.to_s - (ux * HEAD_LENGTH - uy * side) / perSecond,
     from: line.to - (uy * HEAD_LENGTH + ux * side) / grid.laneHeight,

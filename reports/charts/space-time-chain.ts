@@ -182,9 +182,11 @@ function arrowsOf(chain: Chain, rows: readonly { readonly y: number }[], xOf: (n
       const next =
         sent_s === undefined ? i : chain.findIndex(({ time_s }, at) => time_s > sent_s || at === i);
       const start = { x: xOf(from), y: rows[sentIn - 1]?.y ?? rows[next]!.y - LINE };
-      const [dx, dy] = [xOf(to) - start.x, rows[i]!.y + (fate === 'lost' ? LINE : 0) - start.y];
+      const dx = xOf(to) - start.x;
+      const dy = rows[i]!.y + (fate === 'lost' ? LINE : 0) - start.y;
       const length = Math.sqrt(dx * dx + dy * dy) || 1;
-      const [ux, uy] = [dx / length, dy / length];
+      const ux = dx / length;
+      const uy = dy / length;
       const end = { x: start.x + dx - ux * RADIUS, y: start.y + dy - uy * RADIUS };
       const barbs = (fate === 'lost' ? [] : [HEAD.width, -HEAD.width]).map((side) => ({
         x: end.x - ux * HEAD.length + uy * side,

@@ -114,7 +114,8 @@ export function placeMessageLabels(
     if (labels.length === LABELS_MAX) break;
     const width = textWidth(text, LABEL_SIZE) + GAP;
     for (const share of PLACES) {
-      const [time, lane] = [from_s + (to_s - from_s) * share, from + (to - from) * share];
+      const time = from_s + (to_s - from_s) * share;
+      const lane = from + (to - from) * share;
       const left = x(time) + GAP;
       const box = {
         left,

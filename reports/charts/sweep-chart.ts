@@ -28,7 +28,8 @@ import { LEVELS, SERIES, WIDTH } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
 
 /** The height of all panels together, and the least height of one, which the error rate gets. */
-const [HEIGHT, HEIGHT_MIN] = [300, 80];
+const HEIGHT = 300;
+const HEIGHT_MIN = 80;
 const FACETS_MAX = 6;
 /** The width of a vertical axis and the gap beside it. */
 const AXIS_WIDTH = 52;
@@ -140,7 +141,8 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
     xUnit: axis.parameter.unit,
   };
   return contents.map((content, i) => {
-    const [isErrors, isLast] = [panels[i]![0] === errors, i === panels.length - 1];
+    const isErrors = panels[i]![0] === errors;
+    const isLast = i === panels.length - 1;
     const panel: SweptPanel = {
       ...shared,
       ...content,
@@ -157,7 +159,8 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
 /** The curves of a panel, which are the variants of one metric, or the percentiles of the only variant. */
 function contentOf(view: SweepView, metrics: readonly Metric[], variants: readonly Variant[]) {
   const { main, panels, axis } = view;
-  const [first, only] = [metrics[0]!, variants.length === 1 ? variants[0] : undefined];
+  const first = metrics[0]!;
+  const only = variants.length === 1 ? variants[0] : undefined;
   const points = pointsOf(variants);
   const curves = metrics.flatMap(({ at, percentile, color = SERIES[0]! }) =>
     variants.map((variant, i) => {
@@ -170,7 +173,8 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
       return { name, rows, color: only ? (style?.color ?? color) : SERIES[i]! };
     }),
   );
-  const [unit, latency] = [unitOf(first, points), only && first.percentile?.latency];
+  const unit = unitOf(first, points);
+  const latency = only && first.percentile?.latency;
   const lead = metrics.find(({ percentile }) => percentile?.level === main.percentile?.level) ?? first;
   const knee = lead === main ? kneeIn(view) : undefined;
   return {

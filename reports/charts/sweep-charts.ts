@@ -163,7 +163,8 @@ function measuresAt(points: readonly SweepPoint[]): SweptMetric[] {
 /** The name of a measure can be any phrase, so it cannot be the subject of a verb. */
 function measureFinding(view: SweepView): string {
   const { axis, variants, main } = view;
-  const [name, unit] = [capital(main.name), unitOf(main, pointsOf(variants))];
+  const name = capital(main.name);
+  const unit = unitOf(main, pointsOf(variants));
   if (axis === undefined) return `${name}: ${extremesText(valuesAt(variants, main.at), unit)}`;
   const [first, ...later] = courseOf(main, variants[0]!);
   const last = later.at(-1);

@@ -17,7 +17,8 @@ const placesOf = (metric: Metric, { points }: Variant) =>
 type Place = ReturnType<typeof placesOf>[number];
 
 const hasVerdict = (verdict: Verdict) => (place: Place) => place.check?.verdict === verdict;
-const [fails, passes] = [hasVerdict('fail'), hasVerdict('pass')];
+const fails = hasVerdict('fail');
+const passes = hasVerdict('pass');
 const hasNoLimit = ({ row }: Place) => isUnbounded(row?.missing);
 const hasBacklog = ({ point }: Place) => point.steadiness?.kind === 'growing';
 
@@ -53,7 +54,8 @@ const restating = (restates: string, outcome: string): SweepFinding => ({
 
 function failingVariants(metric: Metric, variants: readonly Variant[]): SweepFinding | undefined {
   const all = variants.map((variant) => ({ name: variant.fullName, ...placesOf(metric, variant)[0]! }));
-  const [failing, passing] = [all.filter(fails), all.filter(passes)];
+  const failing = all.filter(fails);
+  const passing = all.filter(passes);
   const { text } = failing[0]?.check ?? {};
   if (text === undefined) return undefined;
   if (all.length === 1) return restating(text, 'fails');
@@ -153,7 +155,8 @@ function endsText({ variants, main, panels }: SweepView, { parameter }: Axis): s
     const values = courseOf(metric, variants[0]!).map(({ y }) =>
       (unit === 'ms' ? brief : measuredText)(y, unit),
     );
-    const [first = 'not measured', last = first] = [values[0], values.at(-1)];
+    const first = values[0] ?? 'not measured';
+    const last = values.at(-1) ?? first;
     return `the ${metric.name} ${first === last ? `is ${first}` : `goes from ${first} to ${last}`}`;
   });
   return `As ${parameter.label} grows, ${clauses.join(', and ')}`;
@@ -199,7 +202,9 @@ function riseText(axis: Axis, course: readonly { x: number; y: number }[], knee:
   }
   if (course.length === 0) return 'could not be measured';
   const ys = course.map(({ y }) => y);
-  const [low, high, last] = [Math.min(...ys), Math.max(...ys), setting(parameter, course.at(-1)!.x)];
+  const low = Math.min(...ys);
+  const high = Math.max(...ys);
+  const last = setting(parameter, course.at(-1)!.x);
   if (course.length === 1) return `is ${quantity(low, 'ms')} at ${last}`;
   const isSame = quantity(low, 'ms') === quantity(high, 'ms');
   return `stays ${isSame ? `at ${quantity(low, 'ms')}` : `within ${range(low, high, 'ms')}`} up to ${last}`;

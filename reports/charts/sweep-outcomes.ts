@@ -9,7 +9,9 @@ import { variantsAlone, varyingParameters } from './sweep-variants.js';
 import { briefValue, counted, listed } from './text.js';
 
 /** Longer lists of variants, of expectations and of distinct failures are abbreviated. */
-const [VARIANTS_MAX, EXPECTATIONS_MAX, FAILURES_MAX] = [3, 2, 3];
+const VARIANTS_MAX = 3;
+const EXPECTATIONS_MAX = 2;
+const FAILURES_MAX = 3;
 
 /** Whether the points of the sweep are variants, rather than values of a numeric parameter. */
 export const hasVariantsOnly = (result: SweepResult): boolean => variantsAlone(result).length > 1;
@@ -44,7 +46,9 @@ export function variantsAnswer(result: SweepResult): string | undefined {
   if (!hasVariantsOnly(result) || varyingParameters(result).length > 1) return undefined;
   const all = variantsAlone(result).map(({ name, points: [first] }) => ({ name, point: first!.point }));
   const having = (verdict: string) => all.filter(({ point }) => point.verdict === verdict);
-  const [passing, failing, open] = [having('pass'), having('fail'), having('inconclusive')];
+  const passing = having('pass');
+  const failing = having('fail');
+  const open = having('inconclusive');
   if (failing.length === 0) return undefined;
   const subject = (some: typeof all, one: string, many: string) => {
     const names =

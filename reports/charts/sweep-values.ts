@@ -111,7 +111,8 @@ const NOISE = 0.02;
 /** Whether a metric differs between points. Values with overlapping confidence intervals count as equal. */
 export function differs(rows: readonly (Row | undefined)[]): boolean {
   if (new Set(rows.map((row) => row?.value)).size <= 1) return false;
-  const [lows, highs] = [rows.map((row) => row?.ciLow ?? null), rows.map((row) => row?.ciHigh ?? null)];
+  const lows = rows.map((row) => row?.ciLow ?? null);
+  const highs = rows.map((row) => row?.ciHigh ?? null);
   if (![...lows, ...highs].includes(null))
     return Math.max(...lows.map(Number)) > Math.min(...highs.map(Number));
   const [first = 0, ...others] = rows.map((row) => row?.value ?? 0);
@@ -141,7 +142,8 @@ const NAMES_MAX = 48;
 /** Names the extremes, as in `from 52 ms with hedge = always to 99 ms with hedge = never`, and the verb that fits them. */
 function extremesOf(values: readonly Named[], unit: string): readonly [verb: 'is' | 'ranges', text: string] {
   const sorted = values.toSorted((a, b) => a.value - b.value);
-  const [least, most] = [sorted[0], sorted.at(-1)];
+  const least = sorted[0];
+  const most = sorted.at(-1);
   if (least === undefined || most === undefined) return ['is', 'not measurable'];
   const valueText = (each: Named) => withLowerBound(measuredText(each.value, unit), each);
   const text = (each: Named) => `${valueText(each)}${each.name && ` with ${each.name}`}`;

@@ -136,7 +136,8 @@ export function limitLines(
   { x, y, width, height }: Plot,
 ): Spec[] {
   const labels = limits.map(({ y: bound, label }) => {
-    const [level, length] = [pixelOn(y, bound, height), textWidth(label, LABEL_SIZE)];
+    const level = pixelOn(y, bound, height);
+    const length = textWidth(label, LABEL_SIZE);
     const clearance = (left: number) =>
       rows.reduce((least, row) => {
         const isNear =

@@ -138,12 +138,14 @@ function finding(
   // The load starts and ends in the first and last windows.
   const inner = points.length > 4 ? points.slice(1, -2) : points;
   const sorted = inner.toSorted((a, b) => a.value - b.value);
-  const [low, high] = [sorted[0], sorted.at(-1)];
+  const low = sorted[0];
+  const high = sorted.at(-1);
   if (low === undefined || !high?.value) return `No request of ${who} succeeds`;
   // End the baseline at the fault, so that a gradual decline after the fault does not lower it.
   const until_s = fault_s > inner[0]!.time_s ? Math.min(fault_s, low.time_s) : low.time_s;
   const before = inner.filter(({ time_s }) => time_s < until_s).map(({ value }) => value);
-  const [usual, earlier] = [median(inner.map(({ value }) => value)), median(before)];
+  const usual = median(inner.map(({ value }) => value));
+  const earlier = median(before);
   if (low.value < (1 - CHANGE_MIN) * earlier) {
     // The drop began after the last window that still had the earlier throughput.
     const last = inner.findLastIndex(({ time_s, value }) => time_s < low.time_s && value >= earlier);

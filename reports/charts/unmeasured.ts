@@ -64,7 +64,8 @@ function bandsOf(places: readonly Place[], x: Spec, width: number, height: numbe
 /** The space that the labels of {@link unmeasuredBands} take. */
 export function bandLabelBoxes(places: readonly Place[], x: Spec, width: number, height: number): Box[] {
   return bandsOf(places, x, width, height).labels.map(({ text, fits, ...at }) => {
-    const [along, across] = [textWidth(text, LABEL_SIZE) / 2 + 3, LABEL_SIZE / 2 + 2];
+    const along = textWidth(text, LABEL_SIZE) / 2 + 3;
+    const across = LABEL_SIZE / 2 + 2;
     const [dx, dy] = fits ? [along, across] : [across, along];
     return { x: at.x - dx, x2: at.x + dx, y: at.y - dy, y2: at.y + dy };
   });

@@ -68,7 +68,8 @@ export const violates = ({ better, bound }: MetricResult, value: number): boolea
 export function verdictTitle(bounded: Bounded): string {
   const { text, verdict, observed, metric, series } = bounded;
   const { value, unit, better, missing } = metric;
-  const [subject, bound] = [subjectOf(bounded), brief(metric.bound, unit)];
+  const subject = subjectOf(bounded);
+  const bound = brief(metric.bound, unit);
   const stated = `${subject} is ${briefValue(metric, unit)}`;
   if (value !== null && verdict === 'pass')
     return `${stated}, ${better === 'lower' ? 'within the bound' : 'above the minimum'} of ${bound}`;

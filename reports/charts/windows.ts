@@ -157,7 +157,8 @@ function lineLayers(
 ): Spec[] {
   const rows = points.flatMap(({ time_s, value }, i) => {
     const isOnset = value !== null && time_s <= zeroUntil_s && zeroUntil_s < time_s + step;
-    const [from, to] = [Math.max(span[0], isOnset ? zeroUntil_s : time_s), Math.min(span[1], time_s + step)];
+    const from = Math.max(span[0], isOnset ? zeroUntil_s : time_s);
+    const to = Math.min(span[1], time_s + step);
     const times = points.length <= STEPS_UP_TO ? [from, to] : [(from + to) / 2];
     const own = times.map((time) => ({ series: name, time_s: tidy(time, 12), value }));
     if (isOnset) own.unshift({ series: name, time_s: tidy(from, 12), value: 0 });

@@ -45,7 +45,8 @@ export function connectionLines(steps: Steps, width: number): string[] | undefin
 /** A result that does not fit after its statement begins a new line. */
 function cellLines(text: string, width: number): string[] {
   const parts = printable(text).split(/ (?=→ )/);
-  const [whole, apart] = [wrap(parts.join(' '), width), parts.flatMap((part) => wrap(part, width))];
+  const whole = wrap(parts.join(' '), width);
+  const apart = parts.flatMap((part) => wrap(part, width));
   return apart.length <= whole.length ? apart : whole;
 }
 

@@ -137,7 +137,8 @@ export function comparisonOverview(result: ComparisonResult): Overview {
 
 /** The families' warnings about both designs. */
 function familyWarnings({ a, b }: ComparisonResult): string[] {
-  const [ofA, ofB] = [warningTexts(a), warningTexts(b)];
+  const ofA = warningTexts(a);
+  const ofB = warningTexts(b);
   return [
     ...ofA.map((text) => `${ofB.includes(text) ? 'A and B' : 'A'}: ${text}`),
     ...ofB.filter((text) => !ofA.includes(text)).map((text) => `B: ${text}`),

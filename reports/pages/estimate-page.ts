@@ -96,10 +96,8 @@ function caveatOf(reached: readonly Group[]): string {
       .filter(holds)
       .map(({ name }) => name)
       .join(', ');
-  const [unknown, second] = [
-    names(({ isEstimated }) => !isEstimated),
-    names(({ cache }) => cache?.hitRatio === null),
-  ];
+  const unknown = names(({ isEstimated }) => !isEstimated);
+  const second = names(({ cache }) => cache?.hitRatio === null);
   return [
     unknown && ` There is no estimate for ${unknown}, so the bottleneck may be there.`,
     second && ` The hit ratio of ${second} is not estimated, so the load behind it may be much higher.`,

@@ -21,7 +21,8 @@ const HEIGHT_MAX = 830;
  */
 export function writeSummary(title: string, leading: readonly Block[], numbers: string) {
   const shown = fitted(leading, (some) => heightOf(title, some) <= HEIGHT_MAX);
-  const [checks, warnings] = [blocksOf(shown, 'check'), remarksOf(shown, 'warning')];
+  const checks = blocksOf(shown, 'check');
+  const warnings = remarksOf(shown, 'warning');
   const more = blocksOf(leading, 'check').length - checks.length;
   const remarks = distinctLabels(remarksOf(shown, 'finding', 'step'));
   const html = [

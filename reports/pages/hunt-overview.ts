@@ -38,7 +38,8 @@ export function huntOverview(result: HuntResult): Overview {
   const past = regressionsText(result);
   // Failures and inconclusive runs have their own lines.
   const others = reasons.filter(({ kind }) => kind !== 'failure' && kind !== 'unchecked').map(huntReasonText);
-  const [remedies, assumptions] = [adviceRemarks(result), lostMemoryRemarks(first?.minimal)];
+  const remedies = adviceRemarks(result);
+  const assumptions = lostMemoryRemarks(first?.minimal);
   const advice = result.advice?.length ? [...remedies, ...assumptions] : [...assumptions, ...remedies];
   return {
     topic: 'Is the design correct under random faults?',

@@ -140,7 +140,8 @@ function expectations({ expectations: all }: HuntResult): Block[] {
 /** Makes `path` relative to the folder of `page`. Both arguments are relative to the working directory. */
 export function relativeTo(page: string | undefined, path: string): string {
   const parts = (text: string) => text.replaceAll('\\', '/').split('/');
-  const [from, to] = [parts(page ?? '').slice(0, -1), parts(path)];
+  const from = parts(page ?? '').slice(0, -1);
+  const to = parts(path);
   const differing = to.findIndex((part, i) => part !== from[i]);
   const shared = Math.min(differing < 0 ? to.length - 1 : differing, to.length - 1);
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');

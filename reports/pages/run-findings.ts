@@ -153,7 +153,8 @@ function saturatedText([first, ...later]: readonly TimelineEvent[]): string | un
 }
 
 function since({ time_s, text }: TimelineEvent, until_s = time_s): string {
-  const [from, to] = [seconds(time_s, 1), seconds(Math.max(time_s, until_s), 1)];
+  const from = seconds(time_s, 1);
+  const to = seconds(Math.max(time_s, until_s), 1);
   const what = text.replace(/^(The|A|An|Requests) /, (word) => word.toLowerCase());
   return `From ${from}${to === from ? '' : ` to ${to}`}, ${what}`;
 }

@@ -120,7 +120,8 @@ function violationTable(result: SweepResult): Table | undefined {
   ).map((point) => {
     const named = (finding: string) =>
       point.informational.filter((each) => each.finding === finding).map(({ text }) => text);
-    const [violated, unknown] = [named('fail'), named('inconclusive')];
+    const violated = named('fail');
+    const unknown = named('inconclusive');
     const text = unknown.length > 0 ? `inconclusive: ${listed(unknown, NAMED_MAX)}` : 'none found';
     return [...cellsOf(point), listed(violated, NAMED_MAX) || text];
   });
@@ -155,7 +156,8 @@ export function axesOf(result: SweepResult) {
   const valuesOf = (i: number) => [...new Set(result.points.map(({ at }) => at[i]!))].sort((a, b) => a - b);
   const [first, second] = varying as [number, number];
   const [column, line] = valuesOf(first).length < valuesOf(second).length ? [first, second] : [second, first];
-  const [across, down] = [valuesOf(column), valuesOf(line)];
+  const across = valuesOf(column);
+  const down = valuesOf(line);
   const pointAt = (x: number, y: number) =>
     result.points.find(({ at }) => at[column] === x && at[line] === y);
   return across.length > ACROSS_MAX ? undefined : { column, line, across, down, pointAt };

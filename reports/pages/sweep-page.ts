@@ -132,7 +132,8 @@ function reasonsOf(result: SweepResult) {
 function pointTables(result: SweepResult): Block[] {
   if (result.points.length === 0) return [paragraph('No point was completed.')];
   const metrics = pointMetrics(result);
-  const [grid, list] = [twoWays(result, metrics), everyPoint(result, metrics)];
+  const grid = twoWays(result, metrics);
+  const list = everyPoint(result, metrics);
   return titled('Points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
 }
 

@@ -100,10 +100,8 @@ function textOf({ text, brief, small }: Cell): string {
 function measured(column: Omit<Printed, 'min' | 'max'>): Printed {
   const { title, texts, align } = column;
   const longest = (all: readonly string[]) => Math.max(1, ...all.map(({ length }) => length));
-  const [widest, head] = [
-    longest(texts),
-    title.length <= TITLE_MAX ? title.length : longest(title.split(' ')),
-  ];
+  const widest = longest(texts);
+  const head = title.length <= TITLE_MAX ? title.length : longest(title.split(' '));
   const word = Math.min(WORD_MAX, longest(texts.flatMap((text) => text.split(' '))));
   const least = align === 'left' ? Math.min(widest, Math.max(TEXT_MIN, word)) : widest;
   return { ...column, min: Math.max(head, least), max: Math.max(widest, title.length) };

@@ -29,7 +29,8 @@ export interface Timeline {
  */
 export function formatTimeline(data: ReportData): Timeline {
   const { detail } = data;
-  const [started, ended] = [faults(detail, 'start'), faults(detail, 'end')];
+  const started = faults(detail, 'start');
+  const ended = faults(detail, 'end');
   const system = timelineLines(data.result.system?.timeline.filter(({ kind }) => kind !== 'fault') ?? []);
   // Among lines with the same time, the last one in this list is shown first.
   const events = [...system.reverse(), ...leaders(detail), ...started, ...ended].sort(
@@ -110,10 +111,8 @@ function groupOf(node: string): string {
 function outages({ outages: all }: RunDetail): TimelineLine[] {
   const groups = new Set(all.map((row) => row.client));
   const who = (row: OutageRow) => (groups.size > 1 ? ` of ${row.client}` : '');
-  const [total, single] = [
-    all.filter((row) => row.operation === 'all'),
-    all.filter((row) => row.operation !== 'all'),
-  ];
+  const total = all.filter((row) => row.operation === 'all');
+  const single = all.filter((row) => row.operation !== 'all');
   const within = (own: OutageRow) =>
     total.find((row) => row.client === own.client && shared(own, row) > 0.5 * (own.to_s - own.from_s));
   const entry = (row: OutageRow, text: string): TimelineLine => ({ time_s: row.from_s, text, tone: 'plain' });

@@ -34,7 +34,8 @@ export function formatRate(perS: number, digits: number = DIGITS): string {
 export function formatBytes(bytes: number): string {
   const base =
     bytes % 1000 === 0 && bytes % 2 ** 20 !== 0 && Number(bytes.toPrecision(DIGITS)) === bytes ? 1000 : 1024;
-  let [value, power] = [bytes, 0];
+  let value = bytes;
+  let power = 0;
   for (; value >= base && power < 5; power++) value /= base;
   const prefix = power === 0 ? '' : base === 1000 ? 'kMGTP'[power - 1] : `${'KMGTP'[power - 1]}i`;
   return `${trimZeros(formatNumber(value))} ${prefix}B`;

@@ -53,7 +53,8 @@ export async function runScenario(
   let { settings = [] } = request;
   let ran = await runSeeds(file, loaded, request, runner);
   for (let times = 0; times < LONGER_MAX && ran.precision?.longer !== undefined && !runner.stopped; times++) {
-    const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.precision.longer / 1e9}s`];
+    const before = `${ran.scenario.duration / 1e9}s`;
+    const duration = `${ran.precision.longer / 1e9}s`;
     runner.report(
       `${file}: runs of ${before} are too short for the requested precision; continuing with runs of ${duration}`,
     );
@@ -180,7 +181,8 @@ async function runSeeds(
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
   const isBuiltIn = codeOf(loaded.modelFiles).length === 0;
   const simulateHere = isBuiltIn ? (seed: string) => runs!.experiment.simulate(seed) : undefined;
-  let [reached, reports] = [0, 0];
+  let reached = 0;
+  let reports = 0;
   const advanced: ClockListener = ({ now }) => {
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };

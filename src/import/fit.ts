@@ -49,7 +49,8 @@ export function fitDistribution(
     );
     return slice.reduce((sum, value) => sum + value, 0) / slice.length;
   });
-  const [centre, deviation] = [meanOf(points), deviationOf(points)];
+  const centre = meanOf(points);
+  const deviation = deviationOf(points);
   if (deviation <= 0.02 * centre || centre < 1000) return timeText(centre);
   const noise = deviation / Math.sqrt(all.length);
   const distanceOf = (candidate: Distribution) => {
@@ -81,7 +82,8 @@ function imputed(values: readonly Duration[], censored: readonly Duration[]): nu
   const known = values.map(logOf);
   let filled = censored.map(logOf);
   for (let i = 0; i < ITERATIONS / 4; i++) {
-    const [mu, sigma] = [meanOf([...known, ...filled]), deviationOf([...known, ...filled]) || 0.1];
+    const mu = meanOf([...known, ...filled]);
+    const sigma = deviationOf([...known, ...filled]) || 0.1;
     filled = censored.map((limit, k) => {
       const above = Math.max(1e-9, normalCdf((mu - logOf(limit)) / sigma));
       return Math.max(logOf(limit), mu - sigma * normalQuantile((above * (k + 0.5)) / censored.length));
@@ -151,6 +153,7 @@ function textOf(fitted: Distribution): string {
 
 /** Like {@link fitDistribution}, but also writes the sample size into the text. */
 export function fitMeasured(values: readonly Duration[], options: FitOptions = {}): string {
-  const [text, count] = [fitDistribution(values, options), values.length + (options.censored?.length ?? 0)];
+  const text = fitDistribution(values, options);
+  const count = values.length + (options.censored?.length ?? 0);
   return text.includes('(') ? `measured(${text}, n=${count})` : text;
 }

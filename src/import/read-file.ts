@@ -144,7 +144,9 @@ const isAllowed = (last: string, next: string, closer: string | undefined): bool
  * Parses the document up to the last complete object of an array. Also returns the line and kind of the first error.
  */
 function salvage(text: string): { value: unknown; line: number; reason: string } {
-  let [at, last, closers] = [0, ':', ''];
+  let at = 0;
+  let last = ':';
+  let closers = '';
   let kept = { length: 0, closers };
   for (;;) {
     TOKEN.lastIndex = at;

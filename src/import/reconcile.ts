@@ -33,7 +33,9 @@ interface Measured extends Omit<Comparison, 'simulated'> {
 }
 
 /** With `TRACES_MIN` traces, a relative difference above `SMALL` is reported. With fewer, it must be above `LARGE`. */
-const [TRACES_MIN, SMALL, LARGE] = [100, 0.08, 0.25];
+const TRACES_MIN = 100;
+const SMALL = 0.08;
+const LARGE = 0.25;
 /** No wait step is added if more than this share of the latency was spent in queues, which the import leaves out. */
 const WAITING_MAX = 0.02;
 

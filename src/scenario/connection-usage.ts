@@ -31,7 +31,8 @@ export function unusedConnections(
   const { name, connections } = group;
   if (connections === undefined) return [];
   const uses = usesOf(group, parts, models);
-  const [hasPools, hasSessions] = [uses.has('pool') || uses.has('unknown'), uses.has('sessions')];
+  const hasPools = uses.has('pool') || uses.has('unknown');
+  const hasSessions = uses.has('sessions');
   const connect = 'give a caller the policy connection: tcp';
   const instead = idleParamOf(group, models);
   const unused: readonly (UnusedKey | false)[] = [

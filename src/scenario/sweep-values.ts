@@ -53,7 +53,9 @@ interface Part {
 /** Splits at commas outside brackets and quotes. */
 function partsOf(text: string): readonly Part[] {
   const parts: Part[] = [];
-  let [depth, quote, from] = [0, '', 0];
+  let depth = 0;
+  let quote = '';
+  let from = 0;
   for (let at = 0; at <= text.length; at++) {
     const character = text[at] ?? '';
     if (quote !== '') quote = character === quote ? '' : quote;
@@ -79,7 +81,8 @@ function expand(part: string, offset: number, path: string): Read<readonly strin
   const [range, , , , , stepsText, log] = match;
   const [from, fromUnit, to, toUnit] = endsOf(match);
   const at = { offset: offset + match.index };
-  const [before, after] = [part.slice(0, match.index), part.slice(match.index + range.length)];
+  const before = part.slice(0, match.index);
+  const after = part.slice(match.index + range.length);
   if (RANGE.test(after))
     return fail(at, 'one range in each value', 'two ranges', 'to vary two values, use two --set options');
   const found = STEPS.exec(`${stepsText ?? ''}${log === undefined ? '' : 'log'}`);
@@ -126,7 +129,8 @@ export function rangeOf(
   const ratio = highUnit === '' ? 1 : ratioOf(highUnit, unit);
   if (ratio === undefined)
     return fail({ offset: 0 }, 'two units of the same kind', `${lowUnit} and ${highUnit}`);
-  const [from, to] = [Number(low), Number(high) * ratio];
+  const from = Number(low);
+  const to = Number(high) * ratio;
   const whole = unit === '' && Number.isInteger(from) && Number.isInteger(to) && !/\./.test(low + high);
   return ok({ from, to, unit, whole });
 }
@@ -142,7 +146,8 @@ function endsOf(match: RegExpExecArray): readonly [string, string, string, strin
 function ratioOf(other: string, unit: string): number | undefined {
   if (other === unit) return 1;
   for (const kind of KINDS) {
-    const [a, b] = [parseQuantity(kind, `1${other}`), parseQuantity(kind, `1${unit}`)];
+    const a = parseQuantity(kind, `1${other}`);
+    const b = parseQuantity(kind, `1${unit}`);
     if (a.ok && b.ok) return a.value / b.value;
   }
   return undefined;

@@ -186,7 +186,7 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
 
 /** The position of the `=` that ends a path, or -1. A key may contain one in parentheses, as `batch(size=8)` does. */
 export function endOfPath(text: string): number {
-  for (let [at, depth] = [0, 0]; at < text.length; at++) {
+  for (let at = 0, depth = 0; at < text.length; at++) {
     if (text[at] === '=' && depth === 0) return at;
     depth += Number(text[at] === '(') - Number(text[at] === ')');
   }

@@ -76,6 +76,12 @@ const CONVENTIONS: readonly Convention[] = [
     bad: { path: 'src/sim/world/x.ts', text: 'const a = {\n  ...{ b, c },\n};' },
   },
   {
+    name: 'no variables are declared together from an array literal, which only saves lines',
+    applies: isCode,
+    violation: forbids(/^\s*(let|const) \[\w+(, \w+)+\] = \[(?!.*\.\.\.)[^[\]\n]*\];$/m),
+    bad: { path: 'src/sim/world/x.ts', text: 'let [a, b, c] = [x, 0, false];' },
+  },
+  {
     name: 'every source file starts with a comment',
     applies: isCode,
     violation: ({ text }) => (/^(#!.*\n)?\/\*\*/.test(text) ? undefined : text.slice(0, 40)),

@@ -113,7 +113,8 @@ test.each([
   const settings = { 'nodes.counter.params.precision': String(precision), duration: '100s' };
   const [found] = valuesOf('examples/distinct-counter', settings, 'mean(counter.error-percent) < 2');
   // The absolute errors of the 100 windows have a half-normal distribution.
-  const [mean, deviation] = [Math.sqrt(2 / Math.PI), Math.sqrt(1 - 2 / Math.PI)];
+  const mean = Math.sqrt(2 / Math.PI);
+  const deviation = Math.sqrt(1 - 2 / Math.PI);
   expectWithin(found! / 100, mean * standardError, (4 * deviation * standardError) / Math.sqrt(100));
 });
 

@@ -100,7 +100,8 @@ const REVIEW = [
 ];
 
 if (words.length === 0 || words.includes('design-review')) {
-  const [results, document] = [join(out, 'review'), join(root, 'reports/gallery/design-review')];
+  const results = join(out, 'review');
+  const document = join(root, 'reports/gallery/design-review');
   for (const [command, ...args] of REVIEW)
     foretell(command, 'scenarios/designs/web-stack.yaml', ...args, '--out', results);
   foretell('report', join(results, 'web-stack'), '--out', join(out, 'document'));

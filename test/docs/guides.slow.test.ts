@@ -216,7 +216,8 @@ function errorIn(line: string): string | undefined {
 
 /** The settings to validate: both ends of `path=1..9` or `path=pool(1..9)`, each value of a list, or the value 2 if only a path is given. */
 function valuesOf(text: string): readonly Settings[] {
-  const [path, values] = [text.replace(/=.*/, ''), /=(.*)/.exec(text)?.[1]];
+  const path = text.replace(/=.*/, '');
+  const values = /=(.*)/.exec(text)?.[1];
   if (values === undefined) return [{ [path]: '2' }];
   const [, before, low, high, after] = /^(.*\()(\d+)\.\.(\d+)(\).*)$/.exec(values) ?? [];
   if (before !== undefined) return [low, high].map((end) => ({ [path]: `${before}${end}${after}` }));

@@ -28,7 +28,8 @@ test('a backlog that builds up within the examined period is unclear only if it 
 test('inputs that rise and fall in turn grow if their total does', () => {
   const turns = (level: (window: number) => number) =>
     [0, 1].map((phase) => (window: number) => level(window) + 40 * ((window + phase) % 2));
-  const [rising, raised] = [turns((window) => 10 * window), turns((window) => (window < 10 ? 0 : 200))];
+  const rising = turns((window) => 10 * window);
+  const raised = turns((window) => (window < 10 ? 0 : 200));
   expect(trendsOf(rising, true)).toEqual(['growing', 'growing']);
   expect(trendsOf(raised, true)).toEqual(['unclear', 'unclear']);
   expect(trendsOf(rising)).toEqual(['unclear', 'unclear']);

@@ -102,7 +102,8 @@ test('data without a rate is refused with a remedy', () => {
 });
 
 test('two parameters of which only the sum matters each fit over their whole range', async () => {
-  const [sizes, loss] = [[21, 21], async ([a, b]: readonly number[]) => Math.abs(a! + b! - 20)];
+  const sizes = [21, 21];
+  const loss = async ([a, b]: readonly number[]) => Math.abs(a! + b! - 20);
   const best = await descend(sizes, loss, await scan(sizes, loss));
   expect([await reach(sizes, loss, best, 0, 0, 0.5), await reach(sizes, loss, best, 0, 20, 0.5)]).toEqual([
     0, 20,

@@ -70,7 +70,8 @@ const shared: Sides = {
 const independent: Sides = { took: (side, seed) => 20 + 4 * noiseOf(seed, side ? 'b' : 'a') + 0.5 * side };
 
 test('common random numbers reveal a small difference that independent runs do not', () => {
-  const [paired, unpaired] = [rowOf(shared), rowOf(independent)];
+  const paired = rowOf(shared);
+  const unpaired = rowOf(independent);
   expect(paired).toMatchObject({ verdict: 'higher', unit: 'ms' });
   expect(paired.difference).toBeCloseTo(0.5, 0);
   expect(unpaired.verdict).toBe('no difference shown');

@@ -25,7 +25,8 @@ clients:
     let state = 1;
     const drawKey = () => {
       state = (state * 48_271) % 2_147_483_647;
-      let [low, high] = [0, upTo.length];
+      let low = 0;
+      let high = upTo.length;
       while (low < high) {
         const middle = (low + high) >> 1;
         if (upTo[middle]! < (total * state) / 2_147_483_647) low = middle + 1;

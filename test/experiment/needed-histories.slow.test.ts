@@ -48,7 +48,8 @@ test.each([
   ['no success', service('fail 100%', 'arrivals: poisson(400/s)')],
   ['a store', STORE],
 ])('a scenario with %s gives the same report without its history', (name, text) => {
-  const [all, needed] = [experimentOf(text, 'all'), experimentOf(text, 'needed')];
+  const all = experimentOf(text, 'all');
+  const needed = experimentOf(text, 'needed');
   expect(all.record.clients[0]!.operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
   expect(needed.record.clients[0]!.operations).toHaveLength(OPERATIONS_SHOWN + 1);
   expect(needed.report).toEqual(all.report);
@@ -72,7 +73,8 @@ test.each([
   ],
 ])('a fault gives the same report without the history: %s', (_, more) => {
   const text = service('wait exponential(1ms)', 'arrivals: poisson(1000/s)') + more;
-  const [all, needed] = [experimentOf(text, 'all'), experimentOf(text, 'needed')];
+  const all = experimentOf(text, 'all');
+  const needed = experimentOf(text, 'needed');
   expect(needed.record.clients[0]!.operations.length).toBeLessThan(
     0.8 * all.record.clients[0]!.operations.length,
   );

@@ -24,7 +24,8 @@ clients:
   users: { target: api, arrivals: constant(40/s), balance: round-robin, history: false }
 expect: [ availability(users) > 99% ]
 `;
-const [CPU, MEMORY] = ['nodes.api.resources.limits.cpu', 'nodes.api.resources.limits.memory'];
+const CPU = 'nodes.api.resources.limits.cpu';
+const MEMORY = 'nodes.api.resources.limits.memory';
 
 describe('estimate', () => {
   const resourceOf = (name: string, settings = {}) =>

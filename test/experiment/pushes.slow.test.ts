@@ -70,7 +70,8 @@ test('pushes that never have a receiver make the result inconclusive', () => {
 describe('a message to a node that hangs', () => {
   const lostIn = (settings: Settings) => {
     const { measure } = measured(TICKER, settings);
-    const [missed, delivery] = [measure('missed'), measure('delivery')];
+    const missed = measure('missed');
+    const delivery = measure('delivery');
     return [Math.round(missed.mean * missed.count), missed.count, delivery.unfinished, delivery.count];
   };
 

@@ -212,7 +212,8 @@ describe('searches', () => {
   test('decide a value at the bound within the tolerance, which they state', () => {
     const size = (...args: string[]) =>
       runCommand('size', service('mean(users) < 10ms'), '--vary', `${THREADS}=7..8`, '--runs', '20', ...args);
-    const [usual, exact] = [size(), size('--tolerance', '0.1%')];
+    const usual = size();
+    const exact = size('--tolerance', '0.1%');
     const { tolerance, steps } = usual.json as SizingResult;
     expect(tolerance).toBe(0.05);
     expect(usual.output).toMatch(/tolerance/i);

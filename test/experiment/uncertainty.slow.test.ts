@@ -101,7 +101,9 @@ describe('an expectation without an interval', () => {
 
 describe('intervals with measured inputs', () => {
   it('cover the true mean of M/M/1, which intervals over seeds alone do not', async () => {
-    const [trials, n, truthMs] = [effort(15, 60), 200, 1000 / (100 - 60)];
+    const trials = effort(15, 60);
+    const n = 200;
+    const truthMs = 1000 / (100 - 60);
     const uniform = createStreams('coverage').named('samples');
     const covered = [0, 0];
     for (let trial = 0; trial < trials; trial++) {

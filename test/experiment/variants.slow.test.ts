@@ -61,7 +61,8 @@ function growing() {
 describe('rounds', () => {
   test('start no surplus run, share one progress line, and let the measured cost choose the executor', async () => {
     const runner = counting(stub);
-    const [shown, rounds]: [string[], unknown[]] = [[], []];
+    const shown: string[] = [];
+    const rounds: unknown[] = [];
     const watched: Runner = {
       ...runner,
       executor(runs, isPart) {
@@ -89,7 +90,9 @@ describe('rounds', () => {
   ])('keep at most %i collectors in memory', async (limit, create) => {
     const point = pointOf();
     const variants = Array.from({ length: 3 * GROWING_MAX }, () => ({ ...point }));
-    let [created, completed, most] = [0, 0, 0];
+    let created = 0;
+    let completed = 0;
+    let most = 0;
     const counted = () => {
       most = Math.max(most, ++created - completed);
       return create();
@@ -159,7 +162,8 @@ describe('the memo', () => {
   });
 
   test('serves the base of a sensitivity analysis, and no reader changes an outcome', async () => {
-    const [outcomes, copies]: [Outcome[], Outcome[]] = [[], []];
+    const outcomes: Outcome[] = [];
+    const copies: Outcome[] = [];
     const runner = counting(({ point, seed }) => {
       const outcome = runJob(point, seed);
       outcomes.push(outcome);
@@ -183,7 +187,8 @@ describe('the memo', () => {
 });
 
 test('two or more seeds have the same pilot runs, which are simulated once', async () => {
-  const [point, runner] = [pointOf({ warmUp: '10 operations' }), counting()];
+  const point = pointOf({ warmUp: '10 operations' });
+  const runner = counting();
   const warmUpOf = async (runs: number) => {
     const seeds = seedsOf('1', runs);
     const [first] = await listOf(runVariants({ variants: [point], seeds, collect }, runner));

@@ -12,8 +12,10 @@ import { UsageError } from '../../src/kernel/thrown.js';
 import type { Setting } from '../../src/scenario/settings.js';
 import { models } from '../support/small-scenario.js';
 
-const [THREADS, DISCIPLINE] = ['nodes.api.params.threads', 'nodes.api.params.discipline'];
-const [ATTEMPTS, BACKOFF] = ['clients.users.attempts', 'clients.users.backoff'];
+const THREADS = 'nodes.api.params.threads';
+const DISCIPLINE = 'nodes.api.params.discipline';
+const ATTEMPTS = 'clients.users.attempts';
+const BACKOFF = 'clients.users.backoff';
 
 const textOf = (params = '', rest = '') => `nodes:
   api: { model: service, params: { ${params} } }

@@ -44,7 +44,8 @@ test('a bound is twice the traced latency', () => {
 });
 
 test('a timeout is a guess unless it is stated, and balancing is one only with several nodes', () => {
-  const [TIMEOUT, BALANCE] = ['nodes.api.calls.kafka.timeout', 'clients.users.balance'];
+  const TIMEOUT = 'nodes.api.calls.kafka.timeout';
+  const BALANCE = 'clients.users.balance';
   const plain = imported(TRACES);
   const stated = imported(TRACES, { timeout: ['api.kafka=1s'], count: ['api=2'] });
   expect([TIMEOUT, BALANCE].map((each) => plain.guessed.includes(each))).toEqual([true, false]);

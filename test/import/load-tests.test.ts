@@ -45,7 +45,8 @@ const summaryWith = (metrics: object) =>
   read(JSON.stringify({ metrics: { ...JSON.parse(SUMMARY).metrics, ...metrics } }));
 
 test('the summary and the points of one k6 run agree', async () => {
-  const [summary, csv] = [await measured('k6-summary.txt'), await measured('k6.csv.gz')];
+  const summary = await measured('k6-summary.txt');
+  const csv = await measured('k6.csv.gz');
   for (const each of [summary, csv]) {
     expect(each).toMatchObject({ requests: 1351, failed: 1, spacing: 'constant', includesFailures: true });
     expect(each.rate).toBeCloseTo(30, 0);
@@ -115,7 +116,8 @@ const scrape = (at: number, [fast, all, sum]: number[]) =>
     .join('\n');
 
 test('two scrapes give their difference, and a restart is reported', () => {
-  const [first, second] = [scrape(0, [100, 1000, 500]), scrape(10, [1000, 2000, 550])];
+  const first = scrape(0, [100, 1000, 500]);
+  const second = scrape(10, [1000, 2000, 550]);
   for (const found of [read(first, second), read(`${first}\n${second}`)])
     expect(found.measurements).toMatchObject([
       { requests: 1000, rate: 100, mean: 50e6, quantiles: [{ quantile: 0.9, value: 100e6 }] },
@@ -152,7 +154,8 @@ test.each([
   ['api', 3],
   ['billing', undefined],
 ])('a traced group %s gets the replicas only if a label matches', (group, count) => {
-  const [found, draft] = [read(MANIFESTS), new Draft()];
+  const found = read(MANIFESTS);
+  const draft = new Draft();
   found.spans.count = 1;
   draft.set(['nodes', group], { model: 'service' });
   applyManifests(draft, found);

@@ -77,7 +77,8 @@ test.each([
   [{ model: 'streaming/consumer', params: { log: 'events' } }, 'backlog(worker)'],
   [{ model: 'service' }, undefined],
 ])('a traced group %o is scaled on %s', (worker, metric) => {
-  const [found, draft] = [foundIn(JSON.stringify([WORKER, scaledBy([KAFKA])])), new Draft()];
+  const found = foundIn(JSON.stringify([WORKER, scaledBy([KAFKA])]));
+  const draft = new Draft();
   found.spans.count = 1;
   draft.set(['nodes', 'worker'], worker);
   applyManifests(draft, found);

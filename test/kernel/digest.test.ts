@@ -117,7 +117,8 @@ describe('values', () => {
 });
 
 test('digests combine in order', () => {
-  const [a, b] = [ofEvents([[1, 1, 1, 1]]), ofEvents([[2, 2, 2, 2]])] as const;
+  const a = ofEvents([[1, 1, 1, 1]]);
+  const b = ofEvents([[2, 2, 2, 2]]);
   expect(combineDigests([a, b])).toBe(combineDigests([a, b]));
   const all = [[], [a], [b], [a, b], [b, a], [a, a]].map(combineDigests);
   expect(new Set(all).size).toBe(all.length);

@@ -162,7 +162,8 @@ describe('special values', () => {
     ['expm1', expm1, Math.expm1],
   ] as [string, (x: number) => number, (x: number) => number][])('%s', (_, ours, theirs) => {
     for (const x of edges) {
-      const [a, b] = [ours(x), theirs(x)];
+      const a = ours(x);
+      const b = theirs(x);
       if (Number.isFinite(b) && b !== 0) expect(Math.abs(a / b - 1), `${x}`).toBeLessThan(2.3e-16);
       else expect(a, `${x}`).toBe(b); // toBe distinguishes -0 from 0
     }
@@ -171,7 +172,8 @@ describe('special values', () => {
   test('pow', () => {
     for (const x of edges) {
       for (const y of edges) {
-        const [a, b] = [pow(x, y), x ** y];
+        const a = pow(x, y);
+        const b = x ** y;
         if (Number.isFinite(b) && b !== 0) expect(Math.abs(a / b - 1), `${x} ** ${y}`).toBeLessThan(2.3e-16);
         else expect(a, `${x} ** ${y}`).toBe(b);
       }

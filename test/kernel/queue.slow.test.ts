@@ -183,7 +183,8 @@ function xorshift(seed: number): () => number {
 
 it('the fast queue keeps the order through bursts that outgrow its list and drain again', () => {
   const random = xorshift(11);
-  const [fast, reference] = [createFastQueue(), createReferenceQueue()];
+  const fast = createFastQueue();
+  const reference = createReferenceQueue();
   let seq = 0;
   for (let burst = 0; burst < 200; burst++) {
     const spread = [1, 10, 1e4, 1e9][Math.floor(random() * 4)]!;

@@ -7,7 +7,8 @@ import { chiSquare } from './goodness.js';
 const take = (stream: Stream, n: number): number[] => Array.from({ length: n }, () => stream());
 
 test('requesting a stream again continues its sequence', () => {
-  const [a, b] = [createStreams('s'), createStreams('s')];
+  const a = createStreams('s');
+  const b = createStreams('s');
   const expected = take(a.named('x'), 4);
   expect([...take(b.named('x'), 2), ...take(b.named('x'), 2)]).toEqual(expected);
   expect(b.named('x')).toBe(b.named('x'));

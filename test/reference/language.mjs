@@ -47,7 +47,8 @@ const partsOn = (page, except) =>
 
 /** Renders a definition of the schema, which is either a mapping or a kind of expression. */
 function part(name, level) {
-  const [definition, heading] = [defs[name], PARTS[name][1]];
+  const definition = defs[name];
+  const heading = PARTS[name][1];
   if (definition.properties !== undefined) return mapping(level, heading, definition);
   const rows = definition.anyOf.map((each) => [each.examples.map(code).join(', '), plain(each.description)]);
   return [

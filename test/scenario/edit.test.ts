@@ -16,7 +16,8 @@ test.each([
   ['faults:\n  - {\n    at: 0s\n   }\nruns: 1'],
   ['{ "runs": 1 }'],
 ])('a fault is added to %j', (text) => {
-  const [before, edited] = [parse(text), withFault(text, '{ at: 1s, crash: db }')];
+  const before = parse(text);
+  const edited = withFault(text, '{ at: 1s, crash: db }');
   expect(parse(edited)).toEqual({ ...before, faults: [...(before.faults ?? []), { at: '1s', crash: 'db' }] });
   expect(edited.includes('# kept')).toBe(text.includes('# kept'));
 });

@@ -20,7 +20,8 @@ const readFile = (path: string): string | undefined => dataFiles[path];
 const bomb = [
   'a: &a [x, x, x, x, x, x, x, x, x, x]',
   ...Array.from({ length: 8 }, (_, index) => {
-    const [name, last] = ['bcdefghi'[index], 'abcdefgh'[index]];
+    const name = 'bcdefghi'[index];
+    const last = 'abcdefgh'[index];
     return `${name}: &${name} [${Array.from({ length: 10 }, () => `*${last}`).join(', ')}]`;
   }),
 ].join('\n');

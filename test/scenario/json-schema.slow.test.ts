@@ -118,7 +118,8 @@ function partOf(key: string): Schema | undefined {
 }
 
 test.each(places)('%s: the parser and the schema know the same keys', (_, text, part) => {
-  const [accepted, known] = [keysAccepted(text, 'zzz'), keysOf(part)];
+  const accepted = keysAccepted(text, 'zzz');
+  const known = keysOf(part);
   // For a long list, the message names the first keys and counts the rest.
   const more = accepted.find((key) => /^\d+ more /.test(key));
   const named = accepted.filter((key) => key !== more);

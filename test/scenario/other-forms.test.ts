@@ -15,7 +15,8 @@ nodes:
 clients: { app: { target: api, arrivals: poisson(1/s) } }
 observe: [ error-rate(errors) < 1% ]
 `;
-const [MODEL, ARRIVALS] = ['nodes.it.model', 'clients.app.arrivals'];
+const MODEL = 'nodes.it.model';
+const ARRIVALS = 'clients.app.arrivals';
 
 function scenarioWith(path: string, value: string) {
   const read = parsed(TEXT, { [path]: value });
@@ -40,7 +41,8 @@ test.each([
   [ARRIVALS, 'spike(1/s, 9/s, at=0s, for=2s)', 'profile(0s 1/s, 0s 9/s, 2s 9/s, 2s 1/s)'],
   [ARRIVALS, 'every(20s, batch=200)', 'constant(0.05/s, batch=200)'],
 ])('%s: %s means %s', (path, written, meant) => {
-  const [a, b] = [scenarioWith(path, written), scenarioWith(path, meant)];
+  const a = scenarioWith(path, written);
+  const b = scenarioWith(path, meant);
   expect([a.nodes, a.clients, a.expect]).toEqual([b.nodes, b.clients, b.expect]);
 });
 

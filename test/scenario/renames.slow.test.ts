@@ -82,7 +82,8 @@ test('a model has the current name of each entry and not the former one', () => 
 
 test('a file with former names gives the same scenario, and one warning for each', () => {
   const text = EVERY_KIND.replace(CHOICE, '$1');
-  const [former, current] = [read(text), read(EVERY_KIND.replace(CHOICE, '$2'))];
+  const former = read(text);
+  const current = read(EVERY_KIND.replace(CHOICE, '$2'));
   expect(former.scenario).toEqual(current.scenario);
   expect(former.hunt).toEqual(current.hunt);
   expect(current.warnings).toEqual([]);
@@ -95,10 +96,8 @@ test('a file with former names gives the same scenario, and one warning for each
 });
 
 test('the last setting wins, whichever name it uses', () => {
-  const [former, current] = [
-    { path: FORMER, value: '7' },
-    { path: CURRENT, value: '8' },
-  ];
+  const former = { path: FORMER, value: '7' };
+  const current = { path: CURRENT, value: '8' };
   for (const text of [service('queue: 5'), service('queueLimit: 5')]) {
     expect(limitOf(text)).toBe(5);
     expect(limitOf(text, former)).toBe(7);

@@ -5,7 +5,8 @@ import { parametersOf } from '../../src/experiment/search/sweep.js';
 import { parseValues } from '../../src/scenario/sweep-values.js';
 import { parseVary, textOf } from '../../src/scenario/vary.js';
 
-const [CPU, MEMORY] = ['nodes.api.resources.limits.cpu', 'nodes.api.resources.limits.memory'];
+const CPU = 'nodes.api.resources.limits.cpu';
+const MEMORY = 'nodes.api.resources.limits.memory';
 
 test.each([
   [CPU, '500m..2:4', ['500m', '1', '1500m', '2']],

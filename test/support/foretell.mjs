@@ -11,7 +11,8 @@ import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { readLine } from './read-line.mjs';
 
-const [requests, responses] = [openSync(process.argv[2], 'r'), openSync(process.argv[3], 'w')];
+const requests = openSync(process.argv[2], 'r');
+const responses = openSync(process.argv[3], 'w');
 const cli = new URL('../../dist/bundle/cli.js', import.meta.url).href;
 
 // Each thread would compile the simulator again, and the other cores run other tests.

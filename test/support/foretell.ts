@@ -54,7 +54,8 @@ export function verboseForetellIn(folder: string): ReturnType<typeof foretellIn>
 /** Starts the shared process. It exits when its pipes close, so it also exits if the test process is killed. */
 function start() {
   const pipes = mkdtempSync(join(tmpdir(), 'foretell-pipes-'));
-  const [requests, responses] = [join(pipes, 'requests'), join(pipes, 'answers')];
+  const requests = join(pipes, 'requests');
+  const responses = join(pipes, 'answers');
   spawnSync('mkfifo', [requests, responses]);
   spawn('node', [...LONG_LIVED, HOST, requests, responses], { stdio: 'ignore' }).unref();
   const opened = { requests: openSync(requests, 'w'), responses: openSync(responses, 'r') };

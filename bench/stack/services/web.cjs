@@ -5,7 +5,8 @@ const { text } = require('node:stream/consumers');
 const Redis = require('ioredis');
 const { Pool } = require('pg');
 
-const [SELECT_S, UPDATE_S] = [0.05, 0.06];
+const SELECT_S = 0.05;
+const UPDATE_S = 0.06;
 
 const ignore = () => {};
 // While Redis is down, commands fail at once, and requests use the database.

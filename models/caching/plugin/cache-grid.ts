@@ -23,7 +23,8 @@ import type { CacheOverTime } from './cache-definition.js';
 
 /** The name of the hit ratio in the rows of a result. */
 const HIT_RATIO = 'reads served from the cache';
-const [GAP, HEIGHT] = [14, 66];
+const GAP = 14;
+const HEIGHT = 66;
 /** The axis of the store's load ends at this multiple of its capacity, so that the capacity stays visible. */
 const OVERLOAD_MAX = 5;
 
@@ -123,7 +124,8 @@ export function cacheGrid(
       };
       const plain = { ...metricsUpTo(top, null, 1.06), axis };
       const y = metric.isDuration ? inTimeUnit(plain) : plain;
-      const [isTop, isLast] = [row === 0, row === metrics.length - 1];
+      const isTop = row === 0;
+      const isLast = row === metrics.length - 1;
       const tickCount = variants.length > 1 ? 4 : 10;
       const title = {
         text: wrap(variant.name, Math.floor(width / 7.4)),

@@ -112,10 +112,8 @@ function comparisonOf(variants: readonly CacheVariant[]): string {
       : some.length > 2
         ? `in ${some.length} of ${variants.length} designs`
         : `only with ${listed(some.map(({ fullName }) => fullName))}`;
-  const [stuck, failing] = [
-    variants.filter(neverRecovers),
-    variants.filter((each) => failingSeconds(each) > 0),
-  ];
+  const stuck = variants.filter(neverRecovers);
+  const failing = variants.filter((each) => failingSeconds(each) > 0);
   if (stuck.length > 0) return `Requests keep failing until the end ${where(stuck)}`;
   if (failing.length > 0) return `Over 1 % of the requests fail for a time ${where(failing)}`;
   const slowest = variants.toSorted((a, b) => worstP99(b) - worstP99(a))[0]!;

@@ -33,7 +33,8 @@ export function formatDouble(value: number, precision: number): string {
   const exact = value.toExponential(precision + 30);
   const isTieToEven = /^[02468]50+e/.test(exact.replace('.', '').slice(precision - 1));
   const [mantissa, power] = (isTieToEven ? exact : value.toExponential(precision - 1)).split('e');
-  const [digits, exponent] = [mantissa!.replace('.', '').slice(0, precision), Number(power)];
+  const digits = mantissa!.replace('.', '').slice(0, precision);
+  const exponent = Number(power);
   if (exponent < -4 || exponent >= precision)
     return `${withPoint(digits, 1)}e${power![0]}${power!.slice(1).padStart(2, '0')}`;
   return exponent < 0 ? withPoint('0'.repeat(-exponent) + digits, 1) : withPoint(digits, exponent + 1);

@@ -15,7 +15,9 @@ interface Group extends Recorder {
 }
 
 /** The verdict of an observer on a member, and whether it was right when it was given. */
-const [NONE, RIGHT, FALSE] = [0, 1, 2];
+const NONE = 0;
+const RIGHT = 1;
+const FALSE = 2;
 
 export class MembershipMonitor {
   private readonly size: number;

@@ -98,7 +98,8 @@ function around(
   const causes = faults.length > 0 ? faults.map((fault) => Math.max(fault.from, old.from)) : [old.from];
   const start = causes.reduce((a, b) => Math.min(a, b), Math.min(from, next?.from ?? from));
   const margin = (to - start) / 6 || SECOND;
-  const [left, right] = [Math.max(0, start - margin), Math.min(record.endedAt, to + margin)];
+  const left = Math.max(0, start - margin);
+  const right = Math.min(record.endedAt, to + margin);
   const pair = next === undefined ? [old] : [old, next];
   const others = resultOf(record, lockHistory)
     .held.filter((each) => !pair.includes(each) && lockOf(each) === lockOf(old))

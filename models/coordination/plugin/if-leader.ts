@@ -57,7 +57,8 @@ export const ifLeader: StepKeyword<IfLeader> & Guard = {
     ),
   ],
   compile({ service, steps }, node) {
-    const [candidate, body] = [stand(node, service), node.apart(steps)];
+    const candidate = stand(node, service);
+    const body = node.apart(steps);
     return (execution) => execution.run(lead(candidate(), body, execution, node.paramsOf(service) as Params));
   },
   withParts: (step, other) => ({

@@ -6,7 +6,11 @@ import { type Duration, MILLISECOND, SECOND } from '../../../src/model/index.js'
 import type { Connection, Ctx, Payload, Segment, State } from './types.js';
 
 /** The steps of an exchange. Each segment acknowledges the previous one. */
-const [SYN, SYN_ACK, REQUEST, RESPONSE, CLOSE] = [0, 1, 2, 3, 4];
+const SYN = 0;
+const SYN_ACK = 1;
+const REQUEST = 2;
+const RESPONSE = 3;
+const CLOSE = 4;
 const HANDSHAKE_RTO = SECOND;
 const DATA_RTO = 200 * MILLISECOND;
 /** The time after which a member gives up a connection. */

@@ -57,7 +57,8 @@ export const spentCreditNotes: NoteWriter = ({ duration }, { series }) =>
     const points = balancesOf(each, step);
     if (points.length === 0 || creditsOf([each], step).length > 0) return [];
     const balances = points.map(({ balance }) => balance);
-    const [most, least] = [Math.max(...balances), Math.min(...balances)];
+    const most = Math.max(...balances);
+    const least = Math.min(...balances);
     if (most - least < STEADY * most) return [];
     const [spent, all] = [most - least, most].map((credits) => formatCount(Math.round(digits(credits))));
     const later = points.slice(balances.indexOf(least) + 1);
@@ -98,7 +99,8 @@ export const creditsOf = (series: readonly Series[], step: number): Credits[] =>
     if (points.length < 3) return [];
     const empty = points.find(({ balance }) => balance < STEADY * STEADY * points[0]!.balance);
     if (empty !== undefined) return { group, points, endsAt: empty.at - step / 2, isEmpty: true };
-    const [middle, last] = [points[points.length >> 1]!, points.at(-1)!];
+    const middle = points[points.length >> 1]!;
+    const last = points.at(-1)!;
     const fall = (middle.balance - last.balance) / (last.at - middle.at);
     // The balance may rise between adjacent windows by chance, so it is compared over longer steps.
     const stride = Math.ceil(points.length / (2 * STEPS));

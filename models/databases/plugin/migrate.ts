@@ -134,7 +134,8 @@ function ofBackfill({ batch, perRow, pause, commit }: Backfill, name: string): S
   });
   // The pause shrinks with the batch, so that the backfill keeps its rate.
   const smaller = FACTORS.filter((factor) => factor <= batch).map((factor): Step => {
-    const [rows, shorter] = [Math.round(batch / factor), durationNotation(Math.round(pause / factor))];
+    const rows = Math.round(batch / factor);
+    const shorter = durationNotation(Math.round(pause / factor));
     return [
       `the batch size of ${backfill}`,
       `run ${backfill} in batches of ${rows} rows${pause > 0 ? `, with pauses of ${shorter}` : ''}`,

@@ -75,7 +75,8 @@ function readEngine(given: Given): EngineSettings {
 function readDisk(given: Given): DiskSettings {
   given.fields(['iops', 'bandwidth', 'latency', 'burstIops', 'burstCredits']);
   const iops = countIn(given.get('iops'), 3000, 1, IOPS_MAX);
-  const [burst, credits] = [given.get('burstIops'), given.get('burstCredits')];
+  const burst = given.get('burstIops');
+  const credits = given.get('burstCredits');
   if ((burst.json === undefined) !== (credits.json === undefined))
     (burst.json === undefined ? credits : burst).fail('both burstIops and burstCredits, or neither');
   return {

@@ -258,7 +258,8 @@ function measureFailovers({
   /** When each write was first acknowledged. It is kept only if an expectation needs it. */
   const acknowledgedAt = new Map<string, Instant>();
   /** The times at which the first and the last write lost in the latest failover were acknowledged. */
-  let [firstLost, lastLost] = [Infinity, -Infinity];
+  let firstLost = Infinity;
+  let lastLost = -Infinity;
   /** The crash time of the leader that the latest failover replaced, or `-Infinity` if it did not crash. */
   let failedAt = -Infinity;
   let hasWrites = false;

@@ -56,7 +56,9 @@ function twoCounters({ limit, period, countRefused }: Quota, isHaproxy: boolean)
   return (key, now, cost = 1) => {
     const at = table.find(key);
     const { cells } = table;
-    let [end, current, last] = [cells[at]!, cells[at + 1]!, cells[at + 2]!];
+    let end = cells[at]!;
+    let current = cells[at + 1]!;
+    let last = cells[at + 2]!;
     if (current + last === 0 || now >= end + period)
       [end, current, last] = [(isHaproxy ? now : Math.floor(now / period) * period) + period, 0, 0];
     else if (now >= end) [end, current, last] = [end + period, 0, current];

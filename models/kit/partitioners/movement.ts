@@ -60,7 +60,8 @@ export function movementOf(before: Owned, after: Owned): Movement {
 
 /** Returns how much each member's fair share grows. The value is negative if the share shrinks. */
 function gainsOf(before: readonly Member[], after: readonly Member[]): ReadonlyMap<string, number> {
-  const [old, now] = [fairShares(before), fairShares(after)];
+  const old = fairShares(before);
+  const now = fairShares(after);
   const ids = new Set([...old.keys(), ...now.keys()]);
   return new Map([...ids].map((id) => [id, (now.get(id) ?? 0) - (old.get(id) ?? 0)]));
 }

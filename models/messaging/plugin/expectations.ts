@@ -183,7 +183,8 @@ function readClauses(rest: Cursor, allowed: readonly Clause[]): Read<Clauses> {
 
 function readClause(rest: Cursor, clause: Clause): Read<Clauses> {
   if (clause === 'within DURATION') return andThen(readWithin(rest, 'within 5s'), (within) => ok({ within }));
-  const [first, second] = [rest.next(), rest.next()];
+  const first = rest.next();
+  const second = rest.next();
   if (clause === 'from GROUP' && second.kind === 'word') return ok({ source: second.text });
   if (`${first.text} ${second.text}` !== clause) return fail(second, clause, describe(second));
   return ok(clause === 'unless dropped' ? { unlessDropped: true } : { outsideFaults: true });

@@ -134,7 +134,8 @@ function stateAt(phases: readonly Phase[], at: Instant) {
     0,
   );
   // The queue is FIFO, so the lag equals the time that it took to publish the backlog.
-  let [left, lag] = [messages, 0];
+  let left = messages;
+  let lag = 0;
   for (const phase of past.toReversed()) {
     if (left < ROUNDING) break;
     const time = Math.min(lengthOf(phase), left / phase.inflow);

@@ -18,7 +18,8 @@ export function stepsOf(
   const own = inOrder(
     messages.flatMap((each) => lifeOf(each, { at: endedAt, position: Number.MAX_SAFE_INTEGER })),
   );
-  const [first, last] = [own[0]!.at, own.at(-1)!.at];
+  const first = own[0]!.at;
+  const last = own.at(-1)!.at;
   const around = faults
     .filter(({ affected, from, to }) => affected > 0 && from <= last && to >= first)
     .flatMap(({ text, from, to }) => [

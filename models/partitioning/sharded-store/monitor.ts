@@ -222,7 +222,8 @@ function lackOf(state: State, number: number, { operations, machine }: Ledger): 
   };
   for (const { operation } of slot.pending.slice(0, operations.length - slot.applied))
     applyOperation(mine, operation);
-  const [has, should] = [contentsOf(mine), contentsOf(machine)];
+  const has = contentsOf(mine);
+  const should = contentsOf(machine);
   return has === should ? undefined : `has ${has}, not ${should}`;
 }
 
@@ -245,7 +246,9 @@ function measureChanges(measure: MonitoredGroup<ShardedStore>['measure']) {
   const idleSince = new Map<number, Instant>();
   const shortSince = new Map<number, Instant>();
   const counted = new Map<NodeId, { bytes: number; requests: number }>();
-  let [bytes, requests, change] = [0, 0, 1];
+  let bytes = 0;
+  let requests = 0;
+  let change = 1;
   let begun: { readonly at: Instant; readonly bytes: number; readonly requests: number } | undefined;
 
   const idle = (slot: number, now: Instant): void => {

@@ -38,7 +38,9 @@ const EXAMPLES =
 
 function readAlert([name, given]: readonly [string, Given]): Alert {
   given.fields(['when', 'window', 'for']);
-  const [when, window, pending] = [given.get('when'), given.get('window'), given.get('for')];
+  const when = given.get('when');
+  const window = given.get('window');
+  const pending = given.get('for');
   const text = when.json === undefined ? when.fail(EXAMPLES) : when.text().trim();
   const [, word = '', group = '', version = null, sign, limit = ''] =
     CONDITION.exec(text) ?? when.fail(EXAMPLES);

@@ -14,7 +14,10 @@ import { isGauge, type Query, RETENTION } from './query.js';
 import { histogramQuantile, Series } from './series.js';
 
 /** Indices into the array of counters. The histogram buckets come last, and the last bucket has no upper bound. */
-const [SUCCESSES, ERRORS, LATENCY_SUM, BUCKETS] = [0, 1, 2, 3];
+const SUCCESSES = 0;
+const ERRORS = 1;
+const LATENCY_SUM = 2;
+const BUCKETS = 3;
 
 /** The counters of one process, by version. The histogram buckets are not cumulative here. */
 interface Exporter {

@@ -43,9 +43,11 @@ export class Series {
    */
   increase(now: Instant, window: Duration): number | undefined {
     const { times, values, sums } = this;
-    const [first, last] = [firstAtLeast(times, now - window), times.length - 1];
+    const first = firstAtLeast(times, now - window);
+    const last = times.length - 1;
     if (last <= first) return undefined;
-    const [sum, span] = [sums[last]! - sums[first]!, times[last]! - times[first]!];
+    const sum = sums[last]! - sums[first]!;
+    const span = times[last]! - times[first]!;
     if (sum === 0) return 0;
     const step = span / (last - first);
     const limited = (gap: Duration) => (gap >= 1.1 * step ? step / 2 : gap);
@@ -69,6 +71,7 @@ export function histogramQuantile(
   if (rank === 0) return undefined;
   const bucket = firstAtLeast(rising, rank);
   if (bucket === bounds.length) return bounds.at(-1);
-  const [from, below] = [bounds[bucket - 1] ?? 0, rising[bucket - 1] ?? 0];
+  const from = bounds[bucket - 1] ?? 0;
+  const below = rising[bucket - 1] ?? 0;
   return from + ((bounds[bucket]! - from) * (rank - below)) / (rising[bucket]! - below);
 }

@@ -43,7 +43,8 @@ export function damageText(all: Observed, rows: readonly Row[]): string[] {
   const totals = totalsOf(all);
   const budget = rows.find(({ measured }) => measured === 'budget-spent')?.value;
   if (totals.length === 0 || budget == null) return [];
-  const [before, since] = [failedIn(totals, 'before'), failedIn(totals, 'since')];
+  const before = failedIn(totals, 'before');
+  const since = failedIn(totals, 'since');
   const kinds = kindsIn(totals, 'since');
   const isOfRequests = !kinds.includes('unawaited');
   if (since === 0) return [`No ${isOfRequests ? 'request' : 'work'} failed after the release began`];
@@ -57,10 +58,8 @@ export function damageText(all: Observed, rows: readonly Row[]): string[] {
     sumIn(some, 'since', kind).failed / some.length;
   const expected = (kind: Kind) =>
     (shareOf(sumIn(totals, 'before', kind)) * sumIn(totals, 'since', kind).ended) / totals.length;
-  const [stopped, others] = [
-    totals.filter((each) => each.isAborted),
-    totals.filter((each) => !each.isAborted),
-  ];
+  const stopped = totals.filter((each) => each.isAborted);
+  const others = totals.filter((each) => !each.isAborted);
   const isMixed = stopped.length > 0 && others.length > 0;
   const soFar = others.some(({ isLast }) => isLast) ? ' so far' : '';
   const spent = `${formatRatio(budget, 2)} of the error budget of 30 days`;
@@ -89,7 +88,8 @@ export function lastingDamage(target: NodeGroup, version: string, all: Observed)
     defects.errors > 0 || defects.slowdown > 1 || (defects.crashAfter ?? defects.leak) !== undefined;
   const complete = totalsOf(all).filter((each) => each.isLast && !each.isAborted && !each.isInProgress);
   const hasIncreased = (kind: Kind) => {
-    const [before, after] = [sumIn(totalsOf(all), 'before', kind), sumIn(complete, 'afterwards', kind)];
+    const before = sumIn(totalsOf(all), 'before', kind);
+    const after = sumIn(complete, 'afterwards', kind);
     const error = before.failed === 0 ? 0 : Math.sqrt(shareOf(before) * (1 / before.ended + 1 / after.ended));
     return shareOf(after) > shareOf(before) + SIGNIFICANT * error;
   };

@@ -24,7 +24,8 @@ export const gentlerBackfill: Proposer = ({ nodes, duration }) =>
 /** The rows of a batch are copied at once, so the batch shrinks with the rate. */
 function slower(move: NodeGroup, duration: number) {
   const { name, params } = move;
-  const [rate, batch] = [Number(params.backfillRate), Number(params.maxBatch)];
+  const rate = Number(params.backfillRate);
+  const batch = Number(params.maxBatch);
   return FACTORS.flatMap((factor) => {
     const backfillRate = Number((rate / factor).toPrecision(2));
     const rows = Math.max(1, Math.floor(batch / factor));

@@ -79,7 +79,9 @@ function ofRuns(all: Observed, hasGate: boolean): string {
     });
   const often = (times: readonly number[], interval = '') =>
     `in ${formatCount(times.length)} of ${formatCount(count, 'run')}${interval}${times.length === 0 ? '' : `, after ${timeText(sumOf(times) / times.length)}${new Set(times.map(timeText)).size > 1 ? ' on average' : ''}`}`;
-  const [stopped, stalled, complete] = [delays('fails'), delays('stalls'), delays('is complete')];
+  const stopped = delays('fails');
+  const stalled = delays('stalls');
+  const complete = delays('is complete');
   const { low, high } = shareInterval({ part: stopped.length, count, effect: 0, batches: count });
   const passed = all.find((each) => eventIn(each, 'passes') && !eventIn(each, 'fails'));
   const shown = passed ?? all.find((each) => eventIn(each, 'fails'));

@@ -166,7 +166,8 @@ export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
   const { beganAt, abortedAt, withdrawnAt, endedAt, hasStalled = false } = release;
   const { gate, like, slo } = ctx.params;
   const control = ctx.controlPlane();
-  const [now, byKind] = [control.now(), control.outcomes()];
+  const now = control.now();
+  const byKind = control.outcomes();
   const { before } = release;
   const since = between(before, byKind);
   const time = (key: keyof typeof measures, from: Instant, to: Instant | undefined, isUndecided: boolean) =>

@@ -23,7 +23,8 @@ export const partOf = (share: number, whole: number): number => Number((share * 
 
 export function limitsOf(desired: number, maxSurge: Amount, maxUnavailable: Amount): Limits {
   const of = ({ value, isShare }: Amount) => (isShare ? partOf(value, desired) : value);
-  const [surge, unavailable] = [Math.ceil(of(maxSurge)), Math.floor(of(maxUnavailable))];
+  const surge = Math.ceil(of(maxSurge));
+  const unavailable = Math.floor(of(maxUnavailable));
   return { desired, surge, unavailable: Math.min(desired, surge + unavailable === 0 ? 1 : unavailable) };
 }
 

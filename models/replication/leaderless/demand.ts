@@ -9,7 +9,8 @@ type Means = MeansOf<typeof params>;
 export function leaderlessDemand(p: Means, load: Load): Demand {
   const { nodes, isRead, keys } = load;
   const replicas = replicasOf(nodes, p.replicas);
-  const [r, w] = [Math.min(replicas, p.r), Math.min(replicas, p.w)];
+  const r = Math.min(replicas, p.r);
+  const w = Math.min(replicas, p.w);
   const read = (operation: string) =>
     phase(p, load, r, [executed(load, operation, true), demand.wait(p.readDelay + p.responseDelay)]);
   const write = phase(p, load, w, [

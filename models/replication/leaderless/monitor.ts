@@ -173,7 +173,8 @@ function measureLag({ members, measure }: MonitoredGroup<Leaderless>) {
         else slots.set(slot, [...(slots.get(slot) ?? []), { version, since: now }]);
       }
     } else if (note.kind === 'kept') {
-      const [{ slot }, slots] = [note.place, lacking.get(node)!];
+      const { slot } = note.place;
+      const slots = lacking.get(node)!;
       const left = (slots.get(slot) ?? []).filter(({ version, since }) => {
         if (!has(state, slot, version)) return true;
         measure('replication-lag', now - since);

@@ -56,7 +56,8 @@ export function sendAgain(state: State, ctx: Ctx): void {
  */
 function positionOf(state: State, id: number, relays: boolean): StreamPosition {
   const { acked } = state.peers.get(id)!;
-  let [end, confirmed] = [0, 0];
+  let end = 0;
+  let confirmed = 0;
   for (const origin of relays ? all(state) : [state.self]) {
     if (origin === id) continue;
     end += seenOf(state.durableSeen, origin);

@@ -23,7 +23,9 @@ interface Fate {
 }
 
 export function measureSpreading(group: MonitoredGroup<MultiLeader>) {
-  const [members, measure, hasLag] = [group.members.length, group.measure, measuresLag(group)];
+  const members = group.members.length;
+  const measure = group.measure;
+  const hasLag = measuresLag(group);
   const fates = new Map<string, Fate>();
   const most = majorityOf(members);
   /** The winning write per key, for each member and for all operations together. */

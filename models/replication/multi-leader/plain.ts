@@ -93,6 +93,7 @@ const same = (a: Json, b: Json): boolean => a === b || JSON.stringify(a) === JSO
 
 function compare(a: Json, b: Json): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b;
-  const [left, right] = [JSON.stringify(a), JSON.stringify(b)];
+  const left = JSON.stringify(a);
+  const right = JSON.stringify(b);
   return left < right ? -1 : left > right ? 1 : 0;
 }

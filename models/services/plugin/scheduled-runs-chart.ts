@@ -67,7 +67,8 @@ function exampleOf(expectation: PerPeriod, run: DatasetRun): Counterexample | un
     (period + 1) * job.length,
     ...own.map(({ startedAt }) => startedAt),
   ].sort((a, b) => a - b);
-  const [from, to] = [Math.max(0, times[0]! - 1.25 * job.length), times.at(-1)! + 1.25 * job.length];
+  const from = Math.max(0, times[0]! - 1.25 * job.length);
+  const to = times.at(-1)! + 1.25 * job.length;
   const near = [...job.byPeriod.values()]
     .flat()
     .filter(({ startedAt }) => startedAt >= from && startedAt <= to);

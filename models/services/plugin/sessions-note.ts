@@ -13,7 +13,8 @@ export const sessionsNote: NoteWriter = (scenario, { rows }) =>
         ? undefined
         : rows.find((row) => row.of === name && row.measured === measure && row.quantile === undefined)
             ?.value;
-    const [connected, missed] = [unboundedMean('connected', 'reconnect-time'), unboundedMean('missed')];
+    const connected = unboundedMean('connected', 'reconnect-time');
+    const missed = unboundedMean('missed');
     const losses = [
       connected != null && connected < 1 && `are disconnected for ${formatRatio(1 - connected)} of the time`,
       missed != null && missed > 0 && `miss ${formatRatio(missed)} of the messages that are pushed to them`,

@@ -7,7 +7,8 @@ import type { Ctx, Lane, State } from './types.js';
 /**
  * During a rebalance, a consumer repeats its join request after a tenth of the time waited so far, within these limits.
  */
-const [REJOIN_MIN, REJOIN_MAX] = [5 * MILLISECOND, 100 * MILLISECOND];
+const REJOIN_MIN = 5 * MILLISECOND;
+const REJOIN_MAX = 100 * MILLISECOND;
 
 /** The name of the counter that records how often a consumer was removed from its group while processing a record. */
 const REMOVED_WHILE_BUSY = 'removed while busy';

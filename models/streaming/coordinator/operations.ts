@@ -32,7 +32,8 @@ export const directoryOf = (broker: NodeId, ctx: Pick<AnyContext, 'controlPlane'
 
 /** Called by each broker when it starts. */
 export function openDirectory(partitions: Iterable<PartitionView>, ctx: AnyContext): void {
-  const [control, name] = [ctx.controlPlane(), ctx.groupName(ctx.self)];
+  const control = ctx.controlPlane();
+  const name = ctx.groupName(ctx.self);
   const logs = directories.get(control) ?? new Map<string, Directory>();
   if (!logs.has(name)) logs.set(name, { partitions: [...partitions], groups: new Map() });
   directories.set(control, logs);
@@ -47,7 +48,8 @@ export const isGroupOperation = (f: string): boolean => GROUP_OPERATIONS.include
 export function coordinate(request: Request, ctx: AnyContext): void {
   const control = ctx.controlPlane();
   const group = directoryOf(ctx.self, ctx).groups.get(ctx.groupName(request.from))?.coordinator;
-  const [body, now] = [request.value as GroupRequest, control.now()];
+  const body = request.value as GroupRequest;
+  const now = control.now();
   if (group === undefined) ctx.fail(request, 'the sender is not a member of a consumer group');
   else if (request.f === 'join-group') ctx.ok(request, group.join(body, request.from, now));
   else ctx.ok(request, request.f === 'leave-group' ? group.leave(body, now) : group.heartbeat(body, now));

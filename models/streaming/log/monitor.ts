@@ -13,9 +13,10 @@ interface Acknowledgement {
 
 export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
   const promised = new Map<Partition, { epoch: number; start: number; readonly all: Acknowledgement[] }>();
-  /** The offset up to which a follower's log has been compared with the leader's. */
-  const compared = new Map<StoredLog, { readonly epoch: number; readonly end: number }>();
-  let [version, lost, lossMax] = [0, 0, 0];
+  const agrees = createComparison(group);
+  let version = 0;
+  let lost = 0;
+  let lossMax = 0;
 
   /** Checks that the leader has each acknowledged record at the offset that was returned to its producer. */
   function kept(partition: Partition, acknowledged: Acknowledgement, now: Instant) {
@@ -34,24 +35,6 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
       first < 0,
       () =>
         `${group.name(lastLeader)} leads ${name} in epoch ${epoch}, but lacks the acknowledged record at offset ${offsets[first]}`,
-    );
-  }
-
-  function agrees(node: NodeId, { partition, log, epoch }: Replica) {
-    if (epoch !== partition.epoch) return undefined;
-    const before = compared.get(log);
-    const start = Math.max(partition.start, log.start, before?.epoch === epoch ? before.end : 0);
-    compared.set(log, { epoch, end: log.highWatermark });
-    const batches = log.read(start, log.highWatermark, Infinity);
-    if (batches.length === 0) return undefined;
-    const other = batches.find(
-      ({ offset, records }) => offset >= partition.log.start && partition.log.recordAt(offset) !== records[0],
-    );
-    return group.check(
-      'replicas-agree',
-      other === undefined,
-      () =>
-        `${group.name(node)} and the leader ${group.name(partition.lastLeader)} have different records at offset ${other!.offset} of ${partition.name}, which is below the high watermark`,
     );
   }
 
@@ -91,5 +74,28 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
       if (lost > 0 || group.isBounded('lost-writes')) group.measure('lost-writes', lost);
       if (group.isBounded('data-loss')) group.measure('data-loss', lossMax);
     },
+  };
+}
+
+/** Returns the check that a follower has the leader's records below its high watermark. */
+function createComparison(group: MonitoredGroup<Log>) {
+  /** The offset up to which a follower's log has been compared with the leader's. */
+  const compared = new Map<StoredLog, { readonly epoch: number; readonly end: number }>();
+  return (node: NodeId, { partition, log, epoch }: Replica) => {
+    if (epoch !== partition.epoch) return undefined;
+    const before = compared.get(log);
+    const start = Math.max(partition.start, log.start, before?.epoch === epoch ? before.end : 0);
+    compared.set(log, { epoch, end: log.highWatermark });
+    const batches = log.read(start, log.highWatermark, Infinity);
+    if (batches.length === 0) return undefined;
+    const other = batches.find(
+      ({ offset, records }) => offset >= partition.log.start && partition.log.recordAt(offset) !== records[0],
+    );
+    return group.check(
+      'replicas-agree',
+      other === undefined,
+      () =>
+        `${group.name(node)} and the leader ${group.name(partition.lastLeader)} have different records at offset ${other!.offset} of ${partition.name}, which is below the high watermark`,
+    );
   };
 }

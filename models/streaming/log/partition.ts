@@ -147,7 +147,8 @@ export class Partition implements PartitionView {
   private recover(live: readonly NodeId[]): NodeId | undefined {
     if (this.inSync.length + this.eligible.length > 0 || !live.includes(this.lastLeader)) return undefined;
     return live.reduce((best, node) => {
-      const [a, b] = [this.logs.get(node)!, this.logs.get(best)!];
+      const a = this.logs.get(node)!;
+      const b = this.logs.get(best)!;
       return (a.lastEpoch - b.lastEpoch || a.end - b.end) > 0 ? node : best;
     });
   }

@@ -55,7 +55,8 @@ export function monitor({ members, params, measure }: MonitoredGroup<Processor>)
     },
     ended(now) {
       const all = [...ledger.windows.values()].flatMap((rows) => [...rows.values()]);
-      const [slowest, latest] = [Math.min(...ledger.latest.values()), Math.max(...ledger.latest.values())];
+      const slowest = Math.min(...ledger.latest.values());
+      const latest = Math.max(...ledger.latest.values());
       const due = all.filter((result) => isDue(result, latest)).sort((a, b) => a.end - b.end);
       const unread = [...ledger.latest.keys()].filter((_, i) =>
         ledger.down.has(members[i % members.length]!),

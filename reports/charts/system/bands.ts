@@ -4,7 +4,8 @@ import type { Graph } from './geometry.js';
 import { APART, breadthOf, type Link, type Slot } from './layers.js';
 
 /** The room between a frame and its contents, and the additional room for its name at the top. */
-export const [FRAME_PADDING, FRAME_HEAD] = [10, 16];
+export const FRAME_PADDING = 10;
+export const FRAME_HEAD = 16;
 /** How far slots may stand outside the widest layer on each side, in pixels. */
 const SLACK = 16;
 

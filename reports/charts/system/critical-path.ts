@@ -17,7 +17,9 @@ const HOPS_MAX = 8;
 /** A hop is counted under "other" if its share is below this value in every path. */
 const SHARE_MIN = 0.02;
 const REST = 'other';
-const [ROW_HEIGHT, NAMES_MAX, GAP] = [20, 250, 10];
+const ROW_HEIGHT = 20;
+const NAMES_MAX = 250;
+const GAP = 10;
 const AMONG = { all: 'all', slowest: 'slowest 1 %', failed: 'failed' };
 
 interface Panel {

@@ -13,7 +13,8 @@ import { PAGE_WIDTH } from './layout.js';
 import { type SceneEdge, type SceneFrame, type SceneNode, sceneOf } from './scene.js';
 
 /** A narrow diagram is enlarged to fill the page, by at most this factor and up to this height. */
-const [ZOOM_MAX, HEIGHT_MAX] = [1.35, 600];
+const ZOOM_MAX = 1.35;
+const HEIGHT_MAX = 600;
 
 const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
 const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };

@@ -12,7 +12,9 @@ import { ms, PARTS, partColors } from './text.js';
 
 const PANELS_MAX = 4;
 const ROWS_MAX = 20;
-const [ROW_HEIGHT, INDENT, DEPTH_MAX] = [18, 7, 10];
+const ROW_HEIGHT = 18;
+const INDENT = 7;
+const DEPTH_MAX = 10;
 const SPENT: Readonly<Record<Part, string>> = {
   work: 'being worked on',
   queue: 'in a queue',

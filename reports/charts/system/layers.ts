@@ -69,7 +69,8 @@ export function layersOf(shape: Shape, limit: number) {
   const span = (i: number) => ranks[arcs[i]!.to]! - ranks[arcs[i]!.from]!;
   // Short arrows come first, because a long arrow can put its label in the least crowded layer.
   for (const i of [...arcs.keys()].filter((each) => span(each) > 0).sort((a, b) => span(a) - span(b))) {
-    const [top, bottom] = [ofNode[arcs[i]!.from]!, ofNode[arcs[i]!.to]!];
+    const top = ofNode[arcs[i]!.from]!;
+    const bottom = ofNode[arcs[i]!.to]!;
     const choices = Array.from({ length: span(i) }, (_, n) => bottom.layer - 1 - 2 * n);
     const labelled = greatest(choices, (layer) => -Math.max(breadthOf(layers[layer]!), 500));
     for (let upper = top; upper !== bottom; ) {

@@ -52,7 +52,8 @@ export function place(rows: readonly (readonly Row[])[], chains: readonly (reado
     for (const { slots: layer, from, to } of (round % 2 === 0 ? rows : rows.toReversed()).flat()) {
       let previous = 0;
       const wishes = layer.map((slot) => {
-        let [sum, weight] = [0, 1e-6];
+        let sum = 0;
+        let weight = 1e-6;
         for (const link of round === 0 ? [] : [...slot.up, ...slot.down]) {
           const { at } = link.upper === slot ? link.lower : link.upper;
           // Near neighbours pull hardest in the later rounds, so that slight bends become straight lines.
@@ -64,7 +65,8 @@ export function place(rows: readonly (readonly Row[])[], chains: readonly (reado
         previous = slot.after;
         return { wish: sum / weight, weight, apart };
       });
-      let [low, high] = [from, to - breadthOf(layer)];
+      let low = from;
+      let high = to - breadthOf(layer);
       for (const [i, at] of spread(wishes).entries()) {
         const slot = layer[i]!;
         slot.at = slot.before + Math.min(high, Math.max(low, at - slot.before));
@@ -84,11 +86,13 @@ function straighten(chain: readonly Link[], rows: readonly (readonly Row[])[]): 
   const lanes = chain.slice(1).map(({ upper }) => upper);
   while (lanes.length > 0) {
     const run: Slot[] = [];
-    let [low, high] = [-Infinity, Infinity];
+    let low = -Infinity;
+    let high = Infinity;
     for (const lane of lanes.toReversed()) {
       const row = rows[lane.layer]!.find(({ slots }) => slots.includes(lane))!;
       const layer = row.slots;
-      const [left, right] = [layer[layer.indexOf(lane) - 1], layer[layer.indexOf(lane) + 1]];
+      const left = layer[layer.indexOf(lane) - 1];
+      const right = layer[layer.indexOf(lane) + 1];
       const from = Math.max(low, lane.before + (left ? left.at + left.after + APART : row.from));
       const to = Math.min(high, (right ? right.at - right.before - APART : row.to) - lane.after);
       if (from > to + 0.01 && run.length > 0) break;

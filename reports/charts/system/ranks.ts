@@ -9,7 +9,8 @@ export interface Arc {
 
 const MOVES_PER_NODE = 250;
 /** The cost of each rank, and of each pixel beyond the width limit. An arrow costs 1 for each rank that it spans. */
-const [RANK_COST, EXCESS_COST] = [2, 0.05];
+const RANK_COST = 2;
+const EXCESS_COST = 0.05;
 
 /**
  * The exact problem is NP-hard, so this searches by threshold accepting (Dueck and Scheuer, 1990): it moves one node at a
@@ -60,7 +61,8 @@ export function ranked(
   const moves = MOVES_PER_NODE * widths.length;
   for (let i = 0; i < moves; i++) {
     const ranks = [...current.ranks];
-    const [node, other] = [below(ranks.length), below(ranks.length)];
+    const node = below(ranks.length);
+    const other = below(ranks.length);
     const rank = ranks[node]!;
     const swaps = below(3) === 0;
     move(ranks, node, swaps ? ranks[other]! : rank + [-2, -1, 1, 2][below(4)]!);

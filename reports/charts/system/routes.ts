@@ -73,25 +73,21 @@ export function routed(
 
   const loop = (node: number, label: Size): Route => {
     const { at, layer } = ofNode[node]!;
-    const [side, middle] = [at + sizeOf(node).across / 2, starts[layer]! + sizeOf(node).along / 2];
-    const [out, back, far] = [middle - 11, middle + 11, side + LOOP + 4];
-    const along = Math.max(starts[layer]!, middle - turned(label, direction).along / 2);
-    return {
-      points: [point(side, out), point(far, out), point(far, back), point(side + ARROW, back)],
-      tip: point(side, back),
-      label: { ...point(side + LOOP + BESIDE, along), ...label },
-    };
+    const { across, along } = sizeOf(node);
+    return loopOf({ side: at + across / 2, start: starts[layer]!, length: along }, label, direction, point);
   };
   const edges = graph.edges.map(({ from, to, label }, i): Route => {
     if (from === to) return loop(from, label);
     const chain = chains[i]!;
-    const [first, last] = [chain[0]!, chain.at(-1)!];
+    const first = chain[0]!;
+    const last = chain.at(-1)!;
     const isReversed = first.upper.node !== from;
     const top = starts[first.upper.layer]! + sizeOf(first.upper.node!).along;
     const points = [point(exits.get(first)!, top + (isReversed ? ARROW : 0))];
     for (const link of chain) {
       const { layer } = link.upper;
-      const [a, b] = [exits.get(link)!, entries.get(link)!];
+      const a = exits.get(link)!;
+      const b = entries.get(link)!;
       const start = starts[layer]! + depths[layer]! + (link === first && isReversed ? ARROW : 0);
       const end = starts[layer + 1]! - (link === last && !isReversed ? ARROW : 0);
       const middle = (start + end) / 2;
@@ -113,8 +109,10 @@ export function routed(
     };
   });
   const frames = framed.map((own): Box => {
-    const [first, last] = [own[0]!.layer, own.at(-1)!.layer];
-    const [low, high] = [own.map(({ at, before }) => at - before), own.map(({ at, after }) => at + after)];
+    const first = own[0]!.layer;
+    const last = own.at(-1)!.layer;
+    const low = own.map(({ at, before }) => at - before);
+    const high = own.map(({ at, after }) => at + after);
     const from = point(Math.min(...low) - head.across, starts[first]! - head.along);
     const to = point(Math.max(...high) + padding + 3, starts[last]! + depths[last]! + padding + 3);
     return { ...from, width: to.x - from.x, height: to.y - from.y };
@@ -125,9 +123,29 @@ export function routed(
   return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges, frames };
 }
 
+/** The arrow from a node to itself. It leaves the border of the node that lies at `side`, from `start` for `length`. */
+function loopOf(
+  { side, start, length }: { readonly side: number; readonly start: number; readonly length: number },
+  label: Size,
+  direction: Layout['direction'],
+  point: (across: number, along: number) => Point,
+): Route {
+  const middle = start + length / 2;
+  const out = middle - 11;
+  const back = middle + 11;
+  const far = side + LOOP + 4;
+  const along = Math.max(start, middle - turned(label, direction).along / 2);
+  return {
+    points: [point(side, out), point(far, out), point(far, back), point(side + ARROW, back)],
+    tip: point(side, back),
+    label: { ...point(side + LOOP + BESIDE, along), ...label },
+  };
+}
+
 /** Where each link leaves its upper slot and enters its lower one. */
 function portsOf(slots: readonly Slot[], widthOf: (node: number) => number) {
-  const [exits, entries] = [new Map<Link, number>(), new Map<Link, number>()];
+  const exits = new Map<Link, number>();
+  const entries = new Map<Link, number>();
   for (const slot of slots) {
     const reach = slot.node === undefined ? 0 : widthOf(slot.node) / 2 - 14;
     connect(slot, reach, slot.down, 'lower', exits);
@@ -155,7 +173,8 @@ function connect(
   const sorted = links.toSorted((a, b) => a[other].at - b[other].at);
   const apart = Math.min(12, (2 * reach) / Math.max(1, links.length - 1));
   const wishes = sorted.map((link, i) => {
-    const [low, high] = [at - reach + i * apart, at + reach - (links.length - 1 - i) * apart];
+    const low = at - reach + i * apart;
+    const high = at + reach - (links.length - 1 - i) * apart;
     const far = link[other].at;
     const wish = Math.abs(far - at) <= reach ? far : at + (Math.sign(far - at) * reach) / 2;
     return { wish: Math.min(high, Math.max(low, wish)), weight: 1, apart };

@@ -102,14 +102,21 @@ export interface View {
   readonly aspect?: number | undefined;
 }
 
-const [NAME_SIZE, TEXT_SIZE, LINE] = [12, 11, 14];
-const [PADDING, TEXT_LEFT] = [10, 38];
-const [NODE_WIDTH_MIN, NODE_WIDTH_MAX] = [136, 220];
+const NAME_SIZE = 12;
+const TEXT_SIZE = 11;
+const LINE = 14;
+const PADDING = 10;
+const TEXT_LEFT = 38;
+const NODE_WIDTH_MIN = 136;
+const NODE_WIDTH_MAX = 220;
 const fitsIn = (width: number) => (text: string) => TEXT_LEFT + textWidth(text, TEXT_SIZE) + PADDING <= width;
 /** The tags of the zones wrap at this width. */
 const TAGS_WIDTH = 196;
 /** The heights of the parts of a node, and the offset between the boxes of a stack. */
-const [HEAD, BAR, FAULT, STACKED] = [44, 26, 16, 3];
+const HEAD = 44;
+const BAR = 26;
+const FAULT = 16;
+const STACKED = 3;
 
 /** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
 const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
@@ -234,7 +241,9 @@ function nodeOf(diagram: Diagram, group: ShownGroup, box: Box, window: Window, a
   const below = y + HEAD + heightOf(tags);
   const cause = diagram.failure && active.find(({ isCause }) => isCause);
   const fault = cause ?? active[0];
-  const [left, right, room] = [x + PADDING, x + width - PADDING, width - 2 * PADDING];
+  const left = x + PADDING;
+  const right = x + width - PADDING;
+  const room = width - 2 * PADDING;
   const share = wholePercent(busiest?.utilisation ?? 0);
   const blamed = factorAt(diagram, name);
   const why = blamed ? causeLine(diagram, group) : undefined;
@@ -311,7 +320,8 @@ function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Windo
 
 function arrowOf({ points, tip }: Route): SceneLink {
   const base = points.at(-1)!;
-  const [dx, dy] = [0.55 * (tip.y - base.y), 0.55 * (tip.x - base.x)];
+  const dx = 0.55 * (tip.y - base.y);
+  const dy = 0.55 * (tip.x - base.x);
   return {
     path: `M${pairs(points.slice(0, 1))}C${pairs(points.slice(1))}`,
     arrowhead: `M${pairs([tip])}L${pairs([-1, 1].map((side) => ({ x: base.x + side * dx, y: base.y + side * dy })))}Z`,

@@ -46,7 +46,8 @@ export function tagsOf(
   if (own !== undefined && places.every(({ zone }) => zone === undefined)) return [];
   const isCoarse = own === undefined && places.length > ZONES_MAX;
   const named = groupedBy(places, ({ region, zone = region }) => (isCoarse ? region : zone));
-  let [x, y] = [0, 0];
+  let x = 0;
+  let y = 0;
   return [...named].map(([place, parts]) => {
     // The frame already names the region.
     const name = (own && place.startsWith(own) && place.slice(own.length).replace(/^-/, '')) || place;

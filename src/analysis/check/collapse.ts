@@ -46,7 +46,8 @@ export interface Observed {
 }
 
 /** The fewest time windows after the trigger that show a trend, and the fewest operations in their last third. */
-const [WINDOWS_MIN, OPERATIONS_MIN] = [9, 30];
+const WINDOWS_MIN = 9;
+const OPERATIONS_MIN = 30;
 /** The number of standard errors from which a trend counts. */
 const SIGNIFICANT = 3.5;
 /** A queue is back to normal at twice its length before the trigger, plus this many jobs. */
@@ -72,7 +73,8 @@ type Split = <T>(windows: readonly T[]) => Record<'before' | 'after' | 'tail' | 
 export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermath {
   const { metrics } = run;
   const { step, warmUp, duration } = metrics;
-  const [first, last] = [Math.ceil(over / step), Math.floor(duration / step)];
+  const first = Math.ceil(over / step);
+  const last = Math.floor(duration / step);
   const undecided = (why: string): Aftermath => ({ outcome: 'unknown', within: duration - over, why });
   if (last - first < WINDOWS_MIN) return undecided('too little of the run follows the disturbance');
   const split: Split = (windows) => {
@@ -289,7 +291,8 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
   const { trend, isOld } = trendOf(before, tail, usual);
   const isDraining = trend === 'drains';
   const lost = shareOf(end) - shareOf(before);
-  const [name, jobs] = [`${resource.group} (${resource.name})`, formatCount(Math.round(length))];
+  const name = `${resource.group} (${resource.name})`;
+  const jobs = formatCount(Math.round(length));
   const state = {
     grows: `has grown to ${jobs}`,
     overflows: `stays at ${jobs} and drops ${formatRatio(shareOf(end))} of its work`,
@@ -343,10 +346,8 @@ function prolongs(
   const { before, after, normal, usual } = queue;
   const back = after.findIndex(({ length }, i) => i >= from && length <= normal);
   const until = back < 0 ? after.length : back;
-  const [operations, healthy] = [
-    sumOf(load.after.slice(from, until)),
-    sumOf([...load.before, ...load.after.slice(until)]),
-  ];
+  const operations = sumOf(load.after.slice(from, until));
+  const healthy = sumOf([...load.before, ...load.after.slice(until)]);
   if (operations === 0 || healthy === 0) return false;
   const expected = (operationsIn([...before, ...after.slice(until)]) * operations) / healthy;
   // Work that waited in another queue is late, but not extra.

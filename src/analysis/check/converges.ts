@@ -126,7 +126,8 @@ function explain(
 ): string {
   const outliers = differing(members, divergedAt);
   const others = members.filter((each) => !outliers.includes(each));
-  const [one, other] = [outliers[0]!, others[0]!];
+  const one = outliers[0]!;
+  const other = others[0]!;
   const names = outliers.map(({ node }) => node);
   const who = firstFew(names, 3);
   const since = one.series.findLast((each) => each.at <= divergedAt)!;

@@ -46,7 +46,8 @@ export function recoveryTime(all: readonly Attempted[], starts: readonly Instant
   let longest = 0;
   let since: Instant | undefined;
   for (const [i, start] of starts.entries()) {
-    const [from, to] = [since ?? start, starts[i + 1] ?? Infinity];
+    const from = since ?? start;
+    const to = starts[i + 1] ?? Infinity;
     // If an operation is already late when the next fault starts, it is attributed to the current fault.
     const period = all.filter(
       ({ beganAt, endedAt }) => endedAt >= from && Math.min(endedAt, beganAt + limit) < to,
@@ -99,7 +100,9 @@ function lastExcess(
   significant: number,
   first = significant,
 ): number {
-  let [last, sum, peak] = [-1, 0, first];
+  let last = -1;
+  let sum = 0;
+  let peak = first;
   weights.forEach((weight, i) => {
     sum = Math.max(0, sum + weight - allowed);
     if (sum === 0 && last >= 0) peak = significant;

@@ -192,7 +192,8 @@ function explainDeadEnd(
 ): Explanation {
   const reasons = next.slice(0, SHOWN).map((i) => {
     const on = operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
-    const [name, state] = [`${operationName(spec, operations[i]!)}${on}`, states[key[i]!]!];
+    const name = `${operationName(spec, operations[i]!)}${on}`;
+    const state = states[key[i]!]!;
     const held = spec.describeState(state);
     return spec.step(state, operations[i]!) === ILLEGAL
       ? `${name} is not possible in the state ${held}`

@@ -19,7 +19,8 @@ export function describeCommonCause(
 ): string {
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const byEnd = [...operations].sort((a, b) => a.end - b.end);
-  const [first, last] = [byEnd[0]!, byEnd.at(-1)!];
+  const first = byEnd[0]!;
+  const last = byEnd.at(-1)!;
   const time = (one: Operation) => momentText(one.completedAt, one.end, timed);
   const span = first === last ? `at ${time(first)}` : `between ${time(first)} and ${time(last)}`;
   const begun = faults[faultsBefore(faults, first.end) - 1];

@@ -63,7 +63,8 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   });
   const versions = countMissed(late, history, later);
   const stale = late.map(({ read, missed }, i): StaleRead => {
-    const [one, other] = [operations[read]!, operations[missed]!];
+    const one = operations[read]!;
+    const other = operations[missed]!;
     const time = Math.max(0, one.invokedAt - (other.completedAt ?? one.invokedAt));
     return { read: one, missed: other, time, versions: versions[i]! };
   });
@@ -103,7 +104,8 @@ function indexByPosition(
   const places = Float64Array.from(sorted, (each) => place[each]!);
   const first = new Int32Array(sorted.length + 1).fill(NONE);
   for (let i = sorted.length - 1; i >= 0; i--) {
-    const [own, best] = [sorted[i]!, first[i + 1]!];
+    const own = sorted[i]!;
+    const best = first[i + 1]!;
     first[i] = best === NONE || operations[own]!.end < operations[best]!.end ? own : best;
   }
   const upTo = (limit: number) => countHolding(places.length, (i) => places[i]! <= limit);

@@ -287,7 +287,9 @@ function dependency({ edge }: Link, { edges, index }: History) {
 
 function why(link: Link, a: string, b: string, history: History): string {
   const { key, before, after, isInitial } = dependency(link, history);
-  const [x, u, v] = [show(key), show(before), show(after)];
+  const x = show(key);
+  const u = show(before);
+  const v = show(after);
   const first = history.transactions[link.from]!;
   switch (kindOf(link.kind)) {
     case 'ww':

@@ -11,7 +11,8 @@ export interface JsonFault {
 
 /** Maximum nesting depth, which keeps the recursive parser from overflowing the stack. */
 const DEPTH_MAX = 200;
-const [VALUE, NAME] = ['a JSON value', 'a name in double quotes'];
+const VALUE = 'a JSON value';
+const NAME = 'a name in double quotes';
 const IN_A_STRING = ['UnexpectedEndOfString', 'InvalidUnicode', 'InvalidEscapeCharacter', 'InvalidCharacter'];
 
 /** The first syntax error in a text that should be one JSON value; `undefined` if it is valid. */

@@ -52,7 +52,9 @@ function byIndex(events: readonly HistoryEvent[], isTimed: readonly boolean[]): 
   const ordered = isRising ? events : events.toSorted((a, b) => a.index - b.index);
   const notes = isRising ? [] : ['the lines are not in index order and were sorted by index'];
   if (!isTimed.every((timed) => timed)) return { events: ordered, notes };
-  let [first, latest, fall] = [Infinity, -Infinity, 0];
+  let first = Infinity;
+  let latest = -Infinity;
+  let fall = 0;
   for (const { time } of ordered) {
     first = Math.min(first, time);
     fall = Math.max(fall, latest - time);

@@ -75,7 +75,8 @@ export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUn
   const unitOf = (raw: RawTime) =>
     raw.unit ?? stated ?? (since1970 ? (epochUnitOf(raw.value) ?? relative) : relative);
   const instants = raws.map((raw) => (raw === undefined ? undefined : split(raw, unitOf(raw))));
-  let [first, last] = [Infinity, -Infinity];
+  let first = Infinity;
+  let last = -Infinity;
   for (const instant of instants) {
     if (instant === undefined) continue;
     first = Math.min(first, instant.seconds);
@@ -104,7 +105,9 @@ const guessed = (what: string) => {
 };
 
 function areSince1970(raws: readonly RawTime[]): boolean {
-  let [first, last, longest] = [Infinity, -Infinity, Infinity];
+  let first = Infinity;
+  let last = -Infinity;
+  let longest = Infinity;
   for (const { value } of raws) {
     const unit = epochUnitOf(value);
     if (unit === undefined) return false;

@@ -37,7 +37,8 @@ export function createMetrics(options: MetricsOptions): MetricsRecorder {
   const { warmUp, duration, endedAt = duration, clients = [] } = options;
   const spans = joined(options.faults.toSorted((a, b) => a.from - b.from));
   const measured = (from: Instant, until: Instant): MeasuredTime => {
-    const [begin, end] = [Math.max(warmUp, from), Math.min(endedAt, duration, until)];
+    const begin = Math.max(warmUp, from);
+    const end = Math.min(endedAt, duration, until);
     const during = covered(spans, begin, end);
     return { during, outside: Math.max(0, end - begin) - during };
   };

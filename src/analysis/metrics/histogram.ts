@@ -167,7 +167,8 @@ export function mergeHistogram(target: Histogram, source: Histogram): void {
     else for (let slot = 0; slot < SUB_BUCKETS; slot++) to[slot]! += from[slot]!;
   });
   for (const value of source.few.slice()) add(target, value);
-  const [into, from] = [target.totals, source.totals];
+  const into = target.totals;
+  const from = source.totals;
   into[COUNT]! += from[COUNT]!;
   into[BEYOND]! += from[BEYOND]!;
   into[MIN] = Math.min(into[MIN]!, from[MIN]!);

@@ -147,7 +147,8 @@ export function measureStats(
   moments = Infinity,
 ): Measure {
   const { metric } = what;
-  const [total, succeeded] = [requestsOf(stats), succeededOf(stats)];
+  const total = requestsOf(stats);
+  const succeeded = succeededOf(stats);
   const hasResponses = metric.kind === 'throughput' && stats.responses > 0;
   if (total === 0 && !hasResponses) return { kind: 'nothing', reason: `no operation of ${nameOf(what)}` };
   switch (metric.kind) {
@@ -202,7 +203,8 @@ type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'shortestTimeout'
 
 /** Builds the result for a quantile that falls on a failed operation. Timeouts rank as faster than other failures. */
 function noResponse({ timedOut, shortestTimeout, latency }: Latencies, quantile: number): Measure {
-  const [total, succeeded] = [countOf(latency), finiteCountOf(latency)];
+  const total = countOf(latency);
+  const succeeded = finiteCountOf(latency);
   return {
     kind: 'no response',
     checked: total,
@@ -219,7 +221,8 @@ function noResponse({ timedOut, shortestTimeout, latency }: Latencies, quantile:
  */
 export function timedOutMaximum({ timedOut, shortestTimeout, latency }: Latencies): Measure | undefined {
   if (timedOut === 0) return undefined;
-  const [checked, successful] = [countOf(latency), maxOf(latency)];
+  const checked = countOf(latency);
+  const successful = maxOf(latency);
   return {
     kind: 'no response',
     checked,

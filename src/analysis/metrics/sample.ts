@@ -109,7 +109,8 @@ export function orderStatistic(ascending: Sample, q: number): number {
  * if many values are unfinished.
  */
 export function isUnfinished(sample: Sample, q: number): boolean {
-  const [size, { unfinished = 0 }] = [sizeOf(sample), sample];
+  const size = sizeOf(sample);
+  const { unfinished = 0 } = sample;
   const isCertain = q === 1 || unfinished >= BEYOND_MIN || size * Math.min(q, 1 - q) >= BEYOND_MIN;
   return unfinished > 0 && isCertain && Math.ceil(q * size) > size - unfinished;
 }

@@ -128,7 +128,8 @@ export class Slices {
   ranks(): (from: number, to: number, rank: number, min: number, max: number) => number {
     const { buckets, counters, lowest, highest, count } = this;
     const merged = new Float64Array(buckets);
-    let [first, end] = [0, 0];
+    let first = 0;
+    let end = 0;
     const change = (slice: number, sign: number) => {
       if (count[slice] === 0) return;
       for (let i = lowest; i <= highest; i++) merged[i]! += sign * counters[slice * buckets + i]!;
@@ -138,7 +139,8 @@ export class Slices {
       while (first > from) change(--first, 1);
       while (first < from) change(first++, -1);
       while (end > to) change(--end, -1);
-      let [bucket, left] = [lowest, rank];
+      let bucket = lowest;
+      let left = rank;
       while (left > merged[bucket]!) left -= merged[bucket++]!;
       const low = bucket === 0 ? min : Math.max(min, this.edgeOf(bucket));
       const high = bucket === buckets - 1 ? max : Math.min(max, this.edgeOf(bucket + 1));

@@ -98,7 +98,8 @@ function areApart(metrics: readonly MetricResult[]): boolean {
 /** Returns the difference between the highest and lowest value, divided by the largest magnitude. */
 function spread(metrics: readonly MetricResult[]): number {
   const values = metrics.flatMap(({ value }) => value ?? []).sort((a, b) => a - b);
-  const [low = 0, high = 0] = [values[0], values.at(-1)];
+  const low = values[0] ?? 0;
+  const high = values.at(-1) ?? 0;
   return high === low ? 0 : (high - low) / Math.max(Math.abs(low), Math.abs(high));
 }
 

@@ -21,7 +21,8 @@ export function independentQuantile(
 ): Interval | undefined {
   const error = shareError(q, count, confidence);
   if (q + error >= 1) return undefined;
-  const [low, high] = [q > error ? quantileAt(q - error) : 0, quantileAt(q + error)];
+  const low = q > error ? quantileAt(q - error) : 0;
+  const high = quantileAt(q + error);
   return low === undefined || high === undefined ? undefined : { low, high };
 }
 
@@ -51,8 +52,10 @@ export function roughRange(
   confidence = CONFIDENCE,
 ): Interval {
   if (count === 0) return { low: 0, high: Infinity };
-  const [centre, spread] = [1 - 1 / (9 * count), normalQuantile((1 + confidence) / 2) / 3 / Math.sqrt(count)];
-  const [least, most] = [centre - spread, centre + spread];
+  const centre = 1 - 1 / (9 * count);
+  const spread = normalQuantile((1 + confidence) / 2) / 3 / Math.sqrt(count);
+  const least = centre - spread;
+  const most = centre + spread;
   const shown = EULER + log(Math.max(1, count));
   const hidden = quantile === undefined ? 1 : Math.max(1, -log(1 - quantile) / shown);
   return {

@@ -44,12 +44,15 @@ export function pairedComparison(
   { confidence = CONFIDENCE, pooled }: PairedOptions = {},
 ): PairedComparison | undefined {
   invariant(base.length === other.length, 'every run of one variant has its pair');
-  const [from, to] = [pooled?.base ?? mean(base), pooled?.other ?? mean(other)];
+  const from = pooled?.base ?? mean(base);
+  const to = pooled?.other ?? mean(other);
   const differences = other.map((value, i) => value - base[i]!);
   const interval = sectionedInterval(to - from, differences, confidence);
   if (interval === undefined) return undefined;
-  const [spreadBase, spreadOther] = [comoment(base, base), comoment(other, other)];
-  const [together, spread] = [comoment(base, other), comoment(differences, differences)];
+  const spreadBase = comoment(base, base);
+  const spreadOther = comoment(other, other);
+  const together = comoment(base, other);
+  const spread = comoment(differences, differences);
   return {
     pairs: base.length,
     difference: to - from,

@@ -76,7 +76,8 @@ function pooledShare(tails: readonly Tail[]): number {
 
 /** Returns the first index at which `holds` is true, by binary search. It must be true at `last`. */
 function firstIndex(last: number, holds: (index: number) => boolean): number {
-  let [from, to] = [0, last];
+  let from = 0;
+  let to = last;
   while (from < to) {
     const half = Math.floor((from + to) / 2);
     if (holds(half)) to = half;

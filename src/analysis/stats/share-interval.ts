@@ -66,7 +66,8 @@ export function shareSample(runs: readonly RunCounts[]): ShareSample {
   const { part, count } = totalOf(runs);
   // If no run has more than one event, the events are independent, because the runs are.
   if (runs.every((run) => run.count <= 1)) return { part, count, effect: 0, batches: count };
-  const [short, long] = [dispersionOf(runs, BATCHES), dispersionOf(runs, LONG_BATCHES)];
+  const short = dispersionOf(runs, BATCHES);
+  const long = dispersionOf(runs, LONG_BATCHES);
   const { effect, batches } = long.effect > LONG_RATIO * Math.max(1, short.effect) ? long : short;
   if (effect <= 1) return { part, count, effect, batches };
   const bursts = Math.max(1, Math.min(part, count - part) / effect);
@@ -124,7 +125,8 @@ const confidenceBelow = (sample: Effective, share: number): number =>
 
 /** Finds the point between 0 and 1 at which `isBefore` changes from true to false, by bisection. */
 function crossing(isBefore: (x: number) => boolean): number {
-  let [low, high] = [0, 1];
+  let low = 0;
+  let high = 1;
   for (let step = 0; step < BISECTIONS; step++) {
     const middle = (low + high) / 2;
     if (isBefore(middle)) low = middle;

@@ -18,7 +18,8 @@ const ADDED = (ERRORS * ERRORS) / 4;
 
 export function hasMore(hits: Hits, normal: Hits): boolean {
   const [share, usual] = [hits, normal].map((each) => {
-    const [count, all] = [countOf(each) + ADDED, each.length + 2 * ADDED];
+    const count = countOf(each) + ADDED;
+    const all = each.length + 2 * ADDED;
     return { value: count / all, variance: (count / all) * (1 - count / all) * (1 / all) };
   });
   const error = Math.sqrt(burstsOf(normal) * (share!.variance + usual!.variance));

@@ -61,7 +61,8 @@ function skewOf(deviations: readonly number[]): number {
 function skewness(values: readonly number[]): number {
   const n = values.length;
   const centre = mean(values);
-  let [squares, cubes] = [0, 0];
+  let squares = 0;
+  let cubes = 0;
   for (const value of values) {
     const off = value - centre;
     squares += off * off;

@@ -98,8 +98,12 @@ function measurer(slices: Slices, { statistic, bound, isUpper, failedMax }: Wind
   const surprise = log(slices.length / slices.perWindow / CHANCE_MAX);
   return (first: number, end: number) => {
     const of = (totals: Float64Array | undefined) => totals![end]! - totals![first]!;
-    const [count, failed, beyond, sum] = [of(counts), of(failures), of(beyonds), of(sums)];
-    const [from, to] = [slices.startOf(first), slices.startOf(end)];
+    const count = of(counts);
+    const failed = of(failures);
+    const beyond = of(beyonds);
+    const sum = of(sums);
+    const from = slices.startOf(first);
+    const to = slices.startOf(end);
     const highest = () => slices.max.subarray(first, end).reduce((a, b) => Math.max(a, b));
     const isUnlikely = (part: number, allowed: number) =>
       count * divergence(part / count, allowed) > surprise;

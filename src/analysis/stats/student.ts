@@ -51,7 +51,8 @@ function logBeta(df: number): number {
 /** P(T > t) for t >= 0: half of I_x(df/2, 1/2) with x = df / (df + t^2), Abramowitz & Stegun 26.7.1. */
 function upperTail(t: number, df: number, beta: number): number {
   if (t === 0) return 0.5;
-  const [a, b] = [df / 2, 0.5];
+  const a = df / 2;
+  const b = 0.5;
   // Compute x, 1 - x and their logarithms separately to avoid losing precision.
   const ratio = (t * t) / df;
   const x = 1 / (1 + ratio);

@@ -18,7 +18,8 @@ export function toleranceLimits(
   confidence: number,
 ): Interval | undefined {
   const n = values.length;
-  const [z, sure] = [normalQuantile(1 - beyond), normalQuantile(confidence)];
+  const z = normalQuantile(1 - beyond);
+  const sure = normalQuantile(confidence);
   const a = 1 - (sure * sure) / (2 * (n - 1));
   if (n < 2 || a <= 0) return undefined;
   const factor = (z + Math.sqrt(z * z - a * (z * z - (sure * sure) / n))) / a;

@@ -126,7 +126,8 @@ function* settle(design: Design, first: Trial, affordable: number, startsLong = 
   let found = yield* observe(design, startsLong ? { ...first, after: longer(first) } : first);
   let down: Examined | undefined;
   while (!hasSurvived(found) && !found.isRunaway && !found.wasDown) {
-    const [after, isLonger] = [longer(found.trial), found.trial.after > first.after];
+    const after = longer(found.trial);
+    const isLonger = found.trial.after > first.after;
     const isTooLong =
       (design.rate * after) / SECOND > affordable || (isLonger && after > LONGER * LONGER * first.after);
     if (found.outcome === 'collapses' ? isLonger : isTooLong) break;

@@ -55,7 +55,8 @@ export function processOf(design: Design, horizon: Duration, pause: () => Promis
     },
     async follow(from, seed, floor, ceiling) {
       const branched = { ...from, branches: [...from.branches, { event: from.events, seed }] };
-      let [highest, hasReturned] = [0, false];
+      let highest = 0;
+      let hasReturned = false;
       let state: Prefix | undefined;
       const ran = await run(branched, from.at + horizon, (level, event, at) => {
         highest = Math.max(highest, level);
@@ -81,7 +82,8 @@ function replay({ scenario: design, models }: Design, prefix: Prefix, duration: 
   const scenario = withSteadyLoad(design, duration);
   const streams = createBranchingStreams(prefix.seed);
   let world: World;
-  let [next, isOver] = [0, false];
+  let next = 0;
+  let isOver = false;
   const { record } = simulate(scenario, models, {
     seed: prefix.seed,
     streams,

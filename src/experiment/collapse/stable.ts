@@ -42,8 +42,10 @@ export function runTrials(
 
 function simulateAll(design: Design, options: SimulateOptions): Tested {
   const examination = examineAll(design);
-  const [outer, { duration }] = [clockListener(), design.scenario];
-  let [step, events] = [examination.next(), 0];
+  const outer = clockListener();
+  const { duration } = design.scenario;
+  let step = examination.next();
+  let events = 0;
   while (!step.done) {
     const trial = step.value;
     const { record } = withClockListener(

@@ -54,7 +54,8 @@ function itemShareOf({ nodes, families }: Scenario, resource: ResourceMetrics, i
   const group = nodes.find(({ name }) => name === resource.group);
   const cost = costsPerItem.of(modelOf({ families }, group));
   if (group === undefined || cost?.resource !== resource.name) return 0;
-  const [fixed, perItem] = [meansOf(group.params[cost.fixed]), meansOf(group.params[cost.perItem])];
+  const fixed = meansOf(group.params[cost.fixed]);
+  const perItem = meansOf(group.params[cost.perItem]);
   const shares = [...fixed.keys(), ...perItem.keys()].flatMap((operation) => {
     const of = (means: Means) => means.get(operation) ?? means.get(undefined) ?? 0;
     const time = items * of(perItem);

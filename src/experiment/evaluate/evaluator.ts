@@ -94,7 +94,8 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
   const evidence = createEvidence(scenario, steadiness);
   const { runs, merged } = evidence;
   const lost: LostRun[] = [];
-  let [checked, wanted] = [0, 1];
+  let checked = 0;
+  let wanted = 1;
 
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
     const found = evidence.find(expectation, bySeed);

@@ -103,7 +103,8 @@ type Change = DeploymentRecord['changes'][number];
 type Run = Pick<RunSummary, 'metrics' | 'faults'>;
 
 /** A swing changes the size by at least this factor and this number of nodes. */
-const [SWING_FACTOR_MIN, SWING_NODES_MIN] = [1.5, 2];
+const SWING_FACTOR_MIN = 1.5;
+const SWING_NODES_MIN = 2;
 /** A load that varies by this factor explains a swing. It is below `SWING_FACTOR_MIN`, because sizes are rounded up. */
 const LOAD_FACTOR_MIN = 1.2;
 /** The number of standard deviations by which the arrivals in a window may differ from their mean by chance. */
@@ -130,7 +131,8 @@ function oscillationIn(
   const period = median(cycles.map(({ from, to }) => to - from));
   const regular = cycles.filter(({ from, to }) => Math.abs(to - from - period) <= PERIOD_TOLERANCE * period);
   if (regular.length < REGULAR_MIN * cycles.length) return undefined;
-  const [low, high] = [median(regular.map((each) => each.low)), median(regular.map((each) => each.high))];
+  const low = median(regular.map((each) => each.low));
+  const high = median(regular.map((each) => each.high));
   return { low, high, period_s: period / SECOND };
 }
 

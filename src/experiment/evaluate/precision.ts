@@ -61,7 +61,8 @@ export function trackPrecision(
   const steadiness = trackSteadiness(scenario, loads);
   const { duration, warmUp } = scenario;
   const span = duration - warmUp;
-  let [runs, nextCheckpoint] = [0, RUNS_MIN];
+  let runs = 0;
+  let nextCheckpoint = RUNS_MIN;
   let over = false;
   let longer: Duration | undefined;
 

@@ -55,7 +55,8 @@ export function overWholePeriods(
 ): Finding {
   if (bound.kind !== 'cost' || found.value === undefined) return found;
   const ranges = runs.flatMap(({ costs }) => (costs ? costRangeOf(costs, bound.of) : []));
-  const [low, high] = [mean(ranges.map(({ low }) => low)), mean(ranges.map(({ high }) => high))];
+  const low = mean(ranges.map(({ low }) => low));
+  const high = mean(ranges.map(({ high }) => high));
   if (holds(bound, low) === holds(bound, high)) return found;
   const jobs = partlyBilled(scenario, runs);
   const { from, to } = wholeCycles(jobs, scenario);

@@ -106,7 +106,8 @@ function steadinessOf(
 ): Steadiness {
   const { scenario, change, finals, runs } = observed;
   const { duration, warmUp } = scenario;
-  const [why, span] = [change?.why, duration - warmUp];
+  const why = change?.why;
+  const span = duration - warmUp;
   const overloaded = growing.filter((each) => !isHeldBack(each));
   const fastest = greatest(overloaded.length > 0 ? overloaded : growing, ({ perSecond }) => perSecond);
   if (fastest !== undefined) {
@@ -168,7 +169,8 @@ function trackDaily(
   const { warmUp, duration, clients } = scenario;
   const { why } = changeOf(scenario)!;
   const traffic = dailyIn(clients);
-  const [day, step] = [traffic[0]!.day!, windowStep(duration)];
+  const day = traffic[0]!.day!;
+  const step = windowStep(duration);
   const [first, end] = windowsIn({ from: warmUp, to: duration }, step);
   const perDay = Math.max(1, Math.round(day / step));
   const lastDay = Math.max(first, end - perDay);
@@ -213,7 +215,8 @@ function trackDaily(
       addBacklogs(all, metrics, period);
     },
     steadiness() {
-      const [[growing, ...others], [unclear]] = [largestFirst('growing'), largestFirst('unclear')];
+      const [growing, ...others] = largestFirst('growing');
+      const [unclear] = largestFirst('unclear');
       if (growing !== undefined) return { kind: 'growing', why, isAtPeak: false, ...growing, others };
       if (unclear === undefined) return { kind: 'changing', why };
       return { kind: 'unclear', why, needs: warmUp + 2 * day, isChanging: true, day, ...unclear };

@@ -293,7 +293,8 @@ function varyingFields(
   const known = new Map<string, unknown>();
   const varying = new Set<string>();
   for (const change of changes.filter(({ after }) => after != null)) {
-    const [place, values] = [placeOf(change.path), valuesOf(change)];
+    const place = placeOf(change.path);
+    const values = valuesOf(change);
     if (!isEqual(known.get(place) ?? values, values)) varying.add(shapeOf(change.path));
     known.set(place, values);
   }

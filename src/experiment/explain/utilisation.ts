@@ -104,7 +104,8 @@ export function busiestOf(
 export function isMostlyBase({ nodes }: Scenario, resource: ResourceMetrics): boolean {
   if (!resource.isMemory) return false;
   const { memory, gc } = nodes.find(({ name }) => name === resource.group)!.runtime!;
-  const [used, base] = [utilisationOf(resource) ?? 0, memory!.base / resource.capacity];
+  const used = utilisationOf(resource) ?? 0;
+  const base = memory!.base / resource.capacity;
   return gc !== undefined || used - base < Math.min(base, 1 - used);
 }
 
@@ -154,7 +155,8 @@ export function utilisationDuring(
   const { warmUp, duration, step } = metrics;
   const shares = resource.windows.map(({ busy, capacity = 1 }) => busy / capacity || 0);
   const period = { step, warmUp: Math.max(warmUp, job.from), duration: Math.min(duration, job.to) };
-  const [all, during] = [wholeWindows(metrics, shares), wholeWindows(period, shares)];
+  const all = wholeWindows(metrics, shares);
+  const during = wholeWindows(period, shares);
   const rise = during.length === 0 ? 1 : mean(during) / mean(all);
   if (!(rise > JOB_FACTOR_MIN)) return undefined;
   const station = metrics.stations.get(stationKey(resource.group, resource.name));

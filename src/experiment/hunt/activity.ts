@@ -21,7 +21,8 @@ export const recoveryOf = ({ nodes }: Scenario, models: Models): number =>
  */
 export function activityOf({ clients, faults, seed }: RunRecord, duration: number, recovery = 0): Activity {
   const periodOf = (at: number) => Math.min(PERIODS - 1, Math.floor((PERIODS * at) / duration));
-  const [tried, succeeded] = [new Uint8Array(PERIODS), new Uint8Array(PERIODS)];
+  const tried = new Uint8Array(PERIODS);
+  const succeeded = new Uint8Array(PERIODS);
   for (const { operations } of clients)
     for (const { invokedAt, completedAt = duration, outcome, no } of operations) {
       const isAnswered = outcome === 'ok' || no === true;

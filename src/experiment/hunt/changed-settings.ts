@@ -32,7 +32,8 @@ export function designChanges(
   after: Scenario,
   models: Models,
 ): Pick<Minimal, 'settings' | 'removed'> {
-  const [settings, removed] = [changedSettings(before, after, models), removedGroups(before, after)];
+  const settings = changedSettings(before, after, models);
+  const removed = removedGroups(before, after);
   return { ...(settings.length > 0 && { settings }), ...(removed.length > 0 && { removed }) };
 }
 
@@ -68,7 +69,8 @@ export function changedSettings(before: Scenario, after: Scenario, models: Model
 }
 
 function policyTexts(owner: string, from: Partial<Policy>, to: Partial<Policy>): ChangeText[] {
-  const [old, now] = [printPolicy(from, to), printPolicy(to, from)];
+  const old = printPolicy(from, to);
+  const now = printPolicy(to, from);
   return [...new Set([...changedIn(to, from), ...changedIn(from, to)])].map((key) =>
     changeText(`${owner}.${key}`, old[key], now[key]),
   );
@@ -92,7 +94,8 @@ function changedParamTexts(before: Scenario, after: Scenario, models: Models): C
 }
 
 function changeText(setting: string, from: unknown, to: unknown): ChangeText {
-  const [old, now] = [valueText(from), valueText(to)];
+  const old = valueText(from);
+  const now = valueText(to);
   if (now.length > VALUE_LENGTH_MAX) return { setting, values: '' };
   return { setting, values: `${old.length > VALUE_LENGTH_MAX ? '' : ` from ${old}`} to ${now}` };
 }

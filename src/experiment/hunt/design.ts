@@ -115,7 +115,8 @@ function evidenceOf(
   signature: string,
   options: CaseOptions,
 ): Evidence | undefined {
-  const [lost, forgotten] = [new Set<string>(), new Set<string>()];
+  const lost = new Set<string>();
+  const forgotten = new Set<string>();
   const journal: Journal = {
     // Before its period, a journal receives only crashes and restarts.
     from: Infinity,

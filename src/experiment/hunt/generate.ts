@@ -254,7 +254,8 @@ function generatePlaceFaults(
 ): readonly Fault[] {
   const kinds = cluster.kinds.filter(({ name }) => KINDS.includes(name));
   if (regions.length === 0 || kinds.length === 0 || !chance(choose, CORRELATED)) return [];
-  const [kind, region] = [oneOf(choose, kinds), oneOf(choose, regions)];
+  const kind = oneOf(choose, kinds);
+  const region = oneOf(choose, regions);
   const isRegion = regions.length > 1 && chance(choose, REGIONAL);
   const place = isRegion ? region.name : oneOf(choose, region.zones);
   const countIn = ({ name, count }: Target): number => {

@@ -116,7 +116,8 @@ function observe(
     ...model,
     init(saved, ctx, prepared) {
       const state = model.init(saved, ctx, prepared);
-      const [before, outline] = [nodes.get(ctx.self)?.outline, outlineOf(state)];
+      const before = nodes.get(ctx.self)?.outline;
+      const outline = outlineOf(state);
       for (const field of changesOf(before, outline)) seenOf(ctx.groupName(ctx.self)).volatile.add(field);
       nodes.set(ctx.self, { outline, changed: [] });
       return state;
@@ -149,7 +150,8 @@ function observe(
       count.followsWrite ||= disk.pendingWrites() > 0 && disk.writes() > (writes.get(id) ?? 0);
       writes.set(id, disk.writes());
       if (state === undefined) return;
-      const [before, outline] = [nodes.get(id), outlineOf(state)];
+      const before = nodes.get(id);
+      const outline = outlineOf(state);
       const own = changesOf(before?.outline, outline);
       const changed = isRepeated && own.length === 0 ? (before?.changed ?? []) : own;
       nodes.set(id, { outline, changed });

@@ -27,7 +27,8 @@ interface Changes {
 /** Returns the slowest reaction to the loss of the group's first or last node, or `undefined` if there is none. */
 export function reactionTimeOf(scenario: Scenario, models: Models, group: NodeGroup): Duration | undefined {
   const calm = changesIn(scenario, models, []);
-  const [at, duration] = [Math.floor(START_UP * calm.end), Math.ceil(CUT * calm.end)];
+  const at = Math.floor(START_UP * calm.end);
+  const duration = Math.ceil(CUT * calm.end);
   const isSteady = (field: string) => (calm.byField.get(field) ?? []).every((time) => time < at);
   const delays = [1, group.count].flatMap((index) => {
     const action = { kind: 'partition', shape: { kind: 'isolate', of: nodeOf(group, index) } } as const;

@@ -60,7 +60,8 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
   const watched = spied(timers);
   // Some groups sync or send only after a fault. Timers are not taken from those runs, in which back-offs stretch them.
   const sent = sentKindsOf(variants, spied(new Map()));
-  let [busy, idle] = [0, 0];
+  let busy = 0;
+  let idle = 0;
   for (const variant of variants.slice(0, VARIANTS_MAX)) {
     // Steps make their calls without the context, so their callees are read from the scenario.
     for (const { name, params } of variant.nodes)

@@ -42,7 +42,8 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
   const faults = new Map<string, FaultCoverage>();
   const inconclusive: HuntResult['inconclusive'][number][] = [];
   let outlasted: readonly number[] = [];
-  let [operations, events] = [0, 0];
+  let operations = 0;
+  let events = 0;
   const uncontrolled = new Set<string>();
   let sqlErrors: string[] = [];
   const activity = { ...NO_ACTIVITY };

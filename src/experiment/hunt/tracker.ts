@@ -81,7 +81,8 @@ export function createHunt(
   scenario: Scenario,
   { all, required, ownTimes, toExercise = [] }: HuntOptions,
 ): Hunt {
-  let [done, digest] = [0, sumDigests([])];
+  let done = 0;
+  let digest = sumDigests([]);
   const found: Found[] = [];
   const totals = createTotals();
   const exercised = new Set<string>();
@@ -124,15 +125,7 @@ export function createHunt(
       ({ done, digest } = checkpoint);
       totals.add(checkpoint.counted);
       for (const key of checkpoint.exercised) exercised.add(key);
-      for (const seeds of checkpoint.failed) {
-        const outcome = run(seeds[0]!);
-        const [failure] = outcome.failures;
-        if (failure === undefined)
-          throw new UsageError(
-            `seed ${seeds[0]} no longer fails as it did before; run the hunt without --resume`,
-          );
-        found.push({ ...failure, seeds: [...seeds], digest: outcome.digest });
-      }
+      for (const seeds of checkpoint.failed) found.push(foundAgain(seeds, run));
     },
     result({ first, requested, timeLimit_s, minimals, ...surroundings }) {
       const { outlasted, ...counted } = totals.sum();
@@ -212,3 +205,12 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
 /** Whether there is anything to check: an expectation in the file, or a model with a monitor. */
 export const hasChecks = ({ expect, nodes }: Scenario, models: Models): boolean =>
   expect.some(isCorrectness) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);
+
+/** Repeats the first of the seeds that showed one kind of failure. */
+function foundAgain(seeds: readonly string[], run: (seed: string) => CaseOutcome): Found {
+  const outcome = run(seeds[0]!);
+  const [failure] = outcome.failures;
+  if (failure === undefined)
+    throw new UsageError(`seed ${seeds[0]} no longer fails as it did before; run the hunt without --resume`);
+  return { ...failure, seeds: [...seeds], digest: outcome.digest };
+}

@@ -51,7 +51,8 @@ function scheduledShareOf(jobs: readonly Scheduled[], { warmUp, duration }: Scen
 function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] {
   const scenario = withoutCrashedNodes(stated);
   if (scenario === undefined || canLoseWork(scenario)) return [];
-  const [change, jobs] = [changeOf(scenario), schedulesOf(scenario)];
+  const change = changeOf(scenario);
+  const jobs = schedulesOf(scenario);
   // A schedule is a constant load, although its work does not arrive at random.
   if (change !== undefined && (change.why.kind !== 'own work' || jobs.length === 0)) return [];
   const system = new System(scenario, models);

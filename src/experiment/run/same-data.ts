@@ -8,7 +8,8 @@ export function isSameData(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
-  const [ofA, ofB] = [itemsOf(a), itemsOf(b)];
+  const ofA = itemsOf(a);
+  const ofB = itemsOf(b);
   if (ofA === undefined || ofA.length !== ofB?.length) return false;
   return ofA.every((item, i) => isSameData(item, ofB[i]));
 }

@@ -312,7 +312,8 @@ const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
 
 function observersOf(world: World, wanted: Wanted): FamilyObservers {
   const { kernel, nodes, groups, kinds, callers, measures } = world;
-  const [timing, measure] = [measures.timing!, measures.note.bind(measures)];
+  const timing = measures.timing!;
+  const measure = measures.note.bind(measures);
   const now = () => kernel.now;
   const operationSeedOf = (sender: NodeId, id: number) =>
     callers.calls.attemptOf(sender, id)?.operation.outgoing.operationSeed;

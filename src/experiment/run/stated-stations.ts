@@ -45,9 +45,12 @@ function stationOf(
 ): TheoryStation {
   const at = (role: string | undefined): ParamSetting | undefined =>
     role === undefined ? undefined : params[role];
-  const [queueTimeout, priorities, next] = [at(queue.queueTimeout), at(queue.priorities), at(queue.next)];
+  const queueTimeout = at(queue.queueTimeout);
+  const priorities = at(queue.priorities);
+  const next = at(queue.next);
   const limit = at(queue.queueLimit) as number;
-  const [retries, after] = [at(queue.retries), at(queue.retryAfter)];
+  const retries = at(queue.retries);
+  const after = at(queue.retryAfter);
   const isObject = (setting: ParamSetting | undefined) => typeof setting === 'object';
   return {
     name,

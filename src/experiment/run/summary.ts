@@ -90,7 +90,8 @@ export function summarise(
     expectations.map((expectation) =>
       evaluate(expectation, { scenario, record, metrics, linearizable, disturbance, stability }),
     );
-  const [evaluations, informational] = [all(scenario.expect), all(scenario.observe)];
+  const evaluations = all(scenario.expect);
+  const informational = all(scenario.observe);
   for (const { mistake } of [...evaluations, ...informational]) if (mistake) throw new UsageError(mistake);
   const outages = outagesOf(record, scenario).map((own) => {
     const { client, operation } = own;

@@ -236,14 +236,16 @@ function comparedRow(
     unit,
     ...(row.isKeyClass && { isKeyClass: row.isKeyClass }),
   };
-  const [base, other] = [a?.value ?? null, b?.value ?? null];
+  const base = a?.value ?? null;
+  const other = b?.value ?? null;
   const values = { ...name, a: base, b: other, ...optionalFields(a, 'a'), ...optionalFields(b, 'b') };
   const none = { difference: null, ciLow: null, ciHigh: null, pairs: [] };
   if (base === null || other === null) return { ...values, ...none, verdict: 'too few' };
   const difference = other - base;
   const key = keyOf(row);
   const pairs = seeds.flatMap((seed) => {
-    const [one, two] = [perRun[0].get(key)?.get(seed), perRun[1].get(key)?.get(seed)];
+    const one = perRun[0].get(key)?.get(seed);
+    const two = perRun[1].get(key)?.get(seed);
     return one === undefined || two === undefined ? [] : [{ seed, a: one, b: two }];
   });
   // Give no interval if some runs have no value, because the remaining pairs are a biased sample.

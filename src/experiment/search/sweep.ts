@@ -108,7 +108,8 @@ export function sweepResult(parts: SweepParts): SweepResult {
   const unlisted = { points: 0, runs: 0, fail: 0, inconclusive: 0 };
   const failing: Pick<SweepPoint, 'at' | 'reasons'>[] = [];
   const digests: string[] = [];
-  const [used, verdicts] = [new Set<string>(), new Set<Verdict>()];
+  const used = new Set<string>();
+  const verdicts = new Set<Verdict>();
   let last = -1;
   for (const point of parts.points) {
     const { at, verdict, reasons, seeds, digest } = point;

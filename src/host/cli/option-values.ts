@@ -32,7 +32,8 @@ export function shard(text: string): { readonly index: number; readonly of: numb
 export function range(option: string): (text: string) => { readonly min: number; readonly max: number } {
   return (text) => {
     const [, low, high = low] = /^(\d{1,3})(?:\.\.(\d{1,3}))?$/.exec(text) ?? [];
-    const [min, max] = [Number(low), Number(high)];
+    const min = Number(low);
+    const max = Number(high);
     if (low !== undefined && min <= max) return { min, max };
     throw new UsageError(`${option} takes a number or a range, such as 0..6, not "${text}"`);
   };

@@ -27,7 +27,9 @@ export function openStore(path: string, resume: boolean, parameters: readonly Sw
   const offsets = new Float64Array(sizeOf(parameters));
   /** Bytes of each point's line; 0 if the point is missing. */
   const lengths = new Uint32Array(offsets.length);
-  let [size, end, dropped] = [0, 0, false];
+  let size = 0;
+  let end = 0;
+  let dropped = false;
   const note = ({ at }: SweepPoint, line: Buffer) => {
     const index = indexOf(parameters, at);
     if (lengths[index] === 0) size += 1;

@@ -62,7 +62,8 @@ export class Curves {
       this.bytes += batch.sizes[i]!;
     }
     this.lru?.replay(batch, countFrom);
-    let [rate, indices] = [0, this.indices];
+    let rate = 0;
+    let indices = this.indices;
     for (const point of this.separate) {
       if (point.rate !== rate) [rate, indices] = [point.rate, this.below(point.rate, batch.length)];
       point.replay({ batch, indices, sampleHashes, countFrom });

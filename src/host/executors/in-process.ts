@@ -33,7 +33,8 @@ export function createInProcess(options: RunOptions): InProcess {
       areRunsShort &&= job.point === lastPoint;
       lastPoint = job.point;
       if (!areRunsShort) await readyToInterrupt();
-      const [began, cpuBefore] = [performance.now(), process.cpuUsage()];
+      const began = performance.now();
+      const cpuBefore = process.cpuUsage();
       const listener = throttled((clock) => {
         advanced?.(clock);
         if (isOver?.()) throw ABANDONED;

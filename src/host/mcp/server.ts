@@ -95,7 +95,8 @@ function addValidate(server: McpServer): void {
     },
     async ({ file, scenario }, { mcpReq }) => {
       const found = await validate(fileOf(file, scenario), mcpReq.signal);
-      const [problems, warnings] = [found.problems.slice(0, ITEMS_MAX), found.warnings.slice(0, ITEMS_MAX)];
+      const problems = found.problems.slice(0, ITEMS_MAX);
+      const warnings = found.warnings.slice(0, ITEMS_MAX);
       const text = `${found.file}: ${found.ok ? 'OK' : 'invalid'}\n${problemsText([...problems, ...warnings])}`;
       return {
         structuredContent: { ...found, problems, warnings },
@@ -140,7 +141,8 @@ function addLibrary(server: McpServer): void {
       annotations,
     },
     ({ id, offset }) => {
-      const [text, end] = [read(id), offset + PAGE_CHARS];
+      const text = read(id);
+      const end = offset + PAGE_CHARS;
       const more = end < text.length ? `\n[The text continues at offset ${end}.]` : '';
       return { content: [{ type: 'text', text: text.slice(offset, end) + more }] };
     },

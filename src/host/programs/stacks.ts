@@ -37,7 +37,8 @@ export class Stacks {
   private placeOf(site: NodeJS.CallSite): string | undefined {
     if (site.getFileName() !== PROGRAM_FILE) return undefined;
     this.map ??= new SourceMap(JSON.parse(this.bundle.map));
-    const [line, column] = [site.getLineNumber()! - 1, site.getColumnNumber()! - 1];
+    const line = site.getLineNumber()! - 1;
+    const column = site.getColumnNumber()! - 1;
     const entry: Partial<SourceMapping> = this.map.findEntry(line, column);
     const { generatedLine, originalSource: source, originalLine = 0, originalColumn = 0 } = entry;
     // The bundler's helpers, the entry point and the stand-ins for Node's modules have no source file.

@@ -2,7 +2,9 @@
 
 export const BATCH = 2 ** 16;
 
-export const [READ, WRITE, DELETE] = [0, 1, 2] as const;
+export const READ = 0;
+export const WRITE = 1;
+export const DELETE = 2;
 
 /** A batch of requests. A reader reuses the same batch, and columns that the trace lacks keep their initial values. */
 export class Requests {

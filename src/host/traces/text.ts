@@ -4,7 +4,13 @@ import { digitsOf, type KeyNumbers } from './key-numbers.js';
 import type { Parser } from './parser.js';
 import { asciiOf, BrokenTrace, DELETE, type Format, READ, type Requests, WRITE } from './requests.js';
 
-const [TAB, NEWLINE, RETURN, SPACE, QUOTE, HASH, DOT] = [9, 10, 13, 32, 34, 35, 46];
+const TAB = 9;
+const NEWLINE = 10;
+const RETURN = 13;
+const SPACE = 32;
+const QUOTE = 34;
+const HASH = 35;
+const DOT = 46;
 
 /**
  * The operations that count as writes: commands of memcached, Redis and HTTP, and SCSI's WRITE(10). Unrecognised
@@ -133,7 +139,8 @@ export class TextParser implements Parser {
     const { from, to } = this;
     let value = digitsOf(bytes, from, to);
     if (Number.isNaN(value)) {
-      let [dot, scale] = [to - 1, 1];
+      let dot = to - 1;
+      let scale = 1;
       for (; dot > from && bytes[dot] !== DOT; dot--) scale *= 10;
       if (dot > from) value = digitsOf(bytes, from, dot) + digitsOf(bytes, dot + 1, to) / scale;
     }

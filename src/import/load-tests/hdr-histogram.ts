@@ -19,7 +19,9 @@ export const hdrLog: Format<string> = {
   start(file, found) {
     const latencies = new Latencies();
     const tags = new Set<string>();
-    let [from, to, unit] = [Infinity, -Infinity, 0];
+    let from = Infinity;
+    let to = -Infinity;
+    let unit = 0;
     return {
       add(line) {
         if (/^(#|"|\s*$)/.test(line)) return;
@@ -69,10 +71,10 @@ function decode(base64: string): { value: number; count: number }[] {
   const half = powerAbove(pow(10, header.getInt32(12)));
   const smallest = powerAbove(Number(header.getBigInt64(16)) + 1) / 2;
   const bins = [];
-  for (let [at, index] = [40, 0]; at < bytes.length; ) {
+  for (let at = 40, index = 0; at < bytes.length; ) {
     // Counts are ZigZag LEB128 numbers. A negative count -n stands for n empty buckets.
     let number = 0;
-    for (let [scale, more] = [1, true]; more; scale *= 128) {
+    for (let scale = 1, more = true; more; scale *= 128) {
       number += (bytes[at]! & 127) * scale;
       more = bytes[at++]! > 127;
     }

@@ -30,7 +30,8 @@ export const k6Summary: Format<unknown> = {
     add(item) {
       const { metrics } = item as { metrics: Record<string, { values?: Values } | undefined> };
       const of = (name: string) => (metrics[name]?.values ?? metrics[name] ?? {}) as Values;
-      const [duration, { count: requests = 0, rate = 0 }] = [of('http_req_duration'), of('http_reqs')];
+      const duration = of('http_req_duration');
+      const { count: requests = 0, rate = 0 } = of('http_reqs');
       const known = new Map<number, number>();
       for (const [key, value] of Object.entries(duration)) {
         const percent = Number(key === 'med' ? 50 : /^p\(([\d.]+)\)$/.exec(key)?.[1]);
@@ -258,7 +259,9 @@ function rampOf(
   const isBeyondChance = fewest < busy - 2 * Math.sqrt(busy) && most > busy + 4 * Math.sqrt(busy);
   const isScheduled = most === allocated && dropped === 0 && fewest < 0.8 * most && busy > 0.2 * most;
   if (!(isBeyondChance || isScheduled) || busy <= fewest || busy > 0.9 * most) return undefined;
-  const [low, high, seconds] = [(rate * fewest) / busy, (rate * most) / busy, requests / rate];
+  const low = (rate * fewest) / busy;
+  const high = (rate * most) / busy;
+  const seconds = requests / rate;
   const level = (busy - fewest) / (most - fewest);
   const turn = level < 0.5 ? { share: 1 - 2 * level, rate: low } : { share: 2 * (1 - level), rate: high };
   return [

@@ -39,7 +39,8 @@ export class Latencies {
     if (requests === 0) throw new Error('the file holds no requests');
     const bins = [...this.counts].sort(([a], [b]) => a - b);
     const valuesAt = (ascending: readonly number[]) => {
-      let [next, seen] = [0, 0];
+      let next = 0;
+      let seen = 0;
       return ascending.map((q) => {
         while (seen < q * requests - 1e-6) seen += bins[next++]![1];
         return bins[next - 1]![0];
@@ -56,9 +57,12 @@ export function interpolated(known: readonly Quantile[], q: number): Duration {
   if (known.length === 1) return known[0]!.value;
   const above = known.findIndex(({ quantile }) => quantile >= q);
   const i = above < 0 ? known.length - 1 : Math.max(1, above);
-  const [a, b] = [known[i - 1]!, known[i]!];
-  const [from, to] = [normalQuantile(a.quantile), normalQuantile(b.quantile)];
-  const [low, high] = [log(Math.max(1, a.value)), log(Math.max(1, b.value))];
+  const a = known[i - 1]!;
+  const b = known[i]!;
+  const from = normalQuantile(a.quantile);
+  const to = normalQuantile(b.quantile);
+  const low = log(Math.max(1, a.value));
+  const high = log(Math.max(1, b.value));
   return Math.round(exp(low + ((high - low) * (normalQuantile(q) - from)) / (to - from)));
 }
 
@@ -72,7 +76,8 @@ export const sampleFrom = (known: readonly Quantile[], requests: number): Durati
  */
 export function arrivalsOf(times: readonly number[]): Pick<Measurement, 'rate' | 'spacing' | 'profile'> {
   const sorted = Float64Array.from(times).sort();
-  const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
+  const first = sorted[0] ?? 0;
+  const last = sorted.at(-1) ?? 0;
   const isCoarse = sorted.every(Number.isInteger);
   if (last - first < (isCoarse ? 3 : 1e-9)) return { rate: undefined, spacing: undefined };
   // The first and the last second are incomplete.
@@ -98,7 +103,8 @@ export function isSteadyLoad(times: ArrayLike<number>): boolean {
 }
 
 function countsInParts(sorted: Float64Array, parts: number): number[] {
-  const [first, last] = [sorted[0]!, sorted.at(-1)!];
+  const first = sorted[0]!;
+  const last = sorted.at(-1)!;
   return countsOf(sorted, (time) =>
     Math.min(parts - 1, Math.floor((parts * (time - first)) / (last - first))),
   );

@@ -182,7 +182,8 @@ export function refersTo(
   to: z.infer<typeof reference> | undefined,
   object: KubernetesObject,
 ): boolean {
-  const [own, theirs] = [from.metadata?.namespace, object.metadata?.namespace];
+  const own = from.metadata?.namespace;
+  const theirs = object.metadata?.namespace;
   return (
     to !== undefined &&
     to.name === object.metadata?.name &&

@@ -32,7 +32,8 @@ export function resourcesOf({ spec }: Workload): {
     ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always'),
   ];
   const guesses: Guess[] = [];
-  const [cpu, memory] = [totalOf(running, 'cpu', guesses), totalOf(running, 'memory', guesses)];
+  const cpu = totalOf(running, 'cpu', guesses);
+  const memory = totalOf(running, 'memory', guesses);
   const print = (of: 'requests' | 'limits') =>
     (cpu[of] ?? memory[of]) && {
       cpu: cpu[of] && (Number.isInteger(cpu[of]) ? cpu[of] : printCpu(cpu[of])),

@@ -10,7 +10,8 @@ import { type Attempt, coveredBy, type Delivery, slackOf, spansIn, type Visit, V
 /** The number of traces used to learn which servers the client spans call, and where requests enter the system. */
 const SURVEYED = 5000;
 /** If a service has more than `OPERATIONS_MAX` operations, operations with few visits (see `FEW`) are merged. */
-const [OPERATIONS_MAX, FEW] = [30, 10];
+const OPERATIONS_MAX = 30;
+const FEW = 10;
 /** Only this many calls of each visit are used to infer the order of calls. */
 const ORDERED_MAX = 40;
 
@@ -77,7 +78,8 @@ function detachedIn(traces: readonly (readonly Span[])[]): (span: Span) => boole
 }
 
 function breakCycles({ entries, topics }: System): void {
-  const [done, open] = [new Set<Operation>(), new Set<Operation>()];
+  const done = new Set<Operation>();
+  const open = new Set<Operation>();
   const search = (operation: Operation): void => {
     if (done.has(operation)) return;
     open.add(operation);
@@ -262,7 +264,8 @@ class Analysis {
     edge.isExhausted ||= attempts.length === edge.attempts && hasFailed(attempts.at(-1)!);
     for (const [i, attempt] of attempts.entries()) {
       const { client, callee, publisher, waited, isAsync } = attempt;
-      const [time, isFailed] = [attempt.duration - waited, hasFailed(attempt)];
+      const time = attempt.duration - waited;
+      const isFailed = hasFailed(attempt);
       if (i > 0) edge.retries++;
       edge.pauses[i - 1]?.push(attempt.start - endOf(attempts[i - 1]!));
       edge.hasPool ||= waited > 0;
@@ -322,7 +325,8 @@ class Analysis {
     const slots = calls.map(({ callee }) => operation.slotOf(callee));
     let isHarmed = false;
     for (const [i, call] of calls.entries()) {
-      const [slot, last] = [slots[i]!, call.attempts.at(-1)!];
+      const slot = slots[i]!;
+      const last = call.attempts.at(-1)!;
       this.addCall(service.edgeTo(call.callee.service), call);
       slot.calls++;
       slot.time += call.duration;
@@ -356,7 +360,8 @@ function addOrder(calls: readonly Call[], slots: readonly Slot[]): void {
   };
   for (let i = 0; i < calls.length; i++)
     for (let k = i + 1; k < calls.length; k++) {
-      const [first, second] = [calls[i]!, calls[k]!];
+      const first = calls[i]!;
+      const second = calls[k]!;
       if (Math.min(endOf(first), endOf(second)) - second.start > slackOf(second))
         count(slots[i]!.during, slots[k]!);
       else if (first.start < second.start) count(slots[i]!.before, slots[k]!);

@@ -78,8 +78,10 @@ function readSpan(span: OtlpSpan, service: string, instance: string): Reading {
   const threshold = span.traceState && /\bth:([\da-f]+)/.exec(span.traceState)?.[1];
   if (threshold) attributes.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;
   // A double cannot hold the nanoseconds since 1970.
-  const [start, end] = [timeOf(span.startTimeUnixNano), timeOf(span.endTimeUnixNano)];
-  const [seconds, nanos] = [Number(start.slice(0, -9)), Number(start.slice(-9))];
+  const start = timeOf(span.startTimeUnixNano);
+  const end = timeOf(span.endTimeUnixNano);
+  const seconds = Number(start.slice(0, -9));
+  const nanos = Number(start.slice(-9));
   const duration = (Number(end.slice(0, -9)) - seconds) * 1e9 + Number(end.slice(-9)) - nanos;
   const { traceId: trace, spanId: id, parentSpanId: parent, name = '' } = span;
   const links = span.links?.map(({ traceId = '', spanId = '' }) => ({ trace: traceId, id: spanId }));

@@ -212,7 +212,8 @@ const withoutIds = (name: string): string =>
 
 const RECEIVE = /\b(receive|poll|next-message)\b/i;
 /** Larger times come from the overflow of an unsigned number. The longest duration is about 100 days. */
-const [SECONDS_MAX, DURATION_MAX] = [1e10, 2 ** 53];
+const SECONDS_MAX = 1e10;
+const DURATION_MAX = 2 ** 53;
 
 export class SpanStore {
   readonly traces = new Map<string, Span[]>();
@@ -252,7 +253,8 @@ export class SpanStore {
     )
       throw new Error('the name of a span or of its service is not a string');
     const { isError, isHttp, hasStatusCode, isFollowUp, sampling = 0, messaging } = attributes;
-    const [trace, site] = [plainId(reading.trace), this.siteOf(reading)];
+    const trace = plainId(reading.trace);
+    const site = this.siteOf(reading);
     const hasStart = seconds + nanos >= 0 && seconds < SECONDS_MAX;
     if (hasStart) this.firstSecond ??= seconds;
     const isAborted = site.kind === 'client' && isHttp && !hasStatusCode;

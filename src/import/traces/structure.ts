@@ -91,7 +91,8 @@ function areDependent(a: Slot, b: Slot, all: readonly Pattern[]): boolean {
   const covariance = ({ index: i }: Slot, { index: k }: Slot) =>
     average((counts) => counts[i]! * counts[k]!) -
     average((counts) => counts[i]!) * average((counts) => counts[k]!);
-  const [ofA, ofB] = [covariance(a, a), covariance(b, b)];
+  const ofA = covariance(a, a);
+  const ofB = covariance(b, b);
   return (
     Math.min(ofA, ofB) > RARE && Math.abs(covariance(a, b)) * Math.sqrt(total / (ofA * ofB)) > SIGNIFICANT
   );

@@ -247,7 +247,8 @@ function withoutClient(callee: Visit, caller: Visit): Attempt {
  * The total time that the intervals cover. Intervals count as sequential if rounded start times explain their overlap.
  */
 export function coveredBy(intervals: Interval[]): Duration {
-  let [covered, end] = [0, -Infinity];
+  let covered = 0;
+  let end = -Infinity;
   for (const each of intervals.sort(byStart)) {
     const overlap = Math.min(end, endOf(each)) - each.start;
     covered += each.duration - (overlap > slackOf(each) ? overlap : 0);

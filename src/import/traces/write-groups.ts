@@ -185,7 +185,8 @@ function writeClients(
   if (load?.isSteady === false)
     guess('The load changed while the traces were recorded, and this rate is its mean.');
   if (latencies.length === 0) return rate;
-  const [mean, p99] = [sumOf(latencies) / latencies.length, quantileOf(latencies, 0.99)];
+  const mean = sumOf(latencies) / latencies.length;
+  const p99 = quantileOf(latencies, 0.99);
   draft.preface.push(
     `At the root spans of ${target.name}, ${formatCount(failed)} of ${formatCount(arrivals.length, 'request')} failed. The others had a mean latency of ${formatDuration(mean)}, a median of ${formatDuration(quantileOf(latencies, 0.5))} and a p99 of ${formatDuration(p99)}.`,
   );

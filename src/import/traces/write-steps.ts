@@ -65,7 +65,8 @@ function guessesAbout(operation: Operation, { topics }: System): readonly string
 
 /** Runs the steps `times` times on average, which keeps the total work of a consumer. */
 function repeated(steps: readonly Written[], times: number): readonly Written[] {
-  const [whole, percent] = [Math.floor(times), Number((100 * (times % 1)).toPrecision(3))];
+  const whole = Math.floor(times);
+  const percent = Number((100 * (times % 1)).toPrecision(3));
   const why = `${Number(times.toPrecision(3))} deliveries were traced for each published message`;
   return [
     ...(whole === 0 ? [] : whole === 1 ? steps : [new Commented({ [`repeat ${whole}`]: steps }, why)]),
@@ -170,7 +171,8 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
  */
 function isWaiting({ selfTimes, starts, durations, instances }: Operation, cores: number): boolean {
   if (!(cores > 0) || selfTimes.length === 0 || 2 * mean(selfTimes) < mean(durations)) return false;
-  const [crowded, alone]: [number[], number[]] = [[], []];
+  const crowded: number[] = [];
+  const alone: number[] = [];
   for (const visits of groupedBy(numbersFrom(0, starts.length), (i) => instances[i]).values()) {
     let ends: number[] = [];
     for (const i of visits.sort((a, b) => starts[a]! - starts[b]!)) {

@@ -88,7 +88,8 @@ function trafficUntil(days: number, peak: number): number {
 /** Inverts the integral of the rate (Law, Simulation Modeling and Analysis, 5th ed., §8.6.2). */
 function next(arrivals: Daily, draw: Stream): NextArrival {
   const { mean, peak, day = DAY } = arrivals;
-  const [perDay, origin] = [(mean * day) / SECOND, daysAfterPeak(arrivals, 0)];
+  const perDay = (mean * day) / SECOND;
+  const origin = daysAfterPeak(arrivals, 0);
   let traffic: number | undefined;
   return (previous) => {
     traffic ??= trafficUntil(daysAfterPeak(arrivals, previous), peak);

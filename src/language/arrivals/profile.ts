@@ -29,7 +29,8 @@ export const profile: ArrivalProcess<Profile> = {
 };
 
 function read(call: Call): Read<Profile> {
-  let [last, beforeLast] = [-1, -1];
+  let last = -1;
+  let beforeLast = -1;
   const points = readEach(call.args, (argument) => {
     if (argument.label === undefined)
       return fail(argument, 'a time followed by a rate, such as 30s 500/s', show(argument.value), EXAMPLE);

@@ -27,7 +27,8 @@ const unclassified: Classifier = () => undefined;
 /** The shares must add up to 1, unless one class is the rest. */
 export function classifier(classes: readonly KeyClass[]): Classifier {
   if (classes.length === 0) return unclassified;
-  let [topCount, left] = [0, 1];
+  let topCount = 0;
+  let left = 1;
   const tops: { readonly name: string; readonly end: number }[] = [];
   const shares: { readonly name: string; readonly ofLeft: number }[] = [];
   for (const each of classes) {
@@ -98,7 +99,8 @@ export interface OneClass {
 
 /** The keys below `count` that belong to the class, in ascending order. */
 export const keysOfClass = cached(({ name, classes }: OneClass, count: number): readonly number[] => {
-  const [classOf, keys] = [classifier(classes), [] as number[]];
+  const classOf = classifier(classes);
+  const keys: number[] = [];
   for (let key = 0; key < count; key++) if (classOf(key) === name) keys.push(key);
   return keys;
 });

@@ -138,7 +138,8 @@ function amountOf(given: Expression | undefined): Read<{ readonly count: number;
 function placeOf(call: Call, kind: 'zone' | 'region'): Read<Selector> {
   const example = SELECTORS.find(({ name }) => name === kind)!.example;
   return andThen(bind(call, ['name', 'of'], 1, example), (bound) => {
-    const [place, among] = [bound.get('name') as Expression, bound.get('of')];
+    const place = bound.get('name') as Expression;
+    const among = bound.get('of');
     if (place.kind !== 'word') return fail(place, `the name of a ${kind}, as in ${example}`, show(place));
     return andThen(among === undefined ? ok<Selector>({ kind: 'all' }) : selectorOf(among), (of) =>
       ok({ kind, place: place.text, of }),

@@ -97,7 +97,8 @@ export function evaluateBound(
     const reason = `observed ${observed}; the statistic is representative only if at least ${formatRatio(SUCCEEDED_MIN)} of the operations succeed`;
     return evaluation('fail', observed, checked, { value, reason });
   }
-  const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];
+  const low = holds(bound, bucket.low);
+  const high = holds(bound, bucket.high);
   if (low && high) return evaluation('pass', observed, checked, { value });
   const format = formatOf(bound.metric);
   if (low !== high) {

@@ -75,7 +75,8 @@ export function evaluateMeasured(
   if (undecided.length === 0) return evaluateDecided(expectation, metrics, intervalOf);
   const { unit } = expectation;
   const at = (end: End) => evaluateDecided(expectation, extremeOf(unit, metrics, end));
-  const [low, high] = [at('low'), at('high')];
+  const low = at('low');
+  const high = at('high');
   const some = `${formatCount(undecided.length)} of ${formatCount(low.checked, 'case')}`;
   const open = `the run ended before ${some} ${undecided.length === 1 ? 'was' : 'were'} decided`;
   if (low.verdict !== high.verdict && expectation.measure === END_TO_END) {
@@ -241,7 +242,8 @@ const unfinishedText = ({ unfinished = 0 }: Sample): string =>
  */
 function whyMissing({ metric, unit, never }: Measured, metrics: Sample): string | undefined {
   const { unfinished = 0 } = metrics;
-  const [count, finished] = [sizeOf(metrics), sizeOf(finishedOf(metrics))];
+  const count = sizeOf(metrics);
+  const finished = sizeOf(finishedOf(metrics));
   const quantile = metric.kind === 'quantile' ? metric.quantile : 1;
   if (metric.kind === 'mean' ? finished / count >= SUCCEEDED_MIN : !isUnfinished(metrics, quantile))
     return undefined;

@@ -74,7 +74,8 @@ function measuredOf(
   measure: string | undefined,
 ): Pick<Measured, 'kind' | 'metric' | 'measure' | 'unit' | 'bound'> | undefined {
   if (measure === undefined || !isOfMeasure(metric)) return undefined;
-  const [share, count] = [quantityOf(limit, 'ratio'), numberOf(limit, 'a number', -1)];
+  const share = quantityOf(limit, 'ratio');
+  const count = numberOf(limit, 'a number', -1);
   if (show(limit).endsWith('%') && share.ok)
     return { kind: 'measured', metric, measure, unit: 'ratio', bound: share.value };
   return count.ok ? { kind: 'measured', metric, measure, unit: 'count', bound: count.value } : undefined;

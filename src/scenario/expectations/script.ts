@@ -55,7 +55,8 @@ const expectation = (
  * return more rows than the comment lists.
  */
 function differs({ input, output }: Operation, isExact: boolean): boolean {
-  const [expected, actual] = [expectedOf(String(input)), effectOf(String(output))];
+  const expected = expectedOf(String(input));
+  const actual = effectOf(String(output));
   if (output !== SKIPPED && expected.fails !== actual.fails) return true;
   if (isExact) return expected.blocks !== actual.blocks || (expected.rows ?? actual.rows) !== actual.rows;
   return expected.rows?.split(', ').some((row) => !actual.rows?.split(', ').includes(row)) ?? false;

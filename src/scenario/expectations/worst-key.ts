@@ -149,7 +149,8 @@ function measured(
     return { value, isMet: holds(bound, value) };
   }
   const rank = Math.ceil(metric.quantile * count - ROUNDING);
-  const [value, isMet] = [valueAtRank(counts, rank), rank <= count - bad];
+  const value = valueAtRank(counts, rank);
+  const isMet = rank <= count - bad;
   // The percentile's histogram bucket may extend beyond the bound, so clamp the value if the key meets the bound.
   return { value: isMet && !holds(bound, value) ? bound.bound - 1 : value, isMet };
 }

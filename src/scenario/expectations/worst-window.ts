@@ -57,7 +57,8 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
   }
   const isUpper = inner.comparison.startsWith('<');
   const limit = { statistic: statisticOf(inner), bound: inner.bound, isUpper, failedMax: 1 - SUCCEEDED_MIN };
-  const [checked, needed] = [sumOf([...slices.count]), neededBy(limit)];
+  const checked = sumOf([...slices.count]);
+  const needed = neededBy(limit);
   const windows = slidingWindows(slices, limit).filter((each) =>
     applies(expectation, each, { record, scenario }),
   );

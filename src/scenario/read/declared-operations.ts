@@ -23,7 +23,8 @@ export function readDeclaredOperations(context: ParseContext, node: Node | undef
   const entries = node === undefined ? [] : entriesOf(context, node, PATH, expected);
   const declared: Record<string, 'read' | 'write'> = {};
   for (const { key: f, keyOffset, value } of entries) {
-    const [path, kind] = [join(PATH, f), plain(value)];
+    const path = join(PATH, f);
+    const kind = plain(value);
     const wrongName = (name: string, hint?: string) =>
       context.reportAt(keyOffset, path, { expected: name, received: quoted(f), hint });
     if (kind !== 'read' && kind !== 'write')

@@ -135,7 +135,8 @@ export function readLifecycle(
   { entry, section, path }: Sketched,
   groups: Groups,
 ): Lifecycle | undefined {
-  const [node, count] = [section.node('lifecycle'), section.node('count')];
+  const node = section.node('lifecycle');
+  const count = section.node('count');
   const at = join(path, 'lifecycle');
   const { changesSize, model } = groups.get(entry.key)!;
   if (changesSize !== true) {

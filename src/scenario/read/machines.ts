@@ -22,7 +22,8 @@ export function checkFit(
   ofGroup: string,
   tenant: Tenant,
 ): void {
-  const [node, path] = [section.node('resources'), join(ofGroup, 'resources')];
+  const node = section.node('resources');
+  const path = join(ofGroup, 'resources');
   const { model, machines, resources } = tenant;
   if (node === undefined) return;
   if (hostsNodes.of(model) !== undefined)

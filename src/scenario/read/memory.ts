@@ -69,7 +69,8 @@ export function checkLeakOfVersion(
   path: string,
   { name, model, memory }: Group,
 ): void {
-  const [node, at] = [version.node('leak'), join(path, 'leak')];
+  const node = version.node('leak');
+  const at = join(path, 'leak');
   checkLeak(context, node, at, version.values.leak, model!);
   if (memory === undefined)
     reportNoEffect(context, node, at, {

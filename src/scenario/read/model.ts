@@ -82,7 +82,8 @@ export function readEnv(
   path: string,
   groups: Groups,
 ): NodeGroup['env'] {
-  const [env, calls] = [node('env'), node('calls')];
+  const env = node('env');
+  const calls = node('calls');
   if (node('code') === undefined) {
     const hint = 'only a group with code has environment variables; a model has params';
     if (env) context.report(env, join(path, 'env'), { expected: 'no env', received: 'env', hint });

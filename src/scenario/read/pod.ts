@@ -33,7 +33,8 @@ export function readPod(
   path: string,
   { model, params }: { readonly model: AnyModel; readonly params: NodeGroup['params'] },
 ): PodSpec {
-  const [resources, runtime] = [section.node('resources'), section.node('runtime')];
+  const resources = section.node('resources');
+  const runtime = section.node('runtime');
   if ((resources ?? runtime) === undefined) return {};
   const owner = { path, model, cores: model.resources?.(visible(params))[CORES] };
   const amounts = resources && readResources(context, resources, owner);
@@ -59,7 +60,8 @@ function readResources(context: ScenarioContext, node: Node, owner: Owner): Reso
     const given: Node = both.node(key) ?? { kind: 'map', entries: [], offset: node.offset };
     return readFields(context, given, join(path, key), amountFields[key], given.offset);
   };
-  const [requests, limits] = [read('requests'), read('limits')];
+  const requests = read('requests');
+  const limits = read('limits');
   const report = (of: keyof Resources, key: keyof Amounts, expected: string, hint: string) => {
     const at = (of === 'requests' ? requests : limits).node(key)!;
     context.report(at, join(join(path, of), key), { expected, received: received(at), hint });
@@ -89,7 +91,8 @@ function readRuntime(context: ScenarioContext, node: Node, owner: Owner, resourc
   const path = join(owner.path, 'runtime');
   const read = readFields(context, node, path, runtimeFields, node.offset);
   const { cores } = owner;
-  const [at, given] = [join(path, 'scheduling'), read.node('scheduling')];
+  const at = join(path, 'scheduling');
+  const given = read.node('scheduling');
   if (cores === undefined) reportNoEffect(context, given, at, withoutCpu(owner));
   else if (cores.servers === Infinity)
     reportNoEffect(context, given, at, {

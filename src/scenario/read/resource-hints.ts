@@ -11,10 +11,8 @@ const block = (key: 'cpu' | 'memory', amount: string): string =>
 /** The hint for an unknown key of a node group or of its `params`, if the key is about CPU or memory. */
 export function resourceHint({ key, value }: Entry): string | undefined {
   const text = value.kind === 'scalar' ? value.text : '';
-  const [cpu, memory] = [
-    readCpu(text.replace(/^(\d+)%$/, (_, percent) => `${10 * percent}m`)),
-    readMemory(text),
-  ];
+  const cpu = readCpu(text.replace(/^(\d+)%$/, (_, percent) => `${10 * percent}m`));
+  const memory = readMemory(text);
   const cores = cpu.ok ? printCpu(cpu.value) : '500m';
   const bytes = memory.ok && /[A-Za-z]/.test(text) ? printMemory(memory.value) : '512Mi';
   const beside = 'next to the model of the group, write';

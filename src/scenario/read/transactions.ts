@@ -42,7 +42,8 @@ export function readWorkload(
   if (onlyListens({ node })) return { operations: NO_OPERATIONS, transactions: undefined };
   const schedule = node('schedule');
   if (schedule !== undefined) return { operations: scheduledOperations(schedule), transactions: undefined };
-  const [shares, named] = [node('operations'), node('transactions')];
+  const shares = node('operations');
+  const named = node('transactions');
   const offered = () =>
     offeredBy(values.target ?? '', describe) ?? groups.get(values.target ?? '')?.operations ?? READ_AND_WRITE;
   const operations = node('script')

@@ -61,7 +61,8 @@ export function unsentOperations(parts: Parts, models: Models) {
 export function unknownDelayKeys(parts: Parts, models: Models) {
   return parts.nodes.flatMap(({ name: group, model: name, params }) =>
     Object.entries(params).flatMap(([param, setting]) => {
-      const [model, keys] = [models.get(name), keysOf(setting)];
+      const model = models.get(name);
+      const keys = keysOf(setting);
       const spec = (model?.params as ParamsSpec | undefined)?.[param];
       const sent = spec?.kind === 'delays' && keys.length > 0 && sentOperations(parts, models);
       if (!sent) return [];

@@ -29,7 +29,8 @@ interface Base extends Pick<NodeGroup, 'name' | 'params'> {
 }
 
 export function readVersions(context: ScenarioContext, base: Base, groups: Groups): readonly Version[] {
-  const [node, path] = [base.section.node('versions'), join(base.path, 'versions')];
+  const node = base.section.node('versions');
+  const path = join(base.path, 'versions');
   if (node === undefined) return [];
   const { changesSize, resizers } = groups.get(base.name)!;
   if (changesSize !== true || resizers?.some(({ isRollout }) => isRollout) === false) {

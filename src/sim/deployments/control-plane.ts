@@ -39,7 +39,8 @@ export class Control implements ControlPlane, DeploymentPort {
       if (each.versions.length > 0) this.measureVersions(each);
     }
     for (const { name, lifecycle } of groups) {
-      const [tenant, deployment] = [deployments.get(name)!, deployments.get(lifecycle.machines ?? '')];
+      const tenant = deployments.get(name)!;
+      const deployment = deployments.get(lifecycle.machines ?? '');
       if (deployment === undefined) continue;
       tenant.machines = deployment;
       deployment.tenants.push(tenant);

@@ -192,7 +192,8 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   reconfigure(id: NodeId, version: string): void {
-    const [pod, node] = [this.pods.get(id), this.world.nodes[id]!];
+    const pod = this.pods.get(id);
+    const node = this.world.nodes[id]!;
     if (pod === undefined || pod.version === version) return;
     pod.version = version;
     this.versions.end(node);

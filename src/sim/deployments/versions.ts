@@ -104,7 +104,8 @@ export class Versions {
       delayed('crash', compileDraw(crashAfter).of(this.stream(node, 'crash')()), crash);
     const received = () => node.requests + symptoms.failing.affected;
     const adjust = (age: Duration, before: number): void => {
-      const [now, growth] = [received(), rampUp === 0 ? 1 : Math.min(1, age / rampUp)];
+      const now = received();
+      const growth = rampUp === 0 ? 1 : Math.min(1, age / rampUp);
       const isLoaded = above === undefined || ((now - before) * SECOND) / ADJUSTMENT > above;
       this.apply(node, symptoms, defects, isLoaded ? growth : 0);
       if (growth < 1 || above !== undefined) later(ADJUSTMENT, () => adjust(age + ADJUSTMENT, now));

@@ -295,7 +295,8 @@ function watch(
   const holds: Rule[] = [];
   let candidate: Node | undefined;
   let effect: Active | undefined;
-  let [from, to]: (Instant | undefined)[] = [];
+  let from: Instant | undefined;
+  let to: Instant | undefined;
   let isOver = false;
 
   const endEffect = () => {

@@ -47,7 +47,9 @@ export const reset = hitsNodes<Reset>({
     const { resets, resetSeed } = world.programs!;
     const hit = new Set(ids(nodes));
     let affected = 0;
-    let [writes, instant, writesBefore] = [0, -1, 0];
+    let writes = 0;
+    let instant = -1;
+    let writesBefore = 0;
     // The choice depends only on the time and the nodes, so shrinking can narrow the fault and keep its effect. Writes
     // at the same instant get independent choices. Otherwise an immediate retry would always be reset too.
     const breaks = (from: NodeId, to: NodeId) => {

@@ -115,7 +115,8 @@ const radians = (degrees: number): number => (degrees * Math.PI) / 180;
 /** The great-circle distance, by the haversine formula. */
 function distanceKm([latA, lonA]: Coordinates, [latB, lonB]: Coordinates): number {
   const east = Math.abs(lonA - lonB);
-  const [x, y] = [sin(radians(latA - latB) / 2), sin(radians(Math.min(east, 360 - east)) / 2)];
+  const x = sin(radians(latA - latB) / 2);
+  const y = sin(radians(Math.min(east, 360 - east)) / 2);
   const haversine = Math.min(1, x * x + cos(radians(latA)) * cos(radians(latB)) * y * y);
   return 2 * EARTH_RADIUS_KM * atan2(Math.sqrt(haversine), Math.sqrt(1 - haversine));
 }

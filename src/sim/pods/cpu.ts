@@ -271,7 +271,9 @@ export class Machine implements CpuHost {
     this.meter?.queued(Math.max(0, this.demand - this.cores));
     if (this.demand <= this.cores && !wasShort) return cpu.demand;
     const all = [...this.active].sort((a, b) => a.demand / a.weight - b.demand / b.weight);
-    let [cores, weights, own] = [this.cores, all.reduce((sum, { weight }) => sum + weight, 0), 0];
+    let cores = this.cores;
+    let weights = all.reduce((sum, { weight }) => sum + weight, 0);
+    let own = 0;
     for (const each of all) {
       const granted = Math.min(each.demand, cores, (cores * each.weight) / weights);
       cores -= granted;

@@ -30,7 +30,8 @@ export function heapCycleOf(spec: HeapSpec, live: number): HeapCycle {
   const heap = new Heap({ ...spec, kept: stride * spec.kept }, live);
   const stages: Stage[] = [];
   for (let i = 0, round = 0; round <= ROUNDS && i < STAGES_MAX; i++) {
-    const [before, young] = [heap.copy(spec), heap.youngSize(live)];
+    const before = heap.copy(spec);
+    const young = heap.youngSize(live);
     const collection = heap.collect(live);
     if (collection.marking !== undefined) heap.markingEnded();
     const held = live + before.garbage + young;

@@ -163,7 +163,8 @@ export function gcCostPerRequest(spec: HeapSpec, live: number, interval: Duratio
   if (isExhausted(spec, live)) return undefined;
   const heap = new Heap(spec, live);
   const total = { inPauses: 0, marking: 0, paused: 0 };
-  let [requests, markingLeft] = [0, Infinity];
+  let requests = 0;
+  let markingLeft = Infinity;
   for (let i = 0; i < COLLECTIONS_AVERAGED; i++) {
     const served = heap.youngSize(live) / spec.allocation;
     requests += served;

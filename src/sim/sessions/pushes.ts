@@ -102,7 +102,8 @@ export class Pushes {
 
   /** A broker has acknowledged a message. */
   acknowledged(broker: Node, id: number): void {
-    const [push, broadcast] = [this.published.get(id), broadcasts.of(broker.group.model)];
+    const push = this.published.get(id);
+    const broadcast = broadcasts.of(broker.group.model);
     if (push === undefined || broadcast === undefined) return;
     this.published.delete(id);
     this.fanOut(push, broker, broadcast);
@@ -161,7 +162,8 @@ export class Pushes {
     isRetained: boolean,
   ): void {
     const { kernel, network } = this.world;
-    let [arriving, arrival]: [Delivery[], Instant] = [[], -1];
+    let arriving: Delivery[] = [];
+    let arrival: Instant = -1;
     for (const delivery of deliveries) {
       const { node, isOver } = delivery;
       if (isOver) continue;

@@ -26,7 +26,10 @@ export interface Times {
 
 /** Splits a finished span's duration into waiting, working, calling and network time. */
 export function timesOf(whole: Span): Times {
-  let [waiting, working, calling, network] = [0, 0, 0, 0];
+  let waiting = 0;
+  let working = 0;
+  let calling = 0;
+  let network = 0;
   walkPath(whole, 'own', (span, { part }, from, to) => {
     const time = to - from;
     if (span !== whole && span.kind === 'call') calling += time;

@@ -21,7 +21,8 @@ const OVERLAP_MIN = 1e-5;
 function resampled(amountAt: (index: number) => number | undefined, width: Duration, windowed: Windowed) {
   const { duration, step } = windowed;
   return Array.from({ length: windowCount(windowed) }, (_, i) => {
-    const [from, to] = [i * step, Math.min(duration, (i + 1) * step)];
+    const from = i * step;
+    const to = Math.min(duration, (i + 1) * step);
     let total = 0;
     for (let n = Math.floor(from / width); n * width < to; n++) {
       const overlap = (Math.min(to, (n + 1) * width) - Math.max(from, n * width)) / width;
@@ -55,11 +56,9 @@ export function nodeLoadsOf(
 export function loadOf({ retrying, failing, passing }: EdgeRecord, windowed: Windowed): Load {
   const rates = ({ width, windows }: Series, of: 'weight' | 'sum') =>
     resampled((n) => SECOND * (windows[n]?.[of] ?? 0), width, windowed);
-  const [retries, passed, ended] = [
-    rates(retrying, 'sum'),
-    rates(passing, 'weight'),
-    rates(failing, 'weight'),
-  ];
+  const retries = rates(retrying, 'sum');
+  const passed = rates(passing, 'weight');
+  const ended = rates(failing, 'weight');
   return {
     rates_per_s: rates(retrying, 'weight').map((attempts, i) => attempts - retries[i]! + passed[i]!),
     retryRates_per_s: retries,

@@ -22,7 +22,8 @@ function* eventsOf(traces: readonly OperationTrace[]) {
     /** For each span: its thread, its end, and the earliest time at which its next nested slice may start. */
     const placed: { readonly tid: number; readonly to: number; free: number }[] = [];
     for (const { parent, kind, name, node, start_ms, duration_ms, outcome, error } of spans) {
-      const [from, to] = [ns(start_ms), ns(start_ms + duration_ms)];
+      const from = ns(start_ms);
+      const to = ns(start_ms + duration_ms);
       const above = parent === undefined ? undefined : placed[parent];
       const nests = above !== undefined && from >= above.free && to <= above.to;
       const tid = nests ? above.tid : ++threads;

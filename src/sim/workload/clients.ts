@@ -327,7 +327,9 @@ class Driver {
       world: { kernel, callers },
     } = this;
     const { of: session, client } = aborted;
-    const [transactions, transaction, edge] = [this.transactions!, aborted.transaction!, this.edges[client]!];
+    const transactions = this.transactions!;
+    const transaction = aborted.transaction!;
+    const edge = this.edges[client]!;
     const at = transactions.restartAt(transaction, kernel.now);
     if (at === undefined) return false;
     recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error, code);
@@ -382,7 +384,8 @@ function clientPicker(
   const weights = clients.map((_, i) => shares?.[i] ?? 1);
   const total = sumOf(weights);
   return () => {
-    let [rest, place] = [draw() * total, 0];
+    let rest = draw() * total;
+    let place = 0;
     for (; place < clients.length - 1 && rest >= weights[place]!; place++) rest -= weights[place]!;
     const own = clients[place]!;
     return own[Math.min(own.length - 1, Math.floor((rest / weights[place]!) * own.length))]!;

@@ -21,7 +21,8 @@ export function keyClassesOf(group: Sender, classes: readonly KeyClass[] | undef
 }
 
 const classesBelow = cached((classes: readonly KeyClass[], count: number): readonly string[] => {
-  const [classOf, found] = [classifier(classes), new Set<string | undefined>()];
+  const classOf = classifier(classes);
+  const found = new Set<string | undefined>();
   for (let key = 0; key < count && found.size < classes.length; key++) found.add(classOf(key));
   return classes.map(({ name }) => name).filter((name) => found.has(name));
 });

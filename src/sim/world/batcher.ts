@@ -160,7 +160,8 @@ export class Batcher {
     const { node, world } = this;
     const first = requests[0]!;
     const session = ownSession(node.id, node.taken.sessions++);
-    let [items, until] = [0, 0];
+    let items = 0;
+    let until = 0;
     let priority: number | undefined;
     let tokens: Tokens | undefined;
     for (const each of requests) {

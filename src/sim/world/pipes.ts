@@ -40,7 +40,8 @@ export class Pipes {
   }
 
   connect(self: NodeId, peer: Node): void {
-    const [outgoing, incoming] = [this.pipe(self, peer.id), this.pipe(peer.id, self)];
+    const outgoing = this.pipe(self, peer.id);
+    const incoming = this.pipe(peer.id, self);
     if (incoming.watched) {
       for (const pipe of [outgoing, incoming]) this.reopen(pipe);
       return;

@@ -21,7 +21,9 @@ describe('correlation time', () => {
     // The variance of a mean over T is 2 tau / T times that of one observation. Waits at load 0.8 have variance 24, and
     // their correlation time is 14 % longer than that of the queue length (Whitt 1989).
     const next = stream('correlation time');
-    const [load, customers, runs] = [0.8, 8000, 300];
+    const load = 0.8;
+    const customers = 8000;
+    const runs = 300;
     const means = times(runs, () => {
       const wait = lindley(next, load, steadyWait(next, load));
       let sum = 0;
@@ -51,7 +53,10 @@ describe('correlation time', () => {
 test('is shortened by abandonment, as in the M/M/50+M queue of a call centre', () => {
   // The exact correlation time of a birth-death process is the sum over j of
   // (sum of (i - mean) p_i up to j)^2 / (rate p_j), divided by the variance.
-  const [rate, service, servers, patience] = [48, 1, 50, 2];
+  const rate = 48;
+  const service = 1;
+  const servers = 50;
+  const patience = 2;
   const weights = [1];
   for (let n = 1; n < 100; n++)
     weights.push(
@@ -60,7 +65,8 @@ test('is shortened by abandonment, as in the M/M/50+M queue of a call centre', (
   const total = weights.reduce((sum, w) => sum + w, 0);
   const mean = weights.reduce((sum, w, n) => sum + (n * w) / total, 0);
   const variance = weights.reduce((sum, w, n) => sum + ((n - mean) ** 2 * w) / total, 0);
-  let [left, sum] = [0, 0];
+  let left = 0;
+  let sum = 0;
   weights.forEach((w, n) => {
     left += ((n - mean) * w) / total;
     sum += (left * left) / (rate * (w / total));

@@ -5,7 +5,9 @@ import { exponential, stream, times } from './experiments.js';
 
 /** Simulates an initially empty M/M/1 queue, and returns the mean number in the system in each of 40 windows. */
 function levels(next: Stream, load: number, span: number): number[] {
-  let [present, at, event] = [0, 0, 0];
+  let present = 0;
+  let at = 0;
+  let event = 0;
   const step = (until: number) => {
     let area = 0;
     for (;;) {

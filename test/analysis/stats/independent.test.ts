@@ -12,7 +12,8 @@ const quantile = (values: Float64Array) => (q: number) =>
 
 test('intervals of 500 independent values cover the truth 95 % of the time, and those of duplicated values less often', () => {
   const next = stream('independent');
-  const [experiments, truth] = [600, -Math.log(0.1)];
+  const experiments = 600;
+  const truth = -Math.log(0.1);
   const held = { mean: 0, p90: 0, copied: 0 };
   for (let i = 0; i < experiments; i++) {
     const values = Float64Array.from(times(500, () => exponential(next))).sort();
@@ -37,7 +38,8 @@ test('a quantile that may be beyond all values has no interval', () => {
 
 test('upper limits of mean and p99 from a few values are seldom exceeded, unlike those of the control', () => {
   const next = stream('few');
-  const [experiments, count] = [2000, 8];
+  const experiments = 2000;
+  const count = 8;
   const truth = { mean: 1, p99: -Math.log(0.01) };
   const missed = { mean: 0, p99: 0, naive: 0 };
   for (let i = 0; i < experiments; i++) {

@@ -43,7 +43,9 @@ describe('a paired comparison', () => {
 
   test('covers the difference and the relative one 95 % of the time, with 5 % false positives', () => {
     const next = stream('pairs');
-    let [absolute, relative, shown] = [0, 0, 0];
+    let absolute = 0;
+    let relative = 0;
+    let shown = 0;
     times(EXPERIMENTS, () => {
       const { base, other } = pairs(next, 2);
       const found = pairedComparison(base, other)!;

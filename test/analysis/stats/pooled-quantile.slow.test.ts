@@ -7,7 +7,8 @@ const ascending = (values: ArrayLike<number>) => Float64Array.from(values).sort(
 const quantile = (sorted: Float64Array, q: number) => sorted[Math.ceil(q * sorted.length) - 1]!;
 
 function above(sorted: Float64Array, value: number): number {
-  let [from, to] = [0, sorted.length];
+  let from = 0;
+  let to = sorted.length;
   while (from < to) {
     const half = (from + to) >> 1;
     if (sorted[half]! > value) to = half;
@@ -50,7 +51,8 @@ describe('the interval of a quantile of all runs', () => {
     const truth = Math.log(0.8 / 0.01) / 0.2;
     const next = stream('pooled/queue');
     const many = 120;
-    let [hits, sectioned] = [0, 0];
+    let hits = 0;
+    let sectioned = 0;
     for (let experiment = 0; experiment < many; experiment++) {
       const runs = times(20, () => {
         const wait = lindley(next, 0.8, steadyWait(next, 0.8));

@@ -37,7 +37,8 @@ describe('the interval of a skewed mean', () => {
     const symmetric = times(11, (i) => i - 5);
     expect(skewedMeanInterval(symmetric)).toEqual(meanInterval(symmetric));
     const few = [1, 1, 2, 3, 5, 8, 13, 21, 34];
-    const [found, plain] = [skewedMeanInterval(few), meanInterval(few)!];
+    const found = skewedMeanInterval(few);
+    const plain = meanInterval(few)!;
     expect(found.low).toBeCloseTo(plain.low, 12);
     expect(found.high).toBeCloseTo(plain.high, 12);
     const more = [...few, 55];

@@ -89,7 +89,8 @@ describe('MSER', () => {
     const next = stream('definition');
     for (const n of [10, 11, 37, 200]) {
       const values = times(n, (i) => normal(next) + (i < n / 5 ? 3 : 0));
-      const [found, wanted] = [mser(values)!, slowMser(values)];
+      const found = mser(values)!;
+      const wanted = slowMser(values);
       expect(found.discarded).toBe(wanted.discarded);
       expect(found.statistic).toBeCloseTo(wanted.statistic, 12);
     }

@@ -34,7 +34,8 @@ test('every design has three valid sets of overrides', async () => {
 
 test('a decoy, an irrelevant fault and one of two bottlenecks do not count as the planted cause', () => {
   const coresOf = ({ site }: Suspect): Factor => ({ subject: 'cores', role: 'hardware', group: site });
-  const [busy, two] = [decoyedOf(0), decoyedOf(2)];
+  const busy = decoyedOf(0);
+  const two = decoyedOf(2);
   const right = busy.causes.map(coresOf);
   expect(namedBy([right], [], busy)).toBe('planted');
   expect(namedBy([right, busy.decoys.map(coresOf)], [], busy)).toBe('decoy');

@@ -15,7 +15,8 @@ export async function measure(each: Case) {
   const { result, runs } = await searched(each);
   const { user, system } = process.cpuUsage(start);
   const { advice = [], diagnosis } = result;
-  const [causes, faults] = [diagnosis?.causes ?? [], result.cause?.faults ?? []];
+  const causes = diagnosis?.causes ?? [];
+  const faults = result.cause?.faults ?? [];
   const pasted = advice[0] && (await pastedInto(each, advice[0].set));
   const control = decoyed && (await advised(JSON.stringify(decoyed.control), {}, { advice: false }));
   return {
@@ -57,7 +58,8 @@ export function namedBy(causes: readonly (readonly Factor[])[], faults: readonly
 /** `runs` counts every job that reaches the executor after the verdict, whatever the search reports. */
 async function searched({ open, settings }: Case) {
   const executor = createInProcess({});
-  let [runs, isSearching] = [0, false];
+  let runs = 0;
+  let isSearching = false;
   const runner = runnerOf({
     ...executor,
     run(...job) {

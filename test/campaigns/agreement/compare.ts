@@ -106,7 +106,8 @@ function comparisonsOf(estimate: EstimateResult, scenario: Scenario, runs: reado
       .map((part) => runs.map((run) => valueIn(run, part)))
       .sort((a, b) => meanOf(b) - meanOf(a))[0]!;
     const measured = meanOf(values);
-    const [least, most] = [estimated ?? 0, (estimated ?? 0) * excessOf(resource, scenario)];
+    const least = estimated ?? 0;
+    const most = (estimated ?? 0) * excessOf(resource, scenario);
     const low = Math.min(least / (1 + TOLERANCE), least - TOLERANCE * FLOOR[kind]);
     const high = Math.max(most / (1 - TOLERANCE), most + TOLERANCE * FLOOR[kind]);
     const interval = meanInterval(values)!;

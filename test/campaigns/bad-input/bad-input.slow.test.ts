@@ -60,7 +60,8 @@ test.each([
   ['import', importMutant, effort(20, 600)],
   ['history', historyMutant, effort(42, 1000)],
 ])('every %s mutant gives a result or an error message', async (kind, make, count) => {
-  const [counts, failures] = [new Map<string, number>(), [] as string[]];
+  const counts = new Map<string, number>();
+  const failures: string[] = [];
   const indexes = selected(kind, count);
   for (const index of indexes) {
     const name = `${kind}-${index}`;

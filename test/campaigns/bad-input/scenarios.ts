@@ -79,7 +79,8 @@ const transplanted =
     if (source === undefined || target === undefined) return undefined;
     let text = JSON.stringify(valueAt(source));
     for (const section of ['nodes', 'clients']) {
-      const [theirs, ours] = [namesIn(donor.slots, section), namesIn(slots, section)];
+      const theirs = namesIn(donor.slots, section);
+      const ours = namesIn(slots, section);
       if (theirs.length > 0 && ours.length > 0)
         text = text.replace(wordsOf(theirs), (name, _, at) =>
           text.slice(0, at).endsWith('"model":"') ? name : dice.pick(ours),

@@ -42,7 +42,8 @@ export function createWatchdog() {
         stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       });
       const own = child;
-      const [cpuBefore, startMs] = [cpuSecondsOf(own), performance.now()];
+      const cpuBefore = cpuSecondsOf(own);
+      const startMs = performance.now();
       const used = () => Math.max(0, cpuSecondsOf(own) - cpuBefore);
       let output = '';
       const end = (outcome: Outcome) => {

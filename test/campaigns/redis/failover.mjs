@@ -35,7 +35,8 @@ export const app = { fetch: handle };
 async function handle(request) {
   const key = new URL(request.url).pathname;
   if (request.method === 'GET') return Response.json((await store(key, 'GET'))?.sum ?? 0);
-  const [amount, holder] = [await request.json(), crypto.randomUUID()];
+  const amount = await request.json();
+  const holder = crypto.randomUUID();
   const token = await redis.eval(ACQUIRE, 1, key, holder);
   const isAdded = token !== null && (await add(key, amount, token));
   await redis.eval(RELEASE, 1, key, holder);

@@ -41,12 +41,10 @@ faults: [${fault}]
 `,
 });
 
-const [P50, P99, MEAN, MAX] = [
-  'p50(users) < 20ms',
-  'p99(users) < 100ms',
-  'mean(users) < 20ms',
-  'max(users) < 1s',
-];
+const P50 = 'p50(users) < 20ms';
+const P99 = 'p99(users) < 100ms';
+const MEAN = 'mean(users) < 20ms';
+const MAX = 'max(users) < 1s';
 const AVAILABLE = 'availability(users) > 98%';
 const P90_WINDOW = 'p90(users) < 100ms in every 2s';
 const AVAILABLE_WINDOW = 'availability(users) > 80% in every 2s';

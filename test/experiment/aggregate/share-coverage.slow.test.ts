@@ -61,7 +61,10 @@ function experiments(design: Design) {
   const { availability, runs, operations: count } = design;
   const covers = ({ low, high }: { low: number; high: number }) =>
     Number(low <= availability && availability <= high);
-  let [covered, coveredPlain, width, widthPlain] = [0, 0, 0, 0];
+  let covered = 0;
+  let coveredPlain = 0;
+  let width = 0;
+  let widthPlain = 0;
   for (let i = 0; i < EXPERIMENTS; i++) {
     const shares = createShares([AVAILABILITY]);
     for (let run = 0; run < runs; run++) shares.add(runOf(design, random));

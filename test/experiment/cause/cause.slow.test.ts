@@ -43,7 +43,8 @@ describe('the cause', () => {
 
   test('of a failed expectation is the harmful fault, with and without a report', async () => {
     const rest = { faults, expect: ['availability(users) > 95%'] };
-    const [plain, { cause }] = [await run(rest), await run(rest, 'system')];
+    const plain = await run(rest);
+    const { cause } = await run(rest, 'system');
     expect(cause).toMatchObject({ faults: CAUSE, symptom: 'availability(users) > 95%', complete: true });
     expect([plain.cause, plain.system]).toEqual([cause, undefined]);
   });

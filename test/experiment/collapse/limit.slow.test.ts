@@ -28,7 +28,8 @@ describe('limit', () => {
     expect(shed!.load).toBeGreaterThan(0.9 * (10 / 5));
     expect(shed!.load).toBeLessThan(1.3 * (10 / 5));
     expect(advice!.map(({ set }) => set)).toContainEqual({ 'clients.c.budget': 'share(10%)' });
-    const [down, recovered] = [saved(trials[0]!.replay), saved(shed!.replay)];
+    const down = saved(trials[0]!.replay);
+    const recovered = saved(shed!.replay);
     expect([down, recovered].map((text) => runCommand('run', text, '--no-advice').status)).toEqual([1, 0]);
   });
 

@@ -10,7 +10,8 @@ import { RARE_COLLAPSE, scenarioOf } from './designs.js';
 
 /** The mean time in which an M/M/1 queue grows from 0 to `size` jobs. A step up from n takes (1 + mu t(n - 1)) / lambda. */
 function firstPassage(lambda: number, mu: number, size: number): number {
-  let [step, total] = [0, 0];
+  let step = 0;
+  let total = 0;
   for (let n = 0; n < size; n++) {
     step = (1 + mu * step) / lambda;
     total += step;
@@ -26,14 +27,16 @@ function chain(lambda: number, mu: number, size: number): Process<number> {
   };
   return {
     async sample(seed) {
-      const [move, all] = [moves(seed), [0]];
+      const move = moves(seed);
+      const all = [0];
       while (all.length < 1200) all.push(move(all.at(-1)!));
       const levels = all.slice(200);
       return { levels, time: levels.length / (lambda + mu), stateAt: (i) => levels[i]! };
     },
     async follow(from, seed, floor, ceiling) {
       const move = moves(seed);
-      let [n, highest] = [from, from];
+      let n = from;
+      let highest = from;
       while (n > floor && n < Math.min(size, ceiling)) {
         n = move(n);
         highest = Math.max(highest, n);

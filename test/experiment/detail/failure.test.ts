@@ -21,7 +21,8 @@ interface Step {
 function history(...steps: Step[]): readonly Operation[] {
   return steps.map((step, id) => {
     const took = step.took ?? 1;
-    const [start, end] = [step.at * 1000, (step.at + took) * 1000 + 1];
+    const start = step.at * 1000;
+    const end = (step.at + took) * 1000 + 1;
     const { f, at, outcome = 'ok' } = step;
     const plain = operation({ f, at, took, outcome }, id);
     const positions = { start, end: outcome === 'info' ? Infinity : end };

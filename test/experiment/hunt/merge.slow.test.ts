@@ -274,7 +274,8 @@ test('digests combine in any order and grouping, and differ for different inputs
   fc.assert(
     fc.property(fc.array(digest, { minLength: 1 }), fc.nat(), (all, cut) => {
       const at = cut % all.length;
-      const [head, tail] = [all.slice(0, at), all.slice(at)];
+      const head = all.slice(0, at);
+      const tail = all.slice(at);
       expect(sumDigests([sumDigests(tail), sumDigests(head)])).toBe(sumDigests(all));
       expect(sumDigests([...all, '0000000000000001'])).not.toBe(sumDigests(all));
     }),

@@ -8,7 +8,10 @@ import { type AnyModel, choice, nodes } from '../../../src/model/index.js';
 type Any = any;
 
 const MS = 1e6;
-const [BEAT, DROP_AFTER, LEASE, FAIL_AFTER] = [50 * MS, 250 * MS, 300 * MS, 400 * MS];
+const BEAT = 50 * MS;
+const DROP_AFTER = 250 * MS;
+const LEASE = 300 * MS;
+const FAIL_AFTER = 400 * MS;
 const FLAWS = ['none', 'ack-before-sync', 'lease-from-receipt', 'restart-forgets-lease'] as const;
 
 export type Flaw = (typeof FLAWS)[number];
@@ -44,7 +47,8 @@ export const arbiter: AnyModel = {
   }),
   on: {
     ping(state, ping: Any, ctx) {
-      const [now, { view }] = [ctx.monotonicClock(), state];
+      const now = ctx.monotonicClock();
+      const { view } = state;
       if (ping.from === view.primary) {
         if (ping.life < view.life) return;
         state.heardAt = now;
@@ -116,7 +120,8 @@ export const store: AnyModel = {
     },
     view(state, { life, epoch, primary, isSolo, sentAt }: Any, ctx) {
       if (life !== state.life || epoch < state.epoch) return;
-      const [now, isNew] = [ctx.monotonicClock(), epoch > state.epoch];
+      const now = ctx.monotonicClock();
+      const isNew = epoch > state.epoch;
       state.epoch = epoch;
       if (primary !== ctx.self) return isNew ? stepDown(state, ctx) : undefined;
       const from = ctx.params.flaw === 'lease-from-receipt' ? now : sentAt;

@@ -46,7 +46,8 @@ faults: [ { at: 530ms, for: 200ms, crash: billing } ]
 expect: [ ${expected} ]`;
 
 async function checksOf(text: string) {
-  const [design, runner] = [{ source: sourceOfText(text), settings: [] }, runnerOf()];
+  const design = { source: sourceOfText(text), settings: [] };
+  const runner = runnerOf();
   await design.source.load();
   const bench = createBench(design, 'test', runner);
   const clues = { scenario: bench.load([])!.scenario, failed: [0], isOfSafety: true };

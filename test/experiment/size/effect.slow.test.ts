@@ -45,7 +45,8 @@ clients:
 faults: [ { at: 4s, crash: primary(db) } ]`);
 
 test('a queue that is behind because of a crash is not the bottleneck', () => {
-  const [{ scenario, metrics }, beyond] = [crashed(45), crashed(55).metrics];
+  const { scenario, metrics } = crashed(45);
+  const beyond = crashed(55).metrics;
   const queue = [...beyond.meters.values()].find(({ name }) => name === 'replication')!;
   expect(queue.completed / queue.offered).toBeLessThan(0.9);
   const resources = resourcesOf(scenario, metrics, [beyond], 45).map(({ resource }) => resource);

@@ -92,7 +92,8 @@ test('a quantile of bursty latencies rarely passes by mistake in a few runs', ()
   }
   // The verdict may be wrong in 5 % of cases, and also when none of ten runs has a burst (0.8^10 = 10.7 %), which
   // cannot be detected. That makes 15.7 % of 200, tested at a level of 0.001.
-  const [chance, tries] = [0.05 + 0.107, 200];
+  const chance = 0.05 + 0.107;
+  const tries = 200;
   expect(met).toBeLessThan(tries * chance + 3.29 * Math.sqrt(tries * chance * (1 - chance)));
 });
 
@@ -133,7 +134,9 @@ test('a lost run makes the verdict inconclusive, and the reason is reported', ()
  */
 test('repeated testing does not exceed the requested error rate', () => {
   const streams = createStreams('observe');
-  let [meets, fails, naive] = [0, 0, 0];
+  let meets = 0;
+  let fails = 0;
+  let naive = 0;
   for (let i = 0; i < 400; i++) {
     const uniform = streams.named(`case ${i}`);
     const draws = Array.from({ length: 40 }, () => 10 + normalQuantile(uniform()));

@@ -18,7 +18,11 @@ import { variedOf } from '../../../src/host/cli/sizing.js';
 import { advised, sourceOfText } from '../../support/advice.js';
 import { runnerOf } from '../../support/runner.js';
 
-const [RATE, MEAN_MS, BOUND_MS, FEW, MANY] = [100, 30, 55, 50, 500_000];
+const RATE = 100;
+const MEAN_MS = 30;
+const BOUND_MS = 55;
+const FEW = 50;
+const MANY = 500_000;
 const SLO = `mean(users) < ${BOUND_MS}ms`;
 const THREADS = 'nodes.db.params.threads';
 
@@ -61,7 +65,8 @@ expect: [ ${SLO} ]`;
 const request = { slo: [SLO], confidence: 0.95 };
 
 async function size(text: string, vary = THREADS) {
-  const [source, runner] = [sourceOfText(text), runnerOf()];
+  const source = sourceOfText(text);
+  const runner = runnerOf();
   await source.load();
   const sizing = { source, fixed: [], axis: variedOf(source, vary, []), request };
   const sized = (await runSizing(sizing, runner))!;
@@ -78,7 +83,8 @@ describe('size', () => {
   });
 
   test('adds nothing with many samples, and has no such field without sample sizes', async () => {
-    const [many, exact] = [await size(queue(time(MANY))), await size(queue('exponential(30ms)', 4, '10us'))];
+    const many = await size(queue(time(MANY)));
+    const exact = await size(queue('exponential(30ms)', 4, '10us'));
     expect(many.uncertainty).toMatchObject({ holds: true, verdict: 'pass' });
     expect(exact).not.toHaveProperty('uncertainty');
     expect(sizingFinding(many)).toBe(sizingFinding(exact));
@@ -96,7 +102,8 @@ describe('size', () => {
   });
 
   test('finds the cheapest design again', async () => {
-    const [source, runner] = [sourceOfText(queue(time(FEW), 4)), runnerOf()];
+    const source = sourceOfText(queue(time(FEW), 4));
+    const runner = runnerOf();
     const range = { from: 1, to: 3, whole: true, open: false, before: '', after: '' };
     const axes = [{ ...axisOf({ path: 'nodes.db.count', ...range }), numbers: [1, 2, 3] }];
     const search = { source, fixed: [], request, losses: [{ fixed: [] }], axes, varied: [] };
@@ -170,7 +177,8 @@ describe('compare', () => {
       settings: [],
       loaded: await sourceOfText(text).load(),
     });
-    const [sides, runner] = [[await sideOf('a', a), await sideOf('b', b)] as const, runnerOf()];
+    const sides = [await sideOf('a', a), await sideOf('b', b)] as const;
+    const runner = runnerOf();
     const found = (await compareScenarios(sides, { runs: 4 }, runner))!;
     return { ...found, ...(await differenceAtEnd(sides, found, mainRow(found), runner)) };
   }
@@ -202,7 +210,8 @@ describe('compare', () => {
 test('a remedy that misses the bound at the slow end names the size that meets it', async () => {
   const remedyWith = async (n: number) =>
     (await advised(queue(time(n), 2))).result.advice!.find(({ set }) => THREADS in set)!;
-  const [few, many] = [await remedyWith(FEW), await remedyWith(MANY)];
+  const few = await remedyWith(FEW);
+  const many = await remedyWith(MANY);
   expect(few.uncertainty).toMatchObject({
     holds: false,
     instead: { set: { [THREADS]: String(serversFor(SLOW_MS)) } },

@@ -67,7 +67,8 @@ test('the pasted lines pass, with a quarter more memory than the peak', async ()
 
 test('the search stops and states the duration if a scheduled operation is never due', async () => {
   const scheduled = scenarioOf().replace('cores: 1,', 'cores: 1, schedule: { rebuild: 1min },');
-  const [short, plain] = [await sized(scheduled), await sized(scenarioOf())];
+  const short = await sized(scheduled);
+  const plain = await sized(scenarioOf());
   expect([short.designs.length, short.interrupted]).toEqual([1, undefined]);
   expect(JSON.stringify(short)).toContain('before a scheduled operation is due. Use --set duration=120s');
   expect(JSON.stringify(plain)).not.toContain('The search stopped');

@@ -18,7 +18,8 @@ const text = readFileSync(
   new URL('../../../scenarios/scaling/cheapest-design.yaml', import.meta.url),
   'utf8',
 );
-const [COUNT, CORES] = ['nodes.api.count', 'nodes.api.params.cores'];
+const COUNT = 'nodes.api.count';
+const CORES = 'nodes.api.params.cores';
 writeFileSync(
   join(folder, 'a.yaml'),
   `${text}sweep: { ${COUNT}: [1, 2, 3, 4, 5, 6], ${CORES}: [1, 2, 4] }\n`,

@@ -126,7 +126,9 @@ test('Ctrl-C finishes the runs in progress and keeps the completed results', asy
       cwd: DIR,
     },
   );
-  let [stdout, stderr, sent] = ['', '', false];
+  let stdout = '';
+  let stderr = '';
+  let sent = false;
   child.stdout.on('data', (data) => {
     stdout += data;
   });

@@ -74,7 +74,8 @@ test('--for ends a sweep with the completed points, and a comparison with the co
 });
 
 test('a passing run writes its whole history only with --history, and an unused time limit changes nothing', () => {
-  const [plain, asked] = [foretell('run', '--for', '1h'), foretell('run', '--history')];
+  const plain = foretell('run', '--for', '1h');
+  const asked = foretell('run', '--history');
   expect([plain.status, Object.keys(plain.result.files)]).toEqual([0, ['result']]);
   expect({ ...asked.result, files: plain.result.files }).toEqual(plain.result);
   expect(readFileSync(join(cwd, asked.result.files.history), 'utf8').split('\n').length).toBeGreaterThan(

@@ -303,7 +303,8 @@ test('the chart of the backlog shows the bound on the lag, and names it in the t
     report(queue(15, `lag(worker) < ${bound}`));
     return readFileSync(join(dirname(write('')), 'out/design/latest/charts/backlog.svg'), 'utf8');
   };
-  const [failing, holding] = [chartOf('50ms'), chartOf('150ms')];
+  const failing = chartOf('50ms');
+  const holding = chartOf('150ms');
   expect(failing).toContain('>lag(worker) &lt; 50ms<');
   expect(failing).toContain('lag(worker) &lt; 50ms fails');
   expect(holding).toContain('>lag(worker) &lt; 150ms<');

@@ -106,7 +106,9 @@ test('an interrupted run never passes, in the terminal or on the page', async ()
     cwd: folder,
     env: QUIET,
   });
-  let [stdout, requests, sent] = ['', 0, false];
+  let stdout = '';
+  let requests = 0;
+  let sent = false;
   child.stdout.on('data', (data) => {
     stdout += data;
   });

@@ -99,7 +99,8 @@ describe('a sweep', () => {
     'resumes after %s at any moment, and gives the same bytes',
     async (signal) => {
       rmSync(join(DIR, 'out'), { recursive: true });
-      const [points, delay] = [Math.floor(Math.random() * 9), Math.random() * 60];
+      const points = Math.floor(Math.random() * 9);
+      const delay = Math.random() * 60;
       const child = spawn('node', [CLI, ...GRID, '--jobs', '2'], { cwd: DIR });
       let stdout = '';
       child.stdout.on('data', (data) => {
@@ -187,7 +188,8 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
 
 test('runs continue until their mean is precise, for any number of jobs, and too few runs are reported', () => {
   const run = (...more: string[]) => foretell('run', 'queue.yaml', '--json', '--no-report', ...more);
-  const [one, two] = [run('--until-ci', '3%', '--jobs', '1'), run('--until-ci', '3%', '--jobs', '2')];
+  const one = run('--until-ci', '3%', '--jobs', '1');
+  const two = run('--until-ci', '3%', '--jobs', '2');
   expect(two).toEqual(one);
   const runs = JSON.parse(one.stdout).seeds.length;
   expect(runs).toBeGreaterThan(9);

@@ -116,7 +116,8 @@ test('Ctrl-C keeps the results of an endless pipe', async () => {
   const child = spawn('node', [CLI, 'cache', '-', '--eviction=lru', '--sizes=2', '--json', '--no-report'], {
     cwd: folder,
   });
-  const [printed, exited] = [text(child.stdout), once(child, 'exit')];
+  const printed = text(child.stdout);
+  const exited = once(child, 'exit');
   child.stdin.on('error', () => {});
   const write = () => new Promise((resolve) => child.stdin.write('a\nb\n'.repeat(200_000), resolve));
   await write();

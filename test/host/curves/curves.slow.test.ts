@@ -10,7 +10,9 @@ import { createStreams } from '../../../src/kernel/random.js';
 import { zipfLaw } from '../../../src/language/distributions/zipf.js';
 import { effort } from '../../support/effort.js';
 
-const [KEYS, EXPONENT, LENGTH] = [100_000, 0.9, 50_000];
+const KEYS = 100_000;
+const EXPONENT = 0.9;
+const LENGTH = 50_000;
 const draw = createStreams('1').named('trace');
 const { quantile } = zipfLaw(KEYS, EXPONENT);
 // Object sizes vary between requests. Later batches contain a few very large sizes that need wider integers.
@@ -80,11 +82,9 @@ test('95 % intervals of samples contain the exact ratio for at least 85 % of the
     ['lru', 's3-fifo'],
     ['lru', 'fifo', 'lfu', 'arc', 'lirs', 'w-tinylfu', 'sieve', 's3-fifo'],
   );
-  const [options, trace, seeds] = [
-    { policies, sizes: [16_000] },
-    batches.slice(0, effort(2, 7)),
-    effort(20, 200),
-  ];
+  const options = { policies, sizes: [16_000] };
+  const trace = batches.slice(0, effort(2, 7));
+  const seeds = effort(20, 200);
   const samples = Array.from({ length: seeds }, (_, seed) =>
     rowsOf({ ...options, sample: 0.1, seed: `${seed}` }, trace),
   );
@@ -102,7 +102,8 @@ test('small caches get a larger sample', () => {
 });
 
 test('the count of distinct keys is exact, or within three standard errors if keys are sampled', () => {
-  const [whole, small] = [new Census(), new Census(10_000)];
+  const whole = new Census();
+  const small = new Census(10_000);
   for (const batch of batches) for (const census of [whole, small]) census.add(batch);
   expect(whole.keys).toBe(new Set(keys).size);
   expect(small.rate).toBe(1 / 8);

@@ -118,7 +118,8 @@ describe.skipIf(!hasRedis)('a fleet', () => {
 
   test('chunks that Redis has lost are sent again', async (context) => {
     const { url, foretell, worker, redis, startRedis, active } = await localFleet(FILES, context);
-    const [first, sender] = [worker(), foretell('run', 'own.yaml', '--on', url)];
+    const first = worker();
+    const sender = foretell('run', 'own.yaml', '--on', url);
     await until(active);
     await Promise.all([first.kill(), redis.kill()]);
     const rest = [startRedis(false), worker()];

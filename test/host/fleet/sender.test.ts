@@ -56,7 +56,8 @@ test('the unfinished runs of a chunk are sent again', async () => {
 });
 
 test('while the first chunk is late, at most 100 outcomes of 1 MiB are buffered', async () => {
-  let [sent, buffered] = [0, 0];
+  let sent = 0;
+  let buffered = 0;
   await run(130, async (seeds) => {
     sent += seeds.length;
     while (seeds[0] === '0' && buffered < sent) {

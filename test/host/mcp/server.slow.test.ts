@@ -7,7 +7,8 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { connect, SMALL } from './client.js';
 
 const parent = mkdtempSync(join(tmpdir(), 'foretell-mcp-'));
-const [folder, neighbour] = [join(parent, 'project'), join(parent, 'project-2')];
+const folder = join(parent, 'project');
+const neighbour = join(parent, 'project-2');
 const write = (path: string, text: string) => {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
   writeFileSync(join(folder, path), text);

@@ -35,7 +35,8 @@ test('each run begins with the schema, whatever the last one has created', () =>
   const loaded = load(`await a.query('CREATE TABLE own (id serial); INSERT INTO own DEFAULT VALUES');
     await say('ids', a.query("INSERT INTO notes (text) VALUES ('x') RETURNING id, (SELECT id FROM own) AS own"));
     await a.query('SELECT * FROM own'); await a.query('BEGIN'); await bump(a); bump(b);`);
-  const [first, second] = [logged(loaded), logged(loaded)];
+  const first = logged(loaded);
+  const second = logged(loaded);
   expect(second.printed).toEqual(['ids 1,1 at 0.0']);
   expect(second.record.digest).toBe(first.record.digest);
 });

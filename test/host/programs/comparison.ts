@@ -27,12 +27,14 @@ faults: [{ at: 0s, crash: down }]`);
   }
 
   function differences(...files: readonly [suite: string, server?: string]): readonly string[] {
-    const [ours, nodes] = [simulated(...files), real(...(files as readonly string[]))];
+    const ours = simulated(...files);
+    const nodes = real(...(files as readonly string[]));
     expect(Object.keys(ours)).toEqual(Object.keys(nodes));
     // Two equal exceptions would hide the rest of a case.
     expect(Object.entries(nodes).filter(([, each]) => String(each).startsWith('the case threw'))).toEqual([]);
     return Object.keys(nodes).flatMap((name) => {
-      const [a, b] = [JSON.stringify(ours[name]), JSON.stringify(nodes[name])];
+      const a = JSON.stringify(ours[name]);
+      const b = JSON.stringify(nodes[name]);
       return a === b ? [] : `${name}: ${a}, but Node gives ${b}`;
     });
   }

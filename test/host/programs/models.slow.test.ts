@@ -22,7 +22,8 @@ function calling(db: string, requests: readonly (readonly string[])[], more = ''
   });
 }
 
-const [RAFT, GET] = ['{ model: consensus/raft, count: 3 }', ['GET', '/a']];
+const RAFT = '{ model: consensus/raft, count: 3 }';
+const GET = ['GET', '/a'];
 
 test.each([RAFT, '{ model: database }'])('a program reads, writes and deletes keys of %s', (db) => {
   const value = '{"httpStatus":201,"text":"é"}';

@@ -20,11 +20,14 @@ export type Difference = readonly [path: string, kind: 'stub' | 'missing' | 'ext
 
 export function differencesOf(ours: Shapes, nodes: Shapes): readonly Difference[] {
   const common = Object.keys(nodes).filter((path) => nodes[path]!.type === ours[path]?.type);
-  const [describeOurs, describeNodes] = [describer(ours, common), describer(nodes, common)];
+  const describeOurs = describer(ours, common);
+  const describeNodes = describer(nodes, common);
   const ofExports = Object.keys({ ...nodes, ...ours }).flatMap((path): Difference[] => {
-    const [our, node] = [ours[path], nodes[path]];
+    const our = ours[path];
+    const node = nodes[path];
     if (common.includes(path)) {
-      const [a, b] = [describeOurs(path), describeNodes(path)];
+      const a = describeOurs(path);
+      const b = describeNodes(path);
       return a === b ? [] : [[path, `${a}, but in Node ${b}`]];
     }
     const [, owner = '', name = ''] = /^(.*)\.(.*)$/.exec(path) ?? [];

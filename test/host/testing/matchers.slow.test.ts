@@ -8,7 +8,8 @@ expect.extend(matchers);
 const CRASH = '[{ at: 1s, for: 100ms, crash: store/1 }]';
 const bad = load('bad', forgetful, { faults: CRASH });
 const good = load('good', durable, { faults: CRASH });
-const [badRun, goodRun] = [runScenario(bad), runScenario(good)];
+const badRun = runScenario(bad);
+const goodRun = runScenario(good);
 const idle = runScenario(load('idle', durable, { 'clients.app.arrivals': 'constant(0.1/s)' }));
 const stopped = runScenario(load('stopped', durable, { maxEvents: 500 }));
 
@@ -111,7 +112,8 @@ describe('toSatisfy', () => {
           set: { 'nodes.counters.params.conflicts': conflicts, 'nodes.sets.params.conflicts': conflicts },
         }),
       );
-    const [crdt, lww] = [run('crdt'), run('lww')];
+    const crdt = run('crdt');
+    const lww = run('lww');
     expect(crdt).toSatisfy('pn-counter(auditors)');
     expect(crdt).toSatisfy('set-full(readers)');
     expect(lww).not.toSatisfy('pn-counter(auditors)');
@@ -133,7 +135,8 @@ describe('toSatisfy', () => {
           set: { duration: '5s', faults: '[]', 'clients.app.count': 2, 'nodes.db.params.reads': reads },
         }),
       );
-    const [stale, log] = [sessions('stale'), sessions('log')];
+    const stale = sessions('stale');
+    const log = sessions('log');
     for (const expectation of [
       'read-your-writes',
       'monotonic-reads',

@@ -219,7 +219,8 @@ function expected(points: Points, until: number): number {
   const all = [first, ...points, last];
   return all.slice(1).reduce((sum, to, i) => {
     const from = all[i]!;
-    const [begin, length] = [from.at / S, (to.at - from.at) / S];
+    const begin = from.at / S;
+    const length = (to.at - from.at) / S;
     const part = Math.min(length, Math.max(0, until - begin));
     if (part === 0) return sum;
     const rate = from.rate + (part / length) * (to.rate - from.rate);

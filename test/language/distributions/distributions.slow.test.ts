@@ -53,7 +53,8 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
   test('draws are finite, not negative, and never decrease in u', () => {
     fc.assert(
       fc.property(uniforms, uniforms, (a, b) => {
-        const [low, high] = [q(Math.min(a, b)), q(Math.max(a, b))];
+        const low = q(Math.min(a, b));
+        const high = q(Math.max(a, b));
         return low >= 0 && low <= high && high < Infinity;
       }),
       { numRuns: 1500, seed: 1 },

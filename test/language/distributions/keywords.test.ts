@@ -29,7 +29,8 @@ test.each(Object.entries(ALL).filter(([, d]) => d.kind !== 'hyperexponential' &&
 );
 
 test.each(Object.entries(ALL))('%s gives the same draws when converted to seconds', (_, d) => {
-  const [ns, s] = [quantile(d), quantile(inSeconds(d))];
+  const ns = quantile(d);
+  const s = quantile(inSeconds(d));
   for (const u of [0, 0.3, 0.5, 0.999]) expect(s(u)).toBeCloseTo(ns(u) / 1e9, 12);
 });
 

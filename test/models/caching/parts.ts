@@ -9,7 +9,8 @@ const beside = (name: string, own: object, missRatio: number): Part => ({
   name,
   place: 'middle',
   build(site, next) {
-    const [cache, store] = [`${site.name}-cache`, `${site.name}-store`];
+    const cache = `${site.name}-cache`;
+    const store = `${site.name}-store`;
     const { each, work } = sized(site);
     const params = { upstream: store, threads: each, service: time(work), ...own };
     const operations = [`call ${cache}.read`, `call ${next.group}.write`];

@@ -5,7 +5,9 @@ import type { State } from '../../../models/consensus/vr/types.js';
 import { vr } from '../../../models/consensus/vr.js';
 import { scripted } from './scripted.js';
 
-const [A, B, C] = [0, 1, 2];
+const A = 0;
+const B = 1;
+const C = 2;
 
 /** Matches the violation in which `node` decides `value` for slot 1, after `first` has decided `earlier`. */
 const disagreement = (node: string, value: string, first: string, earlier: string) =>

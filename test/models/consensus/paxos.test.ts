@@ -4,7 +4,9 @@ import type { State } from '../../../models/consensus/paxos/types.js';
 import { paxos } from '../../../models/consensus/paxos.js';
 import { scripted } from './scripted.js';
 
-const [A, B, C] = [0, 1, 2];
+const A = 0;
+const B = 1;
+const C = 2;
 
 function ledByA() {
   const cluster = scripted<State>(paxos);

@@ -4,7 +4,9 @@ import type { State } from '../../../models/consensus/vr/types.js';
 import { vr } from '../../../models/consensus/vr.js';
 import { scripted } from './scripted.js';
 
-const [A, B, C] = [0, 1, 2];
+const A = 0;
+const B = 1;
+const C = 2;
 
 test('a backup appends entries in order, however they arrive (§4.1)', () => {
   const { write, hold, deliver, state } = scripted<State>(vr);

@@ -7,7 +7,9 @@ import type { State } from '../../../models/consensus/zab/types.js';
 import { zab } from '../../../models/consensus/zab.js';
 import { scripted } from './scripted.js';
 
-const [A, B, C] = [0, 1, 2];
+const A = 0;
+const B = 1;
+const C = 2;
 
 function cluster(count = 3) {
   const script = scripted<State>(zab, 'none', count);

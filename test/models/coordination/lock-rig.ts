@@ -26,7 +26,8 @@ export function runLocks(scenario: object, seed = 1) {
         ctx.emit = (channel, event) => {
           if (channel.name !== 'coordination/holdings') return;
           const { kind, id, token } = event as Holding;
-          const [key, now] = [`${node} ${id}`, kernel.now / SECOND];
+          const key = `${node} ${id}`;
+          const now = kernel.now / SECOND;
           if (kind === 'left') open.get(key)!.to = now;
           else held.push(open.set(key, { node, token, from: now, to: Infinity }).get(key)!);
         };

@@ -9,7 +9,8 @@ export const parts: Parts = [
     place: 'end',
     build({ name, capacity, roundTrip, between }) {
       // The hand-over from one holder to the next takes a round trip to the lock service.
-      const [locks, hold] = [`${name}-locks`, 1 / capacity - roundTrip];
+      const locks = `${name}-locks`;
+      const hold = 1 / capacity - roundTrip;
       const operations = [{ [`with lock(${locks}, name=all)`]: `wait ${time(hold)}` }];
       return {
         nodes: {

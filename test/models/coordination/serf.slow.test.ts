@@ -5,7 +5,8 @@
 import { expect, test } from 'vitest';
 import { median, type Run, runs, type Setup, valuesOf } from './membership.js';
 
-const [DETECTION, SPREAD] = [0.7, 0.1];
+const DETECTION = 0.7;
+const SPREAD = 0.1;
 const HALVES = 'split([g/1, g/2, g/3, g/4, g/5, g/6], [g/7, g/8, g/9, g/10, g/11, g/12])';
 
 function expectMedian(values: readonly number[], measured: number, tolerance: number): void {

@@ -92,7 +92,8 @@ describe.each([
   ])('after %s', (faults) => {
     // With many keys, the final contents depend on the freed entries.
     const settings = { ...model, faults: `[ ${faults} ]`, 'clients.app.keys': 'uniform(5000)' };
-    const [freed, kept] = [run(settings), run(settings, true)];
+    const freed = run(settings);
+    const kept = run(settings, true);
     expect(freed.results).toEqual(kept.results);
     expect(freed.stored).toBeLessThan(kept.stored / 2);
   });

@@ -87,7 +87,9 @@ export const parts: Parts = [
     place: 'end',
     build({ name, capacity, roundTrip, between }) {
       // A cycle of the relay is a pause and one call, which carries a batch.
-      const [to, batch, work] = [`${name}-consumer`, between(5, 20), 0.002];
+      const to = `${name}-consumer`;
+      const batch = between(5, 20);
+      const work = 0.002;
       const params = {
         outbox: 'poll',
         upstream: to,

@@ -19,7 +19,8 @@ const P = 'nodes.db.params';
 
 /** All times are in seconds. */
 function outcomeOf(set: Settings) {
-  const [scenario, { record }] = [scenarioOf(FILE, set), run(FILE, set)];
+  const scenario = scenarioOf(FILE, set);
+  const { record } = run(FILE, set);
   expect(record.violations).toEqual([]);
   const [point, time] = [rpo, rto].map((keyword, i) => {
     const evidence = { scenario, record } as unknown as Evidence;

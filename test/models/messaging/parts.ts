@@ -12,7 +12,8 @@ export const parts: Parts = [
     name: 'workers',
     place: 'middle',
     build(site, next) {
-      const [workers, count] = [`${site.name}-worker`, site.between(1, 3)];
+      const workers = `${site.name}-worker`;
+      const count = site.between(1, 3);
       const { each, work } = sized(site, next.latency, count);
       return {
         nodes: {
@@ -29,7 +30,8 @@ export const parts: Parts = [
     name: 'prefetch',
     place: 'middle',
     build(site, next) {
-      const [workers, count] = [`${site.name}-worker`, site.between(1, 3)];
+      const workers = `${site.name}-worker`;
+      const count = site.between(1, 3);
       const { each, work } = sized(site, site.roundTrip + next.latency, count);
       return {
         nodes: { [site.name]: queueOf(workers, each), [workers]: { ...serviceOf(work, next), count } },

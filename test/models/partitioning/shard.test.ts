@@ -47,7 +47,8 @@ describe('in a run', () => {
       keys: 'hot(1000, 5, 60%)',
     });
   test('responses are fresh, and reads are faster', () => {
-    const [without, with20] = [run(0), run(20)];
+    const without = run(0);
+    const with20 = run(20);
     for (const { linearizable, invariant } of [without, with20])
       expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
     expect(without.statistic('reads served from the cache', 'shard')).toBe(0);

@@ -99,7 +99,8 @@ describe('a permanently failed node', { timeout: TIMEOUT }, () => {
   test('is replaced sooner at a higher transfer rate', () => {
     const restored = (moveRate: string) =>
       Math.max(...measured(lossOf({ [`${P}.moveRate`]: moveRate }), 'under-replicated')) / MS;
-    const [slow, fast] = [restored('100KiB/s'), restored('1MiB/s')];
+    const slow = restored('100KiB/s');
+    const fast = restored('1MiB/s');
     // The lost node held about 100 keys of 4 KiB (3 × 300 / 9), which are copied from several nodes concurrently.
     expect(slow).toBeGreaterThan(300);
     expect(slow).toBeLessThan(5000);
@@ -170,7 +171,8 @@ test('replication adds a round trip to both writes and reads', { timeout: TIMEOU
         ),
     );
   for (const f of ['read', 'write']) {
-    const [one, three] = [meanMs('1', f), meanMs('3', f)];
+    const one = meanMs('1', f);
+    const three = meanMs('3', f);
     // Replication adds a round trip to the slower of two replicas, which is at least twice the 0.5 ms median.
     expect(three - one).toBeGreaterThan(f === 'read' ? 1 : 0.5);
     expect(three - one).toBeLessThan(4);

@@ -77,7 +77,8 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
   test('gets its keys sooner at a higher transfer rate', () => {
     const seconds = (moveRate: string) =>
       meanOf(measured(joined('modulo', { [`${P}.moveRate`]: moveRate }), 'change')) / S;
-    const [slow, fast] = [seconds('20KiB/s'), seconds('200KiB/s')];
+    const slow = seconds('20KiB/s');
+    const fast = seconds('200KiB/s');
     // About 5/6 of 250 keys move. Five nodes send concurrently, 40 keys each.
     expect(slow).toBeGreaterThan(1.6);
     expect(slow).toBeLessThan(4);

@@ -45,7 +45,8 @@ describe('two classes, the first more urgent', () => {
   const service = '{ gold: exponential(0.5ms), other: exponential(1ms) }';
   const station = (discipline: string) =>
     open(`service: ${service}, priorities: [gold], discipline: ${discipline}`, 'plain, gold');
-  const [gold, plain] = [0.25, 0.5];
+  const gold = 0.25;
+  const plain = 0.5;
   const take = (q: ResourceStats) => ({
     goldMs: ofClass(q.sojourns, q, 'gold'),
     plainMs: ofClass(q.sojourns, q, 'plain'),
@@ -126,7 +127,10 @@ test('SRPT matches Schrage and Miller, Operations Research 14(4), 1966', () => {
   const step = 0.002;
   const density = (x: number) => Math.exp(-x / rho) / rho;
   // Midpoint sums of the integrals, all in one pass over the sizes.
-  let [load, second, inside, sojourn] = [0, 0, 0, 0];
+  let load = 0;
+  let second = 0;
+  let inside = 0;
+  let sojourn = 0;
   for (let x = step / 2; x < 25 * rho; x += step) {
     load += x * density(x) * step;
     second += x * x * density(x) * step;

@@ -190,16 +190,19 @@ describe('retrials: customers that find the server busy retry', () => {
   /** The state is 2 × (customers in orbit) + busy. Rates per ms: arrivals 1, service 1/0.6, retries 1/2 per customer. */
   const ORBIT = 120;
   const truth = (last: boolean) => {
-    const [mu, nu] = [1 / 0.6, 1 / 2];
+    const mu = 1 / 0.6;
+    const nu = 1 / 2;
     const p = stationary(2 * ORBIT, (from, to) => {
-      const [orbit, busy] = [from >> 1, from & 1];
+      const orbit = from >> 1;
+      const busy = from & 1;
       if (to === from + 2) return busy;
       if (busy === 0) return (to === from + 1 ? 1 : 0) + (to === from - 1 ? orbit * nu : 0);
       return (to === from - 1 ? mu : 0) + (last && to === from - 2 ? orbit * nu : 0);
     });
     const queueFull = expectation(p, (state) => (state & 1) * (1 + (state >> 1) * nu));
     const given = last ? expectation(p, (state) => (state & 1) * (state >> 1) * nu) : 0;
-    const [orbit, busy] = [expectation(p, (state) => state >> 1), expectation(p, (state) => state & 1)];
+    const orbit = expectation(p, (state) => state >> 1);
+    const busy = expectation(p, (state) => state & 1);
     return { present: orbit + busy, busy, queueFull, full: given };
   };
   const of = (retries: string) =>

@@ -9,7 +9,8 @@ import type { Settings } from '../../support/small-scenario.js';
 const FILE = readFileSync('test/scenarios/regions/short-partition.yaml', 'utf8');
 
 function evaluated(set: Settings = {}) {
-  const [scenario, { record }] = [scenarioOf(FILE, set), run(FILE, set)];
+  const scenario = scenarioOf(FILE, set);
+  const { record } = run(FILE, set);
   const [point, time] = [rpo, rto].map((keyword) =>
     keyword.evaluate(
       scenario.expect.find(({ kind }) => kind === keyword.name) as Objective,

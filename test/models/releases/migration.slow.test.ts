@@ -156,7 +156,8 @@ describe('a move that was not tested to its end', () => {
 
   test('checks nothing in a hunt, which keeps the stage', () => {
     const scenario = scenarioOf('releases/new-store-hunt.yaml', { [`${P}.stepTime`]: '10s' });
-    const [totals, outcome] = [createTotals(), runCase(scenario, models)];
+    const totals = createTotals();
+    const outcome = runCase(scenario, models);
     for (let i = 0; i < 2; i++) totals.add({ ...totals.sum(), expectations: outcome.expectations });
     expect(totals.sum().expectations.at(-1)).toMatchObject({
       checked: 0,

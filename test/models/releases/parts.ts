@@ -15,7 +15,9 @@ export const parts: Parts = [
       // A write to the stores takes at most three round trips. A longer wait beside it hides the stage of the move.
       const beside = 4 * site.roundTrip;
       const { each, work } = sized(site, beside + next.latency);
-      const [data, from, to] = [`${name}-data`, `${name}-old`, `${name}-new`] as const;
+      const data = `${name}-data`;
+      const from = `${name}-old`;
+      const to = `${name}-new`;
       const operations = [
         { parallel: [`wait ${time(beside + work)}`, `call ${data}.write`] },
         `call ${next.group}.write`,

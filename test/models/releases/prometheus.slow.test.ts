@@ -145,7 +145,8 @@ test('A19: a new series is extrapolated by half a step, or to zero', () => {
 /** The rate over an hour as a share of the truth, if a pod is replaced every `life` s and is first scraped at `age`. */
 function shareSeen(life: number, age: number, labels: 'same' | 'new'): number | undefined {
   const node = 0 as NodeId;
-  let [pod, respond]: [number, ResponseListener] = [0, () => {}];
+  let pod: number = 0;
+  let respond: ResponseListener = () => {};
   const control: Partial<ControlPlane> = {
     nodesOf: () => [node],
     isUp: () => true,

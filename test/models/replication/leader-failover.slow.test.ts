@@ -116,7 +116,9 @@ test('writes are slower when more replicas must acknowledge them', () => {
         'write',
       ).map(({ completedAt, invokedAt }) => completedAt - invokedAt),
     );
-  const [async, semi, sync] = [writeMs('async'), writeMs('semi-sync'), writeMs('sync')] as const;
+  const async = writeMs('async');
+  const semi = writeMs('semi-sync');
+  const sync = writeMs('sync');
   expect(semi - async).toBeGreaterThan(1);
   expect(sync - semi).toBeGreaterThan(0.3);
 });

@@ -117,7 +117,8 @@ describe('latency', () => {
   ])('R = %i, W = %i', { timeout: 60_000 }, (r, w) => {
     const model = theory(FILE, r, w);
     const of = latencies(r, w);
-    const [reads, writes] = [of('read'), of('write')];
+    const reads = of('read');
+    const writes = of('write');
     for (const p of [0.5, 0.9, 0.99]) {
       expect(apart(beyond(reads, model.readLatency(p).value), reads.length, 1 - p)).toBeLessThan(ERRORS);
       expect(apart(beyond(writes, model.writeLatency(p).value), writes.length, 1 - p)).toBeLessThan(ERRORS);

@@ -195,7 +195,9 @@ describe.each(['lww', 'version-vector'] as const)('merging, %s', (rule) => {
   test('is a join: order, grouping and repetition do not matter', () => {
     fc.assert(
       fc.property(lists, lists, lists, (a, b, c) => {
-        const [x, y, z] = [of(a), of(b), of(c)];
+        const x = of(a);
+        const y = of(b);
+        const z = of(c);
         expect(sameVersions(merge(rule, x, y), merge(rule, y, x))).toBe(true);
         expect(sameVersions(merge(rule, merge(rule, x, y), z), merge(rule, x, merge(rule, y, z)))).toBe(true);
         expect(sameVersions(merge(rule, x, x), x)).toBe(true);

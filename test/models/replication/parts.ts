@@ -2,7 +2,8 @@
 import { type Parts, storePart } from '../../generator/part.js';
 
 /** Bytes that the leader sends for a write, and for the ten heartbeats of a second. */
-const [WRITE_BYTES, HEARTBEAT_BYTES_PER_S] = [128, 10 * 64];
+const WRITE_BYTES = 128;
+const HEARTBEAT_BYTES_PER_S = 10 * 64;
 
 export const parts: Parts = [
   {

@@ -53,7 +53,8 @@ export function compared(name: keyof typeof LOOPS, scenario: object) {
       .some((each) => Math.abs(each - real) <= Math.max(1, 0.1 * real));
   const sum = (all: readonly number[]) => all.reduce((total, each) => total + each, 0);
   const close = replicas.filter(isClose).length / replicas.length;
-  const [peak, total] = [Math.max(...ours) / Math.max(...replicas), sum(ours) / sum(replicas)];
+  const peak = Math.max(...ours) / Math.max(...replicas);
+  const total = sum(ours) / sum(replicas);
   const isWithinTolerance = close >= 0.95 && Math.abs(peak - 1) <= 0.12 && Math.abs(total - 1) <= 0.1;
   return { isWithinTolerance, close, peak, total, ours: ours.join(), real: replicas.join() };
 }

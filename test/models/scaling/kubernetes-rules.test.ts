@@ -30,7 +30,8 @@ interface Sequence {
 function changesOf({ start, behavior, demand, restartAt, byHand }: Sequence): string {
   const rules = { min: 1, max: 60, behavior: behavior === undefined ? undefined : behaviorOf(behavior) };
   const changes = [];
-  let [current, memory] = [start, emptyMemory()];
+  let current = start;
+  let memory = emptyMemory();
   for (let t = 0; t <= 600; t += 15) {
     if (t === restartAt) memory = emptyMemory();
     if (t === byHand?.[0]) current = byHand[1];

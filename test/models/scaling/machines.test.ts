@@ -33,7 +33,8 @@ describe('packing', () => {
   });
 
   test('a large pod stays pending if the free CPU is spread over several machines', () => {
-    const [small, large] = [pods(2, { cpu: 1 }), pods(1, { cpu: 4 })];
+    const small = pods(2, { cpu: 1 });
+    const large = pods(1, { cpu: 4 });
     expect(readyAtEnd({ pool: pool({ allocatableCpu: 4 }, 2), small, large })).toMatchObject({
       small: 2,
       large: 0,

@@ -53,10 +53,12 @@ export const parts: Parts = [
     name: 'batcher',
     place: 'middle',
     build(site, next) {
-      const [size, concurrency] = [site.between(2, 8), site.between(1, 2)];
+      const size = site.between(2, 8);
+      const concurrency = site.between(1, 2);
       // The batch makes no call, so that every request still passes the rest of the chain.
       const full = (size * concurrency) / site.capacity;
-      const [fixed, perItem] = [full / 2, full / 2 / size];
+      const fixed = full / 2;
+      const perItem = full / 2 / size;
       const batch = {
         [`batch(size=${size}, concurrency=${concurrency})`]: [
           `wait ${time(fixed)} + ${time(perItem)} per item`,
@@ -129,7 +131,8 @@ export const parts: Parts = [
     place: 'middle',
     build(site, next) {
       const { name } = site;
-      const [listeners, sessions] = [`${name}-listeners`, site.between(10, 50)];
+      const listeners = `${name}-listeners`;
+      const sessions = site.between(10, 50);
       // A request computes for half of its CPU time, so it queues behind the pushes of earlier ones.
       const { each, work } = sized(site);
       const connection = `websocket(message=${time(work / 2 / (sessions + 1))})`;

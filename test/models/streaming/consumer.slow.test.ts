@@ -78,14 +78,16 @@ test('an eager rebalance revokes every partition, and an incremental one only th
   const join = { 'nodes.billing.count': '3', 'nodes.kafka.params.topics': '{ orders: 12 }' };
   const run = (assignor: string) =>
     consumed({ ...join, [`${P}.assignor`]: assignor, faults: '[ { at: 0s, for: 5s, crash: billing/3 } ]' });
-  const [eager, incremental] = [run('range'), run('cooperative-sticky')];
+  const eager = run('range');
+  const incremental = run('cooperative-sticky');
   expect([eager.values('unassigned').length, eager.values('rebalances')[0]]).toEqual([12, 1]);
   expect([incremental.values('unassigned').length, incremental.values('rebalances')[0]]).toEqual([4, 2]);
   expect([...eager.verdicts, ...incremental.verdicts]).not.toContain('fail');
 });
 
 test('a static member restarts without a rebalance, while a dynamic one stops the group until its session expires', () => {
-  const [dynamic, fixed] = [consumed(RESTART), consumed({ ...RESTART, [`${P}.staticMembership`]: 'true' })];
+  const dynamic = consumed(RESTART);
+  const fixed = consumed({ ...RESTART, [`${P}.staticMembership`]: 'true' });
   expect([dynamic.values('rebalances')[0], fixed.values('rebalances')[0]]).toEqual([1, 0]);
   expect(Math.max(...dynamic.values('unassigned'))).toBeGreaterThan(3 * S);
   expect(Math.max(...fixed.values('unassigned'))).toBeLessThan(1.1 * S);

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { Group } from '../../../models/streaming/coordinator/group.js';
 import { Transactions } from '../../../models/streaming/coordinator/transactions.js';
 
-const [SESSION, TIMEOUT] = [10, 100];
+const SESSION = 10;
+const TIMEOUT = 100;
 
 /** The member a owns the only partition, and has added the offset 7 to its open transaction. */
 function prepared() {

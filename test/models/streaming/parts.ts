@@ -6,7 +6,8 @@ const ROUND_TRIPS = 3;
 
 /** A consumer that publishes each record again in a transaction, and a reader of the committed records. */
 function transactional({ name, capacity, roundTrip }: Site): Built {
-  const [group, reader] = [`${name}-consumer`, `${name}-reader`];
+  const group = `${name}-consumer`;
+  const reader = `${name}-reader`;
   const operations = [`wait ${time(1 / capacity - ROUND_TRIPS * roundTrip)}`, `call ${name}.results`];
   const consumer = (params: object) => ({ model: 'streaming/consumer', params: { log: name, ...params } });
   return {

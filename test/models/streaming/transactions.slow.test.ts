@@ -8,11 +8,9 @@ import { evaluated, parsed } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
 import { type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';
 
-const [ONCE, EFFECT, OPEN] = [
-  'streaming/exactly-once.yaml',
-  'streaming/side-effect.yaml',
-  'streaming/open-transaction.yaml',
-];
+const ONCE = 'streaming/exactly-once.yaml';
+const EFFECT = 'streaming/side-effect.yaml';
+const OPEN = 'streaming/open-transaction.yaml';
 const B = 'nodes.billing.params';
 const ONCE_TEXT = textOf(ONCE).replace(/^hunt:[\s\S]*/m, '');
 const PLAIN_TEXT = ONCE_TEXT.replace(/ +commitOffsets: in-transaction\n +transactionTimeout.*\n/, '');

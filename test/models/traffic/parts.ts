@@ -20,7 +20,8 @@ export const parts: Parts = [
     place: 'middle',
     build(site, next) {
       const { name, roundTrip, between } = site;
-      const [servers, count] = [`${name}-api`, between(1, 3)];
+      const servers = `${name}-api`;
+      const count = between(1, 3);
       const { each, work } = sized(site, roundTrip + next.latency, count);
       const balance = between(0, 1) === 0 ? 'round-robin' : 'least-connections';
       return {

@@ -48,7 +48,8 @@ export function balance(params: string, requests: readonly Sent[], setup: Setup 
   const checks: string[] = [];
   const server = modelOf({
     *request(_: unknown, request: Request, ctx: Ctx) {
-      const [letter, now] = [LETTERS[ctx.self]!, ctx.wallClock() / S];
+      const letter = LETTERS[ctx.self]!;
+      const now = ctx.wallClock() / S;
       const { takes = 0, until = 0 } = requests[request.value as number] ?? {};
       if (request.f === 'health') checks.push(`${letter} ${now.toFixed(1)}`);
       else seen[request.value as number]!.path += letter;

@@ -20,7 +20,8 @@ const P90 = { kind: 'quantile', quantile: 0.9 } as const;
 function reportOf(expectation: Expectation, fails: boolean) {
   const isHit = (i: number) => fails && i >= 4000 && i < 6000;
   const operations = many(9000, (i) => ({ took: 2, ...(isHit(i) && { outcome: 'fail' }) }));
-  const [of, run] = [scenario([expectation]), record('1', operations, { faults: [fault(1)] })];
+  const of = scenario([expectation]);
+  const run = record('1', operations, { faults: [fault(1)] });
   const aggregate = aggregated(of, [run], content);
   const result = aggregate.result();
   const { evaluations, informational } = summarise(of, run, content);
@@ -106,7 +107,8 @@ test.each([
 test('windows are merged until they have enough operations for the percentile, but the error rate keeps its windows', () => {
   const seriesOf = (quantile: number) =>
     reportOf(bound('p(app) < 5ms', { kind: 'quantile', quantile }, '<', 5 * MS), true).bounds![0]!;
-  const [median, tail] = [seriesOf(0.5), seriesOf(0.99)];
+  const median = seriesOf(0.5);
+  const tail = seriesOf(0.99);
   expect([median.step_s, tail.step_s]).toEqual([0.02, 0.1]);
   const unanswered = tail.windows.filter(({ isUnanswered }) => isUnanswered);
   expect(unanswered).toMatchObject([

@@ -57,7 +57,8 @@ test('control: the schema rejects a misspelt property', () => {
 });
 
 test('charts do not modify their input, and the same data gives the same specification', () => {
-  const [frozen, again] = [deepFreeze(staleRead()), staleRead()];
+  const frozen = deepFreeze(staleRead());
+  const again = staleRead();
   for (const chart of charts)
     expect(JSON.stringify(chart.spec(again))).toBe(JSON.stringify(chart.spec(frozen)));
 });

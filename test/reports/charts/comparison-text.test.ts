@@ -59,7 +59,8 @@ function compared(
           },
     ),
   });
-  const [a, b] = [side(0, 'It was rolled back'), side(1, 'It was completed')];
+  const a = side(0, 'It was rolled back');
+  const b = side(1, 'It was completed');
   return { a, b, rows, seeds: ['1', '2'] } as unknown as ComparisonResult;
 }
 

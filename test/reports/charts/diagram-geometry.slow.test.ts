@@ -71,7 +71,8 @@ function along(path: string): Point[] {
     if (i % 3 > 0 || !b || !c || !d) return [];
     const steps = 4 + Math.ceil((Math.abs(d.x - a.x) + Math.abs(d.y - a.y)) / 4);
     return Array.from({ length: steps + 1 }, (_, n) => {
-      const [t, u] = [n / steps, 1 - n / steps];
+      const t = n / steps;
+      const u = 1 - n / steps;
       const at = (k: 'x' | 'y') => u * u * (u * a[k] + 3 * t * b[k]) + t * t * (3 * u * c[k] + t * d[k]);
       return { x: at('x'), y: at('y') };
     });

@@ -39,7 +39,8 @@ function days(silent: readonly number[]): SweepResult {
 }
 
 test('failed requests are shown as an error rate, and not as a latency', () => {
-  const [calm, failing] = [latencyByVariant.spec(days([])), latencyByVariant.spec(days([2]))];
+  const calm = latencyByVariant.spec(days([]));
+  const failing = latencyByVariant.spec(days([2]));
   expect(titleOf(calm)).toBe(
     'The p99 latency of riders ranges from 200 ms with day “normal” to 202 ms with day “silent maps”',
   );

@@ -45,7 +45,8 @@ test('a sweep shows question, verdict and answer first, then charts, points and 
 
 test('the same sweep gives the same bytes, and PNGs only on request', async () => {
   const small = hockeyStick({ loads: [50, 90] });
-  const [first, again] = [await renderSweep(small), await renderSweep(small)];
+  const first = await renderSweep(small);
+  const again = await renderSweep(small);
   expect([...again.files]).toEqual([...first.files]);
   const withPng = await renderSweep(small, { png: true, charts: ['latency-against-load'] });
   expect(withPng.files.get('charts/latency-against-load.png')).toBeInstanceOf(Uint8Array);

@@ -56,7 +56,8 @@ function stations(count: number, upTo = 1): ReportData {
     { of: 'server', name: 'M/M/1', exact: true, source: 'Kleinrock (1975), §3.2' },
   ];
   const rows = [...each, dropped, throughput];
-  const [verdict, scenario] = ['pass' as const, 'One server'];
+  const verdict = 'pass' as const;
+  const scenario = 'One server';
   return { ...empty, theories, result: { ...empty.result, scenario, verdict, reasons: [], rows } };
 }
 

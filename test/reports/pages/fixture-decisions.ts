@@ -124,7 +124,8 @@ export function sizing(bound = 90): SizingResult {
     const lost = !Number.isFinite(exact);
     const value = lost ? 9400 : round(exact * noise(servers, 0.01), 2);
     const spread = lost ? 0.2 : 0.04;
-    const [ciLow, ciHigh] = [round(value * (1 - spread), 2), round(value * (1 + spread), 2)];
+    const ciLow = round(value * (1 - spread), 2);
+    const ciHigh = round(value * (1 + spread), 2);
     const verdict = ciHigh < bound ? 'pass' : ciLow > bound ? 'fail' : 'inconclusive';
     return {
       text: String(servers),

@@ -197,7 +197,7 @@ export function staleHunt(): HuntResult {
 
 /** The largest possible result, with long names. */
 export function crowdedHunt(): HuntResult {
-  const [lost] = [LOST];
+  const lost = LOST;
   const seeds = seedsUpTo(1000);
   const failures = Array.from({ length: 14 }, (_, i) => ({
     ...lost,

@@ -35,7 +35,8 @@ export function sojournMs(quantile: number, arrivals: number, rate: number, serv
   const beyond = (t: number): number =>
     Math.exp(-rate * t) *
     (1 + waits * (Math.abs(gap) < 1e-9 ? rate * t : (1 - Math.exp(-rate * t * gap)) / gap));
-  let [low, high] = [0, 1e4 / rate];
+  let low = 0;
+  let high = 1e4 / rate;
   for (let i = 0; i < 80; i++) {
     const middle = (low + high) / 2;
     if (beyond(middle) > 1 - quantile) low = middle;
@@ -288,7 +289,8 @@ export const range = (from: number, step: number, count: number): number[] =>
 /** Throughput of a pool of threads that share a lock, and the law fitted to it. */
 export function threads(options: { readonly kappa?: number; readonly runs?: number } = {}): SweepResult {
   const { kappa = 0.0004, runs = 10 } = options;
-  const [lambda_per_s, sigma] = [980, 0.031];
+  const lambda_per_s = 980;
+  const sigma = 0.031;
   const law = (n: number) => (lambda_per_s * n) / (1 + sigma * (n - 1) + kappa * n * (n - 1));
   const counts = [1, 2, 4, 8, 12, 16, 24, 32, 48, 64, 96];
   const parameter = numbers('clients.workers.count', 'workers', 'count', counts);

@@ -39,7 +39,8 @@ describe('one consumer of six partitions, which get 60 records a second', () => 
   test('misses a bound on lag because of a fault only if it keeps up without the fault', async () => {
     const resultOf = async (work: string) =>
       (await run(work, { ...PAUSE, expect: ['lag(w) < 20s'] })).report.result;
-    const [overloaded, healthy] = [await resultOf('22ms'), await resultOf('2ms')];
+    const overloaded = await resultOf('22ms');
+    const healthy = await resultOf('2ms');
     expect(overloaded.cause).toMatchObject({ symptom: 'lag(w) < 20s', faults: [] });
     expect(overloaded.steadiness.kind).toBe('growing');
     expect(healthy.cause!.faults).toEqual(['pause w at 5s for 25s']);
@@ -76,10 +77,8 @@ describe('a queue whose consumer completes ten messages a second', () => {
   test('is overloaded for as long as it rejects messages, and not only until it is full', async () => {
     const limited = (arrivals: string) =>
       run(arrivals, { expect: ['availability(users) > 99%'] }, { queueLimit: 30 });
-    const [always, once] = [
-      await limited('constant(20/s)'),
-      await limited('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)'),
-    ];
+    const always = await limited('constant(20/s)');
+    const once = await limited('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)');
     expect(always.backlog).toContain('Until the end of the run, items arrive');
     expect(always.lines.Impact).toMatch(/^From [\d.]+ s, /);
     expect(once.backlog).toContain('Until 20 s, items arrive');

@@ -97,7 +97,8 @@ test('coordinates are rounded, texts are not', async () => {
 test('a PNG has text in it', async () => {
   const svg = (text: string) =>
     `<svg xmlns="http://www.w3.org/2000/svg" width="200" height="40"><rect width="200" height="40" fill="white"/><text x="5" y="25" font-family="DejaVu Sans, Verdana, sans-serif">${text}</text></svg>`;
-  const [written, empty] = [await png(svg('latency')), await png(svg(''))];
+  const written = await png(svg('latency'));
+  const empty = await png(svg(''));
   expect([...written.slice(0, 8)]).toEqual([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
   expect(written.length).toBeGreaterThan(empty.length + 300);
   expect(await png(svg('latency'))).toEqual(written);

@@ -89,14 +89,10 @@ test('the unit of an axis of durations follows its range', () => {
 });
 
 test('a single value keeps the sweep of the file, and several values replace it', () => {
-  const [design, load] = [
-    { path: 'design', values: ['a', 'b'] },
-    { path: 'load', values: ['1', '2'] },
-  ];
-  const [longer, fixed] = [
-    { path: 'duration', values: ['34s'] },
-    { path: 'design', values: ['b'] },
-  ];
+  const design = { path: 'design', values: ['a', 'b'] };
+  const load = { path: 'load', values: ['1', '2'] };
+  const longer = { path: 'duration', values: ['34s'] };
+  const fixed = { path: 'design', values: ['b'] };
   expect(combined([design], [longer])).toEqual([design, longer]);
   expect(combined([design, load], [fixed])).toEqual([fixed, load]);
   expect(combined([design], [longer, load])).toEqual([longer, load]);

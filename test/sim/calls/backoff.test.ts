@@ -8,7 +8,8 @@ import { run, server } from './running.js';
 
 const MS = 1e6;
 const LEVEL = 0.001;
-const [BASE, CAP] = [10, 100];
+const BASE = 10;
+const CAP = 100;
 
 /** The range of the pause before the n-th retry, in ms. `before` is the previous pause. */
 type Range = (n: number, before: number) => readonly [number, number];

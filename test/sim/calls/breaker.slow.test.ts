@@ -109,7 +109,8 @@ clients: { app: { target: api, arrivals: constant(100/s), operations: { read: 10
  * because each probe fails with probability f.
  */
 describe('the share of rejected calls matches theory', () => {
-  const [rate, open] = [500, 0.1];
+  const rate = 500;
+  const open = 0.1;
   const refused = (f: number, inRow: number) => {
     const opened = 1 / (1 - f);
     const calls = (1 - f ** inRow) / ((1 - f) * f ** inRow) + opened;

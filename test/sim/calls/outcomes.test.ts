@@ -68,7 +68,8 @@ faults: [ { at: 500ms, every: 500ms, for: 100ms, crash: db } ]`,
     const count = (outcome: string) => operations.filter((each) => each.outcome === outcome).length;
     return { all: operations.length, done, refused: count('fail'), open: count('info') };
   };
-  const [once, often] = [outcomes('0%'), outcomes('50%')];
+  const once = outcomes('0%');
+  const often = outcomes('50%');
   for (const { all, done, refused } of [once, often]) {
     expect(refused).toBeGreaterThan(10);
     expect(done + refused).toBeLessThanOrEqual(all);

@@ -60,7 +60,8 @@ function impatient(rate: number, queueTimeout: number) {
   const timedOut = density(queueTimeout) / leaving;
   // Midpoint rule up to the queue timeout.
   const steps = 10_000;
-  let [waits, time] = [0, 0];
+  let waits = 0;
+  let time = 0;
   for (let i = 0; i < steps; i++) {
     const x = ((i + 0.5) * queueTimeout) / steps;
     waits += (density(x) * queueTimeout) / steps;

@@ -120,7 +120,8 @@ describe('contention, as in the backoff simulator of AWS', () => {
   );
 
   function contend(backoff: string, runs: number) {
-    let [calls, time] = [0, 0];
+    let calls = 0;
+    let time = 0;
     for (let seed = 1; seed <= runs; seed++) {
       const store = db();
       const { operations } = run(

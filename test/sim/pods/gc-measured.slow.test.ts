@@ -12,7 +12,9 @@ import { parsed } from '../../support/evaluated.js';
 import { MS } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 
-const [NODE, G1, SERIAL] = ['node@20', 'jvm-g1@17', 'jvm-serial@17'];
+const NODE = 'node@20';
+const G1 = 'jvm-g1@17';
+const SERIAL = 'jvm-serial@17';
 /** One simulated request stands for this many measured ones. */
 const BATCH = effort(20, 1);
 const WORK_US = 110;
@@ -106,7 +108,8 @@ clients:
 
 function missesOf(simulated: ReturnType<typeof replay>['cells'], measured: Row[3]): Column[] {
   return (Object.keys(measured) as Column[]).filter((column) => {
-    const [value, cell] = [simulated[column], measured[column]!];
+    const value = simulated[column];
+    const cell = measured[column]!;
     if (cell === 'none' || value === undefined) return (cell === 'none') !== (value === undefined);
     const [low, high] = typeof cell === 'number' ? [cell, cell] : cell;
     const factor = column.endsWith('Ms') ? 2 : column === 'residentMb' ? 1.15 : 1.5;

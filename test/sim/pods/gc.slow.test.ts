@@ -25,7 +25,8 @@ clients:
 expect: [ max(users) < 100ms ]
 `;
 const FULL_MS = 150.5;
-const [BASE, GC] = ['nodes.api.runtime.memory.base', 'nodes.api.runtime.gc'];
+const BASE = 'nodes.api.runtime.memory.base';
+const GC = 'nodes.api.runtime.gc';
 
 type Run = ReturnType<typeof evaluated>;
 const valuesOf = ({ record }: Run, name: string) => record.measures.find(({ key }) => key === name)!.values;
@@ -170,7 +171,8 @@ test('an estimate counts the CPU time against the limit, and the pauses against 
     const { busy, time } = record.meters.find(({ name }) => name === 'CPU limit')!;
     return { limit: of('CPU limit'), cores: of('cores'), simulated: busy / time };
   };
-  const [full, roomy] = [utilisations('200Mi'), utilisations('100Mi')];
+  const full = utilisations('200Mi');
+  const roomy = utilisations('100Mi');
   expect(full.limit / full.simulated).toBeCloseTo(1, 1);
   expect(full.cores / (2 * full.simulated)).toBeCloseTo(1, 1);
   expect(full.cores).toBeGreaterThan(10 * roomy.cores);

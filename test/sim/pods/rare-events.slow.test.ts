@@ -57,7 +57,8 @@ describe('a heap that exists when the run begins', () => {
       const peakOf = (settings: Settings) =>
         podOf(HEAP, { 'nodes.api.runtime.gc.like': like, ...settings }).memory!.peak_bytes;
       const restarted = { faults: '[ { at: 1ms, for: 1ms, crash: api } ]' };
-      const [short, long] = [peakOf({ duration: '2s' }), peakOf({ ...restarted, duration: '20min' })];
+      const short = peakOf({ duration: '2s' });
+      const long = peakOf({ ...restarted, duration: '20min' });
       expect(short / long).toBeCloseTo(1, 1);
       expect(peakOf({ ...restarted, duration: '2s' }) / long).toBeLessThan(0.85);
     },

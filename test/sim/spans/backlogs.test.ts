@@ -16,7 +16,8 @@ const spool = defineModel({
   init: () => ({ waiting: 0, isSending: false }),
   on: {
     *request(state, request, ctx) {
-      const [queue, sender] = [ctx.meter({ name: 'spool' }), ctx.meter({ name: 'sender', capacity: 1 })];
+      const queue = ctx.meter({ name: 'spool' });
+      const sender = ctx.meter({ name: 'sender', capacity: 1 });
       queue.offered();
       queue.queued(++state.waiting);
       ctx.ok(request, null);

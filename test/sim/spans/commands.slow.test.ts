@@ -24,7 +24,8 @@ test('run shows the system with its report, or with --spans', () => {
   expect(foretell('run', 'two.yaml').stdout).toMatch(/a → b/);
   expect(read('out/two/latest/report.md')).toContain('(charts/system-graph.svg)');
   expect(read('out/two/latest/report.html')).toContain('The system is overloaded');
-  const [plain, spans] = [json('run', '--no-report'), json('run', '--no-report', '--spans')];
+  const plain = json('run', '--no-report');
+  const spans = json('run', '--no-report', '--spans');
   expect([plain.system, plain.digest]).toEqual([undefined, spans.digest]);
   expect(JSON.parse(read(spans.files.otlp)).resourceSpans).toHaveLength(3);
   expect(read(spans.files.perfetto)).toContain('read at b/1');

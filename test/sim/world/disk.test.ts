@@ -208,7 +208,8 @@ describe('disk faults', () => {
 
   test('a slow disk takes longer, the latest fault applies, and each fault counts its effects', () => {
     const disk = createDisk(() => 10);
-    const [slow, slower] = [diskFault({ sync: () => 50 }), diskFault({ sync: () => 70 })];
+    const slow = diskFault({ sync: () => 50 });
+    const slower = diskFault({ sync: () => 70 });
     disk.faults.push(slow);
     expect(disk.startSync(0)).toBe(50);
     disk.faults.push(slower);

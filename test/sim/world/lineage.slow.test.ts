@@ -66,7 +66,8 @@ test('in search-freshness, a post waits for half of the pause between polls, and
 });
 
 test('the measure is absent unless it is bounded, and does not change the run', () => {
-  const [bounded, plain] = [evaluated(PIPELINE), evaluated(PIPELINE, { expect: '[]' })];
+  const bounded = evaluated(PIPELINE);
+  const plain = evaluated(PIPELINE, { expect: '[]' });
   expect(measureOf(plain, 'indexer')).toBeUndefined();
   expect(plain.record.digest).toBe(bounded.record.digest);
 });

@@ -141,7 +141,8 @@ describe('calls', () => {
     });
     world.run(60 * MS, 100);
     const used = requests.map(({ session, sequence }) => [session, sequence]);
-    const [a, b] = [used[0]![0], used[1]![0]];
+    const a = used[0]![0];
+    const b = used[1]![0];
     expect(new Set([a, b]).size).toBe(2);
     expect(used[2]).toEqual([b, 2]); // this call times out, which retires the session
     expect(used.slice(3).map(([session]) => session)).not.toContain(b);

@@ -44,7 +44,8 @@ describe('a slow node', () => {
 
   test('multiplies the factors of two faults, which end independently', () => {
     const { world, db, when, done } = startJobs('fifo', [10]);
-    const [two, three] = [effect(2), effect(3)];
+    const two = effect(2);
+    const three = effect(3);
     when(MS + 1, () => slowDown(world, db, two));
     when(3 * MS + 1, () => slowDown(world, db, three)); // 1 ms is done
     when(15 * MS + 1, () => speedUp(world, db, two)); // 3 ms are done

@@ -47,7 +47,8 @@ function rateOf({ arrivals, count, from }: ClientGroup): number {
   if (arrivals.kind === 'closed') return count / (mean(arrivals.think) + RESPONSE_GUESS);
   if (arrivals.kind === 'poisson') return arrivals.rate / SECOND;
   const draw = createStreams('warm start').named('arrivals');
-  let [gaps, time] = [0, 0];
+  let gaps = 0;
+  let time = 0;
   for (let i = 0; i < REPETITIONS && gaps < REPETITIONS * ARRIVALS; i++) {
     const next = openLoop(arrivals, draw);
     const first = next(from);

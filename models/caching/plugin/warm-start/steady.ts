@@ -73,10 +73,8 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
     const { usage, use, states } = front;
     const sources = usage.keyShare < 1 ? 1 : use.lookups.filter((share) => share > 0).length;
     const first = use.lookups.findIndex((share) => share > 0);
-    const [load, lifetime] = [
-      states[first]!.loads.get(use.space)![band]!,
-      states[first]!.lifetime(use.space),
-    ];
+    const load = states[first]!.loads.get(use.space)![band]!;
+    const lifetime = states[first]!.lifetime(use.space);
     const { ttl, jitter, refreshAhead, idleMax } = lifetime;
     const dead = Math.min(ttl * (1 - jitter / 2) - refreshAhead, idleMax);
     // The dead time matters only if this node receives all misses of the cache in front of it.
@@ -170,7 +168,8 @@ function steadyOf(
 /** Finds the time at which the occupancy reaches the capacity. */
 function solve(occupancy: (time: number) => number, capacity: number): number {
   if (occupancy(TIME_MAX) <= capacity * (1 + 1e-9)) return Infinity;
-  let [low, high] = [log(TIME_MIN), log(TIME_MAX)];
+  let low = log(TIME_MIN);
+  let high = log(TIME_MAX);
   for (let i = 0; i < BISECTIONS; i++) {
     const middle = (low + high) / 2;
     if (occupancy(exp(middle)) > capacity) high = middle;

@@ -55,7 +55,8 @@ export const hashes: Commands = {
 
 /** Returns a test for the indexes from `start` to `stop`, inclusive. Negative numbers count from the end. */
 export function indexRange(start: string, stop: string): (index: number, length: number) => boolean {
-  const [first, last] = [integer(start), integer(stop)];
+  const first = integer(start);
+  const last = integer(stop);
   return (index, length) =>
     index >= (first < 0 ? first + length : first) && index <= (last < 0 ? last + length : last);
 }
@@ -72,7 +73,8 @@ const push = (isLeft: boolean) =>
 const pop = (name: 'lpop' | 'rpop') =>
   writes(-2, ({ db }, key, ...args) => {
     if (args.length > 1) refuse(wrongArity(name));
-    const [count, list] = [natural(args[0] ?? '1'), listOf(db, key)];
+    const count = natural(args[0] ?? '1');
+    const list = listOf(db, key);
     if (list.length === 0) return args.length === 0 ? null : NO_ARRAY;
     db.removeFrom('list', key, (_, i) => (name === 'lpop' ? i : list.length - 1 - i) < count);
     const popped = (name === 'lpop' ? list : list.toReversed()).slice(0, count);

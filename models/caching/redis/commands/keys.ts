@@ -39,7 +39,8 @@ const expire = (command: string, unit: Unit) =>
       refuse('ERR NX and XX, GT or LT options at the same time are not compatible');
     if (given.has('GT') && given.has('LT'))
       refuse('ERR GT and LT options at the same time are not compatible');
-    const [at, entry] = [expiryOf(db, unit, time, command), db.entry(key)];
+    const at = expiryOf(db, unit, time, command);
+    const entry = db.entry(key);
     if (entry === undefined || !holds.every((each) => each(entry.expiresAt ?? Infinity, at))) return 0;
     setExpiry(db, key, at);
     return 1;

@@ -16,7 +16,8 @@ const withScores = (members: Members) => members.map(([member, score]) => [membe
 const range = (...fixed: string[]) =>
   reads(-4, ({ db }, key, from, to, ...words) => {
     const given = new Set(fixed);
-    let [offset, count] = [0, -1];
+    let offset = 0;
+    let count = -1;
     for (let i = 0; i < words.length; i++) {
       const option = words[i]!.toUpperCase();
       if (option === 'BYLEX') unsupported('the command ZRANGE BYLEX');
@@ -82,7 +83,8 @@ export const sortedSets: Commands = {
   zrevrangebyscore: range('BYSCORE', 'REV'),
   zremrangebyscore: writes(4, ({ db }, key, min, max) => db.removeFrom('zset', key, scoreRange(min, max))),
   zremrangebyrank: writes(4, ({ db }, key, start, stop) => {
-    const [has, { length }] = [indexRange(start, stop), membersOf(db, key)];
+    const has = indexRange(start, stop);
+    const { length } = membersOf(db, key);
     return db.removeFrom('zset', key, (_, i) => has(i, length));
   }),
   zpopmin: pop(false),
@@ -91,7 +93,8 @@ export const sortedSets: Commands = {
 
 function scoreRange(min: string, max: string): (member: Members[number]) => boolean {
   const bound = (text: string) => float(text.replace(/^\(/, '') || '0', 'ERR min or max is not a float');
-  const [low, high] = [bound(min), bound(max)];
+  const low = bound(min);
+  const high = bound(max);
   return ([, score]) =>
     (min[0] === '(' ? score > low : score >= low) && (max[0] === '(' ? score < high : score <= high);
 }

@@ -71,7 +71,8 @@ function set({ db }: Call, key: string, value: string, ...words: string[]): Repl
 /** Parses the options of SET or GETEX. The options within each group exclude each other. */
 function optionsOf(words: readonly string[], groups: readonly (readonly string[])[]) {
   const given = new Set<string>();
-  let [unit, time]: [Unit | undefined, string] = [undefined, ''];
+  let unit: Unit | undefined;
+  let time: string = '';
   for (let i = 0; i < words.length; i++) {
     const option = words[i]!.toUpperCase();
     const group = groups.find((each) => each.includes(option)) ?? refuse(SYNTAX);

@@ -177,7 +177,8 @@ export class Lua implements Interpreter {
     if (type === lua.LUA_TFUNCTION) return () => undefined;
     if (type !== lua.LUA_TTABLE) return type === lua.LUA_TNIL ? undefined : null;
     if (depth === DEPTH_MAX) unsupported(`a script with tables nested ${DEPTH_MAX} deep`);
-    const [table, at]: [Table, number] = [new Map(), lua.lua_absindex(L, index)];
+    const table: Table = new Map();
+    const at: number = lua.lua_absindex(L, index);
     lua.lua_checkstack(L, 3);
     for (lua.lua_pushnil(L); lua.lua_next(L, at); lua.lua_pop(L, 1))
       table.set(this.valueAt(-2, depth + 1), this.valueAt(-1, depth + 1));

@@ -26,7 +26,8 @@ const INT64_MIN = -(1n << 63n);
 export function toReply(value: Value): Reply {
   if (typeof value === 'number') return Math.abs(value) < 2 ** 63 ? Math.trunc(value) : INT64_MIN;
   if (!(value instanceof Map)) return typeof value === 'string' ? value : value === true ? 1 : null;
-  const [err, ok] = [value.get('err'), value.get('ok')];
+  const err = value.get('err');
+  const ok = value.get('ok');
   if (typeof err === 'string') return error(err);
   if (typeof ok === 'string') return status(ok);
   const items: Reply[] = [];

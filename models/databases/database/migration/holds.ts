@@ -62,7 +62,8 @@ export function missedHolds(holds: readonly Hold[], wait: Hold, end: Instant) {
   );
   const missed = holds.filter(({ from, to }) => to - from > MISSED_FACTOR * met);
   if (missed.length === 0) return undefined;
-  let [held, until] = [0, 0];
+  let held = 0;
+  let until = 0;
   for (const { from, to } of missed) {
     held += Math.max(0, to - Math.max(from, until));
     until = Math.max(until, to);

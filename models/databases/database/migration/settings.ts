@@ -58,7 +58,8 @@ function readTable(given: Given): readonly string[] {
 
 function readAlter(given: Given): Alter {
   given.fields(['time', 'lockTimeout', 'retryAfter']);
-  const [timeout, retry] = [given.get('lockTimeout'), given.get('retryAfter')];
+  const timeout = given.get('lockTimeout');
+  const retry = given.get('retryAfter');
   const lockTimeout = timeout.json === 'unlimited' ? Infinity : durationOr(timeout, Infinity);
   if (lockTimeout === 0) timeout.fail('more than 0s', 'write unlimited for a statement that never gives up');
   return { time: given.get('time').quantity('duration'), lockTimeout, retryAfter: durationOr(retry, SECOND) };

@@ -21,7 +21,8 @@ export function shapeOf(settings: BTreeSettings): Shape {
   const pagesPerRecord = Math.min(pages, Math.ceil(recordSize / pageSize));
   // PostgreSQL begins early enough that the log stays within max_wal_size until the checkpoint ends.
   const logMax = maxWalSize / (1 + settings.checkpointCompletionTarget);
-  let [low, high] = [0, logMax / recordSize];
+  let low = 0;
+  let high = logMax / recordSize;
   for (let step = 0; step < 50; step++) {
     const records = (low + high) / 2;
     if (records * logPerRecord(settings, { pages, pagesPerRecord }, records) < logMax) low = records;

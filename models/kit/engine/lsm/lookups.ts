@@ -26,7 +26,8 @@ export function oddsOf(runs: readonly number[], { stored, cache, bloomBitsPerKey
     return { bytes, holds, usesPerByte };
   });
   const cachedFor = (stay: number) => sum(used.map((run) => run.bytes * (1 - exp(-run.usesPerByte * stay))));
-  let [low, high] = [1e-3, 1e21];
+  let low = 1e-3;
+  let high = 1e21;
   for (let step = 0; step < 20; step++) {
     const middle = Math.sqrt(low * high);
     if (cachedFor(middle) < cache) low = middle;

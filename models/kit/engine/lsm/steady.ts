@@ -46,7 +46,8 @@ export function steadyCost(settings: Settings, rate: number): Cost {
       rate,
     );
   if (memtables <= MEMTABLES_MAX) return costWith(memtables);
-  const [small, large] = [costWith(MEMTABLES_MAX / SMALLER), costWith(MEMTABLES_MAX)];
+  const small = costWith(MEMTABLES_MAX / SMALLER);
+  const large = costWith(MEMTABLES_MAX);
   const growth = large.written > small.written ? log(large.written / small.written) / log(SMALLER) : 0;
   const factor = exp(growth * log(memtables / MEMTABLES_MAX));
   return { read: factor * large.read, written: factor * large.written };
@@ -59,7 +60,10 @@ function costOver(flushes: number, settings: Settings, rate: number): Cost {
   // The log and the flush write each byte once, and compaction has the rest of the disk.
   const spare = Math.max(0, bandwidthOf(settings) / rate - 2);
   const spareLimit = rateLimit > 0 ? Math.max(0, rateLimit / rate - 1) : Infinity;
-  let [flushed, arrived, read, written] = [-Math.floor(FLUSHES_MIN / 2), 0, 0, 0];
+  let flushed = -Math.floor(FLUSHES_MIN / 2);
+  let arrived = 0;
+  let read = 0;
+  let written = 0;
   while (flushed < flushes) {
     const next = tree.nextCompaction();
     if (next === undefined) {

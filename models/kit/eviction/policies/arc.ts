@@ -11,7 +11,10 @@ export const arc = definePolicy({
   doc: 'two LRU queues of adaptive size: one for keys used once, one for keys used repeatedly',
   create(store) {
     const { table, capacity } = store;
-    const [t1, t2, b1, b2] = [table.queue(), table.queue(), table.queue(true), table.queue(true)];
+    const t1 = table.queue();
+    const t2 = table.queue();
+    const b1 = table.queue(true);
+    const b2 = table.queue(true);
     let target = 0;
     /**
      * Whether the requested key was in B2, which breaks a tie during eviction. As in libCacheSim, if that key is

@@ -20,7 +20,9 @@ export const s3FifoFill = definePolicy({
 
 function create(store: Store, fillsMain: boolean): Eviction {
   const { table } = store;
-  const [small, main, ghosts] = [table.queue(), table.queue(), table.queue(true)];
+  const small = table.queue();
+  const main = table.queue();
+  const ghosts = table.queue(true);
   const smallLimit = store.segment(0.1);
   const ghostLimit = store.segment(0.9);
   let filling = fillsMain;

@@ -90,7 +90,8 @@ const STEP_SEED = { high: 0, low: 0x12344321 };
 function createFrequencies(keys: number, countersMax: number) {
   const wanted = Math.max(Math.ceil(keys * COUNTERS_PER_KEY), HASHES);
   const counters = new Uint16Array(Math.min(wanted, countersMax));
-  const [firsts, steps] = [new Column(), new Column()];
+  const firsts = new Column();
+  const steps = new Column();
   const bytes = new Uint8Array(8);
   const view = new DataView(bytes.buffer);
   /** The positions of the counters for the entry whose frequency was last estimated. */

@@ -84,7 +84,8 @@ function ofBroker(
   const subscribers = namesOf(subscriptions.flatMap((each) => each.nodes));
   return subscriptions.map(({ id: index, nodes: ids, topics, ...stored }) => {
     const consumers = namesOf(ids);
-    const [held, dead] = [entriesOf(stored.held), entriesOf(stored.dead)];
+    const held = entriesOf(stored.held);
+    const dead = entriesOf(stored.dead);
     const skipped = new Map(Array.from(stored.skipped ?? [], ([id, why]) => [entries.get(id), why]));
     const publishesOf = (entry: Entry) =>
       topics === undefined || entry.topics === undefined

@@ -207,8 +207,10 @@ function createClocks(counters: number, copiesMax: number): Clocks {
       if (block[at]! < to) block[at] = to;
     },
     join(clock, other) {
-      const [own, theirs] = [blockOf(clock), blockOf(other)];
-      const [to, from] = [placeOf(clock), placeOf(other)];
+      const own = blockOf(clock);
+      const theirs = blockOf(other);
+      const to = placeOf(clock);
+      const from = placeOf(other);
       for (let i = 0; i < counters; i++)
         if (theirs[from + i]! > own[to + i]!) own[to + i] = theirs[from + i]!;
     },

@@ -110,7 +110,8 @@ function explainWrong({ read, latest, missing }: Wrong, operations: readonly Ope
   const earlier = operations
     .filter(({ f, outcome, input }) => f === 'write' && outcome === 'ok' && jsonKey(input) === key)
     .reduce((a, b) => (b.end < a.end ? b : a));
-  const [later, lacking] = [showJson(latest.input), showJson(first)];
+  const later = showJson(latest.input);
+  const lacking = showJson(first);
   const more = missing.length > 1 ? ` (and ${missing.length - 1} more missing)` : '';
   const explanation = `${processName(read)} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before the write of ${later} began (event ${latest.start})`;
   return { explanation, window: [earlier, latest, read].sort(byStart) };

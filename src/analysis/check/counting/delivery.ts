@@ -157,7 +157,8 @@ function transferOf(operation: Operation, options: CountingOptions): Transfer {
 /** The history does not record which events begin or end a fault, so the text names the fault events on both sides. */
 function faultsAround({ moment }: Violation, { faults = [] }: CountingOptions): string {
   const count = faultsBefore(faults, moment.position);
-  const [before, next] = [faults[count - 1], faults[count]];
+  const before = faults[count - 1];
+  const next = faults[count];
   const parts = [before && `"${before.text}" came before`, next && `"${next.text}" followed`];
   return faults.length === 0 ? '' : ` Fault events: ${parts.filter(Boolean).join(', ')}.`;
 }

@@ -47,7 +47,8 @@ export const kafka: CountingChecker = {
       ...orderAnomalies(steps, byKey),
     ];
     const violations = anomalies.filter(({ allowed }) => !allowed);
-    const [all, bad] = [byName(anomalies), byName(violations)];
+    const all = byName(anomalies);
+    const bad = byName(violations);
     const polled = messages.filter((message) => message.polled !== undefined);
     const reason = violations.length > 0 ? undefined : doubtOf(unseen, polled.length);
     const counts = {
@@ -167,7 +168,8 @@ function between(
 ): Anomaly | undefined {
   const indexOf = ({ offset, value }: Sighting): number =>
     indices.get(offset ?? messages.get(jsonKey(value))?.places[0]?.offset ?? Number.NaN) ?? Number.NaN;
-  const [from, to] = [indexOf(first), indexOf(second)];
+  const from = indexOf(first);
+  const to = indexOf(second);
   const delta = to - from;
   const f = second.by.f === 'send' ? 'send' : 'poll';
   if (Number.isNaN(delta) || delta === 1 || (delta > 1 && f === 'send')) return undefined;

@@ -32,7 +32,8 @@ export const uniqueIds: CountingChecker = {
 };
 
 function rangeOf(ids: readonly Json[]): readonly Json[] {
-  let [least = null, greatest = null] = [ids[0], ids[0]];
+  let least = ids[0] ?? null;
+  let greatest = ids[0] ?? null;
   for (const id of ids) {
     if (compareJson(id, least) < 0) least = id;
     if (compareJson(id, greatest) > 0) greatest = id;

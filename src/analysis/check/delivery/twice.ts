@@ -58,7 +58,8 @@ export const noDuplicates: DeliveryChecker = {
 
 /** Only a later delivery of the same message shows whether a change is idempotent, or is undone by an abort. */
 function neverRepeated(messages: readonly MessageHistory[]): string[] {
-  const [made, repeated] = [new Set<string>(), new Set<string>()];
+  const made = new Set<string>();
+  const repeated = new Set<string>();
   for (const { deliveries } of messages) {
     const last = deliveries.findLastIndex(({ receipts }) => receipts > 0);
     for (const [i, delivery] of deliveries.entries())

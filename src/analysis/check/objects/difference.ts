@@ -15,7 +15,8 @@ export function differenceOf(
   response: readonly Json[],
   ordered: boolean,
 ): Difference {
-  const [held, shown] = [new Set(state.map(jsonKey)), new Set(response.map(jsonKey))];
+  const held = new Set(state.map(jsonKey));
+  const shown = new Set(response.map(jsonKey));
   const lacking = state.filter((value) => !shown.has(jsonKey(value)));
   const unexpected = response.filter((value) => !held.has(jsonKey(value)));
   const parts = [

@@ -246,7 +246,8 @@ function createNeeds({ operations, spec, initial, key, keys, lanes }: SearchInpu
   const could = new Int32Array(ids.size);
   const producers = new Int32Array(ids.size);
   const count = (node: number, by: 1 | -1) => {
-    const [wanted, left] = [need[node]!, leave[node]!];
+    const wanted = need[node]!;
+    const left = leave[node]!;
     if (wanted !== NONE) {
       could[wanted]! += by;
       if (operations[node]!.outcome === 'ok') must[wanted]! += by;
@@ -271,7 +272,8 @@ function createNeeds({ operations, spec, initial, key, keys, lanes }: SearchInpu
       return leave[node] !== now && must[now]! > own && producers[now] === 0;
     },
     isUnseen(node) {
-      const [now, left] = [current[key[node]!]!, leave[node]!];
+      const now = current[key[node]!]!;
+      const left = leave[node]!;
       return (
         need[node] === NONE && operations[node]!.outcome === 'ok' && could[now] === 0 && could[left] === 0
       );

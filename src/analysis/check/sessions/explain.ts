@@ -146,7 +146,8 @@ function joined(cycle: readonly Edge[], history: SessionHistory): Edge[] {
 
 /** Explains why `from` is before `to`. */
 function reasonFor({ from, to, reason, by }: Edge, { guarantee }: Explaining, describe: Describer): string {
-  const [a, b] = [describe.value(from), describe.value(to)];
+  const a = describe.value(from);
+  const b = describe.value(to);
   switch (reason) {
     case 'first':
       return `${a} precedes all writes`;

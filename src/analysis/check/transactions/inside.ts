@@ -70,7 +70,8 @@ const asList = (value: Json): readonly Json[] => (Array.isArray(value) ? (value 
 
 function agrees(seen: Json, { value, endOnly }: Known): boolean {
   if (endOnly) {
-    const [got, end] = [asList(seen), asList(value)];
+    const got = asList(seen);
+    const end = asList(value);
     const skip = got.length - end.length;
     return skip >= 0 && end.every((each, at) => same(each, got[skip + at] as Json));
   }

@@ -139,7 +139,8 @@ export function squareRootStaffing(of: {
 
 /** Finds the smallest sufficient server count above `tooFew` by bisection. Erlang C decreases with every server. */
 function fewest(load: number, waitProbability: number, tooFew: number): number {
-  let [low, high] = [tooFew, tooFew + 1];
+  let low = tooFew;
+  let high = tooFew + 1;
   while (erlangC(high, load) > waitProbability) [low, high] = [high, 2 * high - tooFew + 1];
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2);

@@ -110,7 +110,9 @@ function stagesTail(behind: readonly number[], shape: number, patience: number):
   return (t) => {
     const gone = -expm1(-t / patience);
     // The first probability can underflow, so the terms are kept as multiples of e^scale.
-    let [scale, weight, sum] = [(-shape * t) / patience, 1, 0];
+    let scale = (-shape * t) / patience;
+    let weight = 1;
+    let sum = 0;
     for (let i = 0; i < tails.length; i++) {
       sum += weight * tails[i]!;
       weight *= (gone * (shape + i)) / (i + 1);

@@ -48,7 +48,8 @@ function over(x: number, f: (m: number) => number): number {
 
 /** Quantile functions of waiting and sojourn times. */
 export const timesOf = (queue: FirstCome) => {
-  const [wait, sojourn] = [waitTail(queue), sojournTail(queue)];
+  const wait = waitTail(queue);
+  const sojourn = sojournTail(queue);
   return {
     wait: (q: number) => quantileOfTail(wait, q, queue.service),
     sojourn: (q: number) => quantileOfTail(sojourn, q, queue.service),

@@ -30,7 +30,8 @@ export interface Route {
 export function jackson(stations: readonly OpenStation[], routes: readonly Route[]): Steady {
   const at = new Map(stations.map(({ name }, i) => [name, i]));
   const edges = routes.map((route) => {
-    const [from, to] = [at.get(route.from), at.get(route.to)];
+    const from = at.get(route.from);
+    const to = at.get(route.to);
     invariant(from !== undefined && to !== undefined, 'a route joins stations');
     return { from, to, times: route.probability };
   });

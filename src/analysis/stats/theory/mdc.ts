@@ -165,7 +165,10 @@ function stepsTo(j: number, servers: number, load: number): number {
 
 /** The sum of f(n) over n >= from by Euler and Maclaurin's formula; f is smooth on the scale of n itself. */
 function smoothTail(f: (n: number) => number, from: number, known: number): number {
-  const [a, b, c, d] = [f(from - 2), f(from - 1), f(from + 1), f(from + 2)];
+  const a = f(from - 2);
+  const b = f(from - 1);
+  const c = f(from + 1);
+  const d = f(from + 2);
   const slope = (a - 8 * b + 8 * c - d) / 12;
   const third = (d - 2 * c + 2 * b - a) / 2;
   return f(from) / 2 - slope / 12 + third / 720 + integralFrom(f, from, known);

@@ -154,7 +154,8 @@ function ofRenewals(
   if (arrivals.kind !== 'renewal') return undefined;
   if (servers === 1 && service.kind === 'exponential')
     return gim1({ interarrival: arrivals.interarrival, service: service.mean }, quantiles);
-  const [between, served] = [momentsOf(arrivals.interarrival), momentsOf(service)];
+  const between = momentsOf(arrivals.interarrival);
+  const served = momentsOf(service);
   if (!Number.isFinite(between.scv) || !Number.isFinite(served.scv)) return undefined;
   const moments = {
     arrivals: 1 / between.mean,

@@ -90,8 +90,10 @@ function stages(
   const fastest = Math.max(...branches.map(({ rate }) => rate));
   const size = branches.reduce((sum, { phases }) => sum + phases, 0);
   // The probability of being in each phase, both of a residual service while waiting and of the customer's own service.
-  let [waiting, waitingNext] = [new Float64Array(size), new Float64Array(size)];
-  let [serving, servingNext] = [new Float64Array(size), new Float64Array(size)];
+  let waiting = new Float64Array(size);
+  let waitingNext = new Float64Array(size);
+  let serving = new Float64Array(size);
+  let servingNext = new Float64Array(size);
   const begin = (to: Float64Array, own: Float64Array, flow: number) => {
     let at = 0;
     branches.forEach(({ weight, phases }, b) => {

@@ -17,7 +17,8 @@ export function gaussPoints(
   low: number,
   high: number,
 ): readonly { readonly x: number; readonly weight: number }[] {
-  const [middle, half] = [(low + high) / 2, (high - low) / 2];
+  const middle = (low + high) / 2;
+  const half = (high - low) / 2;
   const below = NODES.map(([x, weight]) => ({ x: middle - half * x, weight: half * weight }));
   const above = NODES.map(([x, weight]) => ({ x: middle + half * x, weight: half * weight }));
   return [...below.reverse(), ...above];
@@ -25,7 +26,8 @@ export function gaussPoints(
 
 /** The integral of a smooth f. */
 export function integrate(f: (x: number) => number, low: number, high: number): number {
-  const [middle, half] = [(low + high) / 2, (high - low) / 2];
+  const middle = (low + high) / 2;
+  const half = (high - low) / 2;
   let sum = 0;
   for (const [x, weight] of NODES) sum += weight * (f(middle - half * x) + f(middle + half * x));
   return half * sum;

@@ -12,8 +12,10 @@ const DOUBLINGS_MAX = 1100;
  * (1997).
  */
 export function rootBetween(f: (x: number) => number, low: number, high: number): number {
-  let [a, fa] = [high, f(high)];
-  let [b, fb] = [low, f(low)];
+  let a = high;
+  let fa = f(high);
+  let b = low;
+  let fb = f(low);
   if (fa === 0) return a;
   if (fb === 0) return b;
   invariant(fa > 0 !== fb > 0, 'a root is bracketed');
@@ -24,7 +26,8 @@ export function rootBetween(f: (x: number) => number, low: number, high: number)
     if (x === a || x === b) return Math.abs(fa) < Math.abs(fb) ? a : b;
     const fx = f(x);
     if (fx === 0) return x;
-    let [c, fc] = [a, fa];
+    let c = a;
+    let fc = fa;
     if (fx > 0 !== fa > 0) {
       [c, fc] = [b, fb];
       [b, fb] = [a, fa];
@@ -54,7 +57,8 @@ export function quantileOfTail(tail: (t: number) => number, q: number, scale: nu
   invariant(scale > 0 && Number.isFinite(scale), 'a time scale is positive');
   const target = 1 - q;
   if (tail(0) <= target) return 0;
-  let [low, high] = [0, scale];
+  let low = 0;
+  let high = scale;
   for (let i = 0; tail(high) > target; i++) {
     invariant(i < DOUBLINGS_MAX, 'a tail falls below every probability');
     [low, high] = [high, 2 * high];

@@ -83,7 +83,8 @@ function meanSojourn(arrivals: number, service: Distribution): number {
   const loadUpTo = (t: number, sum: number) => arrivals * (sum - t * above(t));
   const moveTo = (next: number) => {
     if (next <= x) return;
-    const [from, before] = [x, longer];
+    const from = x;
+    const before = longer;
     residence += integrate(
       (t) => above(t) / (1 - loadUpTo(t, before + integrate(above, from, t))),
       from,

@@ -77,7 +77,10 @@ export function wars({
     const stream = streams.named(`wars/${leg}`);
     return () => inverse(stream());
   };
-  const [write, ack, read, response] = [drawOf('write'), drawOf('ack'), drawOf('read'), drawOf('response')];
+  const write = drawOf('write');
+  const ack = drawOf('ack');
+  const read = drawOf('read');
+  const response = drawOf('response');
   const writer = streams.named('wars/write coordinator');
   const reader = streams.named('wars/read coordinator');
   const from = new Float64Array(trials);

@@ -99,7 +99,8 @@ function describePass(
   const runs = evaluations.length === 1 || summary === 'all runs alike' ? '' : ofSeveral;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const ofOneRun = longest.opensWith && (longest.checked === checked ? longest.opensWith : 'count');
-  const [brief, notes] = [seen + runs, meanNote(expectation, evaluations) + untestedNote];
+  const brief = seen + runs;
+  const notes = meanNote(expectation, evaluations) + untestedNote;
   return {
     observed: brief + notes,
     ...(notes !== '' && { brief }),

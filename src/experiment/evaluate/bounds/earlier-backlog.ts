@@ -53,7 +53,8 @@ export function earlierBacklogOf(
     const measured = queueLengthsOf(resource, merged.step).slice(Math.floor(scenario.warmUp / merged.step));
     const longest = Math.max(0, ...measured) / runs.length;
     // Little's law with the mean rate is too rough to report, but it ranks the queues.
-    const [delay, isGrowing] = [(longest * time) / offered, steadiness.grows(group, name)];
+    const delay = (longest * time) / offered;
+    const isGrowing = steadiness.grows(group, name);
     return isGrowing || matters(delay)
       ? { delay, backlog: { stage, group, resource: name, longest, isGrowing } }
       : [];

@@ -13,7 +13,8 @@ import type { Finding } from './finding.js';
 
 type Run = Pick<RunSummary, 'measures' | 'unpushed'>;
 
-const [DELIVERY, MISSED] = ['delivery', 'missed'];
+const DELIVERY = 'delivery';
+const MISSED = 'missed';
 
 /** Every run ends with messages on their way. One counts as stalled if its age is this multiple of the p99 of deliveries. */
 const STALLED_FACTOR = 2;

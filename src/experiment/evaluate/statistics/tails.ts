@@ -46,7 +46,8 @@ export function createTails(quantities: readonly MetricSubject[]): Tails {
   let groups: (readonly Histogram[])[] = [];
   /** The merged histograms of the group that is still being filled. */
   let open: readonly Histogram[] | undefined;
-  let [size, inOpen] = [1, 0];
+  let size = 1;
+  let inOpen = 0;
   /** The metrics of the first run, kept only until a second run is added. */
   let only: Metrics | undefined;
   /** Cached results by quantity, cleared by a new run. */

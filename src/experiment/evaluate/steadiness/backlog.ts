@@ -126,7 +126,8 @@ export function measuredTrend({ series, together }: BacklogSums): Trend {
 export function plainBacklog(sums: BacklogSums): Backlog {
   const { group, name, keyClass, queueLimit, series, period, time, ...work } = sums;
   const runs = Math.max(1, series.runs);
-  const [from, to] = [series.first / runs, series.last / runs];
+  const from = series.first / runs;
+  const to = series.last / runs;
   return {
     of: group,
     resource: name,
@@ -167,7 +168,8 @@ function createBacklog(
     rejected: 0,
     beyondRate: 0,
   };
-  const [series, together] = [emptySeries(queues), emptySeries()];
+  const series = emptySeries(queues);
+  const together = emptySeries();
   return {
     group,
     name,

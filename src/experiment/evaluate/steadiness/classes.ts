@@ -20,7 +20,8 @@ export interface SelectedClass {
 export function selectedClasses({ expect, clients }: Scenario): readonly SelectedClass[] {
   const bounds = expect.filter((each) => boundedBy(each)?.unit === 'duration');
   const selected = bounds.flatMap((each) => {
-    const [client, name] = [groupOf(each), keyClassOf(each)];
+    const client = groupOf(each);
+    const name = keyClassOf(each);
     return name !== undefined && clients.some((group) => group.name === client) ? { client, name } : [];
   });
   return selected.length === bounds.length ? selected : [];

@@ -64,7 +64,8 @@ function certainBacklog(
   station: StationSums,
 ): BacklogSums | undefined {
   const { backlogs } = examined;
-  const [own, stated] = [stationKey(station.group, station.resource), loads.get(station.group)];
+  const own = stationKey(station.group, station.resource);
+  const stated = loads.get(station.group);
   if (stated === undefined || stated.bounded) return undefined;
   if (stated.load !== undefined) return isOverloaded(stated.load) ? backlogs.get(own) : undefined;
   const saturation = confirmedSaturation(station, stated);
@@ -92,7 +93,8 @@ function certainBacklog(
 /** The measured trend. For a station, the utilisation confirms or explains a rise. */
 function trendAt(observed: Observed, sums: BacklogSums): Trend {
   const { series, group, name } = sums;
-  const [station, stated] = [observed.stations.get(stationKey(group, name)), observed.loads.get(group)];
+  const station = observed.stations.get(stationKey(group, name));
+  const stated = observed.loads.get(group);
   if (isInLivelock(observed, sums)) return 'growing';
   const trend = measuredTrend(sums);
   // A slight overload first fills the bounded buffers behind a queue, such as the prefetch slots of its consumers.
@@ -201,7 +203,8 @@ function idlenessOf({ examined }: Observed, { group, together, series }: Backlog
 }
 
 function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Backlog {
-  const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
+  const backlog = plainBacklog(sums);
+  const station = observed.stations.get(stationKey(sums.group, sums.name));
   if (isInLivelock(observed, sums)) return { ...backlog, livelock: sums.livelock };
   if (station === undefined) return { ...backlog, ...(!certain && idlenessOf(observed, sums)) };
   const { servers, isHeld, isThrottled } = station;

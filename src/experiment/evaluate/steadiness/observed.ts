@@ -77,6 +77,7 @@ export const awaitedStations = (observed: Observed, client: string, operation?: 
 
 /** Whether nodes are starting at the end of the run, or the group has grown in its last quarter. */
 function isScalingOut({ windows }: DeploymentRecord): boolean {
-  const [earlier, last] = [windows[Math.floor(0.75 * (windows.length - 1))]!, windows.at(-1)!];
+  const earlier = windows[Math.floor(0.75 * (windows.length - 1))]!;
+  const last = windows.at(-1)!;
   return Math.min(last.desired, last.billed) > last.ready || last.ready > earlier.ready;
 }

@@ -92,7 +92,8 @@ export function queuesOn(observed: Observed, { path, keyClass }: StageBound): re
   if (isFull || !hasWaited) return [];
   const ofMeters = resources.flatMap(([key, { group, name, servers, busy, time, completed }]) => {
     if (stations.has(key) || servers === Infinity || completed === 0) return [];
-    const [load, service] = [Math.min(1, busy / time), (servers * busy) / completed];
+    const load = Math.min(1, busy / time);
+    const service = (servers * busy) / completed;
     const queue = { load, service, servers, variability: 1, room: Infinity, patience: Infinity };
     return { group, resource: name, servers, correlation: correlationTime(queue), queues: 1 };
   });

@@ -92,7 +92,8 @@ export function compose(changes: Change[], change: Change): void {
 export function isEqual(a: unknown, b: unknown, depth = 0): boolean {
   if (Object.is(a, b) || !isObject(a) || !isObject(b)) return Object.is(a, b);
   if (depth > DEPTH_MAX) return true;
-  const [left, right] = [entriesOf(a), entriesOf(b)];
+  const left = entriesOf(a);
+  const right = entriesOf(b);
   return (
     left.length === right.length &&
     left.every(([key, value], i) => key === right[i]![0] && isEqual(value, right[i]![1], depth + 1))

@@ -202,7 +202,8 @@ function ownScores(all: readonly Merged[], witnesses: Witnesses, facts: Facts): 
   const give = (steps: readonly Merged[], score: number, most = UNUSUAL_MAX) => {
     // If there are many such steps, the later ones get higher scores.
     for (const [i, step] of [...new Set(steps)].toReversed().entries()) {
-      const [known, added] = [scores.get(step) ?? 0, score * Math.min(1, most / (i + 1))];
+      const known = scores.get(step) ?? 0;
+      const added = score * Math.min(1, most / (i + 1));
       // A step that is unusual in several ways gets a higher score, closer to the witnesses' score.
       const best = Math.max(known, added);
       scores.set(step, best + ((1 - best) * Math.min(known, added)) / 2);
@@ -263,7 +264,8 @@ const erases = (change: Change, { values }: Witnesses, facts: Facts): boolean =>
 
 /** The steps that happen before one of `ends`, and all crashes. */
 function pastOf(all: readonly Merged[], ends: readonly Merged[]): Merged[] {
-  const [past, reached] = [new Set(ends), new Set<NodeId>()];
+  const past = new Set(ends);
+  const reached = new Set<NodeId>();
   for (const step of all.toReversed()) {
     if (!past.has(step) && !reached.has(step.node)) continue;
     past.add(step);
@@ -290,7 +292,8 @@ function movesOf(all: readonly Merged[], { values }: Witnesses, facts: Facts) {
     for (const value of values) {
       const having = (side: 'before' | 'after') => changes.filter((_, i) => held[side][i]!.includes(value));
       const isLasting = (change: Change) => !facts.isTransient(change);
-      const [lost, gained] = [having('before').filter(isLasting), having('after').filter(isLasting)];
+      const lost = having('before').filter(isLasting);
+      const gained = having('after').filter(isLasting);
       const key = `${step.node} ${value}`;
       const before = Math.max(lost.length, copies.get(key) ?? 0);
       const after = before - lost.length + gained.length;

@@ -140,7 +140,8 @@ function scoredLine(
   ]
     .filter(Boolean)
     .join('; ');
-  const [title, name] = [titleOf(line, nodes), nodes[node]!.name];
+  const title = titleOf(line, nodes);
+  const name = nodes[node]!.name;
   const arrow = effect === '' ? '' : ` → ${effect}`;
   const cell = `${sql.hasWaited ? '(continues)' : sql.statement}${arrow}`;
   const isNotable = isLost || sql.blockers !== undefined || sql.hasFailed;

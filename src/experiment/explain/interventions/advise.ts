@@ -307,7 +307,8 @@ export function isNeedless(before: Observation, after: Observation, { failed, is
   if (isOfSafety || failed.length === 0 || before.reasons.some(({ kind }) => kind !== 'expectation'))
     return false;
   return failed.every((i) => {
-    const [old, now] = [before.expectations[i]!, after.expectations[i]!];
+    const old = before.expectations[i]!;
+    const now = after.expectations[i]!;
     if (old.metric === undefined || usedBy(old) > 1) return false;
     if (now.metric?.violating) return true;
     return !old.metric.violating && usedBy(now) > (1 - GAIN_MIN) * usedBy(old);
@@ -385,7 +386,8 @@ export function improvedMetric(
   violated: readonly number[],
 ): Effect['metric'] {
   const gainAt = (i: number) => {
-    const [old, now] = [usedBy(before.expectations[i]!), usedBy(after.expectations[i]!)];
+    const old = usedBy(before.expectations[i]!);
+    const now = usedBy(after.expectations[i]!);
     return old > 1 && after.expectations[i]!.metric?.value != null ? (old - now) / (old - 1) : 0;
   };
   const improved = violated.filter(

@@ -49,7 +49,9 @@ const outlastsGracePeriod = (variant: LoadedScenario, base: LoadedScenario): boo
 /** `label` starts the progress line. */
 export function createBench({ source, settings }: Editable, label: string, runner: Runner): Bench {
   const loaded = new Map<string, LoadedScenario | undefined>();
-  let [runs, batches, eventsMax] = [0, 0, Infinity];
+  let runs = 0;
+  let batches = 0;
+  let eventsMax = Infinity;
   const load: Bench['load'] = (changes) => {
     const key = JSON.stringify(changes);
     try {

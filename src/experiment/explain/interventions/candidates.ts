@@ -340,7 +340,8 @@ function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
     byDefault: undefined,
   };
   const ofRules = network.links.flatMap((rule, i) => {
-    const [[group], [receiver]] = [groupsOf(rule.from), groupsOf(rule.to)];
+    const [group] = groupsOf(rule.from);
+    const [receiver] = groupsOf(rule.to);
     if (group === undefined || receiver === undefined) return [];
     const site = {
       ...all,
@@ -416,7 +417,8 @@ interface Stated {
 }
 
 function statedIn({ source, settings }: Editable): Stated {
-  const [own, copies] = [source.values(settings), source.copies(settings)];
+  const own = source.values(settings);
+  const copies = source.copies(settings);
   return {
     values: new Map(withInherited(own, copies).map(({ path, value }) => [path, value])),
     pathOf(path) {

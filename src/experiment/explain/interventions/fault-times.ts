@@ -56,7 +56,8 @@ export function faultTimesOf(bench: Bench, clues: Clues, events: number): FaultT
   if (isOfSafety || faulted === undefined || failed.length === 0) return undefined;
   if (timesOf(scenario).length === 0) return undefined;
   const refuting: Trial[] = [];
-  let [runs, tests] = [0, 0];
+  let runs = 0;
+  let tests = 0;
   const relapseIn = async (changes: readonly Setting[], trial: Trial): Promise<Relapse | undefined> => {
     const { shift, seeds } = trial;
     const [observation] = await bench.observe([changes], seeds, undefined, shift);

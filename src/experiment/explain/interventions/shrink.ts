@@ -64,7 +64,7 @@ export async function smallest(
 ): Promise<Attempt> {
   let best = generous;
   for (const { candidate, step } of generous.moves)
-    for (let [tooSmall, enough] = [-1, step]; enough - tooSmall > 1; ) {
+    for (let tooSmall = -1, enough = step; enough - tooSmall > 1; ) {
       const middle = (tooSmall + enough) >> 1;
       const smaller = await attempt(
         best.moves.map((move) => (move.candidate === candidate ? { candidate, step: middle } : move)),

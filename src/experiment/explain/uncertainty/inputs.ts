@@ -86,7 +86,8 @@ function move(scenario: Scenario, position: Position): Scenario {
   };
   const part = <K extends keyof Scenario>(key: K, place = '') =>
     visit(scenario[key], place, key) as Scenario[K];
-  const [nodes, clients] = [part('nodes'), part('clients')];
+  const nodes = part('nodes');
+  const clients = part('clients');
   return {
     ...scenario,
     nodes,
@@ -118,7 +119,8 @@ function variationOf(distribution: Distribution, samples: number): number {
 function moveShares<S extends Share>(ways: readonly S[], step: string, position: Position): readonly S[] {
   const samples = ways[0]?.samples;
   if (samples === undefined) return ways;
-  let [left, movedLeft] = [1, 1];
+  let left = 1;
+  let movedLeft = 1;
   return ways.map((way, i) => {
     const part = left > SHARE_TOLERANCE ? Math.min(1, way.share / left) : 0;
     const isFull = part > 1 - SHARE_TOLERANCE;

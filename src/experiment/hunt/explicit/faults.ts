@@ -29,7 +29,8 @@ export function withMessageFaults({ scenario, messages, isOrdered }: Steered): S
   const passed = new Map<string, number>();
   for (const sent of messages) {
     const { at, until, copyUntil } = sent;
-    const [from, to] = [nodeNamed(sent.from), nodeNamed(sent.to)];
+    const from = nodeNamed(sent.from);
+    const to = nodeNamed(sent.to);
     if (sent.message === WRITE) {
       const ends = [...new Set([sent.from, sent.to])];
       const groups = scenario.nodes.filter(({ name }) => ends.some((end) => groupOf(end) === name));

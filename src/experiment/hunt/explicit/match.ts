@@ -66,7 +66,8 @@ export function matcher(
 
 /** Finds the nearest message by bisection. Of simultaneous messages, it chooses the first that is not used yet. */
 function nearest(all: readonly Sent[], at: Instant, used: ReadonlySet<Sent>): Sent {
-  let [i, end] = [0, all.length - 1];
+  let i = 0;
+  let end = all.length - 1;
   while (i < end) {
     const middle = (i + end) >> 1;
     if (all[middle]!.at < at) i = middle + 1;

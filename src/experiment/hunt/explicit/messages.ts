@@ -81,7 +81,8 @@ export function mergedFates(search: Search): void {
 }
 
 function spanning({ isLossy }: Steered, run: readonly Sent[], shape: Partition): readonly Fault[] {
-  const [{ at }, last] = [run[0]!, run.at(-1)!];
+  const { at } = run[0]!;
+  const last = run.at(-1)!;
   const releases = run.flatMap(({ until }) => (until === LOST ? [] : until!));
   return [
     ...(isLossy ? [faultBetween(at, last.at + 1, { kind: 'partition', shape })] : []),

@@ -12,7 +12,8 @@ import type { Sent } from './steered.js';
 export const WRITE: Message = { kind: 'tcp-write' };
 
 export function writeOf({ nodes, kernel }: World, sender: NodeId, receiver: NodeId): Sent {
-  const [from, to] = [nodes[sender]!.name, nodes[receiver]!.name];
+  const from = nodes[sender]!.name;
+  const to = nodes[receiver]!.name;
   const fate = { until: undefined, copyUntil: undefined };
   return { from, to, message: WRITE, channel: channelOf(from, to, WRITE), at: kernel.now, ...fate };
 }

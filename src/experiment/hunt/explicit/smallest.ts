@@ -125,7 +125,8 @@ function lessIdleTime(search: Search): void {
   if (times.length > 3 * search.parts) return;
   // Later periods are cut first, so that the earlier times stay valid.
   for (let i = times.length - 1; i > 0; i--) {
-    const [from, to] = [times[i - 1]!, times[i]!];
+    const from = times[i - 1]!;
+    const to = times[i]!;
     for (let units = Math.ceil((to - from) / UNIT) - 1; units > 0; units = Math.floor(0.7 * units)) {
       const start = from + Math.min(UNIT / 2, Math.ceil((to - from - units * UNIT) / 2));
       if (isAwaited(search.best, start, start + units * UNIT)) continue;
@@ -258,7 +259,8 @@ function withOnly(steered: Steered, group: ClientGroup, used: readonly number[])
     ...steered,
     scenario: withClients(scenario, scheduled({ ...group, count: used.length }, schedule)),
     messages: steered.messages.map((sent) => {
-      const [from, to] = [names.get(sent.from) ?? sent.from, names.get(sent.to) ?? sent.to];
+      const from = names.get(sent.from) ?? sent.from;
+      const to = names.get(sent.to) ?? sent.to;
       return { ...sent, from, to, channel: channelOf(from, to, sent.message) };
     }),
   };

@@ -46,7 +46,8 @@ function rangesOf(armed: readonly Armed[]): Pins['ranges'] {
   const ranges = new Map<string, readonly [Duration, Duration]>();
   for (const [family, all] of groupedBy(armed, (each) => each.family)) {
     const lengths = [...new Set(all.map(({ after }) => after))].sort((a, b) => a - b);
-    const [least, most] = [lengths[0]!, lengths.at(-1)!];
+    const least = lengths[0]!;
+    const most = lengths.at(-1)!;
     if (least < most && lengths.length >= DISTINCT_MIN * all.length && most <= SPREAD_MAX * least)
       ranges.set(family, [least, most]);
   }
@@ -69,7 +70,9 @@ export function pin({ kernel, nodes }: World, pins: Pins | undefined, log: Armed
     const latest = new Map<string, Armed>();
     ctx.timers.steering = {
       set(kind, drawn) {
-        const [family, timer, at] = [`${group.name} ${kind}`, `${name} ${kind}`, kernel.now];
+        const family = `${group.name} ${kind}`;
+        const timer = `${name} ${kind}`;
+        const at = kernel.now;
         let after = drawn;
         if (pins !== undefined) {
           const [least, most] = pins.ranges.get(family) ?? [];

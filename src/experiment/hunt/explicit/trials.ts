@@ -57,7 +57,9 @@ export function createTrials(
   { goOn = () => true, isSame, ...options }: TrialOptions,
 ): Trials {
   const mustBeReadable = isReadable(scenario, models);
-  let [tried, events, isCutShort] = [before, 0, false];
+  let tried = before;
+  let events = 0;
+  let isCutShort = false;
   const failureIn = (outcome: CaseOutcome) => {
     tried += 1;
     events += (outcome.events + EVENTS_PER_RUN) * (hasPrograms(scenario) ? COST_OF_PROGRAMS : 1);
@@ -79,7 +81,8 @@ export function createTrials(
     run(steered, matching, armed) {
       if (contradictionsIn(steered.scenario) > 0) return undefined;
       const { pins } = steered;
-      const [messages, timers]: [Sent[], Armed[]] = [[], armed ?? []];
+      const messages: Sent[] = [];
+      const timers: Armed[] = armed ?? [];
       const outcome = runCase(steered.scenario, models, {
         ...options,
         steer(world) {
@@ -130,7 +133,9 @@ function steer(world: World, steered: Steered, matching: Matching, log: Sent[]):
     kernel.post(until, release, 0, 0, rule);
   };
   const decide = (sender: NodeId, receiver: NodeId, message: Message) => {
-    const [from, to, at] = [nodes[sender]!.name, nodes[receiver]!.name, kernel.now];
+    const from = nodes[sender]!.name;
+    const to = nodes[receiver]!.name;
+    const at = kernel.now;
     const channel = channelOf(from, to, message);
     const origin = operationOf(sender, message);
     const known = fateOf(channel, message, at, origin?.operation);

@@ -216,7 +216,8 @@ function restartBefore(protocol: Protocol, nodes: Selector, cutAt: Instant): rea
   );
   const senders = members.filter((each) => cluster.kinds.includes(hold) && hold.canDraw(cluster, each));
   if (senders.length === 0) return [restart];
-  const [before, after] = [timeout * spread(choose, 0.2, 0.5), timeout * spread(choose, 0.01, 0.3)];
+  const before = timeout * spread(choose, 0.2, 0.5);
+  const after = timeout * spread(choose, 0.01, 0.3);
   const shape = { kind: 'one-way', from: others(allOf(senders), nodes), to: nodes } as const;
   const duration = rounded(before + restart.duration! + after);
   return [{ at: toStep(restart.at - before), duration, action: { kind: 'hold', shape } }, restart];

@@ -139,7 +139,8 @@ export function drawSpan(choose: Choose, { duration, healedAt, times }: Cluster)
   const calm = chance(choose, 0.85);
   if (healedAt !== undefined)
     return { beginsBefore: healedAt - SHORTEST / 2, endsBy: healedAt, strict: true, times };
-  const [beginsBefore, endsBy] = [duration * (calm ? 0.8 : 1), duration * (calm ? CALM_END : 1)];
+  const beginsBefore = duration * (calm ? 0.8 : 1);
+  const endsBy = duration * (calm ? CALM_END : 1);
   return { beginsBefore, endsBy, strict: false, times };
 }
 

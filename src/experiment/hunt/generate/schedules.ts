@@ -106,7 +106,8 @@ const flappingKinds: Schedule = {
   canDraw: (cluster) => allows(cluster, 'loss') && allows(cluster, 'latency'),
   draw(setting) {
     const { choose } = setting;
-    const [period, high] = [delayOf(setting, 0.5, 4), delayOf(setting, 0.2, 2)];
+    const period = delayOf(setting, 0.5, 4);
+    const high = delayOf(setting, 0.2, 2);
     return [
       flapping(setting, { loss: 1 }, 0, { period, share: generateShare(choose, 0.25, 0.5), perKind: true }),
       flapping(setting, { latency: upTo(high) }, high, {
@@ -134,7 +135,8 @@ const stragglers: Schedule = {
   canDraw: mayDelay,
   draw(setting) {
     const { choose } = setting;
-    const [share, high] = [generateShare(choose, 0.03, 0.5), delayOf(setting, 0.3, 3)];
+    const share = generateShare(choose, 0.03, 0.5);
+    const high = delayOf(setting, 0.3, 3);
     const branches = [
       { weight: Math.round(1000 * (1 - share)) / 1000, of: upTo(rounded(high / spread(choose, 30, 500))) },
       { weight: share, of: upTo(high) },
@@ -149,7 +151,8 @@ const badKinds: Schedule = {
   canDraw: (cluster, group) => group.sends.length > 0 && badNetwork.canDraw(cluster, group),
   draw(setting) {
     const { choose, cluster, group } = setting;
-    const [losing, delaying] = [Number(allows(cluster, 'loss')), Number(allows(cluster, 'latency'))];
+    const losing = Number(allows(cluster, 'loss'));
+    const delaying = Number(allows(cluster, 'latency'));
     const affected = spread(choose, 0.4, 0.9);
     const kinds = randomSubset(choose, group.sends, KINDS_MAX).filter(() => chance(choose, affected));
     return kinds.map(({ name: message }) => {
@@ -381,10 +384,8 @@ const GUESSED = { share: 0.5, least: 3, most: 16 };
  */
 function withGuessedTimeout(setting: Setting): Setting {
   const { choose, cluster, group, end } = setting;
-  const [least, most] = [
-    GUESSED.least * group.timeouts[0]!,
-    Math.min(GUESSED.most * group.timeouts[0]!, end / 8),
-  ];
+  const least = GUESSED.least * group.timeouts[0]!;
+  const most = Math.min(GUESSED.most * group.timeouts[0]!, end / 8);
   if (group.hasKnownTimeouts || least >= most || !chance(choose, GUESSED.share)) return setting;
   const timeouts = [rounded(spread(choose, least, most))];
   return { ...setting, cluster: { ...cluster, timeouts }, group: { ...group, timeouts } };

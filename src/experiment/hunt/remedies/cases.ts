@@ -53,8 +53,11 @@ export async function runSeries(
     atMost: true,
     isPart: true,
   };
-  const [failed, outcomes]: [Case[], CaseOutcome[]] = [[], []];
-  let [runs, checked, events] = [0, 0, 0];
+  const failed: Case[] = [];
+  const outcomes: CaseOutcome[] = [];
+  let runs = 0;
+  let checked = 0;
+  let events = 0;
   for await (const { outcome } of runAll('case', work, runner)) {
     const own = all[runs++]!;
     if (outcome.kind === 'lost' || outcome.isHung || outcome.failures.some((each) => counts(each.signature)))

@@ -223,7 +223,8 @@ function endlessLoopIn(system: System): readonly string[] | undefined {
   }) as [number[], number[], number[]];
   // In a loop that requests can leave, the increments shrink.
   const growing = visits.filter((_, i) => {
-    const [earlier, later] = [second[i]! - first[i]!, third[i]! - second[i]!];
+    const earlier = second[i]! - first[i]!;
+    const later = third[i]! - second[i]!;
     return !Number.isFinite(later) || (later > TOLERANCE * third[i]! && later > earlier * (1 - TOLERANCE));
   });
   const untried = new Set(growing);

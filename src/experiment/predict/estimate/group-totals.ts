@@ -93,7 +93,8 @@ function cacheOf(
       })),
     )
     .sort((a, b) => b.rate - a.rate);
-  const [main, asked] = [lookUps[0], sumOf(lookUps, ({ rate }) => rate)];
+  const main = lookUps[0];
+  const asked = sumOf(lookUps, ({ rate }) => rate);
   if (main === undefined || asked === 0) return null;
   const isSecond = behindCaches(all).some((visit) => visits.includes(visit));
   return {

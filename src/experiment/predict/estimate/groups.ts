@@ -79,7 +79,8 @@ export function membersOf(
   return new Map(
     nodes.map((stated) => {
       const { name, placement, calls } = stated;
-      const [model, range] = [models.get(stated.model)!, rangeOf(name)];
+      const model = models.get(stated.model)!;
+      const range = rangeOf(name);
       const means = Object.entries(stated.params).map(([key, setting]) => [
         key,
         model.params[key]?.kind === 'steps' ? setting : meanOf(setting, kinds),

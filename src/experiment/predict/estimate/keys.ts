@@ -37,7 +37,8 @@ export function popularityOf(keys: Keys, clients: number, declared: readonly Key
     for (const { from, size, share } of ranges)
       for (const [name, number] of counted(classOf, declared, from, from + size))
         classes[name] = (classes[name] ?? 0) + number * share;
-  const [known, requested] = [new Map<number, number>(), ranges.filter(({ share }) => share > 0)];
+  const known = new Map<number, number>();
+  const requested = ranges.filter(({ share }) => share > 0);
   const hitRatio: Load['keys']['hitRatio'] = (entries, removed) => {
     if (removed === undefined) return known.get(entries) ?? put(known, entries, 1 - che(requested, entries));
     const { byKey, reads } = removed;
@@ -115,7 +116,8 @@ function sharesOf(
   partOf: ((key: number) => number) | undefined,
 ): ReturnType<SpreadOver> {
   const placed = new Array<number>(parts).fill(0);
-  let [rest, squares] = [0, 0];
+  let rest = 0;
+  let squares = 0;
   for (const { from, size, share } of ranges)
     if (partOf !== undefined && share >= HASHED_SHARE_MIN)
       for (let key = from; key < from + size; key++) placed[partOf(key)]! += share;

@@ -53,7 +53,8 @@ export function pathBetween(
       count: length,
     }));
   };
-  const [senders, receivers] = [sitesOf(from, ends[0]), sitesOf(to, ends[1])];
+  const senders = sitesOf(from, ends[0]);
+  const receivers = sitesOf(to, ends[1]);
   const excludesSelf = from === to && ends.every((end) => end === 'all');
   const pairs = senders.flatMap(({ site: a, count }) => {
     const others = receivers.map((b) => ({ ...b, count: b.count - (excludesSelf && b.site === a ? 1 : 0) }));

@@ -50,7 +50,8 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
       NOWHERE,
     );
   const peak = work((source) => source.peak);
-  const [first, other] = [atPrimary(peak, nodes), atReplica(peak, nodes)];
+  const first = atPrimary(peak, nodes);
+  const other = atReplica(peak, nodes);
   const isEven =
     per === 'node' && !memory && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
   const at = first >= other ? atPrimary : atReplica;
@@ -62,7 +63,8 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
     nodes,
   );
   const growing = uses.filter(({ held }) => held !== 'at any load');
-  const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
+  const used = at(peak, nodes);
+  const scale = isEven ? nodes : 1;
   const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
   const hasAffinity = !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
   return {

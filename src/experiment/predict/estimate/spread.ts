@@ -70,7 +70,9 @@ const MEAN_MAX = 500;
 function mostOf(mean: number, count: number): number {
   if (count === 1 || mean < NEGLIGIBLE) return mean;
   if (mean > MEAN_MAX) return mean + Math.sqrt(2 * mean * log(count));
-  let [maximum, upTo, exactly] = [0, 0, exp(-mean)];
+  let maximum = 0;
+  let upTo = 0;
+  let exactly = exp(-mean);
   for (let n = 0; n < 2 * mean + 20; n++) {
     upTo += exactly;
     exactly *= mean / (n + 1);

@@ -344,7 +344,8 @@ export class System implements Surroundings {
   replicate({ bytes, responseBytes }: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void {
     const { group, tally } = at.visit;
     if (group.nodes === 1) return;
-    const [peers, senders] = [spreadOf('every replica', 0), totalOf(at.spread, group.nodes)];
+    const peers = spreadOf('every replica', 0);
+    const senders = totalOf(at.spread, group.nodes);
     tally.sums.push({ group: group.name, what: 'toPeers', amount: at.times * senders });
     this.send(bytes, at, group, group, peers);
     // If any node may send, each link carries responses too.

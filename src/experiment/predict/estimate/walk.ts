@@ -229,7 +229,8 @@ function walkBatch(node: NodeOf<'batch'>, at: DemandPosition): Outcome {
   const { group, tally } = visit;
   const perNs = (system.load(visit).rate(visit.operation) * times * atBusiest(spread, group.nodes)) / SECOND;
   const wait = perNs === 0 ? 0 : Math.min(node.wait, (node.size - 1) / perNs);
-  const [uses, calls] = [tally.uses.length, tally.calls.length];
+  const uses = tally.uses.length;
+  const calls = tally.calls.length;
   walk(node.each, { ...at, times: times / node.size, items: items * node.size });
   tally.batch = Math.max(tally.batch ?? 1, node.size);
   const batcher = flat(node.each).find((each) => each.kind === 'use');

@@ -97,7 +97,8 @@ function ofSource(
 ): ArrivalProcess | undefined {
   const queue = models.get(model)?.queue;
   if (queue?.kind !== 'source' || !queue.plain(params)) return undefined;
-  const [interarrival, targets] = [params[queue.interarrival], params[queue.targets]];
+  const interarrival = params[queue.interarrival];
+  const targets = params[queue.targets];
   if (typeof interarrival !== 'object' || !('distribution' in interarrival)) return undefined;
   if (typeof targets !== 'object' || !('nodes' in targets)) return undefined;
   if (!targets.nodes.every((name) => sizes.has(name))) return undefined;

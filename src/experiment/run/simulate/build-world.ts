@@ -84,7 +84,8 @@ export function buildWorld(
   for (const group of scenario.nodes) {
     const model = models.get(group.model);
     invariant(model !== undefined, `the scenario was validated, but model ${group.model} is unknown`);
-    const [versions, bounded] = [versionsOf(group), needs.measures.get(group.name) ?? []];
+    const versions = versionsOf(group);
+    const bounded = needs.measures.get(group.name) ?? [];
     const added = world.addGroup({
       name: group.name,
       count: slots.get(group.name) ?? group.count,

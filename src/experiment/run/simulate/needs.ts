@@ -103,7 +103,8 @@ const derived = cached(
     report: Scenario['report'],
     families: Scenario['families'],
   ): Needs => {
-    const [orders, contents] = [new Set<string>(), new Set<string>()];
+    const orders = new Set<string>();
+    const contents = new Set<string>();
     const stations = new Set<string>();
     const measures = new Map<string, readonly string[]>();
     let convergesWithin = Infinity;

@@ -61,8 +61,10 @@ function intervalOf({ expect, observe, warmUp, duration }: Scenario): Duration {
 function backlogProbe(world: World, group: Group): Probe {
   const { kernel, measures } = world;
   measures.declare(group.name, { [BACKLOG]: overTime(count('backlog')) });
-  const [note, reader] = [measures.inBulk(group.name, BACKLOG), backlogReader(world, group)];
-  let [peak, isPosted] = [-Infinity, false];
+  const note = measures.inBulk(group.name, BACKLOG);
+  const reader = backlogReader(world, group);
+  let peak = -Infinity;
+  let isPosted = false;
   const read = () => {
     peak = Math.max(peak, reader.read() ?? peak);
     isPosted = false;

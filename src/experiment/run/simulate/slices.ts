@@ -171,7 +171,9 @@ function stationFeed(watch: StationWatch, clock: TimeSource, bound: Bound, slice
   const isLevel = kind === 'utilisation' || kind === 'queue';
   /** The number of requests that have not left yet, indexed by the slice in which they arrived. */
   const open = new Float64Array(slices.length);
-  let [servers, level, since] = [0, 0, 0];
+  let servers = 0;
+  let level = 0;
+  let since = 0;
   const count = (at: number, change: number) => {
     const slice = slices.sliceOf(at);
     if (slice >= 0) open[slice]! += change;

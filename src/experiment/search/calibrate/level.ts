@@ -45,7 +45,8 @@ function conditionsOf(scenario: Scenario, { rate, spacing, closed, requests }: L
   if (busiest === undefined) throw new UsageError('calibrate needs a scenario with clients');
   const measured = clients.filter(({ target }) => target === busiest.target);
   const settings = clients.flatMap((group): Setting[] => {
-    const [path, share] = [`clients.${group.name}`, stated(group) / sumOf(measured, stated)];
+    const path = `clients.${group.name}`;
+    const share = stated(group) / sumOf(measured, stated);
     if (closed !== undefined && measured.includes(group))
       return [
         { path: `${path}.count`, value: String(Math.max(1, Math.round(share * closed.clients))) },
@@ -76,7 +77,8 @@ export async function simulateLevel(
   const loaded = await source.load([...settings, ...conditions.settings]);
   const scenario = { ...loaded.scenario, expect: [], observe: [] };
   const all = createHistogram();
-  let [requests, succeeded] = [0, 0];
+  let requests = 0;
+  let succeeded = 0;
   const latencies = collectFinished(({ summary: { metrics } }) => {
     const latency = createHistogram();
     for (const group of conditions.groups) {

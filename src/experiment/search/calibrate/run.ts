@@ -106,10 +106,8 @@ async function fitAll(unknowns: readonly Unknown[], simulate: (position: Positio
   const fitted: FittedParameter[] = [];
   for (const [i, { path, values, startsAtLeast }] of unknowns.entries()) {
     const last = values.length - 1;
-    const [low, high] = [
-      await reach(sizes, loss, best, i, 0, limit),
-      await reach(sizes, loss, best, i, last, limit),
-    ];
+    const low = await reach(sizes, loss, best, i, 0, limit);
+    const high = await reach(sizes, loss, best, i, last, limit);
     const limited =
       high === last ? (low > 0 ? 'below' : 'neither') : low > 0 || startsAtLeast ? 'both' : 'above';
     fitted.push({ path, value: values[best[i]!]!, low: values[low]!, high: values[high]!, limited });

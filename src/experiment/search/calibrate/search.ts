@@ -57,7 +57,8 @@ export async function reach(
     (await loss(best.with(i, at))) <= limit ||
     (await loss(await descend(sizes, loss, best.with(i, at), i))) <= limit;
   if (await fits(end)) return end;
-  let [inside, outside] = [best[i]!, end];
+  let inside = best[i]!;
+  let outside = end;
   while (Math.abs(outside - inside) > 1) {
     const middle = (inside + outside) >> 1;
     if (await fits(middle)) inside = middle;

@@ -67,7 +67,8 @@ function* bisect(design: Design, trigger: Trigger): Examination<Bracket> {
   if (largest.outcome !== 'collapses') return hasSurvived(largest) ? { survived: largest } : {};
   const bracket: Bracket = { down: largest };
   const { counts } = largest.trial;
-  let [low, high] = [SIZES.smallest * usual, largest.trial.size];
+  let low = SIZES.smallest * usual;
+  let high = largest.trial.size;
   while (high > SIZES.precision * low) {
     const size = roundedDown(Math.ceil(Math.sqrt(low * high)), 2);
     const first = yield* observe(design, { ...trialAt(size), ...(counts && { counts }) });

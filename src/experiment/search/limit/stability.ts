@@ -101,7 +101,8 @@ function planOf(design: Design, triggers: ReturnType<typeof triggersOf>) {
 /** Bisects for the highest load at which an established collapse ends. */
 async function shedOf(lab: Laboratory, design: Design, trial: Trial): Promise<Stability['shed']> {
   const after = Math.max(trial.after, patienceOf(design));
-  let [low, high] = [0, lab.load];
+  let low = 0;
+  let high = lab.load;
   let shown: Examined | undefined;
   while (high - low > SHED_PRECISION * lab.load) {
     const load = lab.rounded((low + high) / 2);

@@ -49,7 +49,8 @@ export async function sensitivityOfComparison(
 async function inputsOfBoth(
   designs: ScenarioPair<Design>,
 ): Promise<readonly (VariedInput & { readonly side?: string })[]> {
-  const [ofA, ofB] = [await inputsIn(designs[0]), await inputsIn(designs[1])];
+  const ofA = await inputsIn(designs[0]);
+  const ofB = await inputsIn(designs[1]);
   const isShared = (input: VariedInput) =>
     [ofA, ofB].every((own) => own.some((other) => JSON.stringify(other) === JSON.stringify(input)));
   // A value that the command sets is the design decision under test, so it is not varied.

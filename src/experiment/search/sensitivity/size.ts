@@ -40,7 +40,8 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
         const found = answerOf(sized);
         const moved = distance(found.value, answer.number);
         // Ties are broken by how much the metrics change at the original answer, which is the first value tried.
-        const [before, now] = [chosen.evaluation, sized.tried[0]!.evaluation];
+        const before = chosen.evaluation;
+        const now = sized.tried[0]!.evaluation;
         const effect = [
           moved,
           distance(now.bounds[0]!.metric.value, before.bounds[0]!.metric.value),

@@ -48,7 +48,7 @@ export function lastValid(
   whole = false,
 ): number {
   if (isValid(end)) return end;
-  for (let [valid, invalid, tries] = [inside, end, 0]; ; tries++) {
+  for (let valid = inside, invalid = end, tries = 0; ; tries++) {
     const middle = valueBetween(
       { whole, precision: whole ? 0 : 0.01 },
       Math.min(valid, invalid),

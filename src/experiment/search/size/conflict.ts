@@ -48,7 +48,8 @@ export function conflictIn(
   describe: (number: number) => { readonly number: number },
 ): SizingResult['conflict'] {
   const rising = tried.toSorted((a, b) => a.number - b.number);
-  const [low, high] = [longestFailure(rising), longestFailure(rising.toReversed())];
+  const low = longestFailure(rising);
+  const high = longestFailure(rising.toReversed());
   if (low === undefined || high === undefined) return undefined;
   if (low.number < high.number && valueBetween(range, low.number, high.number) !== undefined)
     return undefined;

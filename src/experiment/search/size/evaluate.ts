@@ -337,7 +337,9 @@ function durationForShares(
   { duration, warmUp, maxEvents }: Scenario,
   all: readonly KeptRun[],
 ): Duration | undefined {
-  const [runs, events, span] = [all.length, sumOf(all, (run) => run.events), duration - warmUp];
+  const runs = all.length;
+  const events = sumOf(all, (run) => run.events);
+  const span = duration - warmUp;
   const growths = results.map(({ reason, metric, checked: count }) => {
     if (
       metric?.unit !== 'ratio' ||

@@ -50,7 +50,8 @@ function crossingOf(passed: TestedValue, failed: TestedValue): number | undefine
   const isWide = Math.abs(failed.number - passed.number) > INTERPOLATED_MAX.values * passed.number;
   if (isWide || isGrowing || reasons.some(isOfInvalidRun)) return undefined;
   const shares = failed.evaluation.bounds.flatMap((bound, i) => {
-    const [below, above] = [usedBy(passed.evaluation.bounds[i]!), usedBy(bound)];
+    const below = usedBy(passed.evaluation.bounds[i]!);
+    const above = usedBy(bound);
     return above > 1 && below < 1 && above < INTERPOLATED_MAX.metrics * below
       ? log(below) / log(below / above)
       : [];

@@ -230,7 +230,8 @@ function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe):
   const notes: string[] = [];
   const clash = contradiction(goal, verdictsOf(tried));
   if (clash !== undefined) {
-    const [meets, fails] = [describe(clash.meets).text, describe(clash.fails).text];
+    const meets = describe(clash.meets).text;
+    const fails = describe(clash.fails).text;
     const passed = tried.filter(({ evaluation }) => evaluation.verdict === 'pass');
     const best = passed.length > 1 ? greatest(passed, (each) => -usedAt(each)) : undefined;
     const failed = tried.find(({ number }) => number === clash.fails)!.evaluation.bounds;
@@ -251,7 +252,8 @@ export function lengthNote(tried: readonly TestedValue[], describe: Describe): r
     undefined,
   );
   if (longest === undefined) return [];
-  const [requested, lasts] = [formatDuration(longest.requestedDuration), formatDuration(longest.duration)];
+  const requested = formatDuration(longest.requestedDuration);
+  const lasts = formatDuration(longest.duration);
   const at = describe(longest.number).text;
   if (longest.isForShares)
     return [

@@ -196,7 +196,8 @@ function* bisect(
   { goal, answer, nextCheaper }: Found,
 ): Generator<number, Found, SizeVerdict> {
   for (let steps = 1; answer !== null && nextCheaper !== null; steps++) {
-    const [low, high] = [Math.min(answer, nextCheaper), Math.max(answer, nextCheaper)];
+    const low = Math.min(answer, nextCheaper);
+    const high = Math.max(answer, nextCheaper);
     const middle = valueBetween(range, low, high);
     if (middle === undefined) break;
     const crossing = steps % GUESSES_PER_HALVING === 0 ? undefined : request.crossing?.(answer, nextCheaper);
@@ -378,9 +379,11 @@ function* climb(
     const best = greatest(values, (value) => -used(value))!;
     const isWorse = (end: number) => known.get(end) !== 'pass' && used(end) > CLEARLY_BETTER * used(best);
     if (!isWorse(values[0]!) || !isWorse(values.at(-1)!)) return;
-    const [below, above] = [values[values.indexOf(best) - 1]!, values[values.indexOf(best) + 1]!];
+    const below = values[values.indexOf(best) - 1]!;
+    const above = values[values.indexOf(best) + 1]!;
     const between = valueBetween.bind(null, { whole, precision: OPTIMUM.precision });
-    const [lower, upper] = [between(below, best), between(best, above)];
+    const lower = between(below, best);
+    const upper = between(best, above);
     const next = best * best > below * above ? (lower ?? upper) : (upper ?? lower);
     if (next === undefined) return;
     yield* request(next);

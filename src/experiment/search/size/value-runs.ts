@@ -34,9 +34,11 @@ export function createValueRuns(
   runner: Runner,
 ) {
   const whole = runner.progress({ label: file, runs: undefined });
-  let [done, simulated] = [0, 0];
+  let done = 0;
+  let simulated = 0;
   const run: RunValue = (scenario, seeds, { number, tried, left }, collect) => {
-    const [earlier, past] = [done, simulated];
+    const earlier = done;
+    const past = simulated;
     const { duration } = scenario;
     const progress: Progress = {
       update(own, text, clocks = []) {

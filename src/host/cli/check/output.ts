@@ -88,7 +88,8 @@ function operationText({ id, process: who, f, key, input, output, outcome, start
 
 /** Formats an operation's input and output. The input is omitted if the output contains it, as in transactions. */
 function valueText(input: Json, output: Json): string {
-  const [sent, returned] = [JSON.stringify(input), JSON.stringify(output)];
+  const sent = JSON.stringify(input);
+  const returned = JSON.stringify(output);
   if (output === null) return sent;
   const isWhole =
     input === null || sent === returned || (typeof input === 'object' && typeof output === 'object');

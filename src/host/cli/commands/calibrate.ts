@@ -28,7 +28,8 @@ const UNKNOWNS_MAX = 3;
 /** Returns the exit code. The result is inconclusive if the data does not determine a parameter. */
 export async function calibrate(file: string, options: CalibrateOptions): Promise<number> {
   const { measured, fit = [], set = [], runs } = options;
-  const [settings, unknowns] = [settingsOf(set), fit.map(unknownOf)];
+  const settings = settingsOf(set);
+  const unknowns = fit.map(unknownOf);
   if (unknowns.length > UNKNOWNS_MAX || new Set(unknowns.map(({ path }) => path)).size < unknowns.length)
     throw new UsageError(`--fit takes at most ${UNKNOWNS_MAX} parameters, and each only once`);
   const source = openScenario(file);
@@ -36,7 +37,8 @@ export async function calibrate(file: string, options: CalibrateOptions): Promis
   const { scenario } = await source.load([...settings, ...firstValues]);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const [warnings, levels] = [[] as string[], [] as Level[]];
+  const warnings: string[] = [];
+  const levels: Level[] = [];
   for (const text of measured) levels.push(await levelOf(text, warnings));
   const seeds = seedsOf(options.seed ?? scenario.seed, runs);
   const calibration = await withRunner(options, (runner) =>

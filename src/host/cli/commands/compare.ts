@@ -95,7 +95,8 @@ export async function compare(a: string, b: string | undefined, options: Compare
 
 /** The assumptions of both designs. An assumption that applies to only one design is marked with its letter. */
 function assumptionsOfBoth(loaded: ScenarioPair<LoadedScenario>): Assumption[] {
-  const [a, b] = [assumptionsOf(loaded[0]), assumptionsOf(loaded[1])];
+  const a = assumptionsOf(loaded[0]);
+  const b = assumptionsOf(loaded[1]);
   const isIn = (all: readonly Assumption[], { topic, lines }: Assumption) =>
     all.some((each) => each.topic === topic && each.lines.join('\n') === lines.join('\n'));
   const own = (letter: string, all: readonly Assumption[], others: readonly Assumption[]) =>

@@ -49,7 +49,8 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const store = openStore(stored, resume, plan.parameters);
   if (store.dropped)
     process.stderr.write(`${file}: the last point was saved incompletely and will run again\n`);
-  const [before, all] = [store.size, formatCount(plan.size, 'point')];
+  const before = store.size;
+  const all = formatCount(plan.size, 'point');
   if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} already completed\n`);
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));

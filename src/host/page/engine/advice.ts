@@ -14,7 +14,8 @@ export async function* searchInSteps(
 ): AsyncGenerator<Reply, ReportData, void> {
   const executor = await local.executor(undefined);
   const { readable, writable } = new TransformStream<() => void, () => void>();
-  const [waiting, queue] = [readable.getReader(), writable.getWriter()];
+  const waiting = readable.getReader();
+  const queue = writable.getWriter();
   const run: Executor['run'] = (job) =>
     new Promise<void>((start) => queue.write(start)).then(() => executor.run(job));
   const runner = { ...local, executor: async () => ({ ...executor, run }) };

@@ -5,7 +5,8 @@ import type { Painted, Picture } from '../messages.js';
 import { pngOf, save, svgAddress } from '../save.js';
 
 export function createCharts() {
-  const [lead, others] = [byId('lead'), byId('charts')];
+  const lead = byId('lead');
+  const others = byId('charts');
   let worker: Worker | undefined;
   let waiting: Picture[] = [];
   let isBusy = false;

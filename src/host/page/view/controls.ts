@@ -29,7 +29,8 @@ export function createControls(
 
   return (groups) => {
     const all = groups.flatMap(({ parameters }) => parameters);
-    const [before, isSamePart] = [shown, all.length === rows.size && all.every(({ path }) => rows.has(path))];
+    const before = shown;
+    const isSamePart = all.length === rows.size && all.every(({ path }) => rows.has(path));
     shown = new Map(all.map(({ path, value }) => [path, value]));
     // Keep the rows whose values are current, because replacing a row would end a drag or move it to another group.
     if (isSamePart) {

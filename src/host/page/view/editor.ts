@@ -80,7 +80,8 @@ function createEditor(typed: (text: string) => void) {
 /** Finds the part of the text that changed. Replacing only that part preserves the cursor and the scroll position. */
 function difference(old: string, text: string) {
   const shorter = Math.min(old.length, text.length);
-  let [from, tail] = [0, 0];
+  let from = 0;
+  let tail = 0;
   while (from < shorter && old[from] === text[from]) from++;
   while (from + tail < shorter && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
   return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };

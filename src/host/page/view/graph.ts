@@ -67,7 +67,8 @@ export function createGraph() {
     const part = [...area.querySelectorAll<SVGElement>('.node')].find((each) => each.dataset.name === name);
     if (part === undefined || name === revealed) return;
     revealed = name;
-    const [box, view] = [part.getBoundingClientRect(), area.getBoundingClientRect()];
+    const box = part.getBoundingClientRect();
+    const view = area.getBoundingClientRect();
     area.scrollBy(
       box.x - view.x - (view.width - box.width) / 2,
       box.y - view.y - (view.height - box.height) / 2,

@@ -52,7 +52,8 @@ export class HttpClient implements HostClient {
     for (let i = 0; i < given.length; i += 2) if (given[i] !== 'host') headers.push(given[i]!, given[i + 1]!);
     for (const [name, value] of DEFAULT_HEADERS)
       if (headerOf(given, name) === undefined) headers.push(name, value);
-    const [target, body] = [url.pathname + url.search, bytesOf(content)];
+    const target = url.pathname + url.search;
+    const body = bytesOf(content);
     const exchange = new Exchange(this, id, method, url.host + target, address.kind === 'program');
     if (machine.isLogging)
       machine.log({

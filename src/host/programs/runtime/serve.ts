@@ -108,7 +108,8 @@ const decline =
     throw new Declined(status, reason);
   };
 
-const [fail, no] = [decline('fail'), decline('no')];
+const fail = decline('fail');
+const no = decline('no');
 
 export async function drive(driver: Exports, id: number, f: string, call: string): Promise<void> {
   try {

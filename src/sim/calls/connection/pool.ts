@@ -161,7 +161,8 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     }
     const { attempts, state } = connection;
     const { streams, closeOnError } = this.spec;
-    const [wasFull, wasFirst] = [attempts.length === streams, attempts[0] === attempt];
+    const wasFull = attempts.length === streams;
+    const wasFirst = attempts[0] === attempt;
     attempt.connection = undefined;
     if (attempt.isAtCallee) connection.server?.serving(false);
     without(attempts, attempt);

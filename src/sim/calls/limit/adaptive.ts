@@ -104,7 +104,9 @@ const aimd =
 function vegas(data: Data<'vegas'>, uniform: () => number): Rule {
   const { alpha, beta, smoothing, probe } = data;
   const draw = () => (probe * (1 + uniform())) / 2;
-  let [least, samples, rounds] = [Infinity, 0, draw()];
+  let least = Infinity;
+  let samples = 0;
+  let rounds = draw();
   return (limit, latency, inFlight, dropped) => {
     if (++samples >= rounds * limit) [least, samples, rounds] = [Infinity, 0, draw()];
     if (latency < least) {
@@ -125,7 +127,8 @@ const FIRST_SAMPLES = 10;
 
 function gradient(data: Data<'gradient'>): Rule {
   const { tolerance, headroom, smoothing, window } = data;
-  let [average, samples] = [0, 0];
+  let average = 0;
+  let samples = 0;
   return (limit, latency, inFlight) => {
     average += (latency - average) * (++samples <= FIRST_SAMPLES ? 1 / samples : 2 / (window + 1));
     const slope = Math.max(0.5, Math.min(1, (tolerance * average) / latency));

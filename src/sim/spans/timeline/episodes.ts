@@ -46,14 +46,17 @@ export function episodesOf(
   );
   const episodes: Episode[] = [];
   for (let start = 0; start < used.length; start++) {
-    let [sum, best, top] = [0, 0, start];
+    let sum = 0;
+    let best = 0;
+    let top = start;
     for (let i = start; i < used.length && i - top <= QUIET; i++) {
       sum += used[i]!.excess;
       if (sum <= 0) break;
       if (sum > best) [best, top] = [sum, i];
     }
     if (best <= evidence) continue;
-    const [first, last] = [used[start]!.index, used[top]!.index];
+    const first = used[start]!.index;
+    const last = used[top]!.index;
     const lasts = used.length - top <= AFTER_MIN && used.at(-1)!.index >= horizon - QUIET;
     const to = lasts ? Infinity : (last + 1) * width;
     episodes.push({ first, last, from: windows[first]!.onset ?? first * width, to });
@@ -64,7 +67,8 @@ export function episodesOf(
 
 /** The largest total excess over the threshold of any consecutive windows in a range. */
 export function largestExcess({ windows }: Series, { first, last }: Range, threshold: number): number {
-  let [sum, best] = [0, 0];
+  let sum = 0;
+  let best = 0;
   for (const window of windows.slice(first, last + 1)) {
     if (window !== undefined) sum = Math.max(0, sum + window.sum - threshold * window.weight);
     best = Math.max(best, sum);

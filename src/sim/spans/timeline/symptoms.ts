@@ -53,7 +53,8 @@ export function killSymptoms(use: PodUse): Symptom[] {
   if (killCount === 0) return [];
   const last =
     killCount > kills.length ? Infinity : Math.max(...kills.map((each) => each.time_s + each.backOff_s));
-  const [from, to] = [Math.round(kills[0]!.time_s * SECOND), Math.round(last * SECOND)];
+  const from = Math.round(kills[0]!.time_s * SECOND);
+  const to = Math.round(last * SECOND);
   return [{ kind: 'killed', at: group, text: killsText(use), from, to }];
 }
 

@@ -130,7 +130,8 @@ const longFork: Definition = (operations) => {
       .map(([, key]) => key);
   return reads.every((a) =>
     reads.every((b) => {
-      const [x, y] = [keysSeen(a), keysSeen(b)];
+      const x = keysSeen(a);
+      const y = keysSeen(b);
       return x.every((key) => y.includes(key)) || y.every((key) => x.includes(key));
     }),
   );

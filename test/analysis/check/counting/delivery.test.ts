@@ -30,7 +30,8 @@ const check = (name: CountingCheckerName, events: object[][]) =>
       .join(''),
   );
 
-const [FRESH, AGAIN] = [{ redelivered: false }, { redelivered: true }];
+const FRESH = { redelivered: false };
+const AGAIN = { redelivered: true };
 
 test.each<[CountingCheckerName, string, string, object[][]]>([
   ['lag', 'inconclusive', 'there are no times', [put(1), take(1)]],

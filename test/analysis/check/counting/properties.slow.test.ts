@@ -212,7 +212,8 @@ describe('atomic objects', () => {
   test.each(objects)('never fail %s', (name, object, functions) => {
     const random = randomFrom(5);
     const shape = { clients: 4, operations: 60, infoPercent: 10 };
-    let [checked, detected] = [0, 0];
+    let checked = 0;
+    let detected = 0;
     for (let n = 0; n < 200; n++) {
       const history = atomicHistory(shape, random, object).filter(({ f }) => functions.includes(f));
       const { verdict, checked: seen } = checkCounting(history, name, { linearizable: true });

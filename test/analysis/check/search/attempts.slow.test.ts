@@ -26,7 +26,8 @@ describe('attempts to find an order quickly', () => {
   it('save steps on a correct history', () => {
     for (let seed = 0; seed < 6; seed++) {
       const operations = history(seed, 0);
-      const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
+      const quick = evaluate(operations, 4);
+      const plain = evaluate(operations, Infinity);
       expect(quick.result).toEqual({ verdict: 'pass', failure: undefined });
       expect(plain.result).toEqual(quick.result);
       expect(quick.steps).toBeLessThan(plain.steps);
@@ -37,7 +38,8 @@ describe('attempts to find an order quickly', () => {
     let wrong = 0;
     for (let seed = 0; seed < 12; seed++) {
       const operations = history(seed, 8);
-      const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
+      const quick = evaluate(operations, 4);
+      const plain = evaluate(operations, Infinity);
       expect(quick.result).toEqual(plain.result);
       if (plain.result.verdict !== 'fail') continue;
       wrong++;

@@ -122,7 +122,8 @@ describe('graphs', () => {
         const nodes = linkRealTime(history, edges, directMax);
         return reach(nodes, buildGraph(nodes, edges.finish(), KINDS), REALTIME);
       };
-      const [direct, instants] = [ordersOf(1e6), ordersOf(0)];
+      const direct = ordersOf(1e6);
+      const instants = ordersOf(0);
       expect(instants.length).toBeGreaterThan(history.length);
       for (const a of history) {
         for (const b of history) {

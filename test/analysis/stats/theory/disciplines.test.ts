@@ -239,7 +239,9 @@ describe('shortest remaining service first', () => {
   test('a simulation agrees (fixed seed; within 3.29 standard errors of 40 batches, level 0.001)', () => {
     const next = createStreams('srpt').named('test');
     const means: number[] = [];
-    let [now, sum, done] = [0, 0, 0];
+    let now = 0;
+    let sum = 0;
+    let done = 0;
     let present: { left: number; since: number }[] = [];
     let arrival = 0;
     while (means.length < 40) {

@@ -27,7 +27,8 @@ describe('percentiles of the time through', () => {
 
   test('two unequal queues, where some customers leave after the first', () => {
     // Rates 1 and 1/4: P(T > t) of both together is (e^(-t/4) - e^(-t) / 4) / (3/4).
-    const [first, second] = [one(1, 0.5), one(0.25, 2)];
+    const first = one(1, 0.5);
+    const second = one(0.25, 2);
     const through = quantilesThrough([
       { weight: 0.75, stops: [first] },
       { weight: 0.25, stops: [first, second] },

@@ -57,7 +57,8 @@ const ENTRIES = [
 /** P(at most 50 of 50,000 trials are stale), given the small probability that one trial is stale. */
 function passes(stale: number): number {
   const mean = 50_000 * stale;
-  let [term, sum] = [exp(-mean), 0];
+  let term = exp(-mean);
+  let sum = 0;
   for (let k = 0; k <= 50; k++) {
     sum += term;
     term *= mean / (k + 1);
@@ -71,7 +72,8 @@ function firstStep(
   step: number,
   tailProbability: number,
 ): readonly [number, number] {
-  let [none, low] = [1, 0];
+  let none = 1;
+  let low = 0;
   for (let t = 0; ; t += step) {
     none *= 1 - passes(stale(t));
     if (low === 0 && 1 - none >= tailProbability) low = t;

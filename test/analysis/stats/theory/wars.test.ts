@@ -59,7 +59,9 @@ describe('closed forms', () => {
 
 // 100 experiments with 95 % intervals for values with closed forms. Fewer than 88 covered has probability 0.001.
 test('intervals cover the true value at the stated rate', () => {
-  let [shares, times, shifted] = [0, 0, 0];
+  let shares = 0;
+  let times = 0;
+  let shifted = 0;
   for (let seed = 1; seed <= 100; seed++) {
     const { consistentAt, writeLatency } = wars({ ...base, trials: 2000, seed: String(seed), w: 3 });
     const first = wars({ ...base, trials: 2000, seed: String(seed) }).consistentAt(1);

@@ -21,7 +21,8 @@ function randomOrder(seed, later) {
   };
   const ways = [...WITHIN_TURN, later, later];
   const order = [];
-  let [started, pending] = [0, 0];
+  let started = 0;
+  let pending = 0;
   return new Promise((resolve) => {
     const add = (way, depth) => {
       const id = started++;
@@ -117,7 +118,8 @@ export const read = suite({
       Promise.reject(2).finally(() => {});
     }),
   async AsyncLocalStorage() {
-    const [storage, other] = [new AsyncLocalStorage(), new AsyncLocalStorage()];
+    const storage = new AsyncLocalStorage();
+    const other = new AsyncLocalStorage();
     const get = () => storage.getStore() ?? null;
     const emitter = new EventEmitter();
     const shared = sleep(1);

@@ -81,7 +81,8 @@ export const read = suite({
     const response = await fetch(`${web}/status/200`);
     const clone = response.clone();
     const request = new Request(`${web}/echo`, post('x'));
-    const [text, send] = [() => response.text(), () => json(request).then(withBody)];
+    const text = () => response.text();
+    const send = () => json(request).then(withBody);
     return each(
       text,
       () => [response.bodyUsed, clone.bodyUsed],

@@ -71,7 +71,8 @@ export const read = suite({
       () => typed(new Request('http://other.example', post('moved'))),
       async () => {
         const first = post('x');
-        const [clone, second] = [first.clone(), new Request(first, { headers: { a: '1' } })];
+        const clone = first.clone();
+        const second = new Request(first, { headers: { a: '1' } });
         return [
           first.bodyUsed,
           await typed(clone),

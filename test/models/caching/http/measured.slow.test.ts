@@ -3,8 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { run } from '../../../sim/calls/running.js';
 import { play } from './play.js';
 
-const [VARNISH, NGINX, SQUID, ATS] = ['like: varnish', 'like: nginx', 'like: squid', 'like: trafficserver'];
-const [LOCK, COLLAPSED] = [`${NGINX}, collapse: true`, `${SQUID}, collapse: true`];
+const VARNISH = 'like: varnish';
+const NGINX = 'like: nginx';
+const SQUID = 'like: squid';
+const ATS = 'like: trafficserver';
+const LOCK = `${NGINX}, collapse: true`;
+const COLLAPSED = `${SQUID}, collapse: true`;
 const GOOD = '200 1s max-age=60';
 
 const fetches = (...script: Parameters<typeof play>) => play(...script)[0];

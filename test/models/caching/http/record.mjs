@@ -55,11 +55,9 @@ function portOf([first, ...rest]) {
   const name = [first, ...rest].join();
   if (!proxies.has(name)) {
     const next = portOf(rest);
-    const [params, port, dir] = [
-      parse(`{ ${first} }`),
-      ORIGIN + 1 + proxies.size,
-      mkdtempSync(`${tmpdir()}/proxy-`),
-    ];
+    const params = parse(`{ ${first} }`);
+    const port = ORIGIN + 1 + proxies.size;
+    const dir = mkdtempSync(`${tmpdir()}/proxy-`);
     chmodSync(dir, 0o777);
     proxies.set(name, { port, dir, child: PROGRAMS[params.like](params, port, next, dir) });
   }

@@ -33,7 +33,8 @@ async function differences(seeds: number, alter = (words: Words) => words) {
       }
     for (const { connection, words } of randomSteps(seed, STEPS)) {
       const { model, redis } = pairs[connection]!;
-      const [expected, received] = [await redis.send(words), model(alter(words))];
+      const expected = await redis.send(words);
+      const received = model(alter(words));
       if (agree(words, expected, received)) continue;
       found.push(JSON.stringify({ seed, words, expected, received }));
       break;

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { evaluated } from '../../../support/evaluated.js';
 import { metered } from '../../../support/metered.js';
 
-const [PAGE, RECORD] = [8192, 1000];
+const PAGE = 8192;
+const RECORD = 1000;
 
 const textOf = (engine: string, rate: number, operation = 'write', seconds = 10) => `duration: ${seconds}s
 nodes:

@@ -147,7 +147,8 @@ describe('jump', () => {
       let moved = 0;
       for (let i = 0; i < KEYS.length; i++) {
         const { high, low } = KEYS.at(i);
-        const [before, after] = [bucketOf(high, low, n), bucketOf(high, low, n + 1)];
+        const before = bucketOf(high, low, n);
+        const after = bucketOf(high, low, n + 1);
         if (before === after) continue;
         expect(after).toBe(n);
         moved += 1;

@@ -51,7 +51,8 @@ describe('jump (Lamping & Veach 2014)', () => {
     for (let i = 0; i < keys.length; i++) {
       const { high, low } = keys.at(i);
       let state = (BigInt(high) << 32n) | BigInt(low);
-      let [bucket, next] = [-1, 0];
+      let bucket = -1;
+      let next = 0;
       while (next < 5000) {
         bucket = next;
         state = BigInt.asUintN(64, state * 2862933555777941757n + 1n);

@@ -80,6 +80,7 @@ test('loads eight bytes little-endian, padded with zeros past the end', () => {
 });
 
 test('doubles would lose bits', () => {
-  const [a, b] = [register(0x87c37b91, 0x114253d5), register(0x4cf5ad43, 0x2745937f)];
+  const a = register(0x87c37b91, 0x114253d5);
+  const b = register(0x4cf5ad43, 0x2745937f);
   expect(BigInt(Number(big(a)) * Number(big(b))) % (1n << 64n)).not.toBe(after(a, (r) => multiply(r, b)));
 });

@@ -20,7 +20,8 @@ function wrong(name: string, settings: Settings, seeds: number) {
     const generated = generateScenario(cases, models, seed);
     const clients = generated.clients.map((group) => ({ ...group, until: file.duration }));
     const { record } = simulate({ ...generated, clients, duration: 20 * S }, models, generated);
-    const [flows, { faults }] = [flowsOf(record), record];
+    const flows = flowsOf(record);
+    const { faults } = record;
     const isStuck = faults.every(({ to }) => to < 6 * S) && flows[0]!.messages.some(({ held }) => held);
     return isStuck || runCase(generated, models).failures.length > 0;
   });

@@ -82,7 +82,8 @@ test('a restored snapshot behaves like the original, and each stored message is 
     const queue = emptyQueue(setup);
     let copy = emptyQueue(setup);
     const sent: Deliver[] = [];
-    let [now, open] = [0, 0];
+    let now = 0;
+    let open = 0;
     const run = (command: Command) => {
       const effects = apply(queue, command, now);
       if (now % 7 === 0) copy = restore(setup, save(copy));

@@ -3,7 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { burst, type Experiment, experiment, flowsOf } from './rig.js';
 
-const [CLASSIC, QUORUM] = ['rabbitmq', 'rabbitmq-quorum'];
+const CLASSIC = 'rabbitmq';
+const QUORUM = 'rabbitmq-quorum';
 const hold = { does: 'hold' } as const;
 
 describe.each([CLASSIC, QUORUM])('%s', (like) => {

@@ -27,7 +27,8 @@ interface Class {
 
 function jobsOf({ gap, service, priority, class: of }: Class, seed: string): readonly Job[] {
   const streams = createStreams(seed);
-  const [gaps, services] = [streams.named(`${of} gaps`), streams.named(`${of} services`)];
+  const gaps = streams.named(`${of} gaps`);
+  const services = streams.named(`${of} services`);
   let at = 0;
   return Array.from({ length: CUSTOMERS }, () => {
     at += Math.round(quantile(gap)(gaps()));

@@ -102,7 +102,8 @@ function sortPoints(points: readonly Point[], shift: number, slots: Uint32Array)
     free[slot]! += 1;
   });
   const order = (i: number, j: number) => {
-    const [a, b] = [points[i]!, points[j]!];
+    const a = points[i]!;
+    const b = points[j]!;
     return a.high - b.high || a.low - b.low || a.member - b.member;
   };
   for (let slot = 0; slot + 1 < slots.length; slot++) sortSlot(sorted, slots[slot]!, slots[slot + 1]!, order);

@@ -40,7 +40,8 @@ export function orderValues({ items, empties }: Pairing, isFifo: boolean): reado
   let enqueued = -Infinity;
   let dequeued = -Infinity;
   for (const index of isFifo ? sortValues(items, sections, moments.length) : items.keys()) {
-    const [item, section] = [items[index]!, sections[index]!];
+    const item = items[index]!;
+    const section = sections[index]!;
     if (!isFifo) enqueued = dequeued = -Infinity;
     enqueued = Math.max(enqueued, item.enqueueStart, moments[section - 1] ?? -Infinity);
     dequeued = Math.max(dequeued, enqueued, item.dequeueStart);

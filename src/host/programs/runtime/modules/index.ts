@@ -73,7 +73,8 @@ function utilModule() {
     (name: string) =>
     (...args: unknown[]) =>
       require('util/')[name](...args);
-  const [promisify, callbackify] = [later('promisify'), later('callbackify')];
+  const promisify = later('promisify');
+  const callbackify = later('callbackify');
   const own = borrowed(
     native.util,
     words('format formatWithOptions inspect isDeepStrictEqual stripVTControlCharacters'),
