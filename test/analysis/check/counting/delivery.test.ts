@@ -1,5 +1,5 @@
 /** Tests the delivery checkers on hand-written histories, and against Jepsen's checkers and a pairwise definition. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkCountingHistory } from '../../../../src/analysis/check/counting/from-text.js';
@@ -124,19 +124,13 @@ test('in-order reports exactly the messages that a comparison of all pairs does'
   expect(violations).toBeGreaterThan(5);
 });
 
-const RABBIT = new URL(
-  '../../../../../shared/conformance/clusters/rabbitmq-quorum-old-messages-as-new.jsonl',
-  import.meta.url,
-);
+const RABBIT = new URL('../clusters/rabbitmq-quorum-old-messages-as-new.jsonl', import.meta.url);
 
-test.skipIf(!existsSync(RABBIT))(
-  'a real quorum queue lost nothing and repeated 20 messages (skipped where the file is absent)',
-  () => {
-    const text = readFileSync(RABBIT, 'utf8');
-    expect(checkText('at-least-once', text).verdict).toBe('pass');
-    expect(checkText('at-most-once', text).map['violation-count']).toBe(20);
-  },
-);
+test('a real quorum queue lost nothing and repeated 20 messages', () => {
+  const text = readFileSync(RABBIT, 'utf8');
+  expect(checkText('at-least-once', text).verdict).toBe('pass');
+  expect(checkText('at-most-once', text).map['violation-count']).toBe(20);
+});
 
 test.each([
   [false, 'failed at'],

@@ -5,40 +5,33 @@
  * 99.9 % of them are consistent. The share of inconsistent trials varies by 14 %, so the first passing step tends to be
  * early. The tests check that the published values lie below the quantile, and within the expected range of that first
  * step, at level 0.001 for each entry.
- *
- * The fitted distributions are read from outside the repository. The tests are skipped if they are absent.
  */
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { WarsResult } from '../../../../src/analysis/stats/theory/wars.js';
 import { wars } from '../../../../src/analysis/stats/theory.js';
 import { exp } from '../../../../src/kernel/math.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
+import { FITS, type Fit } from './wars-fits.js';
 
-const TABLE = new URL('../../../../../shared/conformance/distributions_table3.csv', import.meta.url);
 const TRIALS = 300_000;
 const drawn = new Map<string, WarsResult>();
 
-function fitted(config: string, leg: string): Distribution {
-  const rows = readFileSync(TABLE, 'utf8').split('\n');
-  const row = rows.map((line) => line.split(',')).find(([name, of]) => name === config && of === leg)!;
-  const [, , share, minimum, shape, , rate] = row.map(Number) as number[];
+function fitted({ paretoShare, minimumMs, shape, ratePerMs }: Fit): Distribution {
   return {
     kind: 'mixture',
     branches: [
-      { weight: share!, of: { kind: 'pareto', min: minimum!, shape: shape! } },
-      { weight: 1 - share!, of: { kind: 'exponential', mean: 1 / rate! } },
+      { weight: paretoShare, of: { kind: 'pareto', min: minimumMs, shape } },
+      { weight: 1 - paretoShare, of: { kind: 'exponential', mean: 1 / ratePerMs } },
     ],
   };
 }
 
 /** The trials are drawn once and shared by all tests. */
-function model(config: string, r: number, w: number): WarsResult {
+function model(config: keyof typeof FITS | 'WAN', r: number, w: number): WarsResult {
   const key = `${config} ${r} ${w}`;
-  const of = config === 'WAN' ? 'LNKD-DISK' : config;
-  const alike = config === 'LNKD-SSD';
-  const fast = fitted(of, alike ? 'W=A=R=S' : 'A=R=S');
-  const legs = { write: alike ? fast : fitted(of, 'W'), ack: fast, read: fast, response: fast };
+  const { write, others } = FITS[config === 'WAN' ? 'LNKD-DISK' : config];
+  const fast = fitted(others);
+  const legs = { write: fitted(write), ack: fast, read: fast, response: fast };
   const remote = config === 'WAN' ? 75 : 0;
   const result = drawn.get(key) ?? wars({ replicas: 3, r, w, ...legs, remote, trials: TRIALS });
   drawn.set(key, result);
@@ -79,7 +72,7 @@ function firstStep(
   }
 }
 
-describe.skipIf(!existsSync(TABLE))('table 4', () => {
+describe('table 4', () => {
   test.each(ENTRIES)('%s, R = %i, W = %i', (config, r, w, read, write, t, step) => {
     const { readLatency, writeLatency, visibility, consistentAt } = model(config, r, w);
     // 1,000 of their million trials and 300 of our 300,000 lie beyond p99.9. 6.3 % is 3.3 combined standard errors.
@@ -103,7 +96,7 @@ describe.skipIf(!existsSync(TABLE))('table 4', () => {
   });
 
   test('negative control: W without its heavy tail is detected', () => {
-    const fast = fitted('LNKD-DISK', 'A=R=S');
+    const fast = fitted(FITS['LNKD-DISK'].others);
     const slow: Distribution = { kind: 'exponential', mean: 1 / 0.183 };
     const legs = { write: slow, ack: fast, read: fast, response: fast };
     const wrong = wars({ replicas: 3, r: 1, w: 1, ...legs, trials: 100_000 });
@@ -116,7 +109,7 @@ describe.skipIf(!existsSync(TABLE))('table 4', () => {
     ['LNKD-SSD', 0.975, 1],
     ['LNKD-DISK', 0.439, 0.925],
     ['YMMR', 0.893, 0.939],
-  ])('%s immediately and after 10 ms', (config, atOnce, soon) => {
+  ] as const)('%s immediately and after 10 ms', (config, atOnce, soon) => {
     const { consistentAt } = model(config, 1, 1);
     const four = 4 * Math.sqrt((atOnce * (1 - atOnce)) / 10_000) + 0.0005;
     const slack = config === 'YMMR' ? 0.007 : four; // its W has a different shape; see above

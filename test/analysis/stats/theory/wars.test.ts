@@ -3,12 +3,13 @@
  *
  * The seeds are fixed. The tolerance for a share is four standard errors, which chance exceeds in 6 of 100,000 cases.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Drawn, Wars } from '../../../../src/analysis/stats/theory/wars.js';
 import { wars } from '../../../../src/analysis/stats/theory.js';
 import { exp } from '../../../../src/kernel/math.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
+import { FITS } from './wars-fits.js';
 
 const constant = (value: number): Distribution => ({ kind: 'constant', value });
 const exponential = (mean: number): Distribution => ({ kind: 'exponential', mean });
@@ -100,28 +101,22 @@ test('larger quorums are slower and more consistent; the same seed gives the sam
   expect(wars({ ...legs, seed: '2' }).consistentAt(1)).not.toEqual(of(1, 1).consistentAt(1));
 });
 
-// The table of fits is read from outside the repository. The test is skipped if it is absent.
-const TABLE = new URL('../../../../../shared/conformance/distributions_table3.csv', import.meta.url);
-test.skipIf(!existsSync(TABLE))('the scenarios have the delays of the table', () => {
-  const [, ...rows] = readFileSync(TABLE, 'utf8')
-    .trim()
-    .split('\n')
-    .map((line) => line.split(','));
+test('the scenarios have the published delays', () => {
   const scenario = readFileSync(
     new URL('../../../../scenarios/replication/quorum-price.yaml', import.meta.url),
     'utf8',
   );
   for (const [leg, name] of [
-    ['W', 'writeDelay'],
-    ['A=R=S', 'readDelay'],
+    ['write', 'writeDelay'],
+    ['others', 'readDelay'],
   ] as const) {
-    const [, , share, xm, alpha, , lambda] = rows.find((row) => row[0] === 'LNKD-DISK' && row[1] === leg)!;
+    const fit = FITS['LNKD-DISK'][leg];
     const written = new RegExp(
       `${name}: mixture\\(([\\d.]+)% pareto\\(min=([\\d.]+)ms, shape=([\\d.]+)\\), .* exponential\\(([\\d.]+)ms\\)`,
     );
     const [, p, minimum, shape, mean] = written.exec(scenario)!.map(Number);
-    expect(p! / 100).toBeCloseTo(Number(share), 6);
-    expect([minimum, shape]).toEqual([Number(xm), Number(alpha)]);
-    expect(mean! * Number(lambda)).toBeCloseTo(1, 3);
+    expect(p! / 100).toBeCloseTo(fit.paretoShare, 6);
+    expect([minimum, shape]).toEqual([fit.minimumMs, fit.shape]);
+    expect(mean! * fit.ratePerMs).toBeCloseTo(1, 3);
   }
 });
