@@ -14,6 +14,7 @@ const CAMPAIGNS = {
   agreement: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/agreement`],
   'bad-input': [BUILD, `${VITEST} test/campaigns/bad-input`],
   collapse: [BUILD, `${VITEST} test/experiment/collapse`],
+  conformance: ['node test/campaigns/conformance/run.mjs'],
   coverage: [BUILD, 'node test/coverage-campaign.mjs'],
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],

@@ -1,7 +1,7 @@
 /** Runs the commands that a name on the command line selects, for `npm run bench` and `npm run campaign`. */
 import { spawnSync } from 'node:child_process';
 
-const USAGE_ERROR = 64;
+export const USAGE_ERROR = 64;
 
 export const BUILD = 'npm run -s build';
 

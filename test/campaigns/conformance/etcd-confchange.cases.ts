@@ -3,15 +3,14 @@
  *
  * The model always uses joint consensus, so a change corresponds to `enter-joint`, followed automatically by
  * `leave-joint`. The model has no equivalent for permanent learners, single-voter changes without a joint
- * configuration, or an `enter-joint` that changes nothing, so those cases are skipped.
+ * configuration, or an `enter-joint` that changes nothing, so those cases are left out.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createCluster } from './cluster.js';
+import { createCluster } from '../../models/consensus/cluster.js';
+import { locationOf } from './sources.mjs';
 
-const CASES = new URL('../../../../shared/conformance/etcd-raft/confchange/', import.meta.url);
-const isThere = existsSync(CASES);
-const title = (name: string) => (isThere ? name : `${name} (skipped: ../shared/conformance is not there)`);
+const CASES = locationOf('etcd-confchange');
 
 interface Case {
   readonly command: string;
@@ -34,7 +33,7 @@ const FILES = ['joint_autoleave.txt', 'joint_idempotency.txt', 'joint_safety.txt
 
 const numbers = (list: string) => list.split(' ').map((n) => Number(n) - 1);
 
-test.skipIf(!isThere)(title('entering and leaving a joint configuration matches the etcd test cases'), () => {
+test('entering and leaving a joint configuration matches the etcd test cases', () => {
   let mapped = 0;
   for (const { command, operations, expected } of FILES.flatMap(casesIn)) {
     const joint = /^voters=\(([\d ]+)\)&&\(1\)( autoleave)?$/.exec(expected);
@@ -56,7 +55,7 @@ test.skipIf(!isThere)(title('entering and leaving a joint configuration matches 
   expect(mapped).toBeGreaterThan(0);
 });
 
-test.skipIf(!isThere)(title('a change that removes every voter is refused, as published'), () => {
+test('a change that removes every voter is refused, as published', () => {
   const removed = casesIn('simple_safety.txt').filter(({ expected }) => expected === 'removed all voters');
   expect(removed.length).toBeGreaterThan(0);
   const c = createCluster(2);

@@ -1,22 +1,23 @@
-/** Checks the labelled histories of Elle. The tests are skipped if the folder is absent. */
+/** Checks the labelled histories of Elle. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ruledOutBy } from '../../../../src/analysis/check/transactions/anomalies.js';
-import { futureRead, internalBreach } from '../../../../src/analysis/check/transactions/inside.js';
+import { ruledOutBy } from '../../../src/analysis/check/transactions/anomalies.js';
+import { futureRead, internalBreach } from '../../../src/analysis/check/transactions/inside.js';
 import {
   type IsolationLevel,
   LEVELS,
   levelOf,
   weakest,
-} from '../../../../src/analysis/check/transactions/levels.js';
-import type { Assumption } from '../../../../src/analysis/check/transactions/versions.js';
-import { checkTransactions, type TransactionModel } from '../../../../src/analysis/check/transactions.js';
-import { readEdnHistory } from '../../../../src/analysis/history/edn.js';
-import type { HistoryEvent, Json } from '../../../../src/analysis/history/history.js';
-import { readJsonlHistory } from '../../../../src/analysis/history/jsonl.js';
-import { type MicroOp, pairTransactions } from '../../../../src/analysis/history/transaction.js';
+} from '../../../src/analysis/check/transactions/levels.js';
+import type { Assumption } from '../../../src/analysis/check/transactions/versions.js';
+import { checkTransactions, type TransactionModel } from '../../../src/analysis/check/transactions.js';
+import { readEdnHistory } from '../../../src/analysis/history/edn.js';
+import type { HistoryEvent, Json } from '../../../src/analysis/history/history.js';
+import { readJsonlHistory } from '../../../src/analysis/history/jsonl.js';
+import { type MicroOp, pairTransactions } from '../../../src/analysis/history/transaction.js';
+import { locationOf } from './sources.mjs';
 
-const ELLE = new URL('../../../../../shared/conformance/elle/', import.meta.url);
+const ELLE = locationOf('elle');
 
 interface Check {
   readonly request?: {
@@ -53,10 +54,6 @@ interface Cases {
   };
 }
 
-const NONE: Cases = { cases: [], files: [], consistency_model_boundary: { boundary: [] } };
-const read = (): Cases =>
-  existsSync(ELLE) ? JSON.parse(readFileSync(new URL('elle-cases.json', ELLE), 'utf8')) : NONE;
-
 const level = (name: string): IsolationLevel => levelOf(name) ?? expect.fail(`no level ${name}`);
 
 function evaluate(
@@ -92,8 +89,8 @@ function expectLabels(events: readonly HistoryEvent[], model: TransactionModel, 
   });
 }
 
-describe.skipIf(!existsSync(ELLE))('labelled histories of Elle (skipped where the folder is absent)', () => {
-  const { cases, files, consistency_model_boundary } = read();
+describe('labelled histories of Elle', () => {
+  const { cases, files, consistency_model_boundary }: Cases = JSON.parse(readFileSync(ELLE, 'utf8'));
   const whole = cases.filter(({ workload }) => workload === 'list-append' || workload === 'rw-register');
 
   it.each(whole.flatMap((one) => one.checks.map((check, at) => ({ ...one, check, at }))))(
