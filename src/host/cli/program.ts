@@ -320,7 +320,7 @@ program
   )
   .option(
     '--total-amount <sum>',
-    'for bank: the sum of all balances (default: 100, as in Jepsen)',
+    'for bank: the sum of all balances (default: 100 for the accounts 0 to 7, as in Jepsen)',
     wholeNumber('--total-amount', 0),
   )
   .option('--negative-balances', 'for bank: allow accounts to be overdrawn')
