@@ -27,7 +27,7 @@ function wholeRun(target: 'lb' | 'api', servers: number, serviceMs: number): num
   const text = `
 duration: ${REQUESTS / PER_S}s
 nodes:
-  lb: { model: traffic/load-balancer, params: { upstream: api, balance: least-connections } }
+  lb: { model: traffic/load-balancer, params: { upstream: api, balance: least-connections, check: none } }
   api: { model: queueing/station, count: ${servers}, params: { service: exponential(${serviceMs}ms) } }
 network: { latency: 0.1ms }
 clients:

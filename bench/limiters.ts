@@ -46,7 +46,7 @@ function wholeRun(keys: number): void {
   const text = `
 duration: 100s
 nodes:
-  gateway: { model: traffic/gateway, params: { upstream: api, limitPer: key } }
+  gateway: { model: traffic/gateway, params: { upstream: api, limit: 100, limitPer: key } }
   api: { model: queueing/station, params: { servers: 20 } }
 clients:
   users: { target: gateway, arrivals: poisson(10000/s), keys: uniform(${keys}), operations: { read: 100% }, history: false }`;

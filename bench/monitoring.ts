@@ -22,7 +22,7 @@ const MONITORING = `prom:
 
 const FRONTS = {
   'no balancer': '',
-  'a load balancer': 'front: { model: traffic/load-balancer, params: { upstream: api } }',
+  'a load balancer': 'front: { model: traffic/load-balancer, params: { upstream: api, check: none } }',
 };
 
 /** Returns a function that runs the system, and returns the CPU time of that run. */

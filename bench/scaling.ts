@@ -22,7 +22,7 @@ function scenarioOf(text: string) {
 
 const FRONTS = {
   'no balancer': '',
-  'a load balancer': 'front: { model: traffic/load-balancer, params: { upstream: api } }',
+  'a load balancer': 'front: { model: traffic/load-balancer, params: { upstream: api, check: none } }',
   'a queue': 'front: { model: messaging/queue, params: { consumers: api, prefetch: 10 } }',
 };
 
@@ -35,7 +35,7 @@ nodes:
   api: { model: service, count: ${isScaled ? 8 : 12}, params: { cores: 1, operations: compute exponential(10ms) } }
   ${isScaled ? 'scaler: { model: scaling/autoscaler, params: { group: api, max: 100, target: 50% } }' : ''}
 clients:
-  users: { target: ${front ? 'front' : 'api'}, balance: round-robin, arrivals: poisson(600/s), history: false }`);
+  users: { target: ${front ? 'front' : 'api'}, balance: round-robin, arrivals: poisson(600/s), keys: uniform(10), history: false }`);
 
 function msOf(scenario: ReturnType<typeof scenarioOf>): number {
   const began = usedMs();
@@ -61,7 +61,7 @@ const PER_DAY = 8640;
 const API = 'params: { operations: [wait 2s, call db] }, calls: { db: { limit: pool(2) } }';
 const WEEKS = {
   autoscaler: `
-  front: { model: traffic/load-balancer, params: { upstream: api } }
+  front: { model: traffic/load-balancer, params: { upstream: api, check: none } }
   api: { model: service, lifecycle: { start: 5s }, ${API} }
   scaler:
     model: scaling/autoscaler
@@ -78,7 +78,7 @@ duration: 168h
 nodes: ${nodes}
   db: { model: database }
 clients:
-  users: { target: front, arrivals: poisson(0.1/s), operations: { read: 100% }, timeout: 10s, history: false }`);
+  users: { target: front, arrivals: poisson(0.1/s), keys: uniform(10), operations: { read: 100% }, timeout: 10s, history: false }`);
   const heaps: string[] = [];
   let started = 0;
   const watcher = {

@@ -35,7 +35,7 @@ const millionOrdersMs = () => cpuMsOf(ORDERS, { duration: '4000s' });
 const chat = (users: string, gateways = '', more = '') => `
 duration: 5m
 nodes:
-  lb: { model: traffic/load-balancer, params: { upstream: gateways, balance: least-connections } }
+  lb: { model: traffic/load-balancer, params: { upstream: gateways, balance: least-connections, check: none } }
   gateways:
     model: service
     count: 10

@@ -15,6 +15,7 @@ nodes:
       cores: 1
       operations:
         send: [ compute 0.15ms, call chat.send ]
+    calls: { chat: { timeout: 1s } }
     price: { node: $0.025/h }
   chat:
     model: service
@@ -23,6 +24,7 @@ nodes:
       cores: 1
       operations:
         send: [ compute exponential(0.5ms), call postgres.write, publish kafka ]
+    calls: { postgres: { timeout: 1s }, kafka: { timeout: 1s } }
     price: { node: $0.045/h }
   postgres:
     model: database
@@ -35,6 +37,7 @@ nodes:
     model: streaming/consumer
     count: 6
     params: { log: kafka, cores: 1, handlers: 8, operations: [ compute 0.1ms, call redis.publish ] }
+    calls: { redis: { timeout: 1s } }
     price: { node: $0.045/h }
   redis:
     model: service
@@ -45,6 +48,7 @@ nodes:
     model: streaming/consumer
     count: 3
     params: { log: cdc, handlers: 4, operations: [ call search.bulk ] }
+    calls: { search: { timeout: 1s } }
   search: { model: service, count: 3, params: { cores: 4, operations: [ compute 0.25ms ] }, price: { node: $250/month } }
 clients:
   users:
@@ -53,6 +57,8 @@ clients:
     arrivals: poisson(9000/s)
     operations: { send: 100% }
     keys: zipf(50k, 0.8)
+    balance: sticky
+    timeout: 1s
 expect:
   - p99(users) < 100ms
   - p99(fanout.done) < 200ms

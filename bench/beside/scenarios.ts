@@ -63,7 +63,7 @@ duration: 30s
 nodes: { ${nodes} }
 network: { latency: 'lognormal(p50=1ms, p99=5ms)' }
 clients:
-  app: { count: 10, target: db, arrivals: poisson(1000/s), operations: { write: 100% }, history: false }
+  app: { count: 10, target: db, arrivals: poisson(1000/s), operations: { write: 100% }, keys: uniform(10), history: false }
 `;
 
 export const LEADER_FOLLOWER = written('db: { model: replication/leader-follower, count: 3 }');

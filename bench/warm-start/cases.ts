@@ -71,7 +71,10 @@ export const webStack = (params: object, clients: object, cdn = '85%'): System =
   operations: { view: 'read', upload: 'write' },
   nodes: {
     cdn: { model: 'caching/http-proxy', params: { upstream: 'lb', hitRatio: cdn } },
-    lb: { model: 'traffic/load-balancer', params: { upstream: 'api', balance: 'least-connections' } },
+    lb: {
+      model: 'traffic/load-balancer',
+      params: { upstream: 'api', balance: 'least-connections', check: 'none' },
+    },
     api: {
       model: 'service',
       count: 4,
@@ -119,7 +122,7 @@ export const CASES: Readonly<Record<string, System>> = {
     { capacity: 2000, ttl: '15s' },
     { ...WRITES, balance: 'round-robin' },
   ),
-  'In-process caches, one sticky client': inProcess(BOTH, WRITES),
+  'In-process caches, one sticky client': inProcess(BOTH, { ...WRITES, balance: 'sticky' }),
   'In-process caches, routed by key': inProcess({ capacity: 1500 }, { balance: 'hash' }),
   'Some operations use the cache': aside(
     TTL,

@@ -8,7 +8,7 @@ import type { System } from './cases.js';
 export const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
 /** Parses a system. `head` has the other top-level fields, and `start` is given to every cache. */
-export function scenarioOf({ nodes, ...rest }: System, head: object, start = 'auto') {
+export function scenarioOf({ nodes, ...rest }: System, head: object, start: 'warm' | 'cold') {
   const started = Object.entries(nodes as Record<string, { model: string; params: object }>).map(
     ([name, group]) => [
       name,
