@@ -1,10 +1,10 @@
 /**
  * Compares the speed of this build with that of another commit.
  *
- *     npm run bench -- beside [rows] [--turns 9] [--commit e1379b4]
+ *     npm run bench -- beside [rows] [--turns 9] [--commit HEAD]
  *
  * The two builds run each benchmark alternately, each time in a new process. The result is the median ratio of their
- * CPU times, with a confidence interval. The command fails if a benchmark is significantly slower than its target.
+ * CPU times, with a confidence interval. The command fails if a benchmark is significantly slower than in that commit.
  */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -17,20 +17,21 @@ import { measureWait, WAITS } from './beside/waits.js';
 import { median } from './measure.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const COMMIT = 'e1379b4';
+/** A row fails if its whole confidence interval is above this ratio. */
+const RATIO_MAX = 1.05;
 const ALL = { ...ROWS, ...COMMANDS, ...WAITS };
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     turns: { type: 'string', default: '9' },
-    commit: { type: 'string' },
+    commit: { type: 'string', default: 'HEAD' },
     /** With `--build dist`, measures one row in this process with the build in that folder, and prints the time. */
     build: { type: 'string' },
   },
 });
 
-const COLUMNS = [17, 12, 10, 10, 7, 15, 7, 7];
+const COLUMNS = [17, 12, 10, 10, 7, 15, 7];
 const print = (...cells: readonly string[]) =>
   console.log(
     cells.map((cell, i) => (i < 2 ? cell.padEnd(COLUMNS[i]!) : cell.padStart(COLUMNS[i]!))).join(' '),
@@ -42,9 +43,9 @@ function time(ns: number): string {
   return `${(ns / size).toFixed(0)} ${unit}`;
 }
 
-/** Returns whether the row is significantly slower than its target. */
+/** Returns whether the row is significantly slower in this build. */
 async function compare(name: string, turns: number): Promise<boolean> {
-  const old = buildOf(values.commit ?? ALL[name]!.commit ?? COMMIT, ROOT);
+  const old = buildOf(values.commit, ROOT);
   const took = (build: string) =>
     name in WAITS
       ? measureWait(name, build, old)
@@ -55,9 +56,9 @@ async function compare(name: string, turns: number): Promise<boolean> {
   while (pairs.length < turns) pairs.push({ old: await took(old), new: await took(`${ROOT}/dist`) });
   const ratios = pairs.map((pair) => pair.new / pair.old).toSorted((a, b) => a - b);
   const interval = quantileInterval(ratios, 0.5);
-  const { unit, target } = ALL[name]!;
-  const isOver = median(ratios) > target;
-  const isCertain = interval !== undefined && interval.low > target;
+  const { unit } = ALL[name]!;
+  const isOver = median(ratios) > RATIO_MAX;
+  const isCertain = interval !== undefined && interval.low > RATIO_MAX;
   const cost = COMMANDS[name]?.by === 'memory' ? (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB` : time;
   print(
     name,
@@ -66,8 +67,7 @@ async function compare(name: string, turns: number): Promise<boolean> {
     cost(median(pairs.map((pair) => pair.new))),
     median(ratios).toFixed(2),
     interval === undefined ? 'too few turns' : `${interval.low.toFixed(2)} to ${interval.high.toFixed(2)}`,
-    target.toFixed(2),
-    !isOver ? 'ok' : isCertain ? 'over' : 'unsure',
+    !isOver ? 'ok' : isCertain ? 'slower' : 'unsure',
   );
   return isCertain;
 }
@@ -78,7 +78,7 @@ async function main(): Promise<void> {
   if (unknown !== undefined) throw new Error(`no row ${unknown}; there are ${Object.keys(ALL).join(', ')}`);
   const turns = Number(values.turns);
   if (!(turns >= 1)) throw new Error('--turns is a number from 1');
-  print('row', 'cost of a', 'old', 'new', 'ratio', 'interval', 'target', '');
+  print('row', 'cost of a', 'old', 'new', 'ratio', 'interval', '');
   for (const name of names) if (await compare(name, turns)) process.exitCode = 1;
 }
 

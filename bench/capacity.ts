@@ -3,7 +3,7 @@
  *
  *     npm run bench -- capacity [rounds]
  *
- * The two systems take turns in one process. The target is a ratio of at most 1.
+ * The two systems take turns in one process.
  */
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/run/simulate.js';

@@ -2,8 +2,7 @@
  * Time that the counting checkers take for histories of a million operations.
  *
  * The objects are atomic and clients overlap at random, so these histories are correct. For each checker, a second
- * history has many wrong results. The target is under 5 s. Run with `npm run bench -- counting [operations
- * [checker]]`.
+ * history has many wrong results. Run with `npm run bench -- counting [operations [checker]]`.
  */
 
 import { checkCounting } from '../src/analysis/check/counting.js';

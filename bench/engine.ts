@@ -4,7 +4,7 @@
  *
  *     npm run bench -- engine [rounds]
  *
- * The systems take turns in one process. The target is a ratio of at most 1.25.
+ * The systems take turns in one process.
  */
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/run/simulate.js';

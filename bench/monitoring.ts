@@ -1,5 +1,5 @@
 /**
- * CPU time of a run with monitoring, relative to the same run without it. The ratio should be at most 1.1.
+ * CPU time of a run with monitoring, relative to the same run without it.
  *
  *     npm run bench -- monitoring [rounds]
  *

@@ -1,7 +1,6 @@
 /**
  * The cost of partitioning: looking up hashed keys, building tables, hashing texts, and the whole command. Run as
- * `npm run bench -- partitioning`; only the ratios matter. Targets with 1,000 nodes: ten million lookups in under 2 s for
- * ring, jump and Maglev, and a Maglev table of 65,537 entries in under 50 ms.
+ * `npm run bench -- partitioning`; only the ratios matter.
  */
 
 import { spawnSync } from 'node:child_process';

@@ -1,5 +1,5 @@
 /**
- * CPU time of a run with `resources` and `runtime`, relative to the same run without them. The ratio should be at most 1.3.
+ * CPU time of a run with `resources` and `runtime`, relative to the same run without them.
  *
  *     npm run bench -- pods [rounds]
  *

@@ -1,7 +1,7 @@
 /**
  * Measures a seed with 50 short transactions on a real PostgreSQL server, against the same program without Foretell.
  *
- *     npm run bench -- postgres   the elapsed time of both, with the reset of the database; the target is a ratio of 10
+ *     npm run bench -- postgres   the elapsed time of both, with the reset of the database
  */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,9 +1,9 @@
 /**
  * Measures real code: two hono nodes and a store, for 2 simulated seconds and about 100 operations.
  *
- *     npm run bench -- programs           seeds per CPU second, with the history checked; the target is 40
- *     npm run bench -- programs express   the same with express; the target is 12
- *     npm run bench -- programs ioredis   the same with ioredis and modelled Redis; the target is 22
+ *     npm run bench -- programs           seeds per CPU second, with the history checked
+ *     npm run bench -- programs express   the same with express
+ *     npm run bench -- programs ioredis   the same with ioredis and modelled Redis
  *     npm run bench -- programs 10000     the heap over that many short seeds, in which nodes crash
  *
  * V8 frees dropped contexts late if it has room, so single samples can be high. With `--max-old-space-size=128`, they stay low.

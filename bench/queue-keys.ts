@@ -3,7 +3,7 @@
  *
  *     npm run bench -- queue-keys [rounds]
  *
- * The sizes are measured alternately, and the median of the rounds is reported. The target is a ratio of at most 1.2.
+ * The sizes are measured alternately, and the median of the rounds is reported.
  */
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/run/simulate.js';

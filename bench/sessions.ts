@@ -66,7 +66,7 @@ function idle(sessions: number) {
 }
 
 const [few, many] = [idle(10), idle(1_000_010)];
-console.log(`An idle session: ${((many.bytes - few.bytes) / 1e6).toFixed(0)} bytes (at most 200)`);
+console.log(`An idle session: ${((many.bytes - few.bytes) / 1e6).toFixed(0)} bytes`);
 console.log(`  events of a run: ${few.events} with 10 sessions, ${many.events} with a million`);
 
 const PUSHES = 60_000;
@@ -88,7 +88,5 @@ const rounds = Array.from({ length: ROUNDS }, () => {
 });
 const of = (key: keyof (typeof rounds)[number]) => median(rounds.map((round) => round[key]));
 console.log(`A million requests of the order service: ${(of('orders') / 1000).toFixed(1)} s`);
-console.log(`A push to 1,000 sessions, with its request: ${of('push').toFixed(1)} requests (at most 30)`);
-console.log(
-  `A rolling deploy with 200,000 sessions: ${of('deploy').toFixed(2)} million requests (at most 1)`,
-);
+console.log(`A push to 1,000 sessions, with its request: ${of('push').toFixed(1)} requests`);
+console.log(`A rolling deploy with 200,000 sessions: ${of('deploy').toFixed(2)} million requests`);

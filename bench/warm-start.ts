@@ -46,8 +46,8 @@ function cost(): void {
   const ratio = median(turns.map(({ preparation, warmRun }) => preparation / warmRun));
   const total = median(turns.map(({ preparation, warmRun, coldRun }) => (preparation + warmRun) / coldRun));
   console.log(`preparation ${ms('preparation')} ms; 60 s warm ${ms('warmRun')} ms, cold ${ms('coldRun')} ms`);
-  console.log(`preparation / warm run: ${ratio.toFixed(2)} (target: below 1)`);
-  console.log(`(preparation + warm run) / cold run: ${total.toFixed(2)} (target: below 2)`);
+  console.log(`preparation / warm run: ${ratio.toFixed(2)} (must be below 1)`);
+  console.log(`(preparation + warm run) / cold run: ${total.toFixed(2)} (must be below 2)`);
   if (ratio >= 1 || total >= 2) process.exitCode = 1;
 }
 

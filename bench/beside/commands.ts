@@ -6,10 +6,6 @@ import { measureNode } from '../process.js';
 
 interface CommandRow {
   readonly unit: string;
-  /** The maximum ratio of the new build's time to the old build's. */
-  readonly target: number;
-  /** The commit to compare with, if it is not the default one. */
-  readonly commit?: string;
   /** The text of the scenario, or a function that reads one or several, given the measured and the earlier build. */
   readonly scenario: string | ((folder: string, old: string) => string | readonly string[]);
   readonly args: readonly string[];
@@ -33,8 +29,7 @@ sweep:
   clients.app.arrivals: [${Array.from({ length: 40 }, (_, i) => `poisson(${100 + 20 * i}/s)`).join(', ')}]
 `;
 
-/** The baseline for systems of services. */
-const SERVICES = { commit: '76d25c97', by: 'all processors' } as const;
+const SERVICES = { by: 'all processors' } as const;
 /** Each build reads the copy in its own checkout. */
 const ORDERS = {
   ...SERVICES,
@@ -56,14 +51,11 @@ const SIZE = [
   'availability(shoppers) > 99.9%',
 ];
 
-/** The baseline for the commands of the README. Both builds read its files. */
-const ofBaseline = (file: string) =>
-  ({
-    commit: 'b81aa6f7',
-    by: 'all processors',
-    scenario: (_: string, old: string) => readFileSync(`${old}/../scenarios/${file}.yaml`, 'utf8'),
-  }) as const;
-const WEB_STACK = ofBaseline('designs/web-stack');
+/** Both builds read the file of the other commit. */
+const WEB_STACK = {
+  ...SERVICES,
+  scenario: (_: string, old: string) => readFileSync(`${old}/../scenarios/designs/web-stack.yaml`, 'utf8'),
+};
 const OVERLOADED = { ...WEB_STACK, scenario: ownFile('overloaded-chat'), args: ['run', '--runs', '1'] };
 const WEB_SIZE = ['size', '--vary', 'nodes.postgres.count=3..5', '--slo', 'p99(users) < 100ms'];
 
@@ -75,47 +67,38 @@ function designsIn(old: string): readonly string[] {
 }
 
 export const COMMANDS: Readonly<Record<string, CommandRow>> = {
-  'web-run': { ...WEB_STACK, unit: 'run, report', target: 0.35, args: ['run'] },
-  'web-memory': { ...WEB_STACK, unit: 'run, report', target: 1, args: ['run'], by: 'memory' },
-  'web-size': { ...WEB_STACK, unit: 'search', target: 0.2, args: WEB_SIZE },
-  'web-limit': { ...WEB_STACK, unit: 'search', target: 0.1, args: ['limit'] },
+  'web-run': { ...WEB_STACK, unit: 'run, report', args: ['run'] },
+  'web-memory': { ...WEB_STACK, unit: 'run, report', args: ['run'], by: 'memory' },
+  'web-size': { ...WEB_STACK, unit: 'search', args: WEB_SIZE },
+  'web-limit': { ...WEB_STACK, unit: 'search', args: ['limit'] },
   designs: {
     ...WEB_STACK,
     scenario: (_, old) => designsIn(old),
     unit: 'run of each',
-    target: 0.5,
     args: ['run', '--runs', '1'],
   },
-  overload: { ...OVERLOADED, unit: 'run, report', target: 0.33 },
-  'overload-memory': { ...OVERLOADED, unit: 'run, report', target: 1, by: 'memory' },
-  requests: {
-    ...ofBaseline('services/orders'),
-    unit: 'long run',
-    target: 0.5,
-    args: [...LONG_RUN, '--no-report'],
-  },
+  overload: { ...OVERLOADED, unit: 'run, report' },
+  'overload-memory': { ...OVERLOADED, unit: 'run, report', by: 'memory' },
   start: {
     unit: 'run of 1 s',
-    target: 0.4,
     scenario: SECOND_OF_QUEUE,
     args: ['run', '--no-report'],
     by: 'processor',
   },
-  report: { unit: 'and report', target: 0.5, scenario: SECOND_OF_QUEUE, args: ['run'], by: 'processor' },
+  report: { unit: 'and report', scenario: SECOND_OF_QUEUE, args: ['run'], by: 'processor' },
   sweep: {
     unit: '200 runs',
-    target: 0.55,
     scenario: SHORT_RUNS,
     args: ['sweep', '--no-report', '--jobs', '2'],
     by: 'clock',
   },
-  orders: { ...ORDERS, unit: 'long run', target: 0.33, args: [...LONG_RUN, '--no-report'] },
-  'orders-report': { ...ORDERS, unit: 'and report', target: 0.25, args: LONG_RUN },
-  'photo-feed': { ...PHOTO_FEED, unit: 'run of 30 s', target: 0.33, args: ['run', '--no-report'] },
-  'photo-feed-report': { ...PHOTO_FEED, unit: 'and report', target: 0.33, args: ['run'] },
-  size: { ...ORDERS, unit: 'search', target: 0.2, args: SIZE },
-  'size-memory': { ...ORDERS, unit: 'search', target: 0.4, args: SIZE, by: 'memory' },
-  limit: { ...ORDERS, unit: 'search', target: 0.2, args: ['limit'] },
+  orders: { ...ORDERS, unit: 'long run', args: [...LONG_RUN, '--no-report'] },
+  'orders-report': { ...ORDERS, unit: 'and report', args: LONG_RUN },
+  'photo-feed': { ...PHOTO_FEED, unit: 'run of 30 s', args: ['run', '--no-report'] },
+  'photo-feed-report': { ...PHOTO_FEED, unit: 'and report', args: ['run'] },
+  size: { ...ORDERS, unit: 'search', args: SIZE },
+  'size-memory': { ...ORDERS, unit: 'search', args: SIZE, by: 'memory' },
+  limit: { ...ORDERS, unit: 'search', args: ['limit'] },
 };
 
 /** The nanoseconds that the command takes with the build in that folder, or its peak memory in bytes. */

@@ -51,7 +51,7 @@ export function persistingStore(layout: Layout): AnyModel {
     on: {
       request(state, request: Request, ctx) {
         if (request.f === 'write') write(state, request.key, request.value as number, ctx.wallClock());
-        // The earlier commit refuses a `Map`, so both builds get its entries.
+        // Version 0.2.0 refuses a `Map`, so both builds get its entries.
         ctx.persist(layout === 'map' ? [...(state.entries as Map<string, Entry>)] : state);
         ctx.ok(request, read(state, request.key));
       },

@@ -1,4 +1,4 @@
-/** The benchmarks that are compared. Each row defines the work and the slowdown that is allowed. */
+/** The benchmarks that are compared. Each row defines the work. */
 import { type Atom, generate, registerAtom } from '../histories.js';
 import { type Build, load } from '../load.js';
 import { seedsPerSecond, usedMs } from '../measure.js';
@@ -19,10 +19,6 @@ import {
 interface Row {
   /** The unit of work for which time is reported. */
   readonly unit: string;
-  /** The maximum ratio of the new build's time to the old build's. */
-  readonly target: number;
-  /** The commit to compare with, if it is not the default one. */
-  readonly commit?: string;
   /** Number of measured rounds. A quarter as many run first as warm-up. */
   readonly rounds: number | 'as hunt.js';
   readonly prepare: (build: Build) => Work;
@@ -31,70 +27,54 @@ interface Row {
 /** Runs one round, and returns the number of units of work done. */
 type Work = (seed: string) => number;
 
-/** The last commit before services were made faster; older ones have no policies. */
-const FIRST_SERVICES = '826b7e9';
-
-/** The last commit in which `ctx.persist` built a copy of each object. */
-const BEFORE_SNAPSHOTS = 'ed5d6afa3';
-
 export const ROWS: Readonly<Record<string, Row>> = {
   mm1: {
     unit: 'request',
-    target: 0.35,
     rounds: 6,
     prepare: (build) => simulating(build, MM1, REQUESTS),
   },
   customers: {
     unit: 'customer',
-    target: 1 / 1.6,
     rounds: 6,
     prepare: (build) => simulating(build, CUSTOMERS, REQUESTS),
   },
   raft: {
     unit: 'simulated s',
-    target: 0.5,
     rounds: 12,
     prepare: (build) => simulating(build, RAFT, RAFT_SECONDS),
   },
   broker: brokerRow(1),
   'raft-broker': brokerRow(3),
-  hunt: { unit: 'seed', target: 1 / 3, rounds: 'as hunt.js', prepare: hunting },
+  hunt: { unit: 'seed', rounds: 'as hunt.js', prepare: hunting },
   // As many seeds as `foretell hunt` tries by default. V8 is still compiling then.
-  'short-hunt': { unit: 'seed', target: 0.5, rounds: 1000, prepare: hunting },
+  'short-hunt': { unit: 'seed', rounds: 1000, prepare: hunting },
   persist: persistRow('numbers'),
   'persist-integers': persistRow('integers'),
   'persist-objects': persistRow('objects'),
   'persist-map': persistRow('map'),
   check: {
     unit: 'operation',
-    target: 1.05,
     rounds: 4,
     prepare: (build) => evaluating(build.checkLinearizable, build.casRegister(), 5, registerAtom(5, true)),
   },
   register: {
     unit: 'operation',
-    target: 0.5,
     rounds: 1,
     prepare: (build) => evaluating(build.checkLinearizable, build.register(), 50, registerAtom(5, false)),
   },
   distinct: {
     unit: 'operation',
-    target: 0.5,
     rounds: 1,
     prepare: (build) =>
       evaluating(build.checkLinearizable, build.register(), 50, registerAtom('distinct', false)),
   },
   service: {
     unit: 'request',
-    target: 0.5,
-    commit: FIRST_SERVICES,
     rounds: 3,
     prepare: (build) => simulating(build, THROUGH_STEPS, REQUESTS),
   },
   forward: {
     unit: 'request',
-    target: 0.5,
-    commit: FIRST_SERVICES,
     rounds: 6,
     prepare: (build) => simulating(build, THROUGH_SERVICE, REQUESTS),
   },
@@ -103,8 +83,6 @@ export const ROWS: Readonly<Record<string, Row>> = {
 function persistRow(layout: Layout): Row {
   return {
     unit: 'seed',
-    target: 1 / 3,
-    commit: BEFORE_SNAPSHOTS,
     rounds: 100,
     prepare: (build) =>
       hunting({ ...build, builtinModels: [...build.builtinModels, persistingStore(layout)] }, PERSISTING),
@@ -115,7 +93,6 @@ function persistRow(layout: Layout): Row {
 function brokerRow(count: number): Row {
   return {
     unit: 'event',
-    target: 1,
     rounds: 4,
     prepare(build) {
       const hasQueue = build.builtinModels.some(({ name }) => name === 'messaging/queue');

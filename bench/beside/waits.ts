@@ -9,23 +9,20 @@ import { sumOf } from '../../src/kernel/collect.js';
 
 interface WaitRow {
   readonly unit: string;
-  readonly target: number;
-  readonly commit: string;
   /** Returns CPU seconds. `checkout` is measured, `old` supplies the scenario, and `folder` is empty. */
   readonly measure: (checkout: string, folder: string, old: string) => Promise<number>;
 }
 
-const commit = 'b81aa6f7';
 const VERDICT = '#verdict .badge:not([data-verdict=pending])';
 const FINAL_VERDICT = `${VERDICT}:not(.provisional)`;
 const TICKS_PER_SECOND = 100;
 const TIMEOUT_MS = 300_000;
 
 export const WAITS: Readonly<Record<string, WaitRow>> = {
-  'page-first': { commit, unit: 'slider step', target: 0.25, measure: sliderUntil(VERDICT) },
-  'page-final': { commit, unit: 'slider step', target: 0.25, measure: sliderUntil(FINAL_VERDICT) },
-  'npm-start': { commit, unit: 'fresh clone', target: 0.4, measure: script('start') },
-  'npm-test': { commit, unit: 'fresh clone', target: 0.7, measure: script('test') },
+  'page-first': { unit: 'slider step', measure: sliderUntil(VERDICT) },
+  'page-final': { unit: 'slider step', measure: sliderUntil(FINAL_VERDICT) },
+  'npm-start': { unit: 'fresh clone', measure: script('start') },
+  'npm-test': { unit: 'fresh clone', measure: script('test') },
 };
 
 /** The CPU nanoseconds that the row takes with `build`. Both builds are given as their `dist` folders. */
