@@ -1,19 +1,69 @@
+# Runs the whole suite on the oldest supported Node version, and the quick tests on the others.
 name: test
 on:
   push:
-    branches: ["**"]
+    branches: [main]
   pull_request:
+  workflow_dispatch:
   workflow_call:
 permissions:
   contents: read
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+          cache-dependency-path: "**/package-lock.json"
+      - run: npm ci
+      - run: npm run check
+  package:
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+          cache-dependency-path: "**/package-lock.json"
+      - run: npm ci
+      - run: npm run build
+      - run: npm run check:package
+  # The quick tests include the golden digests, so every version must give the same results.
+  quick:
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
         node: [20, 22, 24]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+          cache-dependency-path: "**/package-lock.json"
+      - run: npm ci
+      - run: npm test
+  slow:
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
     env:
       # The runner's image includes Chrome. Ubuntu has Chromium only as a snap.
       CHROMIUM_PATH: /usr/bin/google-chrome
@@ -21,7 +71,9 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server
+          node-version: 20
+          cache: npm
+          cache-dependency-path: "**/package-lock.json"
       - run: npm ci
-      - run: npm run test:all
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server postgresql
+      - run: npm run test:slow -- --shard=${{ matrix.shard }}/${{ strategy.job-total }}

@@ -1,0 +1,60 @@
+# Runs each campaign in a job of its own. See "Continuous integration" in CONTRIBUTING.md.
+name: nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: nightly
+jobs:
+  campaign:
+    name: ${{ matrix.campaign }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 350 # GitHub ends a job after six hours.
+    strategy:
+      fail-fast: false
+      max-parallel: 8 # leaves runners for pull requests
+      matrix:
+        campaign:
+          - advice
+          - agreement
+          - bad-input
+          - collapse
+          - coverage
+          - errata
+          - fencing
+          - generator
+          - log
+          - node-versions
+          - page
+          - postgres
+          - raft --for 1h
+          - redis
+          - settings
+          - verdicts
+          - zoo --quick
+    env:
+      CHROMIUM_PATH: /usr/bin/google-chrome
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+          cache-dependency-path: "**/package-lock.json"
+      - run: npm ci
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server postgresql
+      - run: npm run build
+        if: matrix.campaign == 'node-versions' # The other campaigns build the project themselves.
+      - run: npm run campaign -- ${{ matrix.campaign }}
+        timeout-minutes: 330 # leaves time for the next step
+      - name: Keep the counterexamples and reports
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.campaign }}
+          path: out
+          if-no-files-found: ignore
+          retention-days: 14
