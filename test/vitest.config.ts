@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { compiled } from './support/compiled.js';
+import { LongestFirst } from './support/longest-first.js';
 import { LONG_LIVED } from './support/node-flags.js';
 
 /** The timeout stops only tests that hang, because everything takes ten times as long on a busy machine. */
@@ -22,6 +23,7 @@ export default defineConfig({
     testTimeout: HANGS_MS,
     hookTimeout: HANGS_MS,
     execArgv: LONG_LIVED,
+    sequence: { sequencer: LongestFirst },
     setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts'],
     projects: [
       // Files share a process and its modules, because reloading them for each file would take as long as the tests.

@@ -46,8 +46,6 @@ jobs:
           cache-dependency-path: "**/package-lock.json"
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server postgresql
-      - run: npm run build
-        if: matrix.campaign == 'node-versions' # The other campaigns build the project themselves.
       - run: npm run campaign -- ${{ matrix.campaign }}
         timeout-minutes: 330 # leaves time for the next step
       - name: Keep the counterexamples and reports

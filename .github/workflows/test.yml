@@ -36,7 +36,6 @@ jobs:
           cache: npm
           cache-dependency-path: "**/package-lock.json"
       - run: npm ci
-      - run: npm run build
       - run: npm run check:package
   # The quick tests include the golden digests, so every version must give the same results.
   quick:

@@ -6,6 +6,7 @@
 import { BUILD, INSTALL_PROGRAMS, runByName } from '../support/by-name.mjs';
 
 const VITEST = 'CAMPAIGN=1 vitest run --config test/vitest.config.ts';
+const INSTALL_REDIS_LIBRARIES = 'node test/support/install.mjs test/campaigns/redis';
 const ZOO = 'node test/zoo/zoo.mjs';
 const hunt = (file) => `node dist/bundle/cli.js hunt scenarios/${file} --runs 10000`;
 
@@ -20,6 +21,7 @@ const CAMPAIGNS = {
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
   full: [
     INSTALL_PROGRAMS,
+    INSTALL_REDIS_LIBRARIES,
     BUILD,
     `${ZOO} --campaigns 1`,
     `${ZOO} --clean 300`,

@@ -1,5 +1,6 @@
 /** Loads a scenario file together with the models it names: built-in ones, and files such as `./model.js`. */
 
+import { CST, Lexer } from 'yaml';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -66,13 +67,14 @@ function open(file: string, warn: (warning: Warning) => void, read: typeof parse
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
   const prepared = new WeakMap<LoadedModels['families'], ReturnType<typeof prepare>>();
   const written = pluginsOf(file, text);
+  const uncommented = withoutComments(text);
   let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
     if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
     return data.get(path);
   };
   const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
-    const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
+    const texts = [uncommented, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
     const replaced = settings.findLast(({ path }) => currentPath(path, RENAMES) === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
     const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
@@ -172,6 +174,12 @@ const pathsUnder = (keys: string, text: string): readonly string[] =>
   [...text.matchAll(new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}/[^\s"',}]+)`, 'g'))].map(
     (match) => match[1]!,
   );
+
+/** A module that only a comment names must not be loaded. The lexer accepts invalid YAML, and adds marks of its own. */
+const withoutComments = (text: string): string =>
+  [...new Lexer().lex(text)]
+    .filter((token) => !token.startsWith('#') && ![CST.DOCUMENT, CST.FLOW_END, CST.SCALAR].includes(token))
+    .join('');
 
 /** Finds the plugin files that a scenario lists. Throws {@link UsageError} if one of them does not exist. */
 function pluginsOf(file: string, text: string): readonly ModuleFile[] {
