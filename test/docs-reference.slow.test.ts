@@ -65,7 +65,7 @@ function keywordsIn(schema: Json): readonly string[] {
 
 test('every key and keyword of scenario files is in the reference', () => {
   const { $defs, ...top } = JSON.parse(readFileSync(join(ROOT, 'scenarios/foretell.schema.json'), 'utf8'));
-  const isResult = (name: string) => pageOf('results').includes(`\n## ${name}\n`);
+  const isResult = (name: string) => pageOf('results').includes(`\n## ${name.split('.')[0]}\n`);
   const defs = Object.fromEntries(Object.entries<object>($defs).filter(([name]) => !isResult(name)));
   const words = new Set(keywordsIn([top, defs]));
   expect(words.size).toBeGreaterThan(200);

@@ -7,6 +7,7 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { schemaText } from '../dist/src/scenario/schema-text.js';
 import { cliPage } from './reference/cli.mjs';
 import { languagePages } from './reference/language.mjs';
 import { modelApiPage } from './reference/model-api.mjs';
@@ -35,7 +36,7 @@ function write(path, text) {
 }
 
 rmSync(join(root, 'docs/reference'), { recursive: true, force: true });
-write('scenarios/foretell.schema.json', JSON.stringify(schema, null, 2));
+write('scenarios/foretell.schema.json', schemaText(schema));
 for (const [name, [title, ...blocks]] of Object.entries(pages))
   write(`docs/reference/${name}`, [title, NOTICE, ...blocks].filter(Boolean).join('\n\n'));
 write('scenarios/README.md', scenarioIndex());

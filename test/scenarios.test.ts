@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { builtinFamilies } from '../models/index.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { scenarioJsonSchema } from '../src/scenario/published-schema.js';
+import { schemaText } from '../src/scenario/schema-text.js';
 import { chartNames } from './support/charts.js';
 import { filesIn, ROOT } from './support/repository.js';
 import {
@@ -24,7 +25,7 @@ test('there are scenarios, and some are meant to fail', () => {
 
 test('the committed JSON Schema equals the one that the command prints', () => {
   expect(JSON.parse(readFileSync(new URL('foretell.schema.json', FOLDER), 'utf8'))).toEqual(
-    JSON.parse(JSON.stringify(scenarioJsonSchema(builtinFamilies, { charts: chartNames }))),
+    JSON.parse(schemaText(scenarioJsonSchema(builtinFamilies, { charts: chartNames }))),
   );
 });
 

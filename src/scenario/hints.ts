@@ -28,11 +28,12 @@ export function hintsAt(root: Schema, text: string, offset: number): readonly Hi
   const before = text.slice(0, offset);
   const path = pathAt(before);
   const model = modelOf(text, path[1]);
+  const referenced = ({ $ref = '' }: Schema) => root.$defs?.[$ref.split('/').at(-1)!];
   const forms = (schema: Schema | boolean | undefined): readonly Schema[] => {
     if (typeof schema !== 'object') return [];
-    const { $ref, items, anyOf = [], allOf = [] } = schema;
+    const { items, anyOf = [], allOf = [] } = schema;
     const chosen = allOf.find((each) => each.if?.properties?.model?.enum?.includes(model))?.then;
-    return [schema, ...[root.$defs?.[$ref?.split('/').at(-1) ?? ''], items, chosen, ...anyOf].flatMap(forms)];
+    return [schema, ...[referenced(schema), items, chosen, ...anyOf].flatMap(forms)];
   };
   const here = path.reduce(
     (schemas, key) => schemas.flatMap((each) => forms(each.properties?.[key] ?? each.additionalProperties)),
@@ -42,9 +43,10 @@ export function hintsAt(root: Schema, text: string, offset: number): readonly Hi
     .flatMap(({ properties = {} }) => Object.entries(properties))
     .map(([key, schema]) => {
       const about = forms(schema).find(({ description }) => description)?.description ?? '';
+      const byDefault = schema.default ?? referenced(schema)?.default;
       return {
         text: `${key}: `,
-        about: isSingle(schema.default) ? `${about}\nDefault: ${schema.default}` : about,
+        about: isSingle(byDefault) ? `${about}\nDefault: ${byDefault}` : about,
       };
     });
   const values = here.flatMap((schema) =>

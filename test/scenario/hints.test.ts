@@ -28,3 +28,10 @@ test.each([
   expect(hints.find((hint) => hint.text === offered)?.about).toMatch(/\w/);
   expect(hints.map((hint) => hint.text)).not.toContain(other);
 });
+
+test('a parameter that several models share has its description and its default', () => {
+  const text = 'nodes:\n  a:\n    model: queueing/station\n    params:\n      ';
+  expect(schema.$defs['params.queueing.station'].properties.shed).toEqual({ $ref: expect.any(String) });
+  const shed = hintsAt(schema, text, text.length).find((hint) => hint.text === 'shed: ');
+  expect(shed?.about).toMatch(/full queue.*\nDefault: newest$/);
+});

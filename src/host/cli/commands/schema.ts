@@ -2,8 +2,9 @@
 import { builtinFamilies } from '../../../../models/index.js';
 import { chartNames } from '../../../../reports/charts/index.js';
 import { scenarioJsonSchema } from '../../../scenario/published-schema.js';
+import { schemaText } from '../../../scenario/schema-text.js';
 
 export function schema(): void {
   const built = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });
-  process.stdout.write(`${JSON.stringify(built, null, 2)}\n`);
+  process.stdout.write(`${schemaText(built)}\n`);
 }
