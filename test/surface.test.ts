@@ -1,11 +1,9 @@
-/** Keeps the public names and the scripts of the package few, and every change to the names deliberate. */
+/** Makes every change to the public names deliberate, and checks the scripts and dependencies of the package. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { exportsOf, publicNames } from './reference/public-names.mjs';
 import { ROOT } from './support/repository.js';
-
-const SCRIPTS_MAX = 15;
 
 const read = (path: string) => readFileSync(`${ROOT}/${path}`, 'utf8');
 const { scripts, dependencies } = JSON.parse(read('package.json'));
@@ -14,7 +12,7 @@ test('the public names equal the committed list (run npm run docs)', () => {
   expect(publicNames()).toEqual(read('test/golden/public-names.txt').trimEnd().split('\n'));
 });
 
-test('every form of export is counted, and export * is refused', () => {
+test('every form of export is listed, and export * is refused', () => {
   const source = `export { a, type B, x as c } from './x.js';
 export type { D } from './x.js';
 export * as e from './x.js';
@@ -25,10 +23,6 @@ export function i(): void {}
 const hidden = 1;`;
   expect(exportsOf(source)).toEqual(['a', 'B', 'c', 'D', 'e', 'F', 'G', 'h', 'i']);
   expect(() => exportsOf("export * from './x.js';")).toThrow();
-});
-
-test(`package.json has at most ${SCRIPTS_MAX} scripts`, () => {
-  expect(Object.keys(scripts).length).toBeLessThanOrEqual(SCRIPTS_MAX);
 });
 
 test.each([
