@@ -1,5 +1,13 @@
 /** The demands of caches. Hit ratios are for the steady state, with requests that are independent of each other. */
-import { type Demand, demand, exp, type Load, type MeansOf, SECOND } from '../../src/model/index.js';
+import {
+  type Demand,
+  demand,
+  exp,
+  type KeyOverlap,
+  type Load,
+  type MeansOf,
+  SECOND,
+} from '../../src/model/index.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import type { patternParams } from './cache/params.js';
 import { headersOf } from './http-head.js';
@@ -49,7 +57,7 @@ export function lookedUp(p: Stored, load: Load, use: Use, onMiss: (share: number
  * The hit ratio without evictions. A key that is read n times in the life of an entry has one miss for every n hits
  * (Jung, Berger and Balakrishnan, INFOCOM 2003). That life ends with the time to live, or with the first removal.
  */
-function unexpired(byKey: ReturnType<Load['rateByKey']>, reads: number, ttl: number): number {
+function unexpired(byKey: readonly KeyOverlap[], reads: number, ttl: number): number {
   if (ttl === Infinity || reads === 0) return ttl > 0 ? 1 : 0;
   return byKey.reduce((sum, { keys, share, rate }) => {
     const removals = (rate * ttl) / SECOND;

@@ -5,6 +5,7 @@
 import {
   type AppliesWhen,
   type Context,
+  type DefaultRules,
   defaultRules,
   type Json,
   orNone,
@@ -27,7 +28,7 @@ export const hitRatio = orNone(
 export const hasPlainRatio = (params: { readonly hitRatio?: unknown }): boolean => params.hitRatio !== NONE;
 
 /** The traits of all caches. `own` adds the rules for the parameters of one model. */
-export const cacheTraits = (own: Parameters<typeof defaultRules>[0] = {}) => [
+export const cacheTraits = (own: DefaultRules = {}) => [
   readsStoredValues(hasPlainRatio),
   defaultRules({
     waitsFor: ['upstream', 'versionStore'],

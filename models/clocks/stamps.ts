@@ -11,6 +11,7 @@ import type {
   Monitor,
   MonitoredGroup,
   NodeId,
+  RecordMeasure,
   Request,
   Violation,
 } from '../../src/model/index.js';
@@ -126,7 +127,7 @@ function explain(it: TrueEvent, { other, should }: Test, name: Name): string {
 
 /** Records the measures of each timestamp, such as its size and its offset from true time. */
 function measureEvent(
-  measure: MonitoredGroup<Stamps>['measure'],
+  measure: RecordMeasure<Stamps['measures']>,
   clock: Clock<Stamp>,
   it: TrueEvent,
   { truth, acknowledged }: Known,

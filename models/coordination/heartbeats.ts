@@ -3,6 +3,7 @@ import {
   type Context,
   change,
   type Duration,
+  type MeasureSpec,
   type Model,
   type NodeId,
   type Request,
@@ -75,7 +76,7 @@ export const heartbeats: Model<Types> = {
       },
   ],
   callees: [],
-  measures: measures as NonNullable<Model<Types>['measures']>,
+  measures: measures as Record<Types['measures'], MeasureSpec>,
   init(_durable, ctx) {
     const state: State = { changes: [], peers: new Map(), checkAt: Infinity, isFirstBeat: true };
     for (const node of ctx.members) {

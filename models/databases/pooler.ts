@@ -15,6 +15,7 @@ import {
   type Meter,
   MILLISECOND,
   type Model,
+  type OwnPool,
   type Policy,
   type Process,
   type Request,
@@ -39,7 +40,7 @@ interface Waiter {
 
 interface State {
   readonly policy: Partial<Policy>;
-  readonly pool: ReturnType<Ctx['pool']>;
+  readonly pool: OwnPool;
   readonly meter: Meter;
   readonly waiting: Fifo<Waiter>;
   /** The requests that have been given an idle connection, and are about to be sent. */

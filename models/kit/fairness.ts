@@ -1,9 +1,9 @@
 /** Fair queueing by key, shared by services and stations. */
-import type { Context, Request, Resource, WorkOptions } from '../../src/model/index.js';
+import type { Context, Discipline, Request, WorkOptions } from '../../src/model/index.js';
 import { rule } from './rule.js';
 
 interface Params {
-  readonly discipline: NonNullable<Resource['discipline']>;
+  readonly discipline: Discipline;
   readonly keyWeights: Readonly<Record<string, number>> | undefined;
 }
 

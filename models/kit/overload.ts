@@ -2,10 +2,11 @@
 import {
   change,
   choice,
+  type Discipline,
   duration,
+  type Overload,
   orNone,
   type ParamsOf,
-  type Resource,
   withChanges,
 } from '../../src/model/index.js';
 import { rule } from './rule.js';
@@ -51,7 +52,7 @@ export const overloadParams = withChanges(definitions, {
 type Params = ParamsOf<typeof overloadParams>;
 
 /** Converts the parameters to overload settings. Returns `undefined` for a queue without overload protection. */
-export function overloadOf({ lifoAfter, codelTarget, codelInterval, shed }: Params): Resource['overload'] {
+export function overloadOf({ lifoAfter, codelTarget, codelInterval, shed }: Params): Overload | undefined {
   if (lifoAfter === Infinity && codelTarget === Infinity && shed === 'newest') return undefined;
   return {
     ...(lifoAfter < Infinity && { lifoAfter }),
@@ -64,9 +65,7 @@ export function overloadOf({ lifoAfter, codelTarget, codelInterval, shed }: Para
 
 /** Finds settings that would have no effect. `limit` names the parameter for the capacity of the queue. */
 export function checkOverload<Limit extends string>(
-  p: Params & { readonly discipline: NonNullable<Resource['discipline']> } & Readonly<
-      Record<NoInfer<Limit>, number>
-    >,
+  p: Params & { readonly discipline: Discipline } & Readonly<Record<NoInfer<Limit>, number>>,
   limit: Limit,
 ) {
   const waits = p[limit] > 0 && p.discipline !== 'processor-sharing';

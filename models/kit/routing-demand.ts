@@ -1,7 +1,5 @@
 /** The demand of a model that passes requests on to one of several groups. */
-import { type Demand, demand, type Load } from '../../src/model/index.js';
-
-type Call = Parameters<typeof demand.call>[1];
+import { type Called, type Demand, demand, type Load } from '../../src/model/index.js';
 
 /** The policy of a delivery or a hand-over, which has no timeout. */
 export const UNTIMED = { timeout: Infinity };
@@ -10,7 +8,7 @@ export const UNTIMED = { timeout: Infinity };
 export function callOneOf(
   groups: readonly string[],
   load: Load,
-  call: Call = {},
+  call: Called = {},
   weights = groups.map((name) => load.group(name).nodes),
 ): Demand {
   if (groups.length === 1) return demand.call(groups[0]!, call);

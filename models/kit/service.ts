@@ -1,6 +1,7 @@
 /** The parameters and the request handler of services, which run the scenario's steps on limited threads and cores. */
 
 import {
+  type Caller,
   type CallResult,
   type Context,
   change,
@@ -10,7 +11,6 @@ import {
   type ParamsOf,
   type Process,
   type Request,
-  type StepsByOperation,
   steps,
   type Ticket,
   type WorkOptions,
@@ -20,8 +20,6 @@ import { checkWeights, FAIR, turnOf } from './fairness.js';
 import { checkOverload, overloadOf, overloadParams } from './overload.js';
 import { serverParams, shared } from './params.js';
 import { rule } from './rule.js';
-
-type Caller = Parameters<StepsByOperation>[2];
 
 const definitions = {
   ...serverParams(),
@@ -146,7 +144,7 @@ class Serving implements Process {
   constructor(
     private readonly request: Request,
     private readonly ctx: Ctx,
-    private readonly caller: Caller,
+    private readonly caller: Caller | undefined,
   ) {}
 
   next(result?: unknown): ReturnType<Process['next']> {

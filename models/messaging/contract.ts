@@ -11,6 +11,7 @@ import {
   defineMeta,
   defineTrait,
   type Json,
+  type Meta,
   type NodeId,
   type NodeView,
   type Request,
@@ -59,7 +60,7 @@ export interface Delivery {
 export const delivery = defineMeta<Delivery>('delivery');
 
 /** The `meta` of a request that delivers a message. */
-export const delivering = (message: Delivery): NonNullable<Request['meta']> => ({
+export const delivering = (message: Delivery): Meta => ({
   operationSeed: message.id,
   delivery: message,
 });

@@ -6,6 +6,7 @@
  */
 
 import {
+  type Balance,
   change,
   choice,
   defaultRules,
@@ -111,7 +112,7 @@ export const dispatcher = defineModel({
   },
 });
 
-function balanceOf(balance: string, of: number): Policy['balance'] {
+function balanceOf(balance: string, of: number): Balance {
   if (balance === 'power-of-d') return { kind: 'power-of-d', of };
   if (balance === 'least-connections') return { kind: 'least-connections' };
   return { kind: balance === 'random' ? 'random' : 'round-robin' };

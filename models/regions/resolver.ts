@@ -1,7 +1,7 @@
 /** A DNS cache that callers share. Its answers carry the remaining TTL, so TTLs do not add up in a chain of caches. */
 import {
+  type Address,
   type Context,
-  type ControlPlane,
   change,
   type Duration,
   flag,
@@ -20,7 +20,7 @@ import { rule } from '../kit/rule.js';
 import { NOT_A_SERVER } from './routing/record.js';
 
 /** `undefined` if the name server does not respond. */
-type Answer = ReturnType<ControlPlane['lookUp']>;
+type Answer = Address | undefined;
 
 const UNBOUND = 'unbound@1.17';
 /**

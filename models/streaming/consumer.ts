@@ -6,12 +6,14 @@ import {
   count,
   duration,
   elapsed,
+  type Gauge,
   type Model,
   type Monitor,
   type MonitoredGroup,
   type NodeId,
   overTime,
   pullsFrom,
+  type Resource,
   SECOND,
   scalable,
   share,
@@ -60,7 +62,7 @@ const resources = (p: Params) =>
   ({
     ...(p.processBy !== 'batch' && { handlers: { servers: p.handlers, queueLimit: Infinity } }),
     ...serviceResources(p),
-  }) as ReturnType<NonNullable<Model<Consumer>['resources']>>;
+  }) as Record<Consumer['resources'], Resource>;
 
 function buffered({ lanes, busy }: Consumer['state']): number {
   let unfinished = 0;
@@ -72,7 +74,7 @@ function buffered({ lanes, busy }: Consumer['state']): number {
 }
 
 /** The values that autoscalers and monitoring read. They come from the log, so they exist while any broker is up. */
-const gauges: NonNullable<Model<Consumer>['gauges']> = {
+const gauges: Readonly<Record<string, Gauge<Consumer>>> = {
   lag: {
     kind: 'duration',
     read: (_state, ctx) =>

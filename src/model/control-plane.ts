@@ -96,6 +96,14 @@ export interface Instance {
   startupCpu(): number;
 }
 
+/** A change of size that an autoscaler wants to make. */
+export interface SizeMove {
+  readonly size: number;
+  readonly wanted: number;
+  readonly since: Instant;
+  readonly heldUntil: Instant;
+}
+
 /** A group that changes size. It creates and removes instances until it has the desired number. */
 export interface Deployment {
   readonly desired: number;
@@ -106,9 +114,7 @@ export interface Deployment {
    * Set by an autoscaler while it moves the group from `size` to `wanted`, as it has tried to since the time `since`. A
    * stabilisation window holds the change back until `heldUntil`. A run that ends in a long move cannot pass.
    */
-  move:
-    | { readonly size: number; readonly wanted: number; readonly since: Instant; readonly heldUntil: Instant }
-    | undefined;
+  move: SizeMove | undefined;
   /** Removes one particular instance, and lowers the desired number by one. With `isAtOnce`, it does not drain. */
   remove(node: NodeId, isAtOnce?: boolean): void;
   /** The version of new instances, unless there are replica sets. */
@@ -156,6 +162,12 @@ export type ResponseListener = (
 /** A normal negative result (`no`), such as a failed compare-and-set, counts as a success. */
 export const isSuccess = (status: Reply['status']): boolean => status === 'ok' || status === 'no';
 
+/** The counts that `ControlPlane.outcomes` returns. */
+export type WorkOutcomes = Record<
+  'clients' | 'unawaited',
+  { readonly ended: number; readonly failed: number }
+>;
+
 export interface ControlPlane {
   now(): Instant;
   /** The end of the run. Measures that cover the whole run must be recorded before it. */
@@ -194,7 +206,7 @@ export interface ControlPlane {
    * How much work has ended and has failed since the first call of this method: the operations of clients, and the
    * deliveries, records and scheduled jobs, for which no client waits.
    */
-  outcomes(): Record<'clients' | 'unawaited', { readonly ended: number; readonly failed: number }>;
+  outcomes(): WorkOutcomes;
   /** The number of requests that the node has received or begun itself since the run began. */
   requests(node: NodeId): number;
   /** `undefined` if the node has never run. Without `resource`, its first resource is used. */

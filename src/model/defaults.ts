@@ -12,11 +12,8 @@ export type Evidence =
   /** The parameter sets the queue in front of this limit. If only the limit is stated, it accounts for the rejections. */
   | { readonly queueOf: string };
 
-/**
- * Declares what Foretell needs to choose defaults for a model, and to report those that acted. A parameter that sets the
- * size of a resource needs no entry, because `change.limit` and `change.hardware` name that resource.
- */
-export const defaultRules = defineTrait<{
+/** The value of the trait `defaultRules`. */
+export interface DefaultRules {
   /** The parameters that name the groups for whose responses a request waits. These calls get a timeout that fits their work. */
   readonly waitsFor?: readonly string[];
   /** The parameter that holds the timeout of these calls. Without it, the timeout is that of the call policy. */
@@ -44,4 +41,10 @@ export const defaultRules = defineTrait<{
   ) => Readonly<Record<string, Evidence | false>>;
   /** The parameters that have another default in hunts. Durations are in ns. */
   readonly inHunts?: Readonly<Record<string, string | number | boolean>>;
-}>('default rules');
+}
+
+/**
+ * Declares what Foretell needs to choose defaults for a model, and to report those that acted. A parameter that sets the
+ * size of a resource needs no entry, because `change.limit` and `change.hardware` name that resource.
+ */
+export const defaultRules = defineTrait<DefaultRules>('default rules');

@@ -79,7 +79,7 @@ interface Limited {
   readonly per?: Scope;
 }
 
-interface Called {
+export interface Called {
   /** By default, the operation of the current request. */
   readonly operation?: string | undefined;
   /** The nodes that receive the call. By default, the policy's `balance` decides. */

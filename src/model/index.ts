@@ -1,6 +1,7 @@
 /** The API for models: everything that a model may import. */
 
 export { countHolding, objectList } from '../kernel/collect.js';
+export type { Discipline } from '../kernel/discipline.js';
 export { Fifo } from '../kernel/fifo.js';
 export { formatDuration, formatRatio } from '../kernel/format.js';
 export { invariant } from '../kernel/invariant.js';
@@ -17,12 +18,14 @@ export { smoothWeighted } from './balancing/round-robin.js';
 export { change, withChanges } from './change.js';
 export {
   broadcasts,
+  type CallerConnection,
   connectionLimit,
   holdsSessions,
   nextHopOf,
+  type OwnPool,
   type SessionsChanged,
 } from './connections.js';
-export type { Context, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
+export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
 export type {
   ControlPlane,
   Deployment,
@@ -30,13 +33,15 @@ export type {
   EndpointsChanged,
   Instance,
   InstanceChanged,
+  SizeMove,
+  WorkOutcomes,
 } from './control-plane.js';
 export { FIRST_VERSION, hostsNodes, isSuccess, resizes, scalable } from './control-plane.js';
 export { dataLossMeasures } from './data-loss.js';
-export { defaultRules } from './defaults.js';
-export { type Demand, demand, type Load, type MeansOf } from './demand.js';
+export { type DefaultRules, defaultRules } from './defaults.js';
+export { type Called, type Demand, demand, type KeyOverlap, type Load, type MeansOf } from './demand.js';
 export { stageMeasures } from './end-to-end.js';
-export type { Channel, FaultEffect, MetaSlot, Trait, TraitValue } from './extensions.js';
+export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
   costsPerItem,
   defineChannel,
@@ -54,10 +59,11 @@ export {
   readsStoredValues,
   startsOperations,
 } from './extensions.js';
-export type { Ticket, WorkOptions } from './job.js';
+export type { ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
   CallResult,
   ConnectionEvent,
+  ConnectionFailure,
   Message,
   NodeId,
   Ping,
@@ -70,19 +76,34 @@ export type {
 export { CONNECT, unknownOutcome } from './message.js';
 export type { Meter, MeterSpec } from './meter.js';
 export type {
+  AdminRequest,
   AnyModel,
   Assumptions,
+  Gauge,
+  Handled,
   Handler,
+  Handlers,
   Model,
   NamedGroup,
   NodeView,
+  Overload,
+  ParamsCheck,
   Resource,
   Router,
 } from './model.js';
 export { defineModel, OWN_QUEUE } from './model.js';
-export type { Monitor, MonitoredGroup, Violation } from './monitor.js';
+export type { Monitor, MonitoredGroup, RecordMeasure, Violation } from './monitor.js';
 export type { ModelTypes } from './names.js';
-export type { AppliesWhen, Draw, ListProblem, MeasuresSpec, ParamsSpec } from './params.js';
+export type { OperationKinds } from './operations.js';
+export type {
+  AppliesWhen,
+  Caller,
+  Draw,
+  ListProblem,
+  MeasureSpec,
+  MeasuresSpec,
+  ParamsSpec,
+} from './params.js';
 export {
   bandwidth,
   choice,
@@ -107,13 +128,13 @@ export {
   size,
   steps,
 } from './params.js';
-export type { NameQuery } from './places.js';
+export type { Address, NameQuery } from './places.js';
 export { nameService, rankByPlace, tiersByRank } from './places.js';
-export type { Callee, Policy } from './policy.js';
+export type { Balance, Callee, Connection, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
-export { EPOCH_MS, type Socket, type SocketEvents } from './program.js';
-export { type Given, structured } from './structured.js';
-export { type ServerHost, tcpServer } from './tcp-server.js';
+export { EPOCH_MS, type LoggedSql, type Socket, type SocketEvents } from './program.js';
+export { type Given, type ScopeGroup, structured } from './structured.js';
+export { type ReportedError, type ServerHost, tcpServer } from './tcp-server.js';
 export type { Access, MicroOp } from './transaction.js';
 export {
   completed,

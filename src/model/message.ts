@@ -168,12 +168,15 @@ export type CallResult =
       readonly code?: ErrorCode | undefined;
     };
 
+/** The way in which the connection of a relayed request failed. */
+export type ConnectionFailure = 'refused' | 'unreachable' | 'reset' | 'timeout';
+
 /**
  * The result of `ctx.relay`. If the server did not respond, the field `broken` contains the reason. An error response
  * from the server does not set `broken`. `unreachable` means that the handshake timed out.
  */
 export type Relayed = CallResult & {
-  readonly broken?: 'refused' | 'unreachable' | 'reset' | 'timeout' | undefined;
+  readonly broken?: ConnectionFailure | undefined;
   /** Details of the server's error, which `ctx.respond` passes on. */
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;

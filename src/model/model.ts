@@ -18,7 +18,7 @@ import type { Program } from './program.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement has type void
-type Handled = undefined | void | Process;
+export type Handled = undefined | void | Process;
 
 /** Handles one message and runs to completion. A handler that is a generator function starts a process instead. */
 export type Handler<T extends ModelTypes, M extends Message = MessagesOf<T>> = (
@@ -212,6 +212,34 @@ export interface Router {
   readonly learn: (routing: Json) => Router;
 }
 
+/** A value that autoscalers and monitoring read from each node. */
+export interface Gauge<T extends ModelTypes, P extends ParamsSpec = T['params']> {
+  readonly kind: 'duration' | 'count';
+  /**
+   * Called for each node. `state` is `undefined` unless the node is up. If the gauge of a queue is read on behalf
+   * of a group of its consumers, `consumers` lists the nodes of that group.
+   */
+  read(state: T['state'] | undefined, ctx: Context<T>, consumers?: readonly NodeId[]): number | undefined;
+  /** The number of partitions of the work, if a partition has only one consumer at a time. */
+  partitions?(ctx: Context<T>): number;
+  /** Whether the gauge exists with these parameters. By default it always does. */
+  exists?(params: SettingsOf<P>): boolean;
+}
+
+/** One handler for each kind of message. */
+export type Handlers<T extends ModelTypes> = {
+  readonly [K in MessagesOf<T>['kind']]: Handler<T, Extract<MessagesOf<T>, { readonly kind: K }>>;
+};
+
+/** Finds invalid combinations of parameters. See `Model.checkParams`. */
+export type ParamsCheck<P extends ParamsSpec> = (
+  params: ParamsOf<P>,
+  groupsOf: (param: string) => readonly NamedGroup[],
+  changesSize: boolean,
+  duration: number,
+  nodes?: number,
+) => readonly (false | ParamProblem<keyof P & string>)[];
+
 /**
  * A model defines the behaviour of the nodes in a group: their parameters, initial state and message handlers.
  *
@@ -250,13 +278,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
    * the model's own group. `duration` is the length of the run in ns, or `Infinity` if it is unknown. `nodes` is the size
    * of the group, if known.
    */
-  readonly checkParams?: (
-    params: ParamsOf<P>,
-    groupsOf: (param: string) => readonly NamedGroup[],
-    changesSize: boolean,
-    duration: number,
-    nodes?: number,
-  ) => readonly (false | ParamProblem<keyof P & string>)[];
+  readonly checkParams?: ParamsCheck<P>;
   /**
    * The groups that the model calls. `named` stands for the groups named in its parameters and steps, and `peers` for its
    * own group. A policy under `calls` for any other group is an error. If omitted, the model may call any group.
@@ -270,27 +292,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** The metrics that `ctx.measure` or the monitor records. Tables show them in this order. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;
   /** Values that autoscalers and monitoring read with `ControlPlane.gauge`, such as the age of the oldest message in ns. */
-  readonly gauges?: Readonly<
-    Record<
-      string,
-      {
-        readonly kind: 'duration' | 'count';
-        /**
-         * Called for each node. `state` is `undefined` unless the node is up. If the gauge of a queue is read on behalf
-         * of a group of its consumers, `consumers` lists the nodes of that group.
-         */
-        read(
-          state: T['state'] | undefined,
-          ctx: Context<T>,
-          consumers?: readonly NodeId[],
-        ): number | undefined;
-        /** The number of partitions of the work, if a partition has only one consumer at a time. */
-        partitions?(ctx: Context<T>): number;
-        /** Whether the gauge exists with these parameters. By default it always does. */
-        exists?(params: SettingsOf<P>): boolean;
-      }
-    >
-  >;
+  readonly gauges?: Readonly<Record<string, Gauge<T, P>>>;
   /** The number of records that a node has fetched and not yet begun. They count towards `runtime.memory`. */
   buffered?(state: T['state']): number;
   /** Resources of each node, by name. */
@@ -319,9 +321,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
    */
   readonly init: (durable: unknown, ctx: Context<T>, prepared?: unknown) => T['state'];
   /** One handler for each message kind. A missing handler is a compile error. */
-  readonly on: {
-    readonly [K in MessagesOf<T>['kind']]: Handler<T, Extract<MessagesOf<T>, { readonly kind: K }>>;
-  };
+  readonly on: Handlers<T>;
   /** Hooks that run before and after each handler and each step of a process, for example to sync writes. */
   readonly before?: (state: T['state'], ctx: Context<T>) => void;
   readonly after?: (state: T['state'], ctx: Context<T>) => void;

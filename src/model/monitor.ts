@@ -43,8 +43,11 @@ export interface MonitoredGroup<T extends ModelTypes> {
   /** Whether an expectation refers to the measure. If none does, a monitor may skip a costly measure. */
   isBounded(measure: MeasuresOf<T>): boolean;
   /** Records a value of a measure, as `ctx.measure` does. */
-  measure(measure: MeasuresOf<T>, value: number | boolean, options?: MeasureOptions): void;
+  readonly measure: RecordMeasure<MeasuresOf<T>>;
 }
+
+/** Records a value of one of the measures of a model. */
+export type RecordMeasure<Name> = (measure: Name, value: number | boolean, options?: MeasureOptions) => void;
 
 /**
  * A monitor observes all nodes of a group and checks invariants. It must not modify their state. It runs after every

@@ -133,6 +133,28 @@ export interface SocketEvents {
   error(code: 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT'): void;
 }
 
+/** The details of a log line about an SQL statement. */
+export interface LoggedSql {
+  readonly connection: number;
+  /** The number of the transaction within its connection. */
+  readonly transaction: number;
+  readonly statement: string;
+  readonly result: string;
+  readonly tables: readonly string[];
+  /** The values of its parameters, as text. */
+  readonly values?: readonly (string | null | undefined)[];
+  /** Whether it returned or changed a row. */
+  readonly hasRows?: boolean;
+  readonly isWrite?: boolean;
+  /** The connections for which it begins to wait. Its next line `hasWaited`. */
+  readonly blockers?: readonly number[];
+  readonly hasWaited?: boolean;
+  /** Whether it had an error, or its transaction was rolled back. */
+  readonly hasFailed?: boolean;
+  /** Set for a commit. The answer is known only after the run. */
+  readonly isReplyLost?: () => boolean;
+}
+
 /** A line in the log of a node. */
 export interface LogLine {
   /** What the node does, without its name, as in `receives GET /items/3`. */
@@ -154,24 +176,5 @@ export interface LogLine {
   /** The node whose message caused this line. */
   readonly from?: NodeId | undefined;
   /** Set for a statement that a database runs. A counterexample shows those of each connection side by side. */
-  readonly sql?: {
-    readonly connection: number;
-    /** The number of the transaction within its connection. */
-    readonly transaction: number;
-    readonly statement: string;
-    readonly result: string;
-    readonly tables: readonly string[];
-    /** The values of its parameters, as text. */
-    readonly values?: readonly (string | null | undefined)[];
-    /** Whether it returned or changed a row. */
-    readonly hasRows?: boolean;
-    readonly isWrite?: boolean;
-    /** The connections for which it begins to wait. Its next line `hasWaited`. */
-    readonly blockers?: readonly number[];
-    readonly hasWaited?: boolean;
-    /** Whether it had an error, or its transaction was rolled back. */
-    readonly hasFailed?: boolean;
-    /** Set for a commit. The answer is known only after the run. */
-    readonly isReplyLost?: () => boolean;
-  };
+  readonly sql?: LoggedSql;
 }

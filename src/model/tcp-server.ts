@@ -2,6 +2,14 @@
 import { defineTrait } from './extensions.js';
 import type { Machine, Program, Socket, SocketEvents } from './program.js';
 
+/** An error that a server lists with `ServerHost.reportErrors`. */
+export interface ReportedError {
+  readonly text: string;
+  /** Whether it may have kept the data from changing, so that a check that passes proves nothing. */
+  readonly preventsWrites: boolean;
+  readonly isTableMissing: boolean;
+}
+
 /** What the simulator offers to a model that serves a connection. */
 export interface ServerHost
   extends Pick<Machine, 'isLogging' | 'log' | 'giveUp' | 'after'>,
@@ -9,14 +17,7 @@ export interface ServerHost
   /** Names something that the run depends on and that the seed does not determine, such as `txid_current`. */
   uncontrolled(what: string): void;
   /** Registers a function that lists, at the end of the run, the statements that never succeeded because they are wrong. */
-  reportErrors(
-    list: () => readonly {
-      readonly text: string;
-      /** Whether it may have kept the data from changing, so that a check that passes proves nothing. */
-      readonly preventsWrites: boolean;
-      readonly isTableMissing: boolean;
-    }[],
-  ): void;
+  reportErrors(list: () => readonly ReportedError[]): void;
   /** Wraps work that will run during a later event, so that logs attribute it to the current operation. */
   deferred(work: () => void): () => void;
 }

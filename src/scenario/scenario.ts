@@ -174,19 +174,21 @@ export type Predictor = (
   quantiles: readonly number[],
 ) => readonly (readonly [row: Pick<Row, 'metric' | 'of' | 'operation' | 'quantile'>, value: number])[];
 
+/** Simulates a variant of the scenario with a given seed. */
+export type Pilot = (variant: Scenario, seed: string, initial: InitialState) => RunRecord;
+
 /**
  * Computes the state in which nodes begin a run, such as the contents of a cache. It is called once per scenario, and
- * returns `undefined` if no node needs such a state. `pilot` simulates a variant of the scenario with a given seed.
+ * returns `undefined` if no node needs such a state.
  * The lists `faults`, `expect`, `observe` and `report` of `scenario` are empty.
  */
-export type Preparer = (
-  scenario: Scenario,
-  pilot: (variant: Scenario, seed: string, initial: Preparation['initial']) => RunRecord,
-) => Preparation | undefined;
+export type Preparer = (scenario: Scenario, pilot: Pilot) => Preparation | undefined;
+
+/** Returns the value that `init` receives at the first start of a node. `index` counts from 0 within the group. */
+export type InitialState = (group: string, index: number, seed: string) => unknown;
 
 export interface Preparation {
-  /** Returns the value that `init` receives at the first start of a node. `index` counts from 0 within the group. */
-  initial(group: string, index: number, seed: string): unknown;
+  readonly initial: InitialState;
   /** Plain data about the initial state, by node group. The family's `notes` receive it as `prepared`. */
   readonly facts: ReadonlyMap<string, unknown>;
 }

@@ -1,7 +1,7 @@
 /** Message handlers and model fields that `caching/cache` and `caching/service` share. */
 import type {
   CallResult,
-  Handler,
+  Handled,
   Model,
   NodeId,
   Process,
@@ -35,7 +35,7 @@ type Handlers = {
     state: State,
     message: M,
     ctx: Ctx,
-  ) => ReturnType<Handler<Caching>>;
+  ) => Handled;
 };
 
 export const handlers: Handlers = {

@@ -6,6 +6,7 @@ import {
   type Metrics,
   maxOf,
   measureQuantile,
+  type OperationStats,
   wholeWindows,
   windowsOf,
 } from '../../../src/analysis/toolkit.js';
@@ -16,18 +17,16 @@ import {
   greatest,
   groupsCalled,
   groupsCalledBy,
+  type MeasureRecord,
   type NodeGroup,
-  type RunRecord,
   type Scenario,
   sumOf,
 } from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
 
-type OperationStats = ReturnType<typeof windowsOf>[number];
-
 /** The data that is kept from each run. */
 interface CacheRun {
-  readonly measures: RunRecord['measures'];
+  readonly measures: readonly MeasureRecord[];
   /**
    * For each node group, the peak number of requests at its busiest resource. Peaks are taken per run, because merging
    * the time windows first would flatten random peaks.
@@ -43,7 +42,7 @@ export const cacheData = defineDataset<CacheOverTime, CacheRun>({
 });
 
 /** Extracts the cache data of one run. Returns `undefined` if the run has no measures over time. */
-function cacheRun(all: RunRecord['measures'], metrics: Metrics): CacheRun | undefined {
+function cacheRun(all: readonly MeasureRecord[], metrics: Metrics): CacheRun | undefined {
   const measures = all.filter(({ windows }) => windows !== undefined);
   if (measures.length === 0) return undefined;
   const peaks = new Map<string, number>();

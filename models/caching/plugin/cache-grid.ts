@@ -18,7 +18,7 @@ import {
   windowStep,
   wrap,
 } from '../../../reports/charts/toolkit.js';
-import type { Span, Spec, SweepPoint } from '../../../src/plugin.js';
+import type { ExpectationResult, Span, Spec } from '../../../src/plugin.js';
 import type { CacheOverTime } from './cache-definition.js';
 
 /** The name of the hit ratio in the rows of a result. */
@@ -31,7 +31,7 @@ export type CacheVariant = CacheOverTime & {
   readonly name: string;
   /** The name for use in a sentence. */
   readonly fullName: string;
-  readonly expectations: NonNullable<SweepPoint['expectations']>;
+  readonly expectations: readonly ExpectationResult[];
 };
 type Window = CacheOverTime['windows'][number];
 

@@ -8,11 +8,9 @@ import {
   type StaleRead,
 } from '../../../src/analysis/toolkit.js';
 import { formatDuration } from '../../../src/model/index.js';
-import { type Explainer, eventsOf } from '../../../src/plugin.js';
+import { type ExplainedRecord, type Explainer, eventsOf, type StoreDuring } from '../../../src/plugin.js';
 import { cacheHits } from '../api.js';
 
-type Record = Parameters<NonNullable<Explainer['versionSource']>>[0];
-type StoreDuring = Parameters<NonNullable<Explainer['staleRead']>>[2];
 type Hit = ReturnType<typeof hitsOf>[number];
 
 export const staleReads: Explainer = {
@@ -28,7 +26,7 @@ export const staleReads: Explainer = {
 };
 
 /** Returns the cache hits of all node groups that the checked clients can reach, ordered by group. */
-const hitsOf = (record: Record) =>
+const hitsOf = (record: ExplainedRecord) =>
   record.orders
     .flatMap(({ group }) => eventsOf(record, cacheHits).filter((each) => each.group === group))
     .map(({ at, node, group, event: { request, ...hit } }) => ({

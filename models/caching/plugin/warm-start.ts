@@ -5,12 +5,19 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 
-import { type Family, isOwnKeys, type Scenario, sumOf } from '../../../src/plugin.js';
+import {
+  type InitialState,
+  isOwnKeys,
+  type Pilot,
+  type Preparer,
+  type Scenario,
+  sumOf,
+} from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
 import { pastOf } from './warm-start/past.js';
-import { cachesOf, type Initial, type Pilot, plainVariant } from './warm-start/pilots.js';
+import { cachesOf, plainVariant } from './warm-start/pilots.js';
 import { type SteadyStates, steadyStates } from './warm-start/steady.js';
 import { type Usage, usagesOf } from './warm-start/usage.js';
 
@@ -18,7 +25,7 @@ import { type Usage, usagesOf } from './warm-start/usage.js';
 const ROUNDS = 3;
 const OPERATIONS_PER_ROUND = 10_000;
 
-export const warmStart: Family['preparations'][number] = (scenario, pilot) => {
+export const warmStart: Preparer = (scenario, pilot) => {
   const wanted = cachesOf(scenario).filter(({ params }) => params.start === 'warm');
   if (wanted.length === 0) return undefined;
   const possible = wanted.filter((group) => obstacleOf(group) === undefined);
@@ -39,7 +46,7 @@ export const warmStart: Family['preparations'][number] = (scenario, pilot) => {
 };
 
 const initialOf =
-  (usages: readonly Usage[], states: SteadyStates): Initial =>
+  (usages: readonly Usage[], states: SteadyStates): InitialState =>
   (name, node, seed): Start | undefined => {
     const usage = usages.find(({ group }) => group.name === name);
     return usage && ((behaviour) => pastOf(usage, states, node, seed, behaviour));
@@ -50,7 +57,7 @@ function withMeasuredRates(
   scenario: Scenario,
   pilot: Pilot,
   flows: readonly Flow[],
-  initial: Initial,
+  initial: InitialState,
 ): readonly Flow[] {
   const from = Math.max(...flows.map(({ clients }) => clients.from));
   const span = Math.min(OPERATIONS_PER_ROUND / sumOf(flows, ({ rate }) => rate), scenario.duration);

@@ -5,7 +5,7 @@
  * without its data also empties the replica, as in Redis. A replica that hears nothing for `failoverAfter` promotes
  * itself. The old primary serves its open connections until it learns of that, and its writes are then lost.
  */
-import { MILLISECOND, type Model, type Received } from '../../../src/model/index.js';
+import { type Handlers, MILLISECOND, type Received } from '../../../src/model/index.js';
 import { type Change, Keyspace } from './keyspace.js';
 import type { Ctx, Redis, State, Stream } from './types.js';
 
@@ -65,7 +65,7 @@ export function afterSync({ syncs }: State, output: () => void): void {
   else syncs.at(-1)!.push(output);
 }
 
-export const replicationHandlers: Omit<Model<Redis>['on'], 'request' | 'acknowledged' | 'wait-timeout'> = {
+export const replicationHandlers: Omit<Handlers<Redis>, 'request' | 'acknowledged' | 'wait-timeout'> = {
   connected(state, _, ctx) {
     if (state.keyspace.isPrimary) sendSnapshot(state, ctx);
   },

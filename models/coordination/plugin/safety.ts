@@ -8,9 +8,9 @@ import {
   type ExpectationData,
   type ExpectationKeyword,
   evaluation,
+  type FaultRecord,
   nothingChecked,
   ok,
-  type RunRecord,
   resultOf,
   wholeGroup,
 } from '../../../src/plugin.js';
@@ -98,7 +98,7 @@ function heldText(held: Held): string {
   return `${node} ${role === 'leader' ? 'led' : 'held'} ${describeHeld(held)}${token === undefined ? '' : ` with token ${token}`} ${period}.`;
 }
 
-function faultsText(faults: RunRecord['faults']): readonly string[] {
+function faultsText(faults: readonly FaultRecord[]): readonly string[] {
   const texts = faults
     .slice(0, FAULTS_MAX)
     .map(

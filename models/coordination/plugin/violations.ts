@@ -1,16 +1,20 @@
 /** Finds the first violation of `mutual-exclusion` or `fenced` in a run, and the faults that can have caused it. */
 
 import type { Instant, Json } from '../../../src/model/index.js';
-import { type Evidence, type RunRecord, reachedFrom, resultOf } from '../../../src/plugin.js';
+import {
+  type EvidenceRecord,
+  type EvidenceScenario,
+  type FaultRecord,
+  reachedFrom,
+  resultOf,
+} from '../../../src/plugin.js';
 import { lockOf } from '../../kit/fencing.js';
 import { leaseOf, type Params } from '../locks/params.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';
 
-type FaultRecord = RunRecord['faults'][number];
-
 export interface Run {
-  readonly scenario: Pick<Evidence['scenario'], 'nodes'>;
-  readonly record: Evidence['record'];
+  readonly scenario: Pick<EvidenceScenario, 'nodes'>;
+  readonly record: EvidenceRecord;
 }
 
 /** A fault up to this many lease durations before a takeover may have caused the old holder to lose its lease. */

@@ -3,8 +3,10 @@ import { calmAt, formatCount, formatInstant } from '../../../src/analysis/toolki
 import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
 import {
   andThen,
+  type BlamedTransaction,
   type Evaluation,
   type Evidence,
+  type EvidenceRecord,
   type ExpectationKeyword,
   evaluation,
   fail,
@@ -117,7 +119,7 @@ function returned({ stays, checks }: Watched): Evaluation | undefined {
 function overdue(
   { stays, checks }: Watched,
   within: Duration,
-  record: Evidence['record'],
+  record: EvidenceRecord,
 ): Evaluation | undefined {
   const calm = calmSince(record);
   const late = stays.filter(({ from, to }) => to > Math.max(from, calm) + within);
@@ -141,7 +143,7 @@ function hiddenStates({ gaps, checks }: Watched): Evaluation | undefined {
 function hiddenStay(
   { gaps, stays, checks }: Watched,
   within: Duration,
-  record: Evidence['record'],
+  record: EvidenceRecord,
 ): Evaluation | undefined {
   const calm = calmSince(record);
   const joined: Gap[] = [];
@@ -165,10 +167,10 @@ function hiddenStay(
   return undefined;
 }
 
-const blamed = ({ transaction, row }: Stay): Evaluation['transaction'] =>
+const blamed = ({ transaction, row }: Stay): BlamedTransaction | undefined =>
   transaction && { ...transaction, row };
 
-const calmSince = ({ faults }: Evidence['record']): Instant =>
+const calmSince = ({ faults }: EvidenceRecord): Instant =>
   faults.reduce((last, fault) => (fault.notReached ? last : Math.max(last, calmAt(fault))), 0);
 
 const originOf = ({ from, transaction, isByTime }: Stay): string => {

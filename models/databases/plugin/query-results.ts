@@ -1,8 +1,8 @@
 /** Runs the queries of `no-rows` after each transaction, and records for how long each row stays in a result. */
 import type { Duration, Instant } from '../../../src/model/index.js';
 import {
+  type BlamedTransaction,
   defineObserver,
-  type Evaluation,
   type ExpectationData,
   type ObservedNode,
 } from '../../../src/plugin.js';
@@ -24,7 +24,7 @@ export interface Stay {
   readonly row: string;
   readonly from: Instant;
   /** The transaction after which the row appeared, or `undefined` if it appeared at the end of the run or `isByTime`. */
-  readonly transaction: Evaluation['transaction'];
+  readonly transaction: BlamedTransaction | undefined;
   readonly isByTime: boolean;
   /** The last time at which the row is known to have been in the result. */
   to: Instant;

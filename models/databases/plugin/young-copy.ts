@@ -7,21 +7,20 @@
 import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
 import {
   type Distribution,
+  type Doubt,
   durationNotation,
   type Evidence,
+  type EvidenceScenario,
   evaluation,
-  type Family,
   mean,
   type NodeGroup,
   type NoteWriter,
+  type Passed,
   reachedFrom,
   sumOf,
 } from '../../../src/plugin.js';
 import { RECOVERED_WRITES } from '../database/dropped-table/machine.js';
 import { database } from '../database.js';
-
-type Doubt = Family['doubts'][number];
-type Passed = Parameters<Doubt>[0];
 
 export const youngCopy: Doubt = (passed, evidence) => {
   const { expectation, group, evaluation: own } = passed;
@@ -79,7 +78,7 @@ function ofDrops(db: NodeGroup, passed: Passed, evidence: Evidence): string | un
 }
 
 /** The times at which a table of the database is dropped. */
-export const dropsOf = ({ name }: NodeGroup, { faults, duration }: Evidence['scenario']): Instant[] =>
+export const dropsOf = ({ name }: NodeGroup, { faults, duration }: EvidenceScenario): Instant[] =>
   faults.flatMap(({ at, action }) => {
     if (action.kind !== 'request' || action.f !== 'drop-table' || at >= duration) return [];
     return 'group' in action.node && action.node.group !== name ? [] : at;

@@ -1,4 +1,6 @@
 /** Writes the statements of each connection, their waits and their results to the node's log. */
+
+import type { LoggedSql } from '../../../src/model/index.js';
 import { type Frame, fieldOf, int16At, int32At } from '../../kit/postgres-server.js';
 import type { Statement } from './sql.js';
 import type { Command, Running, Session, SqlError } from './types.js';
@@ -8,8 +10,6 @@ const RESULT_LENGTH_MAX = 80;
 const ROWS_MAX = 3;
 const TABLE = /\b(?:FROM|INTO|UPDATE|JOIN|TABLE)\s+(?:ONLY\s+)?(?:"?\w+"?\.)?"?(\w+)/gi;
 const WRITE = /(?<!\bFOR\s+(?:NO KEY\s+)?)\b(?:INSERT|UPDATE|DELETE|MERGE|CREATE|ALTER|DROP|TRUNCATE)\b/i;
-
-type Sql = NonNullable<Parameters<Running['host']['log']>[0]['sql']>;
 
 const waited = new WeakSet<Command>();
 
@@ -56,7 +56,7 @@ export function logEnd(running: Running, session: Session, error: SqlError | und
   });
 }
 
-function log({ host }: Running, { id, socket }: Session, sql: Omit<Sql, 'connection'>): void {
+function log({ host }: Running, { id, socket }: Session, sql: Omit<LoggedSql, 'connection'>): void {
   const action = `connection ${id}: ${sql.statement}`;
   const text = sql.result ? `${action} → ${sql.result}` : action;
   host.log({ text, action, level: 'effect', from: socket.peer, sql: { ...sql, connection: id } });

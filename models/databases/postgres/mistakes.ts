@@ -2,6 +2,8 @@
  * Finds the statements that never succeed because they are wrong, as with a misspelt column. PostgreSQL gives such errors
  * the class 42, "Syntax Error or Access Rule Violation". A program often hides them behind a status of 500.
  */
+
+import type { ReportedError } from '../../../src/model/index.js';
 import { type Frame, fieldOf } from '../../kit/postgres-server.js';
 import { shortened } from './log.js';
 import { sqlIn } from './messages.js';
@@ -41,7 +43,7 @@ export class MistakeFinder implements Mistakes {
     if (this.writers.delete(connection) && isCommitted) this.hasCommittedWrite = true;
   }
 
-  list(): ReturnType<Mistakes['list']> {
+  list(): readonly ReportedError[] {
     const succeeded = new Set(this.failed.size === 0 ? [] : [...this.succeeded].map(shapeOf));
     return [...this.failed].flatMap(([sql, error]) => {
       if (succeeded.has(sql)) return [];

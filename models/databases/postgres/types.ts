@@ -2,6 +2,7 @@
 import {
   type Context,
   defineChannel,
+  type ReportedError,
   type Request,
   type ServerHost,
   type Socket,
@@ -55,7 +56,7 @@ export interface Mistakes {
   /** @param tags the tags of the statements that have completed */
   noteCommand(connection: number, command: Command, tags: readonly string[]): void;
   noteEnd(connection: number, isCommitted: boolean): void;
-  readonly list: Parameters<ServerHost['reportErrors']>[0];
+  readonly list: () => readonly ReportedError[];
 }
 
 /** One connection, and its backend process. */

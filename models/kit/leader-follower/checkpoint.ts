@@ -4,10 +4,10 @@
  * This is bookkeeping of the simulator, not part of the protocol: it takes no time and sends nothing. The nodes share
  * one checkpoint, which a node copies instead of applying the freed entries again.
  */
-import type { NodeId } from '../../../src/model/index.js';
+import type { Disk, NodeId } from '../../../src/model/index.js';
 import { epochAt, type Freed, NOTHING_FREED } from '../durable-log.js';
 import { applyOperation, emptyMachine } from '../key-value.js';
-import type { Ctx, State } from './types.js';
+import type { Ctx, LeaderFollower, State } from './types.js';
 
 /** The minimum number of entries that are freed together. */
 const BATCH_MIN = 1024;
@@ -21,7 +21,10 @@ class Checkpoint {
   /** Whether a node needs old entries after a restart, because it applies them late. */
   keepsLog = false;
   /** The latest state of each node. A crashed node keeps its last state, and so holds the checkpoint back. */
-  readonly nodes = new Map<NodeId, { readonly state: State; readonly disk: Ctx['disk'] }>();
+  readonly nodes = new Map<
+    NodeId,
+    { readonly state: State; readonly disk: Disk<LeaderFollower['messages']> }
+  >();
 }
 
 const checkpoints = new WeakMap<readonly NodeId[], Checkpoint>();

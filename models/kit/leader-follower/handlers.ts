@@ -1,5 +1,5 @@
 /** The start of a node, and its message handlers. */
-import type { Model } from '../../../src/model/index.js';
+import type { Handlers } from '../../../src/model/index.js';
 import { logSynced, syncLog } from '../durable-log.js';
 import { onRequest } from './client.js';
 import { armDetector } from './detector.js';
@@ -28,7 +28,7 @@ export function start(durable: unknown, ctx: Ctx, isStreaming = false): State {
   return state;
 }
 
-export const handlers: Model<LeaderFollower>['on'] = {
+export const handlers: Handlers<LeaderFollower> = {
   request: onRequest,
   append: onAppend,
   appended: onAppended,

@@ -1,5 +1,5 @@
 /** Raft's message handlers. Dispatch searches them in order, so the most frequent kinds of message come first. */
-import type { Model } from '../../../src/model/index.js';
+import type { Handlers } from '../../../src/model/index.js';
 import { onRequest } from './client.js';
 import {
   countOwnVote,
@@ -15,7 +15,7 @@ import { countOwnEntries, onAppendReply, onHeartbeatTimer } from './leader.js';
 import { logSynced } from './storage.js';
 import type { Raft } from './types.js';
 
-export const handlers: Model<Raft>['on'] = {
+export const handlers: Handlers<Raft> = {
   append: onAppend,
   appendReply: onAppendReply,
   synced: (state, { writes }, ctx) => {

@@ -1,5 +1,5 @@
 /** Declares for fault testing which faults Raft tolerates, its admin requests, and the conditions that tests should reach. */
-import type { AnyModel, Assumptions, SettingsOf } from '../../../src/model/index.js';
+import type { AdminRequest, Assumptions, SettingsOf } from '../../../src/model/index.js';
 import type { params } from './params.js';
 
 type Settings = SettingsOf<typeof params>;
@@ -20,7 +20,7 @@ export const assumes = ({ reads, driftBound, initialMembers }: Settings): Assump
 });
 
 /** The admin requests that a hunt may send. A membership change may shrink the cluster to a single node. */
-export const admin: NonNullable<AnyModel['admin']> = [
+export const admin: readonly AdminRequest[] = [
   { f: 'transfer', of: 'leader' },
   { f: 'change-membership', of: 'leader', nodesMin: 1 },
 ];

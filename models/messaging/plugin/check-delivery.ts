@@ -3,6 +3,8 @@
 import {
   calmAt,
   DELIVERY_CHECKERS,
+  type DeliverySetting,
+  type Fate,
   fateOf,
   firstOk,
   formatCount,
@@ -16,20 +18,18 @@ import { type Duration, formatDuration, type Instant, type Json } from '../../..
 import {
   classifier,
   type Evaluation,
-  type Evidence,
+  type EvidenceScenario,
   evaluation,
   nothingChecked,
   type RunRecord,
   resultOf,
   sumOf,
 } from '../../../src/plugin.js';
-import type { Fate, Flow } from './history-types.js';
+import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 import { deliveries } from './observer.js';
 
 export type DeliveryName = keyof typeof DELIVERY_CHECKERS;
-
-type Setting = Parameters<(typeof DELIVERY_CHECKERS)[DeliveryName]['check']>[1];
 
 export type DeliveryRecord = Pick<RunRecord, 'observed' | 'faults' | 'endedAt'> & {
   /** If set, only the messages with these keys are checked. */
@@ -115,7 +115,7 @@ export function flowsOfGroup(
 export function ofKeyClass(
   { keyClass }: DeliveryCheckOptions,
   record: DeliveryRecord,
-  { keyClasses = [] }: Pick<Evidence['scenario'], 'keyClasses'>,
+  { keyClasses = [] }: Pick<EvidenceScenario, 'keyClasses'>,
 ): DeliveryRecord {
   if (keyClass === undefined) return record;
   const classOf = classifier(keyClasses);
@@ -179,7 +179,7 @@ export function tooShort(within: Duration, checked: number): Evaluation {
   return evaluation('inconclusive', reason, checked, { reason, idle: 'too short' });
 }
 
-const SIMULATED: Setting = {
+const SIMULATED: DeliverySetting = {
   when: ({ at }) => `at ${formatInstant(at)}`,
   earliest: ({ response }) => response!.position,
 };

@@ -12,6 +12,7 @@ import {
   formatInstant,
   isGivenUp,
   overAt,
+  type Wait,
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
@@ -24,7 +25,7 @@ import {
   noFlow,
   tooShort,
 } from './check-delivery.js';
-import type { Flow, Wait } from './history-types.js';
+import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 
 export interface LagCheckOptions extends DeliveryCheckOptions {

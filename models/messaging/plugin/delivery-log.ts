@@ -1,9 +1,9 @@
 /** Builds a log of all message events in a run, and derives the order in which each consumer received messages. */
 
-import { firstOk } from '../../../src/analysis/toolkit.js';
+import { firstOk, type MessageHistory, type Moment, type Transfer } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import { groupedBy } from '../../../src/plugin.js';
-import type { Flow, MessageHistory, Moment, Transfer } from './history-types.js';
+import type { Flow } from './history-types.js';
 
 export interface DeliveryEvent {
   readonly time_s: number;

@@ -2,8 +2,10 @@
 
 import {
   andThen,
+  type Cursor,
   describe,
   didYouMean,
+  type Expectation,
   type ExpectationData,
   type ExpectationKeyword,
   fail,
@@ -30,8 +32,6 @@ import {
 } from './check-delivery.js';
 import { evaluateLag, type LagCheckOptions } from './check-lag.js';
 import { deliveries } from './observer.js';
-
-type Cursor = Subject['rest'];
 
 export interface DeliveryExpectation extends ExpectationData, DeliveryCheckOptions {
   readonly kind: DeliveryName;
@@ -145,7 +145,7 @@ export const lag: ExpectationKeyword<Lag> = {
 };
 
 /** Returns the bound and the clauses of a `lag` expectation, or `undefined` for any other expectation. */
-export function lagBoundOf(expectation: Parameters<typeof withoutWindow>[0]): Lag | undefined {
+export function lagBoundOf(expectation: Expectation): Lag | undefined {
   const stated = withoutWindow(expectation);
   return stated.kind === 'own' && stated.keyword.name === lag.name ? (stated.of as Lag) : undefined;
 }

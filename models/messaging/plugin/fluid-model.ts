@@ -7,16 +7,15 @@
 import { fateOf } from '../../../src/analysis/toolkit.js';
 import { type Instant, SECOND } from '../../../src/model/index.js';
 import {
+  type ClientGroup,
   type Distribution,
+  type FaultRecord,
   mean,
   type NodeGroup,
-  type RunRecord,
   type Scenario,
   sumOf,
 } from '../../../src/plugin.js';
 import type { Flow } from './history-types.js';
-
-type FaultRecord = RunRecord['faults'][number];
 
 /** A period in which the rates are constant. Rates are in messages per ns. */
 interface Phase {
@@ -104,7 +103,7 @@ const isIn = (groups: readonly { readonly name: string }[], node: string): boole
   groups.some(({ name }) => node.startsWith(`${name}/`));
 
 /** Returns the publish rate in messages per ns, or `NaN` if the rate is not steady. */
-const rateOf = ({ arrivals, maxOperations }: Scenario['clients'][number]): number =>
+const rateOf = ({ arrivals, maxOperations }: ClientGroup): number =>
   (arrivals.kind === 'poisson' || arrivals.kind === 'constant') && maxOperations === Infinity
     ? arrivals.rate / SECOND
     : NaN;

@@ -1,5 +1,5 @@
 /** The history of the messages between a broker and one subscription. */
-import type { fateOf, waitsOf } from '../../../src/analysis/toolkit.js';
+import type { MessageHistory } from '../../../src/analysis/toolkit.js';
 
 /** The messages of one subscription. */
 export interface Flow {
@@ -12,11 +12,3 @@ export interface Flow {
   /** A broker node that was down at the end, so that its contents are unknown. */
   readonly down: string | undefined;
 }
-
-export type MessageHistory = Parameters<typeof fateOf>[0];
-export type Transfer = MessageHistory['publishes'][number];
-export type Moment = Transfer['sent'];
-export type Drop = NonNullable<MessageHistory['dropped']>;
-export type Onward = NonNullable<MessageHistory['onward']>;
-export type Fate = ReturnType<typeof fateOf>;
-export type Wait = ReturnType<typeof waitsOf>[number];

@@ -1,8 +1,14 @@
 /** Lists what happened to the messages involved in a violation, together with the faults that were active. */
 
-import { changesOf, fateOf, messageName } from '../../../src/analysis/toolkit.js';
+import {
+  changesOf,
+  fateOf,
+  type MessageHistory,
+  type Moment,
+  messageName,
+  type Transfer,
+} from '../../../src/analysis/toolkit.js';
 import type { RunRecord } from '../../../src/plugin.js';
-import type { MessageHistory, Moment, Transfer } from './history-types.js';
 
 interface Step extends Moment {
   readonly text: string;

@@ -6,6 +6,7 @@
  * the run.
  */
 
+import type { Moment } from '../../../src/analysis/toolkit.js';
 import {
   type Channel,
   type Message,
@@ -16,11 +17,12 @@ import {
 } from '../../../src/model/index.js';
 import {
   defineObserver,
+  type FaultRecord,
   type ObservedNode as Node,
   type Observation,
+  type ObservedGroup,
   type ObservedRun,
   put,
-  type RunRecord,
 } from '../../../src/plugin.js';
 import {
   brokerTrait,
@@ -30,18 +32,16 @@ import {
   type Handled,
   handled,
 } from '../contract.js';
-import type { Flow, Moment } from './history-types.js';
+import type { Flow } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import type { Cause, Entry, Seen } from './observer/types.js';
-
-type Group = Node['group'];
 
 /** The history of the messages of each subscription. */
 export const deliveries = defineObserver('messaging/deliveries', (run) => new Deliveries(run));
 
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
-  private readonly entries = new Map<Group, Map<number, Entry>>();
+  private readonly entries = new Map<ObservedGroup, Map<number, Entry>>();
   /** Requests without a response, by id. */
   private readonly open = new Map<number, Seen>();
   /** The publishes and deliveries of each transaction that has not been committed. */
@@ -88,7 +88,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     entry?.drops.push({ ...this.now(), node: name, why, subscription });
   }
 
-  finish(faults: RunRecord['faults']): readonly Flow[] {
+  finish(faults: readonly FaultRecord[]): readonly Flow[] {
     for (const requests of this.uncommitted.values()) requests.forEach(rollBack);
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
     const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
@@ -214,7 +214,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     if (status === 'ok') noteRepeat(seen);
   }
 
-  private isPublish(group: Group, request: Request): boolean {
+  private isPublish(group: ObservedGroup, request: Request): boolean {
     const { f } = request;
     const broker = brokerTrait.of(group.model);
     if (broker === undefined) return this.entries.has(group) && !this.run.kinds.isRead(f);
@@ -223,7 +223,12 @@ class Deliveries implements Observation<readonly Flow[]> {
     return publishes?.includes(f) ?? !commands?.includes(f);
   }
 
-  private entry(group: Group, { key, value, operationSeed }: Request, id: number, origin: number): Entry {
+  private entry(
+    group: ObservedGroup,
+    { key, value, operationSeed }: Request,
+    id: number,
+    origin: number,
+  ): Entry {
     const entries = this.entries.get(group)!;
     const entry =
       entries.get(id) ?? put(entries, id, { key, value, origin, publishes: [], deliveries: [], drops: [] });

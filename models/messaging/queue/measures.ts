@@ -3,8 +3,8 @@ import {
   count,
   duration,
   elapsed,
+  type Gauge,
   type Instant,
-  type Model,
   type Monitor,
   type MonitoredGroup,
   type NodeId,
@@ -31,7 +31,7 @@ export const measures = {
 };
 
 /** The values that autoscalers and monitoring read. With several subscriptions, the largest value counts. */
-export const gauges: NonNullable<Model<Broker>['gauges']> = {
+export const gauges: Readonly<Record<string, Gauge<Broker>>> = {
   lag: {
     kind: 'duration',
     read: (state, ctx, consumers) =>

@@ -9,7 +9,14 @@
  * - complete-means-held: when a change is complete, every slot is held by its target nodes, the owner first;
  * - deleted-when-left: no node deletes a copy while it is a holder in the newest view.
  */
-import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
+import type {
+  Instant,
+  Monitor,
+  MonitoredGroup,
+  NodeId,
+  RecordMeasure,
+  Violation,
+} from '../../../src/model/index.js';
 import { applyOperation, emptyMachine, type Machine, type Operation } from '../../kit/key-value.js';
 import { isAt } from './assignment.js';
 import type { Config, View } from './messages.js';
@@ -236,7 +243,7 @@ function contentsOf({ data, sessions }: Machine): string {
 const KIB = 1024;
 
 /** Measures the cost of membership changes: the data moved, the duration, and how long slots had no owner. */
-function measureChanges(measure: MonitoredGroup<ShardedStore>['measure']) {
+function measureChanges(measure: RecordMeasure<ShardedStore['measures']>) {
   /**
    * These maps hold each slot's owner, the time since which the slot has had no owner, and the time since which it has
    * been under-replicated.

@@ -1,5 +1,5 @@
 /** Assumptions of the sharded store, and the conditions that tests should reach. */
-import type { AnyModel, Assumptions } from '../../../src/model/index.js';
+import type { AdminRequest, Assumptions } from '../../../src/model/index.js';
 
 /**
  * The store's fault assumptions. Every failed node must eventually return, because the coordinator is not replicated
@@ -8,9 +8,7 @@ import type { AnyModel, Assumptions } from '../../../src/model/index.js';
  */
 export const assumes = (): Assumptions => ({ never: ['message-altered', 'record-lost'], goneMax: 0 });
 
-export const admin: NonNullable<AnyModel['admin']> = [
-  { f: 'change-membership', of: 'coordinator', nodesMin: 1 },
-];
+export const admin: readonly AdminRequest[] = [{ f: 'change-membership', of: 'coordinator', nodesMin: 1 }];
 
 export const sometimes = [
   'a membership change completes',

@@ -1,5 +1,5 @@
 /** Admits requests to a station, and handles balking, full queues, retries and queue timeouts. */
-import type { Request, WorkOptions } from '../../../src/model/index.js';
+import type { Request, ServeOptions, WorkOptions } from '../../../src/model/index.js';
 import { turnOf } from '../../kit/fairness.js';
 import { overloadOf } from '../../kit/overload.js';
 import type { Ctx, State, StationMessage } from './types.js';
@@ -57,7 +57,7 @@ function balks(ctx: Ctx): boolean {
 }
 
 /** Returns the options for serving the request, or `undefined` if it needs no options. */
-function optionsOf(state: State, request: Request, ctx: Ctx): Parameters<Ctx['serve']>[3] {
+function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<StationMessage> | undefined {
   // Requests are not served after their deadline.
   const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
   const own = workOf(state, request, ctx);

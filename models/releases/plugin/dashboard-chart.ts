@@ -17,6 +17,7 @@ import {
   eventsOf,
   type FamilyChart,
   groupedBy,
+  type SizeCourse,
   type Span,
 } from '../../../src/plugin.js';
 import { dashboard } from '../channels.js';
@@ -32,7 +33,7 @@ interface Data {
   readonly course: Course;
   /** For each scraped group, the dashboard's lines, keyed by the unit of their panel. */
   readonly targets: readonly Readonly<Record<'1/s' | 'ratio' | 'ms', Omit<Line, 'color'>>>[];
-  readonly level: ReturnType<typeof courseOf>;
+  readonly level: SizeCourse;
 }
 
 export const dashboardData = defineDataset<Data, Course>({

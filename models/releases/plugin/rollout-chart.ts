@@ -16,9 +16,11 @@ import {
   courseOf,
   type DatasetRun,
   defineDataset,
+  type ExpectationResult,
   eventsOf,
   type FamilyChart,
   type ReportData,
+  type SizeCourse,
   type Span,
   sumOf,
 } from '../../../src/plugin.js';
@@ -27,8 +29,6 @@ import { rollout } from '../rollout.js';
 import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
 import { type Observed, observedIn } from './observed.js';
-
-type SizeCourse = ReturnType<typeof courseOf>;
 
 const GROUPS_MAX = 3;
 /** The number of times at which the nodes are counted. */
@@ -116,10 +116,7 @@ export function usersPanels(level: SizeCourse, [first]: readonly Released[], hei
  * Whether this chart illustrates the expectation. If a client bound fails for another reason than the release, such as
  * a fault, the standard charts show it.
  */
-function isAbout(
-  data: ReportData,
-  { text, verdict, metric }: ReportData['result']['expectations'][number],
-): boolean {
+function isAbout(data: ReportData, { text, verdict, metric }: ExpectationResult): boolean {
   const { groups, level } = rolloutData.in(data)!;
   if (metric?.chart === 'dashboard') return false;
   if (groups.some(({ by }) => by === metric?.row.of)) return true;

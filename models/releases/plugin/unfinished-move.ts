@@ -1,9 +1,10 @@
 /** Keeps checks of the clients' data from passing if a move between stores was not finished, left keys behind, or had luck. */
 import { SECOND } from '../../../src/model/index.js';
 import {
-  type Evidence,
+  type ClientGroup,
+  type Doubt,
+  type EvidenceScenario,
   evaluation,
-  type Family,
   isOwnKeys,
   type NodeGroup,
   type NoteWriter,
@@ -12,12 +13,7 @@ import {
 import { lastStage, STAGE } from '../migration/types.js';
 import { migration } from '../migration.js';
 
-type Clients = Evidence['scenario']['clients'][number];
-
-export const unfinishedMove: Family['doubts'][number] = (
-  { group, isPerformance },
-  { scenario, record, isHunt },
-) => {
+export const unfinishedMove: Doubt = ({ group, isPerformance }, { scenario, record, isHunt }) => {
   const clients = scenario.clients.find(({ name }) => name === group);
   if (isPerformance || clients === undefined) return undefined;
   for (const move of movesOf(clients, scenario)) {
@@ -57,17 +53,17 @@ export const moveWarnings: NoteWriter = (scenario, { rows }) =>
     })
     .map((text) => ({ text: text[0]!.toUpperCase() + text.slice(1) }));
 
-const movesOf = ({ target }: Clients, { nodes = [] }: Evidence['scenario']): NodeGroup[] =>
+const movesOf = ({ target }: ClientGroup, { nodes = [] }: EvidenceScenario): NodeGroup[] =>
   nodes.filter(({ name, model }) => model === migration.name && reachedFrom(nodes, target).has(name));
 
-function uncopiedText({ name, params }: NodeGroup, { name: clients, keys }: Clients): string | undefined {
+function uncopiedText({ name, params }: NodeGroup, { name: clients, keys }: ClientGroup): string | undefined {
   if (isOwnKeys(keys))
     return `the backfill of ${name} does not copy the keys of ${clients}, which has keys: own`;
   if (keys.count <= Number(params.backfillRows)) return undefined;
   return `the backfill of ${name} copies only ${params.backfillRows} of the ${keys.count} keys of ${clients}. Use --set nodes.${name}.params.backfillRows=${keys.count}`;
 }
 
-function stageText(move: NodeGroup, left: number, { duration }: Evidence['scenario']): string {
+function stageText(move: NodeGroup, left: number, { duration }: EvidenceScenario): string {
   const { name, params } = move;
   const cutOverSteps = Number(params.cutOverSteps);
   const stage = lastStage({ cutOverSteps }) - left;

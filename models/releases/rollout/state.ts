@@ -1,7 +1,6 @@
 /** The state of a rollout controller. It is durable, as the status of a Deployment is. */
 import {
   type Context,
-  type ControlPlane,
   count,
   type DesiredChanged,
   duration,
@@ -10,6 +9,7 @@ import {
   type NodeId,
   type Request,
   share,
+  type WorkOutcomes,
 } from '../../../src/model/index.js';
 import type { params } from './params.js';
 import type { Limits, ReplicaSet } from './replica-sets.js';
@@ -20,8 +20,8 @@ export interface Release {
   readonly previous: string;
   readonly beganAt: Instant;
   /** The cumulative outcomes at the start of the release (`before`) and at `endedAt` (`atEnd`). */
-  readonly before: ReturnType<ControlPlane['outcomes']>;
-  atEnd?: ReturnType<ControlPlane['outcomes']>;
+  readonly before: WorkOutcomes;
+  atEnd?: WorkOutcomes;
   /** The index of the current stage in `stages`. After the last stage, the version goes to all nodes. */
   step: number;
   bakeBeganAt?: Instant | undefined;

@@ -10,6 +10,7 @@ import type {
   Monitor,
   MonitoredGroup,
   NodeId,
+  RecordMeasure,
   Violation,
 } from '../../../src/model/index.js';
 import { measuresLag } from '../../kit/replay.js';
@@ -128,7 +129,7 @@ const textOf = (version: Version): string =>
  * Measures whether the replicas of each key are equal at the end of a run. This works even if each node stores only
  * some of the keys.
  */
-function measureAgreement(measure: MonitoredGroup<Leaderless>['measure']) {
+function measureAgreement(measure: RecordMeasure<Leaderless['measures']>) {
   const states = new Map<NodeId, State>();
   return {
     saw: (node: NodeId, state: State) => void states.set(node, state),
@@ -219,7 +220,7 @@ const LAST = [2, 3, 5, 10] as const;
  * A read is stale if a version newer than its result was acknowledged before the read began. The measures correspond
  * to t-visibility and k-staleness in Bailis et al., VLDB 2012, §2 and §3.
  */
-function measureNotes(measure: MonitoredGroup<Leaderless>['measure']) {
+function measureNotes(measure: RecordMeasure<Leaderless['measures']>) {
   /** Per key: acknowledged writes, sorted by rank. */
   const commits = new Map<string, Commit[]>();
   const issuedAt = new Map<string, Instant>();

@@ -6,26 +6,29 @@
  * computed by Monte Carlo trials with a fixed seed.
  */
 
-import { kStaleness, missProbability, wars } from '../../../src/analysis/stats/theory.js';
+import {
+  kStaleness,
+  missProbability,
+  type Quorum,
+  type WarsResult,
+  wars,
+} from '../../../src/analysis/stats/theory.js';
 import type { MeasuresSpec } from '../../../src/model/index.js';
 import {
   afterName,
   type Distribution,
-  type Family,
   mean,
   type NodeGroup,
+  type ParamSetting,
+  type Predictor,
   type Scenario,
 } from '../../../src/plugin.js';
 import { type Quorums, quorumsTrait } from '../quorums-trait.js';
 
-type WarsResult = ReturnType<typeof wars>;
-
-type Quorum = Parameters<typeof missProbability>[0];
-
 const TRIALS = 200_000;
 const NS_PER_MS = 1e6;
 
-export const quorumTheory: Family['predictions'][number] = (scenario, models, quantiles) => {
+export const quorumTheory: Predictor = (scenario, models, quantiles) => {
   const { latency } = scenario.network;
   if (latency.kind !== 'constant' || latency.value !== 0 || scenario.regions !== undefined) return [];
   return scenario.nodes.flatMap((group) => {
@@ -51,7 +54,7 @@ export const quorumTheory: Family['predictions'][number] = (scenario, models, qu
 };
 
 /** Returns the distribution of a delay parameter, or an infinite delay if the parameter is not a distribution. */
-const delayOf = (setting: NodeGroup['params'][string] | undefined): Distribution =>
+const delayOf = (setting: ParamSetting | undefined): Distribution =>
   typeof setting === 'object' && 'distribution' in setting
     ? setting.distribution
     : { kind: 'constant', value: Infinity };

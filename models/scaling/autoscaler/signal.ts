@@ -1,7 +1,5 @@
 /** The metrics on which an autoscaler can scale, and their targets. */
-import type { Given } from '../../../src/model/index.js';
-
-type ScopeGroup = ReturnType<Given['group']>;
+import type { Given, ScopeGroup } from '../../../src/model/index.js';
 
 export type Unit = 'ratio' | 'rate' | 'count' | 'duration';
 

@@ -1,5 +1,5 @@
 /** Stabilisation windows and limits on the rate of change, as in the Kubernetes autoscaler. */
-import { type ControlPlane, type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import { type Duration, type Instant, SECOND, type SizeMove } from '../../../src/model/index.js';
 
 export interface Policy {
   readonly type: 'Pods' | 'Percent';
@@ -64,7 +64,7 @@ export function decide(
   return next;
 }
 
-type Move = NonNullable<ReturnType<ControlPlane['deployment']>>['move'];
+type Move = SizeMove | undefined;
 
 /** A recommendation above this share of the size is too close to it to change what a run shows. */
 const NEAR = 0.75;

@@ -15,12 +15,13 @@ import {
 import { windowStep } from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
 import {
-  type DatasetRun,
   defineDataset,
   type FamilyChart,
   greatest,
   groupedBy,
+  type MetricResult,
   type ReportData,
+  type SeriesPoint,
   type Spec,
 } from '../../../src/plugin.js';
 import { OPEN_CONNECTIONS, SESSION_MEASURES } from './sessions-note.js';
@@ -59,7 +60,7 @@ const connectionsData = defineDataset({
   },
 });
 
-function highestByWindow(points: DatasetRun['record']['series'], step: number, windows: number): Values {
+function highestByWindow(points: readonly SeriesPoint[], step: number, windows: number): Values {
   let next = 0;
   let current: number | null = null;
   let hasStopped = false;
@@ -77,9 +78,7 @@ function highestByWindow(points: DatasetRun['record']['series'], step: number, w
   });
 }
 
-type Metric = ReturnType<typeof boundsOf>[number]['metric'];
-
-const isOfConnections = (metric: Metric | undefined): boolean =>
+const isOfConnections = (metric: MetricResult | undefined): boolean =>
   [OPEN_CONNECTIONS, ...SESSION_MEASURES].some(
     (key) => key === (metric?.measured ?? metric?.percentile?.measured),
   );

@@ -6,7 +6,9 @@ import {
   allSteps,
   didYouMean,
   type Evaluation,
+  type EvaluationStep,
   type Evidence,
+  type EvidenceScenario,
   type ExpectationData,
   type ExpectationKeyword,
   evaluation,
@@ -159,7 +161,7 @@ export function jobOf(
   {
     scenario,
     record,
-  }: Pick<Evidence, 'record'> & { readonly scenario: Pick<Evidence['scenario'], 'nodes' | 'warmUp'> },
+  }: Pick<Evidence, 'record'> & { readonly scenario: Pick<EvidenceScenario, 'nodes' | 'warmUp'> },
 ): Job | undefined {
   const params = scenario.nodes?.find(({ name }) => name === group)?.params ?? {};
   const { operations } = params;
@@ -201,7 +203,7 @@ const FATES: Readonly<Record<ScheduledRun['outcome'], string>> = {
 const fateOf = (job: Job, run: ScheduledRun): string =>
   job.wasSkipped(run) ? 'skipped it' : FATES[run.outcome];
 
-function stepsOf(job: Job, runs: readonly ScheduledRun[]): NonNullable<Evaluation['steps']> {
+function stepsOf(job: Job, runs: readonly ScheduledRun[]): readonly EvaluationStep[] {
   const steps = runs.flatMap((run) => {
     const { node, f, startedAt, admittedAt, endedAt } = run;
     const ahead = run.wallClock - startedAt;

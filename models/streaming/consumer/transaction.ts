@@ -1,5 +1,5 @@
 /** A consumer's side of consume-transform-produce: its output and its offsets form one transaction (KIP-98, KIP-447). */
-import type { CallResult, Process, RequestSpec } from '../../../src/model/index.js';
+import type { Callee, CallResult, Process, RequestSpec } from '../../../src/model/index.js';
 import type {
   TRANSACTION_OPERATIONS,
   TransactionRequest,
@@ -18,7 +18,7 @@ export function* initProducers(state: State, ctx: Ctx): Process {
 
 /** Makes calls as `ctx` does, but those to the consumer's own log belong to the transaction. */
 export const callerIn = (transaction: OpenTransaction, ctx: Ctx) => ({
-  *call(to: Parameters<Ctx['call']>[0], request: RequestSpec): Process<CallResult> {
+  *call(to: Callee, request: RequestSpec): Process<CallResult> {
     if (!ctx.params.log.includes(typeof to === 'number' ? to : to[0]!)) return yield* ctx.call(to, request);
     const result = yield* ctx.call(to, { ...request, meta: transactionOf.set(transaction.id, request.meta) });
     if (!result.ok) transaction.hasFailed = true;

@@ -8,8 +8,8 @@ import {
   delay,
   duration,
   flag,
-  type Model,
   orNone,
+  type ParamsCheck,
   type ParamsOf,
   size,
   structured,
@@ -149,7 +149,7 @@ export type Params = ParamsOf<typeof params>;
 export const topicsOf = ({ topics, partitions }: Pick<Params, 'topics' | 'partitions'>) =>
   topics ?? [{ name: DEFAULT_TOPIC, partitions }];
 
-export const checkParams: NonNullable<Model<{ params: typeof params; state: unknown }>['checkParams']> = (
+export const checkParams: ParamsCheck<typeof params> = (
   given,
   _groupsOf,
   _changesSize,

@@ -1,5 +1,11 @@
 /** Proxies a request: obtains a slot at a server, waits for the response, and retries. */
-import { type Duration, type Process, type Relayed, SECOND } from '../../../src/model/index.js';
+import {
+  type Duration,
+  type OperationKinds,
+  type Process,
+  type Relayed,
+  SECOND,
+} from '../../../src/model/index.js';
 import { bind, bindingOf, disconnect } from './affinity.js';
 import { choose } from './choose.js';
 import { noteAttempt } from './imbalance.js';
@@ -115,7 +121,7 @@ function retryOf(
   return { moves, pause: moves && hasOthers ? 0 : pause };
 }
 
-function isRetried(failure: Failure, f: string, params: Params, kinds: Ctx['kinds']): boolean {
+function isRetried(failure: Failure, f: string, params: Params, kinds: OperationKinds): boolean {
   if (failure === 'refused' || failure === 'unreachable') return true;
   const { like, resend, idempotent, retryResets: reset, retryTimeouts: timeout, retryErrors: error } = params;
   const isIdempotent =

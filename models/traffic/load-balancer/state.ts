@@ -1,5 +1,6 @@
 /** Creates the initial state of a load balancer, in which all servers are healthy. */
 import {
+  type Connection,
   type Duration,
   type NodeId,
   type Policy,
@@ -84,7 +85,7 @@ const policyOf = (timeout: Duration, { params: { resolve } }: Ctx): Partial<Poli
 });
 
 /** A handshake with a server takes a round trip. A policy under `calls` can give it further costs. */
-function connectionOf({ params: { connections, connectTimeout } }: Ctx): Policy['connection'] {
+function connectionOf({ params: { connections, connectTimeout } }: Ctx): Connection {
   if (connections === 'open') return { kind: 'none' };
   return {
     kind: 'tcp',

@@ -1,6 +1,8 @@
 /** The state and the messages of the load balancer. */
 import type {
+  CallerConnection,
   CallResult,
+  ConnectionFailure,
   Context,
   Duration,
   EndpointsChanged,
@@ -8,7 +10,6 @@ import type {
   Meter,
   NodeId,
   Policy,
-  Relayed,
   Request,
   SessionsChanged,
   Ticket,
@@ -89,7 +90,7 @@ export interface Job {
 }
 
 /** The reason why an attempt failed. `refused` and `unreachable` mean that the server never received the request. */
-export type Failure = NonNullable<Relayed['broken']> | 'error';
+export type Failure = ConnectionFailure | 'error';
 
 export interface Queue {
   length: number;
@@ -112,7 +113,7 @@ export interface Place {
 export interface Client {
   readonly key: number;
   /** Missing for a cookie and for an implied connection. */
-  readonly connection: ReturnType<Context<never>['connectionOf']>;
+  readonly connection: CallerConnection | undefined;
 }
 
 export interface Binding {

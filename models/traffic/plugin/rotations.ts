@@ -1,7 +1,7 @@
 /** Adds a timeline entry whenever a load balancer takes servers out of rotation or brings them back. */
-import type { Family } from '../../../src/plugin.js';
+import type { Explainer } from '../../../src/plugin.js';
 
-export const rotations: Family['explanations'][number] = {
+export const rotations: Explainer = {
   timeline(series) {
     const last = new Map<string, number>();
     return series.flatMap(({ series: name, node, value, from_s, to_s }) => {

@@ -6,13 +6,12 @@ import {
   formatCount,
   type Operation,
   refOf,
+  type Sent,
   stepsOf,
+  type TransactionEvidence,
+  type TransactionSteps,
 } from '../../../src/analysis/toolkit.js';
 import { type Evaluation, evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
-
-type TransactionEvidence = Parameters<typeof evaluateSent>[1];
-
-type Sent = Parameters<typeof refOf>[0];
 
 /** Checks that every audit finds the initial total of all accounts, which is 0. */
 export const evaluateMoney = (group: string, evidence: TransactionEvidence): Evaluation =>
@@ -41,7 +40,7 @@ function asBankOperation({ operation, of }: Sent, id: number): readonly Operatio
   if (of.kind === 'audit')
     return [{ ...operation, id, f: 'read', output: stepsOf(operation).map((step) => step[2] ?? 0) }];
   if (of.kind !== 'transfer') return [];
-  const input = operation.input as ReturnType<typeof stepsOf>;
+  const input = operation.input as TransactionSteps;
   const [, to, amount] = input.at(-1)!;
   return [{ ...operation, id, f: 'transfer', input: { from: input[0]![1], to, amount } }];
 }

@@ -1,6 +1,6 @@
 /** Reconstructs the sagas of a run from the events that the models reported. */
 import type { Instant, Json } from '../../../src/model/index.js';
-import { eventsOf, type RunRecord } from '../../../src/plugin.js';
+import { type Emitted, eventsOf, type RunRecord } from '../../../src/plugin.js';
 import { type SagaEvent, sagaEvents } from '../api.js';
 
 export interface SagaRecord {
@@ -32,10 +32,7 @@ export function sagasOf(record: Pick<RunRecord, 'observed'>): readonly SagaRecor
   return [...sagas.values()];
 }
 
-function note(
-  sagas: Map<string, SagaRecord>,
-  { event, group, at }: ReturnType<typeof eventsOf<SagaEvent>>[number],
-): void {
+function note(sagas: Map<string, SagaRecord>, { event, group, at }: Emitted<SagaEvent>): void {
   const saga = sagas.get(event.saga) ?? {
     id: event.saga,
     beganAt: at,

@@ -11,6 +11,20 @@ import type { CollapseCourse } from '../results/collapse-course.js';
 import type { WorstWindow } from '../results/worst-window.js';
 import type { Verdict } from '../verdict.js';
 
+/** One event in the explanation of a verdict. */
+export interface EvaluationStep {
+  readonly at: Instant;
+  readonly text: string;
+}
+
+/** The SQL transaction to which a failure is attributed. */
+export interface BlamedTransaction {
+  readonly node: string;
+  readonly connection: number;
+  readonly endedAt: Instant;
+  readonly row?: string;
+}
+
 export interface Evaluation {
   readonly verdict: Verdict;
   /** The observed result: `31.2 ms`, `97.3 % (4,820 of 4,954)`. */
@@ -36,11 +50,9 @@ export interface Evaluation {
   /** The smallest set of operations that shows the violation. */
   readonly window: readonly OperationRef[];
   /** The events of the messages involved in the violation, in time order. */
-  readonly steps?: readonly { readonly at: Instant; readonly text: string }[];
+  readonly steps?: readonly EvaluationStep[];
   /** The transaction that caused the violation: the database's node, the number of the connection, its end, and the violating row as JSON. */
-  readonly transaction?:
-    | { readonly node: string; readonly connection: number; readonly endedAt: Instant; readonly row?: string }
-    | undefined;
+  readonly transaction?: BlamedTransaction | undefined;
   /** For a bound that applies to every time window, the window that `value` belongs to. */
   readonly worst?: WorstWindow;
   /** For an expectation that makes its own trials, the one that failed. */

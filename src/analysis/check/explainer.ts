@@ -5,7 +5,7 @@ import type { RunDetail } from '../results/result.js';
 import type { RunRecord } from '../run-record.js';
 import type { StaleRead } from './staleness.js';
 
-type Record = Observed & Pick<RunRecord, 'orders'>;
+export type ExplainedRecord = Observed & Pick<RunRecord, 'orders'>;
 
 /**
  * Returns a sentence that names the store node that returned the stale value in this period. The sentence starts with a
@@ -19,9 +19,9 @@ export interface Explainer {
    */
   readonly needs?: readonly Recording[];
   /** Sentences that explain why the read was stale, each preceded by a space. Empty if the family was not involved. */
-  staleRead?(stale: StaleRead, record: Record, storeDuring: StoreDuring): string;
+  staleRead?(stale: StaleRead, record: ExplainedRecord, storeDuring: StoreDuring): string;
   /** The node group that assigns versions, if any. Groups that forward requests to it share its version order. */
-  versionSource?(record: Record): string | undefined;
+  versionSource?(record: ExplainedRecord): string | undefined;
   /** Builds lines for a report's timeline of the run, from the time series that the nodes recorded. */
   timeline?(series: RunDetail['series']): RunDetail['timeline'];
 }

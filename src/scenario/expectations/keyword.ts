@@ -23,38 +23,44 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { NodeGroup } from '../node-group.js';
 import type { Compared } from './holds.js';
 
+/** The parts of a scenario that an expectation may read. */
+export type EvidenceScenario = {
+  readonly warmUp: number;
+  readonly nodes?: readonly NodeGroup[];
+  readonly keyClasses?: readonly KeyClass[];
+  readonly clients: readonly ClientGroup[];
+  readonly faults: readonly Fault[];
+  readonly families: readonly { readonly doubts: readonly Doubt[] }[];
+} & HistoryEvidence['scenario'] &
+  RecoveryEvidence['scenario'];
+
+/** The parts of the record of a run that an expectation may read. */
+export type EvidenceRecord = Pick<
+  RunRecord,
+  | 'aborted'
+  | 'sqlErrors'
+  | 'violations'
+  | 'rules'
+  | 'unmet'
+  | 'measures'
+  | 'counters'
+  | 'endedAt'
+  | 'slices'
+  | 'keyTallies'
+  | 'faults'
+  | 'costs'
+  | 'deployments'
+  | 'pods'
+> &
+  HistoryEvidence['record'] &
+  ProgressEvidence['record'] &
+  ConvergenceEvidence['record'] &
+  RecoveryEvidence['record'];
+
 /** The data of one run on which expectations are evaluated. */
 export interface Evidence {
-  readonly scenario: {
-    readonly warmUp: number;
-    readonly nodes?: readonly NodeGroup[];
-    readonly keyClasses?: readonly KeyClass[];
-    readonly clients: readonly ClientGroup[];
-    readonly faults: readonly Fault[];
-    readonly families: readonly { readonly doubts: readonly Doubt[] }[];
-  } & HistoryEvidence['scenario'] &
-    RecoveryEvidence['scenario'];
-  readonly record: Pick<
-    RunRecord,
-    | 'aborted'
-    | 'sqlErrors'
-    | 'violations'
-    | 'rules'
-    | 'unmet'
-    | 'measures'
-    | 'counters'
-    | 'endedAt'
-    | 'slices'
-    | 'keyTallies'
-    | 'faults'
-    | 'costs'
-    | 'deployments'
-    | 'pods'
-  > &
-    HistoryEvidence['record'] &
-    ProgressEvidence['record'] &
-    ConvergenceEvidence['record'] &
-    RecoveryEvidence['record'];
+  readonly scenario: EvidenceScenario;
+  readonly record: EvidenceRecord;
   readonly disturbance?: RecoveryEvidence['disturbance'];
   /** Runs the trials of `stable`. */
   readonly stability?: (() => Evaluation) | undefined;
@@ -71,7 +77,7 @@ export interface Evidence {
  */
 export type Doubt = (passed: Passed, evidence: Evidence) => Evaluation | undefined;
 
-interface Passed {
+export interface Passed {
   readonly expectation: ExpectationData;
   /** The client or node group to which the expectation refers. */
   readonly group: string;

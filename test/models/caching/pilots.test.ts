@@ -1,8 +1,9 @@
 /** Tests the pilot runs of a warm start, in which every operation misses. */
 import { expect, test } from 'vitest';
 import type { Flow } from '../../../models/caching/plugin/warm-start/load.js';
-import { type Pilot, probe } from '../../../models/caching/plugin/warm-start/pilots.js';
+import { probe } from '../../../models/caching/plugin/warm-start/pilots.js';
 import { SECOND } from '../../../src/model/index.js';
+import type { Pilot } from '../../../src/plugin.js';
 import { parsed } from '../../support/evaluated.js';
 
 function attemptsInPilot(attempts: string): number | undefined {

@@ -1,8 +1,14 @@
 /** The load at the start of a scenario, which a warm start assumes to have lasted for a long time. */
 import { MILLISECOND, SECOND } from '../../../../src/model/index.js';
-import { createStreams, keyBands, mean, openLoop, type Scenario } from '../../../../src/plugin.js';
-
-export type ClientGroup = Scenario['clients'][number];
+import {
+  type ClientGroup,
+  createStreams,
+  type KeyBand,
+  keyBands,
+  mean,
+  openLoop,
+  type Scenario,
+} from '../../../../src/plugin.js';
 
 /** One operation of one client group. */
 export interface Flow {
@@ -13,7 +19,7 @@ export interface Flow {
   /** Operations per ns. For closed-loop clients, this is a guess until a pilot run has measured it. */
   readonly rate: number;
   /** The popularity of the keys, or `undefined` if it has no steady state. */
-  readonly bands: ReturnType<typeof keyBands>;
+  readonly bands: readonly KeyBand[] | undefined;
 }
 
 /** The response time that the first guess of a closed loop's rate assumes. */

@@ -7,19 +7,19 @@
 
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
 import {
+  type ClientGroup,
   createStreams,
-  type Family,
+  type InitialState,
+  type Keys,
   type NodeGroup,
+  type Pilot,
   put,
   type Scenario,
   sumOf,
 } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
-import type { ClientGroup, Flow } from './load.js';
-
-export type Pilot = Parameters<Family['preparations'][number]>[1];
-export type Initial = Parameters<Pilot>[2];
+import type { Flow } from './load.js';
 
 /** What one operation did in one cache group. The numbers identify nodes. */
 export interface Visit {
@@ -129,14 +129,14 @@ export function probe(
         keyword,
         of: { kind: 'pilot' },
         count: KEYS_PER_FLOW,
-      } as unknown as ClientGroup['keys'],
+      } as unknown as Keys,
       until: Math.ceil(from + span),
       from,
       maxOperations: keys.length,
       maxInFlight: Infinity,
     };
   });
-  const initial: Initial =
+  const initial: InitialState =
     (group, node): Start =>
     (behaviour) => {
       behaviours.set(group, behaviour);

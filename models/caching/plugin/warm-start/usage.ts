@@ -1,9 +1,9 @@
 /** Summarises pilot runs: how often each flow looks up, deletes and overwrites a key at each node of each cache. */
-import { groupedBy, type NodeGroup, type Scenario, sumOf } from '../../../../src/plugin.js';
+import { groupedBy, type NodeGroup, type Pilot, type Scenario, sumOf } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import type { Behaviour, Sample } from '../../start.js';
 import type { Flow } from './load.js';
-import { flowOfKey, type Pilot, type Probed, probe, type Visit } from './pilots.js';
+import { flowOfKey, type Probed, probe, type Visit } from './pilots.js';
 
 /** How one flow uses one space of a cache group. The lists give the uses per operation at each node that holds the key. */
 export interface Use {

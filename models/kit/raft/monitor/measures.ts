@@ -3,7 +3,7 @@
  *
  * These are the two metrics in §9.3 of the paper (figure 16).
  */
-import type { Instant, MonitoredGroup, NodeId } from '../../../../src/model/index.js';
+import type { Instant, NodeId, RecordMeasure } from '../../../../src/model/index.js';
 import type { Raft } from '../types.js';
 
 /**
@@ -15,7 +15,7 @@ interface FirstVote {
   candidates: number;
 }
 
-export function measureElections(measure: MonitoredGroup<Raft>['measure']) {
+export function measureElections(measure: RecordMeasure<Raft['measures']>) {
   /**
    * When the last leader crashed. It is `undefined` while there is a leader, and before the first leader is elected.
    */

@@ -2,9 +2,9 @@
  * Tracks dead letters through later queues, so that a loss or an endless cycle there is attributed to the first queue.
  */
 
-import { fateOf } from '../../../../src/analysis/toolkit.js';
+import { fateOf, type MessageHistory, type Onward } from '../../../../src/analysis/toolkit.js';
 import { greatest, groupedBy } from '../../../../src/plugin.js';
-import type { Flow, MessageHistory, Onward } from '../history-types.js';
+import type { Flow } from '../history-types.js';
 
 /** Sets `onward` on each dead letter that a later queue lost, dropped or sent round a cycle. */
 export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly F[] {

@@ -2,14 +2,12 @@
  * Builds the message history of each subscription at the end of a run, including the messages that are still queued.
  */
 
-import { firstOk } from '../../../../src/analysis/toolkit.js';
-import { groupedBy, type ObservedNode, type ObservedRun } from '../../../../src/plugin.js';
+import { firstOk, type MessageHistory, type Transfer } from '../../../../src/analysis/toolkit.js';
+import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src/plugin.js';
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
-import type { Flow, MessageHistory, Transfer } from '../history-types.js';
+import type { Flow } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
 import type { Entry, Seen } from './types.js';
-
-type Group = ObservedNode['group'];
 
 interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];
@@ -28,7 +26,7 @@ interface Traffic {
  */
 export function flowsOf(
   run: ObservedRun,
-  entries: ReadonlyMap<Group, ReadonlyMap<number, Entry>>,
+  entries: ReadonlyMap<ObservedGroup, ReadonlyMap<number, Entry>>,
   sources: readonly string[],
   traffic: Traffic,
 ): readonly Flow[] {
@@ -52,7 +50,10 @@ interface Subscription {
   readonly skipped?: Pulled['skipped'];
 }
 
-function subscriptionsOf({ nodes, groups }: ObservedRun, { model, members }: Group): readonly Subscription[] {
+function subscriptionsOf(
+  { nodes, groups }: ObservedRun,
+  { model, members }: ObservedGroup,
+): readonly Subscription[] {
   const broker = brokerTrait.of(model) as Broker<unknown, unknown> | undefined;
   if (broker === undefined) return [];
   const own = members.map((id) => nodes[id]!);
@@ -71,7 +72,7 @@ function subscriptionsOf({ nodes, groups }: ObservedRun, { model, members }: Gro
 
 function ofBroker(
   run: ObservedRun,
-  group: Group,
+  group: ObservedGroup,
   entries: ReadonlyMap<number, Entry>,
   open: ReadonlySet<Transfer>,
 ): readonly Traced[] {

@@ -1,7 +1,7 @@
 /** The types of the state that the delivery observer keeps during a run. */
 
+import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
-import type { Drop, MessageHistory, Transfer } from '../history-types.js';
 
 /** A message at one broker, or a write to a group that is named in a `from GROUP` clause. */
 export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {

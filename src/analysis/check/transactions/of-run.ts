@@ -23,7 +23,7 @@ export interface Sent {
 
 export const MALFORMED = 'a malformed response';
 
-type Steps = readonly (readonly [f: string, key: Json, value: Json])[];
+export type Steps = readonly (readonly [f: string, key: Json, value: Json])[];
 
 /** The micro-operations of a transaction, with their results if it committed. */
 export const stepsOf = ({ outcome, input, output }: Operation): Steps =>
