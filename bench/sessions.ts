@@ -65,7 +65,8 @@ function idle(sessions: number) {
   return { bytes, events };
 }
 
-const [few, many] = [idle(10), idle(1_000_010)];
+const few = idle(10);
+const many = idle(1_000_010);
 console.log(`An idle session: ${((many.bytes - few.bytes) / 1e6).toFixed(0)} bytes`);
 console.log(`  events of a run: ${few.events} with 10 sessions, ${many.events} with a million`);
 

@@ -56,3 +56,17 @@ jobs:
           path: out
           if-no-files-found: ignore
           retention-days: 14
+  conformance:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+          cache-dependency-path: "**/package-lock.json"
+      - run: npm ci
+      - name: Check out the other projects, as the accuracy page says
+        run: grep -E '^git (clone|-C) ' docs/explanation/accuracy.md | bash -e
+      - run: npm run campaign -- conformance ../porcupine ../knossos ../elle-cli

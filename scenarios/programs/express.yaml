@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# An express service runs as real code. Install express first. The service coalesces concurrent reads of a key, and has a
+# An express service runs as real code. The service coalesces concurrent reads of a key, and has a
 # planted race: a read can join a load that began before a completed write. The first hunt finds the stale read, and the
 # second finds no failure:
 #
+#     npm install --prefix scenarios/programs
 #     foretell hunt scenarios/programs/express.yaml
 #     foretell hunt scenarios/programs/express.yaml --set nodes.web.env.FORGET_LOADS=true
 name: An express service that coalesces reads

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A service counts in Redis with unchanged ioredis, which you must install first. After a reconnect, ioredis sends a
+# A service counts in Redis with unchanged ioredis. After a reconnect, ioredis sends a
 # command again if its reply was lost, so INCRBY can count twice. The first hunt finds this, and the second finds no failure:
 #
+#     npm install --prefix scenarios/programs
 #     foretell hunt scenarios/programs/ioredis.yaml
 #     foretell hunt scenarios/programs/ioredis.yaml --set nodes.web.env.RESEND=false
 name: A counter with ioredis

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A hono service with unchanged lru-cache 11.6.6 runs as real code. Install both packages first. If both options below are
+# A hono service with unchanged lru-cache 11.6.6 runs as real code. If both options below are
 # set, a fetch that was pending during a `delete` puts its old value back into the cache. The first hunt finds the stale
 # read, and the others find no failure:
 #
+#     npm install --prefix scenarios/programs
 #     foretell hunt scenarios/programs/lru-cache.yaml
 #     foretell hunt scenarios/programs/lru-cache.yaml --set nodes.web.env.IGNORE_FETCH_ABORT=false
 #     foretell hunt scenarios/programs/lru-cache.yaml --set nodes.web.env.ALLOW_STALE_ON_FETCH_ABORT=false

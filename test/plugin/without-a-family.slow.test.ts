@@ -39,7 +39,27 @@ beforeAll(() => {
 
 test('the page can be written without the output of the compiler, as after npm start', () => {
   expect(existsSync(join(folder, 'dist/src'))).toBe(false);
+  expect(existsSync(join(folder, 'dist/page.html'))).toBe(false);
   expect(run('node dist/bundle/cli.js open scenarios/services/orders.yaml --out page.html').status).toBe(0);
+});
+
+test('the bundle and the page are kept until a source changes', () => {
+  const page = join(folder, 'dist/page.html');
+  writeFileSync(page, '');
+  run('npm run -s bundle');
+  expect(existsSync(page)).toBe(true);
+  const program = join(folder, 'src/host/cli/program.ts');
+  writeFileSync(program, readFileSync(program, 'utf8').replace('for bank:', 'for-a-changed-bank:'));
+  run('npm run -s bundle');
+  expect(existsSync(page)).toBe(false);
+  expect(foretell('check --help').output).toContain('for-a-changed-bank:');
+});
+
+test('an example whose packages are missing names the command that installs them', () => {
+  expect(foretell('hunt scenarios/programs/express.yaml')).toEqual({
+    status: 64,
+    output: expect.stringContaining('npm install --prefix scenarios/programs'),
+  });
 });
 
 test('scenarios of other families run with their reports, and can be hunted', () => {

@@ -4,7 +4,9 @@ import { basename, join } from 'node:path';
 import { ROOT } from './repository.js';
 
 /** `npm run install:programs` creates the last two. A package is taken from the first folder that has it. */
-const INSTALLED = ['', 'scenarios/programs', 'test/packages'].map((folder) => join(ROOT, folder, 'node_modules'));
+const INSTALLED = ['', 'scenarios/programs', 'test/packages'].map((folder) =>
+  join(ROOT, folder, 'node_modules'),
+);
 
 /** Links every installed package, except those in `without`, into the `node_modules` of the project. */
 export function linkPackages(project: string, without: readonly string[] = []): void {

@@ -1,9 +1,9 @@
 /** Loads a scenario file together with the models it names: built-in ones, and files such as `./model.js`. */
 
-import { CST, Lexer } from 'yaml';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { CST, Lexer } from 'yaml';
 import { chartNames } from '../../../reports/charts/index.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
@@ -66,20 +66,12 @@ function open(file: string, warn: (warning: Warning) => void, read: typeof parse
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
   const prepared = new WeakMap<LoadedModels['families'], ReturnType<typeof prepare>>();
-  const written = pluginsOf(file, text);
-  const uncommented = withoutComments(text);
   let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
     if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
     return data.get(path);
   };
-  const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
-    const texts = [uncommented, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
-    const replaced = settings.findLast(({ path }) => currentPath(path, RENAMES) === 'plugins');
-    const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
-    const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
-    return { own: named('model'), plugins, programs: named('code|driver') };
-  };
+  const modelFilesOf = modelFilesIn(file, text);
   const knownModels = (modelFiles: ModelFiles) => {
     const models = known.get(JSON.stringify(modelFiles));
     invariant(models !== undefined, 'models are loaded before a scenario that names them');
@@ -164,6 +156,19 @@ const isFile = (path: string): boolean => exists(path) && statSync(path).isFile(
 function exists(path: string): boolean {
   checkReadable(path);
   return existsSync(path);
+}
+
+/** Returns a function that lists the modules that a scenario names when settings are applied to it. */
+function modelFilesIn(file: string, text: string) {
+  const written = pluginsOf(file, text);
+  const uncommented = withoutComments(text);
+  return (settings: readonly Setting[]): ModelFiles => {
+    const texts = [uncommented, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
+    const replaced = settings.findLast(({ path }) => currentPath(path, RENAMES) === 'plugins');
+    const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
+    const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
+    return { own: named('model'), plugins, programs: named('code|driver') };
+  };
 }
 
 /**

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { loadModels, notLoaded } from '../../../src/host/files/model-files.js';
+import { loadScenario } from '../../../src/host/files/scenario-file.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-models-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -22,6 +23,17 @@ test('a module that throws is reported with its line', async () => {
   const [problem, ...others] = await problemWith('throws.mjs', `${MODEL}nothing.here();\n`);
   expect(problem).toMatch(/^\.\/throws\.mjs: cannot be loaded: .*nothing.* \(throws\.mjs:2:\d+\)$/);
   expect(others).toEqual([]);
+});
+
+test('a module that only a comment names is not loaded', async () => {
+  writeFileSync(join(folder, 'former.mjs'), "throw new Error('it was loaded');");
+  const load = (model: string) => {
+    const clients = 'clients: { users: { target: api, arrivals: poisson(1/s) } }';
+    writeFileSync(join(folder, 's.yaml'), `nodes:\n  api:\n    model: ${model}\n${clients}`);
+    return loadScenario(join(folder, 's.yaml'), []);
+  };
+  expect((await load('database # model: ./former.mjs')).modelFiles.own).toEqual([]);
+  await expect(load('./former.mjs # model: database')).rejects.toThrow('it was loaded');
 });
 
 test('a missing import is reported with the available names', () => {
