@@ -85,11 +85,13 @@ export function fileJsonSchema(
             1,
           ),
         }),
+        // A script, a schedule or sessions replace the arrivals.
+        required: ['target'],
       },
       policy: {
         ...section(fields.call),
         description:
-          'A call policy controls how requests are sent. A client group takes these keys directly, and a node group takes them under calls, once for each group that it calls. The defaults below are those of a node group. For a client group, the default of balance is sticky. The mechanisms wrap each other in this order, from outermost to innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, and balance with eject and reconnect. For example, the breaker is inside the retry loop, so it counts each attempt. Each client and each node has its own breakers, budgets, connections and latency statistics.',
+          'A call policy controls how requests are sent. A client group takes these keys directly, and a node group takes them under calls, once for each group that it calls. The mechanisms wrap each other in this order, from outermost to innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, and balance with eject and reconnect. For example, the breaker is inside the retry loop, so it counts each attempt. Each client and each node has its own breakers, budgets, connections and latency statistics.',
       },
       network: section(fields.network, {
         price: {

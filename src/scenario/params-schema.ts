@@ -65,8 +65,11 @@ function paramSchema(spec: ParamSpec): Schema {
     }
     case 'flag':
       return { ...common, type: 'boolean' };
-    case 'choice':
-      return { ...common, enum: [...new Set(spec.options.flatMap((each) => [each.split('@')[0]!, each]))] };
+    case 'choice': {
+      const names = [...new Set(spec.options.flatMap((each) => [each.split('@')[0]!, each]))];
+      // YAML reads an unquoted 1 as a number.
+      return { ...common, enum: [...names, ...names.filter((name) => /^\d+$/.test(name)).map(Number)] };
+    }
     case 'routes': {
       const share = { type: ['string', 'number'], pattern: quantityPattern('ratio') };
       return { description: spec.doc, ...namedValues, additionalProperties: share };
