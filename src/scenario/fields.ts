@@ -234,7 +234,7 @@ const clientFields = (outside: Outside) => ({
     expected: 'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',
     examples: ARRIVALS.map(({ example }) => example),
     about:
-      'When operations start, usually as a rate of requests per second (RPS or QPS). Rates apply to the client group as a whole.',
+      'When operations start, usually as a rate of requests per second (RPS or QPS). Rates apply to the client group as a whole. Required, unless the group has a script, a schedule or sessions.',
   }),
   operations: z.unknown().optional(),
   transactions: z.unknown().optional(),

@@ -63,7 +63,7 @@ function valueText(property, up) {
   const link = (page, heading, text) => `[${text}](${up}${page}#${anchorOf(heading)})`;
   if ($ref !== undefined) return link(...PARTS[$ref.replace('#/$defs/', '')]);
   if (property.const !== undefined) return code(property.const);
-  if (choices !== undefined) return choices.map(code).join(', ');
+  if (choices !== undefined) return [...new Set(choices.map(String))].map(code).join(', ');
   const keyword = KEYWORD_FIRST.exec(pattern)?.[1];
   if (keyword !== undefined)
     return `${inner({ type: 'string', pattern: pattern.replace(KEYWORD_FIRST, '') })}, or ${code(keyword)}`;
