@@ -340,7 +340,7 @@ export const weightField = field({
 
 const callFields = policyFields({ ...POLICY_DEFAULTS, timeout: TIMEOUT_MIN });
 
-/** All fields. They are created for each scenario, because some fields read the scenario's data files. */
+/** All fields. They depend on `outside`, because some fields read the scenario's data files. */
 export const allFields = (outside: Outside) => ({
   top: topFields,
   node: { ...nodeFields, never: neverField(outside) },

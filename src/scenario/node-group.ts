@@ -104,13 +104,13 @@ export type ParamSetting =
   | { readonly durations: readonly number[] };
 
 /** The steps of a service, by operation; empty for other models. */
-export const stepsOf = ({
-  params,
-  versions = [],
-}: Pick<NodeGroup, 'params' | 'versions'>): readonly OperationSteps[] =>
-  [params, ...versions.map((each) => each.params)]
-    .flatMap(Object.values<ParamSetting>)
-    .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []));
+export function stepsOf(group: Pick<NodeGroup, 'params' | 'versions'>): readonly OperationSteps[] {
+  const steps: OperationSteps[] = [];
+  for (const { params } of [group, ...(group.versions ?? [])])
+    for (const setting of Object.values(params))
+      if (typeof setting === 'object' && 'steps' in setting) steps.push(...setting.steps);
+  return steps;
+}
 
 /** The steps with which a group pushes messages to sessions. */
 export const pushesOf = (group: NodeGroup): readonly PushStep[] =>

@@ -6,8 +6,10 @@
  */
 
 import * as z from 'zod';
+import { cached } from '../kernel/cached.js';
 import type { ReadFile } from '../language/data-file.js';
 import { childOf, type Node, readDocument } from '../language/document.js';
+import { NOTHING_OUTSIDE } from '../language/outside.js';
 import { byPosition, type Problem } from '../language/problem.js';
 import {
   createParseContext,
@@ -67,8 +69,8 @@ export interface ParseOptions {
   readonly file: string;
   /** Models by the name in `model:`, including `./file.js`. */
   readonly models: ReadonlyMap<string, AnyModel>;
-  /** Returns the text of a data file, by its path relative to the scenario file. */
-  readonly readFile: ReadFile;
+  /** Returns the text of a data file, by its path relative to the scenario file. By default, there are no such files. */
+  readonly readFile?: ReadFile | undefined;
   /** The built-in families, and those that the scenario lists under `plugins`. */
   readonly families: readonly Family[];
   /** Deprecated names that are still accepted. */
@@ -106,10 +108,16 @@ const MOST_PROBLEMS = 100;
 
 /** The costly part of parsing, which does not depend on settings. A sweep runs it once for all points. */
 export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
-  const outside = { readFile, keywords: keywordsOf(families) };
+  const { outside, fields } = languageOf(readFile ?? NOTHING_OUTSIDE.readFile, families);
   const questions = new Map<string, ParseResult>();
-  return { document: readDocument(text), outside, fields: allFields(outside), questions };
+  return { document: readDocument(text), outside, fields, questions };
 }
+
+/** Scenarios with the same data files and families share their fields, which take milliseconds to define. */
+const languageOf = cached((readFile: ReadFile, families: readonly Family[]) => {
+  const outside = { readFile, keywords: keywordsOf(families) };
+  return { outside, fields: allFields(outside) };
+});
 
 /** Parses a scenario. Problems in the file are sorted by position, and problems in settings follow them. */
 export function parseScenario(

@@ -104,7 +104,7 @@ test('every keyword of an expression has a description and an example', () => {
 
 test('the example on the scenario page parses', () => {
   const [, text] = /^```yaml\n([\s\S]*?)^```$/m.exec(pageOf('scenario'))!;
-  expect(parseScenario(text!, { file: 'page.yaml', models, readFile: () => undefined })).toMatchObject({
+  expect(parseScenario(text!, { file: 'page.yaml', models })).toMatchObject({
     ok: true,
   });
 });

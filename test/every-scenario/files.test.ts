@@ -31,7 +31,7 @@ test('the committed JSON Schema equals the one that the command prints', () => {
 
 test.each(files)('%s parses, opens with its question and names the schema', (file) => {
   const text = textOf(file);
-  const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
+  const parsed = parseScenario(text, { file, models, charts: chartNames });
   expect(parsed).toMatchObject({ ok: true, scenario: { question: expect.stringMatching(/\?$/) } });
   expect(text).toMatch(
     /^# yaml-language-server: \$schema=(\.\.\/\.\.\/\.\.\/scenarios|\.\.)\/foretell\.schema\.json\n#/,

@@ -161,7 +161,7 @@ export function testPart(part: number): void {
 
 function testScenario(file: string): void {
   const text = textOf(file);
-  const full = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
+  const full = parseScenario(text, { file, models, charts: chartNames });
   const few = MORE[file] ?? Math.min(RUNS, (full.ok && full.scenario.runs) || 1);
   const fewer = ALWAYS[file] ?? effort(FEWER[file], {});
   const parsed = load(file, fewer);

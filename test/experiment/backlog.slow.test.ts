@@ -53,7 +53,7 @@ nodes: { lp: ${lp}, spare: { model: service } }
 clients: { app: { target: lp, arrivals: '${arrivals}', operations: { job: 100% } } }
 expect: [ p50(app) < 1s ]
 ${more}`;
-  const parsed = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'a.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const seeds = seedsOf('1', runs);
   const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'test', file: 'a.yaml' });

@@ -15,7 +15,6 @@ function scenarioOf(name: string, set: Record<string, string> = {}) {
     file,
     models,
     settings,
-    readFile: () => undefined,
   });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.scenario;

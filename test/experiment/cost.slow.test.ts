@@ -26,7 +26,7 @@ const costsOf = (text: string) =>
     resultOf(text).rows.flatMap(({ metric, unit, value }) => (unit === '$/month' ? [[metric, value!]] : [])),
   );
 const problemsOf = (text: string) => {
-  const read = parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+  const read = parseScenario(text, { file: 'test.yaml', models });
   return read.ok ? [] : read.problems;
 };
 

@@ -47,7 +47,7 @@ clients:
 faults: [${faults.map((each) => `{ ${each} }`).join(', ')}]
 expect: [${expectations.map((each) => `'${each}'`).join(', ')}]
 `;
-  const parsed = parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'test.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;
 }

@@ -12,7 +12,7 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 
 function parse(text: string, file: string): Scenario {
-  const parsed = parseScenario(text, { file, models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file, models });
   if (!parsed.ok) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
   return parsed.scenario;
 }

@@ -41,7 +41,7 @@ function parse(changes: Changes, base = STACK) {
     expect(each).toContain(from);
     return each.replace(from, to);
   }, base);
-  return parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
+  return parseScenario(text, { file: 'x.yaml', models });
 }
 
 function run(changes: Changes = {}) {

@@ -43,7 +43,7 @@ ${more}`;
 }
 
 export function parsed(text: string): Scenario {
-  const result = parseScenario(text, { file: 'queue.yaml', models, readFile: () => undefined });
+  const result = parseScenario(text, { file: 'queue.yaml', models });
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.scenario;
 }

@@ -39,7 +39,7 @@ clients:
 faults: [${parts.faults ?? SLOW}]
 ${parts.expectations ?? `expect: ['${EXPECTATION}']`}
 `;
-  const parsed = parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'test.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;
 }

@@ -14,8 +14,7 @@ import { runnerOf } from '../support/runner.js';
 import { valuesOf } from '../support/scenario.js';
 import { models } from '../support/small-scenario.js';
 
-const parse = (text: string) =>
-  parseScenario(text, { file: 'a.yaml', models, families: builtinFamilies, readFile: () => undefined });
+const parse = (text: string) => parseScenario(text, { file: 'a.yaml', models, families: builtinFamilies });
 
 function load(text: string) {
   const parsed = parse(text);

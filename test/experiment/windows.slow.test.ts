@@ -11,7 +11,7 @@ import { printScenario } from '../../src/scenario/print.js';
 import { textOf } from '../support/small-scenario.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const parse = (text: string) => parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+const parse = (text: string) => parseScenario(text, { file: 'a.yaml', models });
 
 function reportOf(text: string, runs = 1) {
   const parsed = parse(text);

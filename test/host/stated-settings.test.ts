@@ -26,7 +26,7 @@ ${rest}`;
 /** The paths of the errors and of the warnings. */
 function outcomeOf(text: string, stated: readonly string[], searched: readonly Setting[] = []) {
   const settings = [...settingsOf(stated), ...searched];
-  const read = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined, settings });
+  const read = parseScenario(text, { file: 'a.yaml', models, settings });
   if (!read.ok) return { refused: read.problems.map(({ path }) => path) };
   return { warned: read.ignored.flatMap(({ path, warning }) => (warning === undefined ? [] : path)) };
 }

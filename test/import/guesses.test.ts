@@ -14,7 +14,7 @@ metadata: { name: api }
 spec: { template: { spec: { containers: [{ resources: { limits: { cpu: 200m } } }] } } }`);
 
 const parse = (changed: string, settings: Setting[] = []) =>
-  parseScenario(changed, { file: 'a.yaml', models, readFile: () => undefined, settings });
+  parseScenario(changed, { file: 'a.yaml', models, settings });
 
 function guessedIn(changed: string, settings?: Setting[]) {
   const read = parse(changed, settings);

@@ -35,9 +35,7 @@ function imported(found: Found): string {
   const text = draft.text();
   const released = text.replace(/# (\S+-rollout:)/, '$1').replace(/# (versions:.*)\n(.*)/, '\n$2\n    $1');
   for (const each of [text, released])
-    expect(parseScenario(each, { file: 'test.yaml', models, readFile: () => undefined })).not.toHaveProperty(
-      'problems',
-    );
+    expect(parseScenario(each, { file: 'test.yaml', models })).not.toHaveProperty('problems');
   return text;
 }
 

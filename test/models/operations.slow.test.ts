@@ -32,7 +32,7 @@ function does(model: string, f: string, object?: string): boolean {
 duration: 2s
 nodes: { db: { model: ${model}, count: ${Math.min(3, models.get(model)!.countMax ?? 3)}, ${params} } }
 clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% }, attempts: 3 } }`;
-  const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'x', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const clients = parsed.scenario.clients.map((group) => ({ ...group, operations: [{ f, weight: 1 }] }));
   const { record } = simulate({ ...parsed.scenario, clients }, models, { seed: '1' });

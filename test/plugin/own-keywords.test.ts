@@ -35,7 +35,7 @@ hunt: { kinds: [deaf, crash] }
 `;
 
 const read = (text: string) => {
-  const parsed = parseScenario(text, { file: 'own.yaml', models, readFile: () => undefined, families });
+  const parsed = parseScenario(text, { file: 'own.yaml', models, families });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, undefined, 1));
   return parsed;
 };
@@ -78,7 +78,7 @@ test('custom keywords are generated and shrunk by hunts', () => {
 });
 
 test('control: using them without the plugin is an error', () => {
-  const parsed = parseScenario(TEXT, { file: 'own.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(TEXT, { file: 'own.yaml', models });
   expect(parsed.ok).toBe(false);
   const unknown = parsed.ok ? [] : parsed.problems.map(({ received }) => received);
   expect(unknown).toEqual(expect.arrayContaining(['rising', 'quiet', 'deaf']));

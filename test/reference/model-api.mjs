@@ -1,7 +1,10 @@
 /** The reference page of `foretell/model`, from its compiled declarations and their documentation comments. */
+
+import { createRequire } from 'node:module';
 import { relative } from 'node:path';
-import ts from 'typescript';
 import { code, codeBlock, plain } from './markdown.mjs';
+
+const ts = createRequire(new URL('../packages/', import.meta.url))('typescript');
 
 const SOURCES = new URL('../../dist/src/', import.meta.url).pathname;
 const INDEX = `${SOURCES}model/index.d.ts`;

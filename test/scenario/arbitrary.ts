@@ -13,8 +13,7 @@ import { ns, policy } from './arbitrary-policy.js';
 import { name, stepsOf } from './arbitrary-steps.js';
 import { example, models } from './models.js';
 
-const read = (text: string, file = 'x.yaml') =>
-  parseScenario(text, { file, models, readFile: () => undefined });
+const read = (text: string, file = 'x.yaml') => parseScenario(text, { file, models });
 
 export function parsed(text: string): Scenario {
   const result = read(text);

@@ -7,7 +7,7 @@ import { parseScenario } from '../../src/host/builtin.js';
 import { printScenario } from '../../src/scenario/print.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const parse = (text: string) => parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
+const parse = (text: string) => parseScenario(text, { file: 'x.yaml', models });
 
 function scenarioOf(text: string) {
   const parsed = parse(text);

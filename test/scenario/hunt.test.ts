@@ -24,7 +24,7 @@ faults:
 `;
 
 const parse = (text: string, settings: readonly Setting[] = []) =>
-  parseScenario(text, { file: 'hunt.yaml', models, readFile: () => undefined, settings });
+  parseScenario(text, { file: 'hunt.yaml', models, settings });
 
 function read(yaml: string, settings: readonly Setting[] = []) {
   const text = `${FILE}${yaml}`;

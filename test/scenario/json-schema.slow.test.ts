@@ -34,7 +34,7 @@ const KINDS = FAULTS.map(({ name }) => name);
 type Schema = { readonly [key: string]: Json };
 const schema = scenarioJsonSchema([defineFamily({ name: 'test', models: [...models.values()] })]);
 const defs = schema.$defs as Readonly<Record<string, Schema>>;
-const read = (text: string) => parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
+const read = (text: string) => parseScenario(text, { file: 'x.yaml', models });
 
 /** The example scenario, parsed and printed again as standard YAML. */
 function printed(): string {

@@ -18,7 +18,7 @@ nodes:
 clients:
   app: { target: api, arrivals: poisson(6k/s), keys: zipf(${large}, 0.99), limit: pool(${small}), maxInFlight: ${small} }
 `,
-    { file: 'x.yaml', models, readFile: () => undefined },
+    { file: 'x.yaml', models },
   );
 
 test('fields, parameters and arguments accept suffixes', () => {

@@ -10,7 +10,7 @@ import { models as builtin } from '../support/small-scenario.js';
 const raft = builtin.get('consensus/raft')!;
 const models = new Map<string, AnyModel>([...builtin, ['own', { ...raft, name: 'own', primary: 'default' }]]);
 
-const parse = (text: string) => parseScenario(text, { file: 'x', models, readFile: () => undefined });
+const parse = (text: string) => parseScenario(text, { file: 'x', models });
 
 const calling = (model: string, policy: string) => `duration: 1s
 nodes: { db: { model: ${model}, count: 3 } }

@@ -15,7 +15,7 @@ import { foretellIn } from '../support/foretell.js';
 import { filesIn, ROOT } from '../support/repository.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const options = { file: 'x.yaml', models, readFile: () => undefined };
+const options = { file: 'x.yaml', models };
 const folder = mkdtempSync(join(tmpdir(), 'foretell-renames-'));
 const foretell = foretellIn(folder);
 

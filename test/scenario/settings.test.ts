@@ -23,7 +23,7 @@ expect: [ availability(app) > 50% ]
 `;
 
 const parse = (settings: readonly Setting[], text = FILE) =>
-  parseScenario(text, { file: 'base.yaml', models, readFile: () => undefined, settings });
+  parseScenario(text, { file: 'base.yaml', models, settings });
 
 function read(settings: readonly Setting[], text = FILE): Scenario {
   const parsed = parse(settings, text);

@@ -65,7 +65,6 @@ test('a model that does not declare its callees may call any group', () => {
     parseScenario(system('./own.js', '', 'db: { attempts: 2 }'), {
       file: 'a.yaml',
       models: new Map([...models, ['./own.js', own]]),
-      readFile: () => undefined,
     }).ok;
   expect([undeclared, models.get('service')!].map(isValidWith)).toEqual([true, false]);
 });

@@ -10,7 +10,6 @@ export const parsed = (text: string, settings: Settings = {}, models = builtin) 
   parseScenario(text, {
     file: 'test.yaml',
     models,
-    readFile: () => undefined,
     settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
   });
 

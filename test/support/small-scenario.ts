@@ -98,7 +98,6 @@ export function load(file: string, settings: Settings = {}) {
   return parseScenario(textOf(file), {
     file,
     models,
-    readFile: () => undefined,
     charts: chartNames,
     settings: set,
   });

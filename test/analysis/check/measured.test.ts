@@ -35,7 +35,7 @@ expect:
 `;
 
 function read(expectation: string): Measured {
-  const parsed = parseScenario(text(expectation), { file: 'm.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text(expectation), { file: 'm.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const [first] = parsed.scenario.expect;
   if (first?.kind !== 'measured') throw new Error(`read as ${first?.kind}`);
@@ -43,7 +43,7 @@ function read(expectation: string): Measured {
 }
 
 function problem(expectation: string): string {
-  const parsed = parseScenario(text(expectation), { file: 'm.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text(expectation), { file: 'm.yaml', models });
   if (parsed.ok) return 'none';
   const [{ line, column, expected, received }] = parsed.problems as [(typeof parsed.problems)[number]];
   return `${line}:${column} ${expected}, not ${received}`;
@@ -86,7 +86,6 @@ describe('syntax', () => {
     const parsed = parseScenario(text('mean(server.wait) < 5ms'), {
       file: 'm.yaml',
       models,
-      readFile: () => undefined,
     });
     expect(parsed.ok && parsed.scenario.expect[0]).toMatchObject({ kind: 'bound', of: 'server' });
   });

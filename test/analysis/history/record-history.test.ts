@@ -20,7 +20,7 @@ faults: [ { at: 3s, for: 2s, partition: isolate(leader(db)) } ]
 `;
 
 function recorded() {
-  const parsed = parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'test.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return simulate(parsed.scenario, models, { seed: '1' }).record;
 }

@@ -67,7 +67,7 @@ network: { latency: 1ms }
 clients: { app: { target: db, arrivals: poisson(20/s), keys: uniform(1), operations: { read: 50%, write: 50% }${policy} } }
 expect: [ linearizable(app) ]
 ${rest}`;
-  const parsed = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'a.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return { ...parsed, cases: () => createCases([parsed.scenario], parsed.hunt, models) };
 }

@@ -34,7 +34,7 @@ const measure = (scenario: Scenario) =>
 /** Whether the faults are unchanged after printing and parsing. Unbalanced brackets in a `request` fault are not. */
 const survivesPrinting = (scenario: Scenario): boolean => {
   const text = printScenario(scenario, models);
-  const result = parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
+  const result = parseScenario(text, { file: 'x.yaml', models });
   return result.ok && isDeepStrictEqual(result.scenario.faults, scenario.faults);
 };
 

@@ -20,7 +20,7 @@ const modelsWith = (bug: Bug): Models => new Map([['./paxos.js', paxos(bug)]]);
 
 function parsed(text: string, models: Models, set: Record<string, string> = {}): Scenario {
   const settings = Object.entries(set).map(([path, value]) => ({ path, value }));
-  const read = parseScenario(text, { file: 'paxos.yaml', models, settings, readFile: () => undefined });
+  const read = parseScenario(text, { file: 'paxos.yaml', models, settings });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.scenario;
 }

@@ -28,7 +28,7 @@ clients: { app: ${app} }
 network: ${network}
 faults: ${faults}
 expect: [ linearizable(app) ]`;
-  const parsed = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'a.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return { scenario: parsed.scenario, cases: () => createCases([parsed.scenario], parsed.hunt, models) };
 }

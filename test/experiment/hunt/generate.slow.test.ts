@@ -34,7 +34,7 @@ const KINDS = FAULTS.filter(
 
 const readBack = (of: Scenario, known = models): Scenario => {
   const text = printScenario(of, known);
-  const parsed = parseScenario(text, { file: 'drawn.yaml', models: known, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'drawn.yaml', models: known });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems)}\n${text}`);
   return valuesOf(parsed.scenario);
 };

@@ -102,8 +102,7 @@ export const models = new Map<string, AnyModel>([
   ['./half-done.js', halfDone],
 ]);
 
-export const parsed = (text: string) =>
-  parseScenario(text, { file: 'own.yaml', models, readFile: () => undefined as never });
+export const parsed = (text: string) => parseScenario(text, { file: 'own.yaml', models });
 
 export function casesIn(text: string): Cases {
   const read = parsed(text);

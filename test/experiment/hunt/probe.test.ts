@@ -7,7 +7,7 @@ import type { AnyModel } from '../../../src/model/index.js';
 test('the probe run of a hunt detects that Raft syncs its disk, reads its clock and sends to its peers', () => {
   const models = new Map<string, AnyModel>([[raft.name, raft]]);
   const text = 'duration: 1s\nnodes: { db: { model: consensus/raft, count: 3 } }';
-  const parsed = parseScenario(text, { file: 'raft.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'raft.yaml', models });
   expect(parsed.ok && probeResultsOf([parsed.scenario], models).groups).toEqual([
     {
       group: 'db',

@@ -15,7 +15,7 @@ network: { latency: 1ms }
 clients: { app: { target: db, arrivals: constant(100/s), keys: "${keys}", timeout: 100ms } }
 faults: [ ${faults} ]
 expect: [ linearizable(app) ]`;
-  const parsed = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'a.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed;
 }

@@ -206,7 +206,7 @@ hunt: { faults: 4..10, network: as-is, workload: as-is }
 `;
 
 function readRaft(text: string, models: Models) {
-  const parsed = parseScenario(text, { file: 'raft.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'raft.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return { scenario: parsed.scenario, cases: { variants: [parsed.scenario], hunting: parsed.hunt } };
 }

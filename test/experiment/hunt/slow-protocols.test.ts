@@ -88,7 +88,7 @@ clients:
   app: { count: 3, target: copies, arrivals: poisson(5/s), operations: { read: 90%, write: 10% }, keys: uniform(1), timeout: 20s }
 expect: [ linearizable(app) ]
 `;
-  const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'x', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return createCases([parsed.scenario], parsed.hunt, models);
 }

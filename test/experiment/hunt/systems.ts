@@ -17,7 +17,7 @@ export interface System {
 }
 
 export function read(text: string, settings: readonly Setting[] = []): System {
-  const parsed = parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined, settings });
+  const parsed = parseScenario(text, { file: 'x.yaml', models, settings });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems, null, 1)}\n${text}`);
   return { scenario: withHuntDefaults(parsed.scenario), hunting: parsed.hunt };
 }

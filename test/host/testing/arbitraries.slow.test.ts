@@ -25,7 +25,7 @@ const FIXED = { seed: 1, numRuns: 200, endOnFailure: false };
 /** Prints the scenario and parses it again. Throws if it is invalid. */
 function readAgain(scenario: Scenario, { models }: Loaded): Scenario {
   const text = printScenario(scenario, models);
-  const parsed = parseScenario(text, { file: 'drawn.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'drawn.yaml', models });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems, null, 1)}\n${text}`);
   return valuesOf(parsed.scenario);
 }

@@ -15,7 +15,7 @@ const S = 1e9;
 const HOUR = 3600 * S;
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const parse = (text: string) => parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+const parse = (text: string) => parseScenario(text, { file: 'test.yaml', models });
 const fileOf = (head: string, ...arrivals: string[]) => `${head}
 nodes: { api: { model: service } }
 clients:

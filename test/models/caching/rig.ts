@@ -72,7 +72,6 @@ export function parsed({
   return parseScenario(JSON.stringify(file), {
     file: 'rig.yaml',
     models,
-    readFile: () => undefined,
     charts: [],
   });
 }

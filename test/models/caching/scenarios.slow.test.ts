@@ -58,7 +58,7 @@ const guide = readFileSync(new URL('../../../docs/how-to/caches.md', import.meta
 test.each(
   [...guide.matchAll(/^```yaml\n(name: (.*)[\s\S]*?)^```$/gm)].map(([, text, name]) => [name!, text!]),
 )('the guide example %s passes its expectations and violates its observed checks', (file, text) => {
-  const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: [] });
+  const parsed = parseScenario(text, { file, models, charts: [] });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { summary } = runOne(parsed.scenario, models, '1');
   expect(new Set(summary.evaluations.map(({ verdict }) => verdict))).toEqual(new Set(['pass']));

@@ -20,7 +20,7 @@ function measure(
 ): ReadonlyMap<string, readonly number[]> {
   const path = `scenarios/consensus/${file}`;
   const text = readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-  const parsed = parseScenario(text, { file: path, models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: path, models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const metrics = new Map<string, number[]>();
   for (const seed of seeds) {

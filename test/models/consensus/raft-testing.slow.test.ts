@@ -64,7 +64,7 @@ describe('assumptions', () => {
     const text = readFileSync(file, 'utf8');
     const signatures = (drift: number) => {
       const drifting = text.replaceAll('1.9%', `${drift}%`).replace('duration: 31s', 'duration: 17s');
-      const parsed = parseScenario(drifting, { file, models: models(), readFile: () => undefined });
+      const parsed = parseScenario(drifting, { file, models: models() });
       if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
       const [group] = parsed.scenario.nodes;
       const { failures, unknown } = runCase(parsed.scenario, models());

@@ -34,7 +34,7 @@ nodes:
 network: { latency: 0.1ms }
 faults: [ ${faults} ]
 ${more}`;
-  return { models, parsed: parseScenario(text, { file: 'test', models, readFile: () => undefined }) };
+  return { models, parsed: parseScenario(text, { file: 'test', models }) };
 }
 
 export function runs(times: number, setup: Setup) {

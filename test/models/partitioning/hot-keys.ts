@@ -44,7 +44,6 @@ export function runHotKeys({ seed = '1', ...options }: HotKeysOptions) {
   const parsed = parseScenario(text(all), {
     file: 'hot.yaml',
     models,
-    readFile: () => undefined,
     charts: [],
   });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));

@@ -15,7 +15,7 @@ import { misfits } from './simulated.js';
 const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
 function run(text: string, seed: string, queue: 'fast' | 'heap' = 'fast'): RunRecord {
-  const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'x', models });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems, null, 1)}\n${text}`);
   return simulate(parsed.scenario, models, { seed, queue, freeze: true }).record;
 }

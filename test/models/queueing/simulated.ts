@@ -57,7 +57,6 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
   const parsed = parseScenario(`duration: 1h\nnodes:\n${nodes}`, {
     file: 'x',
     models,
-    readFile: () => undefined,
   });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, null, 1));
   const { scenario } = parsed;

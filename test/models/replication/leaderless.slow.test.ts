@@ -45,7 +45,7 @@ clients:
   app: { count: 4, target: ${target}, arrivals: poisson(${rate}), operations: ${operations}, keys: uniform(4), balance: random, until: 5s }
 faults: [${faults}]
 `;
-  return parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+  return parseScenario(text, { file: 'test.yaml', models });
 }
 
 function run(parts: Parts) {

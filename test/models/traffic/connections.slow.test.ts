@@ -286,7 +286,7 @@ clients: { users: { target: lb, arrivals: constant(1/s) } }`;
 
   function problemsWith(set: Settings) {
     const settings = Object.entries(set).map(([path, value]) => ({ path, value, isStated: true }));
-    const parsed = parseScenario(PLAIN, { file: 'x', models, readFile: () => undefined, settings });
+    const parsed = parseScenario(PLAIN, { file: 'x', models, settings });
     return parsed.ok ? [] : parsed.problems.map(({ path, expected }) => `${path}: ${expected}`);
   }
 

@@ -290,7 +290,7 @@ describe('known pitfalls', () => {
 });
 
 describe('scenario files', () => {
-  const parse = (text: string) => parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  const parse = (text: string) => parseScenario(text, { file: 'x', models });
   const file = (params: string) =>
     `duration: 1s\nnodes: { s: { model: service, count: 2 }, lb: { model: traffic/load-balancer, params: { upstream: s, ${params} } } }`;
 

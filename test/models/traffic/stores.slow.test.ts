@@ -50,7 +50,6 @@ function behind(file: string, params: object, cancel = 'never') {
   const parsed = parseScenario(JSON.stringify({ ...tree, maxEvents: 4e6 }), {
     file,
     models,
-    readFile: () => undefined,
     // Parameters are passed as overrides, as in a hunt, so that combinations without effect are not rejected.
     settings: Object.entries({ like: 'none', ...params }).map(([name, value]) => ({
       path: `nodes.lb.params.${name}`,

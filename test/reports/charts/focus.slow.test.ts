@@ -58,7 +58,7 @@ function agreedFocus(data: ReportData) {
 describe('the example of the README', () => {
   const report = once(() => {
     const text = readFileSync('scenarios/designs/web-stack.yaml', 'utf8').replace('600ms', '100ms');
-    const parsed = parseScenario(text, { file: 'web-stack.yaml', models, readFile: () => undefined });
+    const parsed = parseScenario(text, { file: 'web-stack.yaml', models });
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
     return reportOf(parsed.scenario);
   });

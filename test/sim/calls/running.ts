@@ -34,7 +34,7 @@ export const passing: AnyModel = modelOf(
 export function run(text: string, models: Readonly<Record<string, AnyModel>>, seed = '1') {
   const own = Object.entries(models).map(([name, model]) => [name, { ...model, name }] as const);
   const all = new Map([...builtinModels.map((model) => [model.name, model] as const), ...own]);
-  const parsed = parseScenario(text, { file: 'x', models: all, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'x', models: all });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, null, 1));
   const { record } = simulate(parsed.scenario, all, { seed, freeze: true });
   if (record.violations.length > 0) throw new Error(record.violations[0]!.explanation);

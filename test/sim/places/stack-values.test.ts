@@ -52,7 +52,7 @@ test('a hunt can vary a value of all copies or of one', () => {
 
 test('a target outside the stack that names a repeated group gets a hint', () => {
   const text = `${FILE}  others: { target: api, arrivals: poisson(1/s) }`;
-  expect(parseScenario(text, { file: 's.yaml', models, readFile: () => undefined })).toMatchObject({
+  expect(parseScenario(text, { file: 's.yaml', models })).toMatchObject({
     problems: [{ hint: expect.stringContaining('name one copy: api-1 or api-2') }],
   });
 });

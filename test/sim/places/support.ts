@@ -11,7 +11,6 @@ const parse = (text: string, set: Settings, models: Models) =>
   parseScenario(text, {
     file: 's.yaml',
     models,
-    readFile: () => undefined,
     settings: Object.entries(set).map(([path, value]) => ({ path, value })),
   });
 

@@ -49,7 +49,7 @@ function timelineOf(work: string, faults: object[] = []) {
     clients: { users: users() },
     faults,
   };
-  const parsed = parseScenario(JSON.stringify(file), { file: 'a.yaml', models, readFile: () => undefined });
+  const parsed = parseScenario(JSON.stringify(file), { file: 'a.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { timeline } = simulateAndFollow(parsed.scenario, models, { seed: '1' }, 'system').system!;
   return { timeline, backlogs: timeline.filter(({ kind }) => kind === 'backlog') };

@@ -34,7 +34,6 @@ export function scenarioWith(nodes: object, client: object = {}, rest: object = 
   const parsed = parseScenario(JSON.stringify(file), {
     file: 'test.yaml',
     models,
-    readFile: () => undefined,
   });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;

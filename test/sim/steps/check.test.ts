@@ -15,7 +15,7 @@ nodes:
   b: { model: service, params: { operations: { pay: [ call a.ship ], back: [ call a.order ] } } }
   any: { model: service, params: { operations: [ call a ] } }
 clients: { app: { target: a, arrivals: poisson(10/s), operations: { order: 100% } } }`;
-  const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'x', models });
   return parsed.ok ? [] : parsed.problems.map(({ received }) => received);
 }
 

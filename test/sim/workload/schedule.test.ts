@@ -6,7 +6,7 @@ import { printScenario } from '../../../src/scenario/print.js';
 import { durable } from '../../host/testing/register.js';
 
 const models = new Map([['./register.js', durable]]);
-const parse = (text: string) => parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+const parse = (text: string) => parseScenario(text, { file: 'a.yaml', models });
 const textWith = (clients: string) => `
 duration: 1s
 nodes: { store: { model: ./register.js, count: 3 } }

@@ -28,7 +28,7 @@ const retrying = (settings: string) =>
   /attempts|hedge/.test(settings) ? settings : `attempts: 3, ${settings}`;
 
 function parse(text: string) {
-  const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  const parsed = parseScenario(text, { file: 'x', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;
 }
