@@ -12,7 +12,7 @@ const FILES = {
   'value.ts': 'export enum Value { Fixed = 7 }',
   'reply.ts': "import { Value } from './value';\nexport const reply = (): number => Value.Fixed;",
   'echo.ts': `import { defineModel } from 'foretell/model';
-import { reply } from '../reply.js';
+import { reply } from './reply.js';
 const name: string = 'echo';
 export const echo = defineModel({
   name, about: 'Responds with a constant.', source: 'none', leavesOut: 'everything', params: {},
