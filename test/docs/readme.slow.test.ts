@@ -27,7 +27,7 @@ describe('the README', () => {
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
     // The build step of `npm start` is skipped: `npm test` has already built, and other tests are using dist/.
     const [build, run] = scripts.start.split(' && ');
-    expect(build).toBe('npm run -s bundle');
+    expect(build).toBe(scripts.bundle);
     const start = spawnSync('bash', ['-c', `${run} --jobs 1 --runs 1`], { cwd: ROOT, encoding: 'utf8' });
     expect(start.status).toBe(0);
     expect(start.stdout).toMatch(/^PASS {2}Web stack$/m);

@@ -114,7 +114,7 @@ export const parts: Parts = [
       return {
         nodes: {
           [name]: { model: 'databases/pooler', params },
-          [`${name}-db`]: databaseOf(2, { service: time(work), ...RECOVERY }),
+          [`${name}-db`]: databaseOf(2, { service: time(work), cores: 'unlimited', ...RECOVERY }),
         },
         harm: { request: `primary(${name}-db)`, f: 'drop-table' },
         latency: work + roundTrip,
