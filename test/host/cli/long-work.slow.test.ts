@@ -34,7 +34,7 @@ function foretell(command: string, ...args: string[]) {
 test.each(['1', '2'])(
   '--for abandons a long first run, and gives a preliminary result (--jobs %s)',
   (jobs) => {
-    const { status, result } = foretell('run', ...ENDLESS, '--for', '3s', '--jobs', jobs);
+    const { status, result } = foretell('run', ...ENDLESS, '--for', '5s', '--jobs', jobs);
     expect([status, result.verdict]).toEqual([2, 'inconclusive']);
     expect(result.reasons[0]).toMatchObject({ kind: 'shortened', duration_s: 360_000 });
     expect(result.reasons[0].covered_s).toBeLessThan(360_000);
