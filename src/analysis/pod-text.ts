@@ -8,8 +8,8 @@ type Leak = NonNullable<NonNullable<PodUse['memory']>['leak']>;
 export const secondsText = (seconds: number): string => trimZeros(formatDuration(seconds * SECOND));
 
 /** Describes the first kill of a group and sums up the others. The group must have a kill. */
-export function killsText({ kills, killCount, memory }: PodUse): string {
-  const first = `${kills[0]!.node} ${causeText(kills[0]!, memory?.limit_bytes ?? 0)}.`;
+export function killsText({ kills, killCount }: PodUse): string {
+  const first = `${kills[0]!.node} ${killText(kills[0]!)}.`;
   if (killCount === 1) return first;
   const nodes = formatCount(new Set(kills.map(({ node }) => node)).size, 'node');
   const longest = Math.max(...kills.map(({ backOff_s }) => backOff_s));
@@ -17,10 +17,7 @@ export function killsText({ kills, killCount, memory }: PodUse): string {
   return `${first} In all, ${nodes} restart${kills.every(({ node }) => node === kills[0]!.node) ? 's' : ''} ${formatCount(killCount)} times${backOff}.`;
 }
 
-function causeText(
-  { cause, requests, held_bytes, leaked_bytes, connections, runtime }: Kill,
-  limit: number,
-): string {
+export function killText({ cause, requests, held_bytes, leaked_bytes, connections, runtime }: Kill): string {
   if (cause === 'defect') return 'crashes because of a defect of its version';
   const held = `holds ${formatCount(requests, 'request')} (${formatBytes(held_bytes)})`;
   const leaked = `has leaked ${formatBytes(leaked_bytes)}`;
@@ -28,8 +25,7 @@ function causeText(
     ? [`has ${formatCount(connections.count, 'connection')} (${formatBytes(connections.bytes)})`]
     : [];
   const parts = [...open, ...(held_bytes > 0 ? [held] : []), ...(leaked_bytes > 0 ? [leaked] : [])];
-  const what =
-    cause === 'heap' ? 'crashes with a full heap' : `is killed at its limit of ${formatBytes(limit)}`;
+  const what = cause === 'heap' ? 'crashes with a full heap' : 'is killed';
   const facts = [
     runtime &&
       `its heap takes ${formatBytes(runtime.heap_bytes)} including garbage, and its runtime another ${formatBytes(runtime.overhead_bytes)}`,

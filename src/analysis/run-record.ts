@@ -16,6 +16,7 @@ import type { Sample } from './metrics/sample.js';
 import type { Slices } from './metrics/slices.js';
 import type { StationAudit, StationMetrics, VersionUsage } from './metrics/station.js';
 import type { Observed } from './observed.js';
+import type { TimeSeries } from './record/time-series.js';
 import type { Misfit } from './results/machines.js';
 import type { PodUse } from './results/pods.js';
 
@@ -56,6 +57,7 @@ export interface RunRecord extends Observed {
   /** The same metrics by key class, if the scenario has classes. */
   readonly unrecordedByClass?: Metrics['clients'];
   readonly faults: readonly FaultRecord[];
+  readonly timeSeries: TimeSeries;
   readonly series: readonly SeriesPoint[];
   readonly counters: readonly { readonly node: string; readonly name: string; readonly value: number }[];
   /** Values of each group's measures; durations in ns. */

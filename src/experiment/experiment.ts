@@ -24,6 +24,7 @@ import { reportWithDatasets } from './explain/datasets.js';
 import { aroundFault, secondHalf, windowRows } from './explain/detail/window.js';
 import { detailOf } from './explain/detail.js';
 import { diagramOf } from './explain/diagram.js';
+import { phasesOf } from './explain/phases.js';
 import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { hasRealServer, unrepeatable } from './run/determinism/unrepeatable.js';
@@ -305,6 +306,7 @@ function experimentOf(
   const result = {
     ...aggregated,
     ...(explained && { cause: explained.cause }),
+    phases: phasesOf(scenario, record, aggregated.expectations),
     ...(system && { system }),
     ...(notRepeated && { notRepeated }),
   };

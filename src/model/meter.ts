@@ -9,6 +9,8 @@ import type { Duration } from '../kernel/time.js';
 export interface MeterSpec {
   /** The name of the resource. Results prefix it with the node group, as in `gateway rate limit`. */
   readonly name: string;
+  /** For one of many like resources, such as the partitions of a topic, the name of the time series that has them all. */
+  readonly partOf?: string;
   /** The number of units, such as connection slots, per node. With {@link Meter.held} it is per key. Omit it for a queue. */
   readonly capacity?: number;
   /** For a rate limit, instead of `capacity`: the allowed completions per second for each key. */

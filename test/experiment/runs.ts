@@ -1,6 +1,8 @@
 /** Builders of scenarios and run records for tests. Fields that a test omits get simple defaults. */
 
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
+import { createGrid } from '../../src/analysis/record/grid.js';
+import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/analysis/run-record.js';
 import { type Aggregate, createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
@@ -67,6 +69,7 @@ export const record = (
   contents: [],
   stations: [],
   audits: [],
+  timeSeries: new SeriesRecorder(createGrid({ warmUp: 0, duration: 0 }), { now: 0 }).finish(),
   ...parts,
 });
 

@@ -57,7 +57,7 @@ function subscribe(ctx: Ctx): Subscription {
           view,
           route,
           params.isolationLevel,
-          ctx.meter({ name: `partition ${view.name}`, capacity: 1, isInput: true }),
+          ctx.meter({ name: `partition ${view.name}`, partOf: 'partitions', capacity: 1, isInput: true }),
           retried,
           () => startsAtEnd(view.name),
         ),

@@ -146,6 +146,16 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
   addToSum(totals, sum, 0);
 }
 
+/** Records a value `count` times. The sum is exact while their product is a safe integer. */
+export function recordEqualValues(histogram: Histogram, value: number, count: number): void {
+  const blocks = useBlocks(histogram);
+  recordValue(histogram, value);
+  blocks[blockOf(value)]![slotOf(value)]! += count - 1;
+  histogram.totals[COUNT]! += count - 1;
+  const sum = value * (count - 1);
+  addToSum(histogram.totals, sum % CARRY, Math.floor(sum / CARRY));
+}
+
 /** Number of values that recorders collect for one call of {@link recordValues}. */
 export const BATCH = 128;
 

@@ -31,6 +31,7 @@ import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { expectation, type metric, opensWith } from './expectation.js';
 import { familyNotes } from './notes.js';
+import { phases } from './phases.js';
 import { podFields } from './pods.js';
 import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
@@ -132,6 +133,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   uncertainty: uncertainty.exactOptional(),
   yearly: yearly.exactOptional(),
   sensitivity: headroom.exactOptional(),
+  phases: phases.exactOptional(),
   system: system.exactOptional(),
   files,
 });

@@ -128,10 +128,7 @@ export function recordedPeriod(
 }
 
 /** The periods in which a client group sends clearly more than it usually does. */
-function burstsOf({ clients, warmUp, duration }: Scenario): readonly DisturbedPeriod[] {
-  const steps = numbersFrom(0, LOAD_STEPS).map(
-    (i) => warmUp + Math.floor((i * (duration - warmUp)) / LOAD_STEPS),
-  );
+export function burstsOf({ clients, warmUp, duration }: Scenario): readonly DisturbedPeriod[] {
   return clients.flatMap((group) => {
     const { arrivals } = group;
     if (isListener(group)) return [];
@@ -141,6 +138,12 @@ function burstsOf({ clients, warmUp, duration }: Scenario): readonly DisturbedPe
     const until = Math.min(
       group.until,
       rate ? group.from + Math.ceil((group.maxOperations / rate) * SECOND) : Infinity,
+    );
+    const isConstant = !['profile', 'daily', 'batches'].includes(arrivals.kind);
+    if (isConstant && 2 * (Math.min(until, duration) - Math.max(group.from, warmUp)) > duration - warmUp)
+      return [];
+    const steps = numbersFrom(0, LOAD_STEPS).map(
+      (i) => warmUp + Math.floor((i * (duration - warmUp)) / LOAD_STEPS),
     );
     const loadAt = (at: Instant) =>
       isActive(group, at) && at < until ? (rateOf(arrivals, at) ?? group.count) : 0;

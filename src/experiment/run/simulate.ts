@@ -49,6 +49,7 @@ import { StoredValues } from '../../sim/world/stored-values.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
 import type { World } from '../../sim/world/world.js';
 import { disturbedBounds } from './disturbed-bounds.js';
+import { faultEvents } from './grid.js';
 import type { Nodes } from './node-names.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
@@ -151,9 +152,12 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const sampled = driver.finish();
   const schedules = endWork(world, scheduledRuns);
   const deployments = control.records();
-  const metrics = stationMetricsOf(stations.metrics(), audits, deployments);
+
   const histories = mapped(clients, (group) => group.record());
   const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
+  const meters = [...world.meters.results(), ...resources];
+  const timeSeries = world.recorder.finish(faultEvents(faults.records(kernel.now)));
+  const metrics = stationMetricsOf(stations.metrics(timeSeries), audits, deployments);
   const misfits = [...control.misfits(), ...moving, ...(sessions?.pushes.unaddressed() ?? [])];
   const record: RunRecord = {
     seed: options.seed,
@@ -172,7 +176,8 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...sampled,
     observed,
     stations: metrics.length === 0 ? [] : withModelFacts(metrics, scenario, models),
-    meters: [...world.meters.results(), ...resources],
+    meters,
+    timeSeries,
     ...(pods.length > 0 && { pods }),
     ...(pauses.length > 0 && { pauses }),
     audits,
@@ -241,11 +246,13 @@ function observe(world: World, scenario: Scenario, needs: Needs) {
 
 /** Lets the schedules and monitors report the work that is unfinished at the end of the run. Returns the schedules' records. */
 function endWork(
-  { groups, kernel, lineage, measures, work }: World,
+  { callers, groups, kernel, lineage, measures, work }: World,
   endSchedules: ReturnType<typeof recordScheduledRuns>,
 ) {
   const schedules = endSchedules?.();
   work.sessions?.finish();
+  work.finish();
+  callers.calls.ledger.recordUnfinished();
   measures.isOver = true;
   lineage?.end();
   for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);

@@ -5,10 +5,12 @@
  * order, outermost first: deadline, fallback, retries, pacing, hedging, circuit breaker, limit per key, concurrency limit,
  * timeout, load balancing, connection. Simulated failures are returned as values and never thrown.
  */
+
 import { isAbort } from '../../kernel/error-code.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Failure, Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
+import { CONNECT } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import type { Release } from './connection/transport.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
@@ -66,7 +68,9 @@ export class Calls implements Engine {
       policy.deadline === Infinity
         ? outgoing.until
         : Math.min(outgoing.until, this.inTime(edge, policy.deadline));
-    const operation = new Operation(edge, policy, outgoing, until, onResponse);
+    const flow = outgoing.request.f === CONNECT.f ? undefined : edge.flow;
+    const operation = new Operation(edge, policy, outgoing, until, onResponse, this.kernel.now, flow);
+    flow?.began(operation.beganAt);
     this.ledger.began++;
     this.port.spans?.callBegan(operation);
     if (edge.isPlain && !edge.hasGates && until === Infinity && outgoing.depth <= DEPTH_MAX)
@@ -82,6 +86,7 @@ export class Calls implements Engine {
   private sendFirst(operation: Operation): void {
     const attempt = new Attempt(operation, 0);
     operation.tries = 1;
+    operation.flow?.attempted(operation.beganAt);
     this.port.spans?.attemptBegan(attempt);
     operation.last = attempt;
     this.send(attempt);
@@ -91,6 +96,8 @@ export class Calls implements Engine {
   notify(callee: Edge, request: RequestSpec, session: number): void {
     const edge = callee.carrying(request);
     const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
+    edge.flow.began(this.kernel.now);
+    edge.flow.attempted(this.kernel.now);
     this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }
 
@@ -166,6 +173,7 @@ export class Calls implements Engine {
 
   attempt(operation: Operation): void {
     operation.tries++;
+    operation.flow?.attempted(operation.beganAt);
     if (operation.edge.hasGates) passGates(this, operation);
     else this.start(operation);
   }
@@ -376,6 +384,7 @@ export class Calls implements Engine {
 
   ended(operation: Operation, response: Response, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
+    operation.flow?.attemptFailed(operation.beganAt, String(response.error ?? cause));
     operation.tokens = joinTokens(operation.tokens, response.tokens);
     if (response.status === 'unknown') operation.unknownOutcome = response;
     if (!retryOrHedge(this, operation, response, cause)) this.giveUp(operation, response);
@@ -407,6 +416,9 @@ export class Calls implements Engine {
 
   private finish(operation: Operation, response: Response): void {
     this.ledger.finish(operation);
+    if (response.status === 'ok' || response.status === 'no')
+      operation.flow?.succeeded(operation.beganAt, response.degraded === true);
+    else operation.flow?.failed(operation.beganAt);
     this.port.spans?.callEnded(operation, response);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);

@@ -5,6 +5,7 @@
  * The state is in the caller's memory, so a crash clears it. The three classes refer to each other: an attempt belongs
  * to an operation, an operation to an edge, and the edge's pool queues attempts.
  */
+import type { FlowRecorder } from '../../analysis/record/recorder.js';
 import { cached } from '../../kernel/cached.js';
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
@@ -58,6 +59,8 @@ export interface EdgePort {
   readonly router: () => Router;
   readonly now: () => number;
   readonly meter: (spec: MeterSpec) => Meter;
+  /** Records the calls from the group of the caller to that of the callee. */
+  readonly flow: FlowRecorder;
   readonly rankOf: BalancePort['rankOf'];
   /** Set if the callee is a name service. */
   readonly name?: NamePort<Edge> | undefined;
@@ -80,6 +83,7 @@ export class Edge {
   resolver: Resolver<Edge> | undefined;
   /** Whether the callee is a name service itself, and not a group to which the name resolves. */
   readonly isName: boolean;
+  readonly flow: FlowRecorder;
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
@@ -127,6 +131,7 @@ export class Edge {
     this.caller = caller;
     this.clock = port.clock;
     this.callee = port.callee;
+    this.flow = port.flow;
     this.group = group;
     this.members = members;
     const balancing = {
@@ -314,6 +319,9 @@ export class Operation {
     readonly outgoing: OutgoingRequest,
     readonly until: Instant,
     readonly onResponse: (response: Response, operation: Operation) => void,
+    readonly beganAt: Instant,
+    /** Where the call is recorded. A probe of a connection is not. */
+    readonly flow: FlowRecorder | undefined,
   ) {}
 }
 

@@ -33,6 +33,7 @@ export class Ledger {
     for (const operation of this.pending()) {
       if (operation.edge.alive) continue;
       this.crashed++;
+      operation.flow?.failed(operation.beganAt);
       this.paused.delete(operation);
     }
   }
@@ -42,6 +43,11 @@ export class Ledger {
     return [...this.pending()].some(
       ({ edge, outgoing }) => edge.caller === node && outgoing.parent !== undefined,
     );
+  }
+
+  /** Records the calls that are in progress at the end of the run. */
+  recordUnfinished(): void {
+    for (const { flow, beganAt } of this.pending()) flow?.unfinished(beganAt);
   }
 
   balance(): Balance {

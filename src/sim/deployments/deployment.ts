@@ -84,7 +84,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
       compileDraw(lifecycle[key]).bind(() => world.stream(`lifecycle/${group.name}/${key}`));
     this.world = world;
     this.delays = { provision: draw('provision'), start: draw('start'), ready: draw('ready') };
-    this.sizes = new SizeRecorder(world, Boolean(versions?.length));
+    this.sizes = new SizeRecorder(world, group.name, Boolean(versions?.length));
     group.changes = this;
     for (const id of group.members) Object.assign(world.nodes[id]!, { exists: false, isListed: false });
   }

@@ -29,6 +29,7 @@ export class SizeRecorder {
 
   constructor(
     private readonly world: World,
+    private readonly group: string,
     hasVersions: boolean,
   ) {
     this.timing = world.measures.timing!;
@@ -41,6 +42,11 @@ export class SizeRecorder {
     this.usage?.set(pods.values());
     const { now } = this.timing.clock;
     this.advance();
+    const { recorder } = this.world;
+    if (desired !== this.sizes.desired)
+      recorder.event('scaling', this.group, 'desired nodes', `${this.sizes.desired} to ${desired}`);
+    recorder.level(this.group, 'desired nodes', desired);
+    recorder.level(this.group, 'ready nodes', sizes.ready);
     const isDuring = now < this.timing.duration;
     if (isDuring && sizes.desired !== this.changes.at(-1)?.desired && this.changes.length < CHANGES_MAX)
       this.changes.push({ at: now, desired: sizes.desired });

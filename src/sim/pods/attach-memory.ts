@@ -49,7 +49,16 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
   const headroom = isLimited && use.perRequest > 0 ? new Headroom(world.measures.timing!) : undefined;
   const all = group.members.map((id) => {
     const node = nodes[id]!;
-    const memory = new Memory({ kernel, timer: kernel.timer(event, id, 0), usage, headroom }, node, settings);
+    const gauge = world.recorder.gauge(
+      { group: group.name, name: 'memory', kind: 'memory' },
+      node.name,
+      limit,
+    );
+    const memory = new Memory(
+      { kernel, gauge, timer: kernel.timer(event, id, 0), usage, headroom },
+      node,
+      settings,
+    );
     node.memory = memory;
     return { node, memory };
   });

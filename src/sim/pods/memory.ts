@@ -3,6 +3,7 @@
  *
  * Between two changes the memory grows linearly, if at all, so the instant of the kill is computed and nothing polls.
  */
+import type { Gauge } from '../../analysis/record/gauge.js';
 import type { Kill } from '../../analysis/results/pods.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
@@ -16,6 +17,7 @@ export interface MemoryPort {
   /** The timer that calls {@link Memory.onTimer}. */
   readonly timer: number;
   readonly usage: MemoryUsage;
+  readonly gauge: Gauge;
   /** Set if work needs memory under a limit. */
   readonly headroom: Headroom | undefined;
 }
@@ -214,7 +216,9 @@ export class Memory implements NodeMemory {
     const { now } = this.port.kernel;
     const grown = this.leakPerNs * (now - this.at);
     const before = Math.max(this.live() - grown, this.residentHeap) + this.overhead;
-    this.port.usage.add(this.at, now, before, grown === 0 ? 0 : (this.used() - before) / (now - this.at));
+    const slope = grown === 0 ? 0 : (this.used() - before) / (now - this.at);
+    this.port.usage.add(this.at, now, before, slope);
+    this.port.gauge.add(this.at, now, before, slope);
     if (now > this.at) this.port.headroom?.holds(this.open + this.buffered);
     this.leaked += grown;
     this.at = now;

@@ -4,6 +4,7 @@
  * Source: "Pod Lifecycle" in the documentation of Kubernetes. The first restart is immediate. Further ones wait for 10 s,
  * 20 s, 40 s and so on, up to 5 minutes. A crash after 10 minutes of running counts as the first again.
  */
+import { killText } from '../../analysis/pod-text.js';
 import type { Kill, PodUse } from '../../analysis/results/pods.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
@@ -68,14 +69,9 @@ export class Restarts implements GroupRestarts {
     this.lastKills.set(node, { at: now, lifetime, backOff, version, cause: why });
     if (!this.firstKills.has(version)) this.firstKills.set(version, now);
     this.count(node);
-    if (now < world.measures.timing!.duration && this.killCount++ < KILLS_MAX)
-      this.kills.push({
-        time_s: now / SECOND,
-        node: node.name,
-        cause,
-        backOff_s: backOff / SECOND,
-        ...memory,
-      });
+    const kill = { time_s: now / SECOND, node: node.name, cause, backOff_s: backOff / SECOND, ...memory };
+    if (now < world.measures.timing!.duration && this.killCount++ < KILLS_MAX) this.kills.push(kill);
+    world.recorder.event('kill', node.name, 'process', killText(kill));
     crash(world, node, 0, cause === 'defect' ? 'crash' : 'out of memory');
     if (node.group.changes !== undefined) node.group.changes.restart(node, backOff);
     else this.restart(node, backOff);

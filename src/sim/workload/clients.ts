@@ -4,11 +4,13 @@
  * An operation that times out is recorded as `info`, because its outcome is unknown. Latency is measured from the time
  * at which the operation was scheduled to start. Call policies are implemented in `src/sim/calls`.
  */
+
 import type { Reported } from '../../analysis/history/history.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
+import type { FlowRecorder } from '../../analysis/record/recorder.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
-import { mapped, sumOf } from '../../kernel/collect.js';
+import { mapped, put, sumOf } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
@@ -48,6 +50,9 @@ interface PendingOperation extends OutgoingRequest {
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
   readonly intendedAt: Instant;
+  /** Where the operation is recorded by its name, and by the class of its key. */
+  readonly flow: FlowRecorder;
+  readonly classFlow: FlowRecorder | undefined;
   /** In a group with `sessions`, the number of the session on whose connection it travels. */
   readonly connection: number;
 }
@@ -82,6 +87,8 @@ export function addClients(
     balance: () => driver.balance(),
     record() {
       driver.regions?.finish();
+      for (const flow of [...driver.flows.values(), ...driver.classFlows.values()])
+        flow.failRemaining('no response by the end of the run');
       recorder.end(world.kernel.now);
       const record = { ...recorder.record(), clientOfProcess: driver.sessions.clients };
       return driver.regions === undefined ? record : { ...record, sessionsByRegion: driver.regions.sessions };
@@ -100,6 +107,8 @@ const callsOf = cached((group: ClientGroup) => ({
   [group.target]: { ...policyOf(group), ...(group.sessions && ON_SESSION) },
 }));
 
+const SHED = 'shed: too many operations in flight';
+
 const nothing = () => undefined;
 
 class Driver {
@@ -117,6 +126,8 @@ class Driver {
   private readonly ownKeys: readonly number[] | undefined;
   private readonly transactions: Transactions | undefined;
   readonly sessions: Sessions;
+  readonly flows = new Map<string, FlowRecorder>();
+  readonly classFlows = new Map<string, FlowRecorder>();
   /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
   private readonly firstOperationSeed: number;
   private inFlight = 0;
@@ -254,12 +265,16 @@ class Driver {
     this.regions?.began(client, session.number, intendedAt);
     const operationSeed = this.firstOperationSeed + ordinal;
     world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);
+    const keyClass = world.keyClasses.of(request.key);
+    const flow = this.beginFlow(drawn.f, false, intendedAt);
+    const classFlow = keyClass === undefined ? undefined : this.beginFlow(keyClass, true, intendedAt);
     if (this.inFlight >= group.maxInFlight) {
+      for (const each of [flow, classFlow]) each?.failed(intendedAt, SHED);
       world.lineage?.actionEnded(operationSeed, false);
       this.regions?.ended(client, intendedAt, false);
       world.callers.countFailure(this.edges[client]!, 'shed', 0);
       world.spans?.calls.shed(this.edges[client]!, request.f);
-      recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations in flight');
+      recorder.complete(recorded, 'fail', null, now, undefined, SHED);
       this.finish(client, session, true);
       return;
     }
@@ -280,12 +295,23 @@ class Driver {
       ordinal,
       transaction,
       intendedAt,
+      flow,
+      classFlow,
       connection,
     };
     const edge = this.edges[client]!;
     const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);
     const outgoing = receivers === undefined ? pending : { ...pending, receivers };
     world.callers.calls.call(edge, outgoing, this.responseHandler);
+  }
+
+  private beginFlow(part: string, isKeyClass: boolean, intendedAt: Instant): FlowRecorder {
+    const flows = isKeyClass ? this.classFlows : this.flows;
+    const flow =
+      flows.get(part) ??
+      put(flows, part, this.world.recorder.flow('client', this.group.name, part, isKeyClass));
+    flow.began(intendedAt);
+    return flow;
   }
 
   private readonly responseHandler = this.onResponse.bind(this);
@@ -299,6 +325,8 @@ class Driver {
       ordinal,
       transaction,
       intendedAt,
+      flow,
+      classFlow,
     } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
@@ -310,6 +338,12 @@ class Driver {
       if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, response)) return;
     }
     this.inFlight--;
+    if (outcome === 'fail' || outcome === 'info')
+      for (const each of [flow, classFlow]) each?.failed(intendedAt, String(error ?? 'error'));
+    else {
+      flow.succeeded(intendedAt, degraded === true);
+      classFlow?.succeeded(intendedAt, degraded === true);
+    }
     world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
     this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - intendedAt);
     this.regions?.ended(client, intendedAt, outcome !== 'fail' && outcome !== 'info');

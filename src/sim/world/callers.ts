@@ -46,6 +46,7 @@ type CallersPort = Pick<
   | 'spans'
   | 'storedValues'
   | 'meters'
+  | 'recorder'
   | 'stream'
   | 'send'
   | 'sendToSelfLater'
@@ -152,6 +153,7 @@ export class Callers {
         ),
         via,
         startedAt: node.startedAt,
+        flow: world.recorder.flow('edge', node.group.name, group),
         poolFor: (policy) => this.handshakes.poolFor(edge, policy, first),
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>

@@ -5,6 +5,7 @@
  */
 
 import type { OrderRecord } from '../../analysis/history/version-order.js';
+import type { SeriesRecorder } from '../../analysis/record/recorder.js';
 import type { SeriesPoint } from '../../analysis/run-record.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
@@ -43,6 +44,7 @@ export interface WorldCore extends TimerPort {
 
   // ---- what a run records
 
+  readonly recorder: SeriesRecorder;
   readonly trace: Tracer | undefined;
   readonly spans: Observer | undefined;
   readonly observers: FamilyObservers | undefined;

@@ -31,6 +31,7 @@ interface LifecyclePort
       | 'spans'
       | 'observers'
       | 'series'
+      | 'recorder'
       | 'conditions'
       | 'asNode'
       | 'step'
@@ -50,6 +51,7 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   if (node.silence !== undefined) world.network.lift(node.silence);
   node.silence = undefined;
   node.startedAt = now;
+  world.work.started(node);
   node.memory?.start();
   node.clock.restart(now);
   node.cpu?.restart();

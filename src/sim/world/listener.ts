@@ -13,7 +13,7 @@ import type { Connection, ServerEnd } from '../calls/connection/pool.js';
 import type { WorldCore } from './core.js';
 import type { Node, NodeListener } from './node.js';
 
-export type ListenerPort = Pick<WorldCore, 'kernel' | 'meters' | 'later' | 'spans'>;
+export type ListenerPort = Pick<WorldCore, 'kernel' | 'meters' | 'recorder' | 'later' | 'spans'>;
 
 /** The name of the resource that connections and sessions hold. */
 export const SLOTS = 'open connections';
@@ -147,6 +147,7 @@ export class Listener implements NodeListener {
     const { count } = this;
     this.peak = Math.max(this.peak, count);
     this.meter?.inUse(count);
+    this.world.recorder.level(this.node.name, 'connections', count);
     if (bytes !== 0) this.node.memory?.setConnections(count, this.bytes);
   }
 }

@@ -1,6 +1,8 @@
 /** Records the custom metrics (measures) that nodes and monitors report with `ctx.measure`. */
+
 import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
 import { windowCount } from '../../analysis/metrics/windows.js';
+import type { MeasureRecorder, SeriesRecorder } from '../../analysis/record/recorder.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -29,6 +31,7 @@ export type NoteMany = (at: Instant, value: number, count: number, isUndecided?:
 export class MeasureRegistry {
   /** Must be set before measures are declared; otherwise they get no time windows. */
   timing: Timing | undefined = undefined;
+  recorder: SeriesRecorder | undefined = undefined;
   /** Must be set before measures are declared. */
   keyClasses = compileKeyClasses();
   /** The start of the last fault that outlasts the run. Must be set before measures are declared. */
@@ -43,6 +46,7 @@ export class MeasureRegistry {
   private since: Instant | undefined = undefined;
   /** The measures, keyed by group and then by name. */
   private readonly groups = new Map<string, Map<string, Measure>>();
+  private readonly series = new Map<Measure, MeasureRecorder | undefined>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
   private readonly bins = new Map<Measure, Map<number, Bin>>();
   private listeners: Map<Measure, Listener[]> | undefined = undefined;
@@ -113,6 +117,8 @@ export class MeasureRegistry {
   private noteMany(measure: Measure, at: Instant, value: number, count: number, isUndecided = false): void {
     const { warmUp, duration, step } = this.timing!;
     if (count === 0 || at >= duration) return;
+    if (!isUndecided || measure.unit === 'duration')
+      this.seriesOf(measure)?.add(at, value, count, isUndecided);
     const metric = isUndecided ? Infinity : value;
     if (metric !== Infinity) {
       const window = measure.windows![Math.floor(at / step)]!;
@@ -142,13 +148,17 @@ export class MeasureRegistry {
     const keyClass = options?.key === undefined ? undefined : this.keyClasses.of(options.key);
     if (keyClass !== undefined && this.byKey.has(declared))
       this.record(group, `${key}.${keyClass}`, value, options);
+    if (options?.after === undefined)
+      this.addToSeries(declared, Number(value), options?.isUndecided === true);
     if (options?.isUndecided) {
       declared.undecided ??= [];
       declared.undecided.push(Number(value));
-      if (declared.unit === 'duration') this.record(group, key, Infinity);
-      return;
-    }
-    const metric = value === true ? 1 : value === false ? 0 : value;
+      if (declared.unit === 'duration') this.accumulate(declared, Infinity);
+    } else this.accumulate(declared, Number(value), options);
+  }
+
+  private accumulate(declared: Measure, metric: number, options?: MeasureOptions): void {
+    const { group, key } = declared;
     if (this.taps !== undefined) for (const tap of this.taps.get(`${group}.${key}`) ?? []) tap(metric);
     if (declared.windows !== undefined) {
       const { clock, step, warmUp, duration } = this.timing!;
@@ -175,6 +185,25 @@ export class MeasureRegistry {
     const measure = after === undefined ? declared : this.pointOf(declared, after);
     this.add(measure, metric);
     if (theory !== undefined) measure.theory = theory;
+  }
+
+  private addToSeries(measure: Measure, value: number, isUndecided: boolean): void {
+    if (this.timing === undefined || (isUndecided && measure.unit !== 'duration')) return;
+    const { clock, duration } = this.timing;
+    const isElapsed = measure.unit === 'duration' && value !== Infinity && this.warmUp.elapsed.has(measure);
+    // What a monitor reports about the whole run belongs to its last cell.
+    const at =
+      this.since ??
+      (isElapsed ? clock.now - value : this.isOver ? Math.min(clock.now, duration - 1) : clock.now);
+    this.seriesOf(measure)?.add(at, value, 1, isUndecided || (this.isOver && isElapsed));
+  }
+
+  private seriesOf(measure: Measure): MeasureRecorder | undefined {
+    const { group, key: name, name: description, unit } = measure;
+    return (
+      this.series.get(measure) ??
+      put(this.series, measure, this.recorder?.measure({ group, name, description, unit }))
+    );
   }
 
   private tell(measure: Measure, value: number, key: MeasureOptions['key']): void {

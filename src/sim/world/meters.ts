@@ -1,6 +1,10 @@
 /** Implements `ctx.meter`: adds up what the nodes of a group report about one resource. */
+
 import { emptyResource, type ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { type Windowed, windowCount } from '../../analysis/metrics/windows.js';
+import type { Windowed } from '../../analysis/metrics/windows.js';
+import { type Gauge, windowTotals } from '../../analysis/record/gauge.js';
+import { cellAt, type Grid } from '../../analysis/record/grid.js';
+import type { SeriesRecorder } from '../../analysis/record/recorder.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { Fifo } from '../../kernel/fifo.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
@@ -14,6 +18,7 @@ export interface Timing extends Windowed {
 
 interface MeteredNode {
   readonly id: NodeId;
+  readonly name: string;
   readonly group: {
     readonly name: string;
     readonly members: readonly NodeId[];
@@ -32,24 +37,35 @@ const SAMPLE_INTERVAL = 31;
 export const DISK: MeterSpec = { name: 'disk', capacity: 1 };
 
 export class Meters {
-  /** The timing of the run. Nothing is measured unless this is set. */
-  timing: Timing | undefined = undefined;
+  readonly timing: Timing;
   private readonly totals = new Map<string, Total>();
   private readonly byNode = new Map<NodeId, Map<string, NodeMeter>>();
+
+  constructor(private readonly recorder: SeriesRecorder) {
+    const { warmUp, duration, step } = recorder.grid;
+    this.timing = { warmUp, duration, step, clock: recorder.clock };
+  }
 
   /**
    * Returns a node's meter for a resource. The group's first `spec` with a given name applies to all its nodes.
    * `instance` distinguishes resources of one node that have the same name, such as its links to the members of a
    * group.
    */
-  of({ id, group }: MeteredNode, spec: MeterSpec, instance = 0): NodeMeter {
+  of({ id, name: node, group }: MeteredNode, spec: MeterSpec, instance = 0): NodeMeter {
     const own = this.byNode.get(id) ?? put(this.byNode, id, new Map<string, NodeMeter>());
     const name = instance === 0 ? spec.name : `${spec.name}\n${instance}`;
     const known = own.get(name);
     if (known !== undefined) return known;
     const key = `${group.name}.${spec.name}`;
-    const total = this.totals.get(key) ?? put(this.totals, key, new Total(group, spec, this.timing ?? NEVER));
-    const meter = new NodeMeter(total);
+    const total =
+      this.totals.get(key) ?? put(this.totals, key, new Total(group, spec, this.timing, this.recorder.grid));
+    const { isRate, capacity } = total.metrics;
+    const series = {
+      group: group.name,
+      name: spec.partOf ?? spec.name,
+      kind: isRate ? 'rate' : 'units',
+    } as const;
+    const meter = new NodeMeter(total, this.recorder.gauge(series, spec.partOf ? spec.name : node, capacity));
     total.nodes.push(meter);
     return put(own, name, meter);
   }
@@ -83,8 +99,6 @@ export class Meters {
   }
 }
 
-const NEVER: Timing = { duration: 0, warmUp: 0, step: 1, clock: { now: 0 } };
-
 /** One resource of all nodes of a group. */
 class Total {
   readonly metrics: ResourceMetrics;
@@ -96,6 +110,8 @@ class Total {
   private busiestKey = 0;
   /** The number of uses of keys that were not in the table. Counting starts when keys are first discarded. */
   private misses: number | undefined = undefined;
+  /** The same integrals in each of the two latest cells of the grid. */
+  private readonly keysByCell = new Map<number, Map<string | number, number>>();
   /** The largest integral among the keys of each class. */
   private readonly classes = new Map<string, number>();
 
@@ -103,6 +119,7 @@ class Total {
     private readonly group: MeteredNode['group'],
     { name, capacity = Infinity, rate, isInput, isInternal, keyClass, batchSize, queueLimit }: MeterSpec,
     readonly timing: Timing,
+    private readonly grid: Grid,
   ) {
     this.isInternal = isInternal === true;
     this.batchSize = batchSize;
@@ -115,60 +132,46 @@ class Total {
       keyClass,
       queueLimit,
     });
-    for (let i = 0; i < windowCount(timing); i++)
-      this.metrics.windows.push({ waiting: 0, busy: 0, offered: 0, completed: 0, dropped: 0 });
   }
 
   isMeasured(at = this.timing.clock.now): boolean {
     return at >= this.timing.warmUp && at < this.timing.duration;
   }
 
-  /** Counts work that arrives or completes, in its time window and, after the warm-up, in the total. */
-  count(offered: number, completed: number, at = this.timing.clock.now): void {
-    const window = this.metrics.windows[Math.floor(at / this.timing.step)];
-    if (window !== undefined) {
-      window.offered! += offered;
-      window.completed! += completed;
-    }
-    if (!this.isMeasured(at)) return;
-    this.metrics.offered += offered;
-    this.metrics.completed += completed;
+  /** The part of an interval that is in the measured period. */
+  measured(from: Instant, to: Instant): Duration {
+    return Math.max(0, Math.min(to, this.timing.duration) - Math.max(from, this.timing.warmUp));
   }
 
-  /**
-   * Adds the waiting and busy counts of an interval to the time windows. Returns how much of the interval is in the
-   * measured period.
-   */
-  add(from: Instant, to: Instant, waiting: number, busy: number): Duration {
-    const { step, warmUp, duration } = this.timing;
-    const end = Math.min(to, duration);
-    for (let at = Math.max(0, from); at < end; ) {
-      const index = Math.floor(at / step);
-      const until = Math.min(end, (index + 1) * step);
-      const window = this.metrics.windows[index]!;
-      window.waiting += waiting * (until - at);
-      window.busy += busy * (until - at);
-      at = until;
-    }
-    const measured = Math.max(0, end - Math.max(from, warmUp));
-    this.metrics.waiting += waiting * measured;
-    return measured;
+  /** Adds `area` to the use of a key in the cell of the instant `at`. */
+  creditCell(gauge: Gauge, at: Instant, area: number, key: string | number): void {
+    const { keysByCell } = this;
+    const index = cellAt(this.grid, at);
+    if (!keysByCell.has(index))
+      for (const each of keysByCell.keys()) if (each < index - 1) keysByCell.delete(each);
+    const keys = keysByCell.get(index) ?? put(keysByCell, index, new Map<string | number, number>());
+    const sum = (keys.get(key) ?? 0) + area;
+    if (sum > area || keys.size < KEYS_MAX) keys.set(key, sum);
+    const cell = gauge.at(at);
+    if (sum > cell.busiestKey) cell.busiestKey = sum;
   }
 
-  /** Adds `area`, the measured integral of the units in use, to the total of a key. */
-  credit(area: number, key: string | number, keyClass?: string): void {
+  /** Adds `area`, the measured integral of the units in use, to the total of a key. Returns false if the key is not sampled. */
+  credit(area: number, key: string | number, keyClass?: string): boolean {
     const known = this.keys.get(key);
-    if (known === undefined && this.misses !== undefined && ++this.misses % SAMPLE_INTERVAL !== 0) return;
+    if (known === undefined && this.misses !== undefined && ++this.misses % SAMPLE_INTERVAL !== 0)
+      return false;
     const sum = (known ?? 0) + area;
     this.keys.set(key, sum);
     if (sum > this.busiestKey) this.busiestKey = sum;
     if (keyClass !== undefined && sum > (this.classes.get(keyClass) ?? 0)) this.classes.set(keyClass, sum);
-    if (this.keys.size <= KEYS_MAX) return;
+    if (this.keys.size <= KEYS_MAX) return true;
     const median = Float64Array.from(this.keys.values()).sort()[KEYS_MAX / 2]!;
     const kept = new Map<string | number, number>();
     for (const [each, busy] of this.keys) if (busy > median) kept.set(each, busy);
     this.keys = kept;
     this.misses ??= 0;
+    return true;
   }
 
   result(): ResourceMetrics {
@@ -180,8 +183,25 @@ class Total {
     // In a group that changes size, the node with the largest total is merely the one that has existed longest.
     const isAveraged = this.group.changes?.keepsNodes() === false;
     const areas = size === undefined ? all : isAveraged ? [mean] : [mean, ...all];
+    const gauges = nodes.map(({ gauge }) => gauge);
+    const measured = windowTotals(this.grid, gauges, warmUp);
+    const total = (field: 'offered' | 'completed' | 'rejected' | 'waiting') =>
+      sumOf(measured, (window) => window[field]);
     return {
       ...metrics,
+      offered: total('offered'),
+      completed: total('completed'),
+      rejected: total('rejected'),
+      waiting: total('waiting'),
+      windows: (warmUp === 0 ? measured : windowTotals(this.grid, gauges)).map(
+        ({ waiting, busy, offered, completed }, i) => ({
+          waiting,
+          busy,
+          offered,
+          completed,
+          dropped: measured[i]!.rejected,
+        }),
+      ),
       ...(isAveraged && busiestKey === 0 && { isAveraged }),
       ...(this.batchSize !== undefined && { filling: this.batchSize * nodes.length }),
       ...(metrics.spare !== undefined && { spare: metrics.spare / nodes.length / metrics.capacity }),
@@ -204,26 +224,28 @@ export class NodeMeter implements Meter {
   /** When each piece of scheduled work ends. */
   private ends: Fifo<Instant> | undefined = undefined;
 
-  constructor(readonly total: Total) {}
+  constructor(
+    readonly total: Total,
+    readonly gauge: Gauge,
+  ) {}
 
   offered(count = 1): void {
-    this.total.count(count, 0);
+    this.gauge.current().offered += count;
   }
 
   completed(count = 1, key: string | number = ''): void {
-    const { total } = this;
-    const { metrics, timing } = total;
-    total.count(0, count);
-    if (!metrics.isRate || timing.clock.now >= timing.duration) return;
-    metrics.windows[Math.floor(timing.clock.now / timing.step)]!.busy += count * SECOND;
-    if (total.isMeasured()) total.credit(count * SECOND, key);
+    const { total, gauge } = this;
+    const cell = gauge.current();
+    cell.completed += count;
+    if (!total.metrics.isRate) return;
+    cell.busy += count * SECOND;
+    cell.present += count * SECOND;
+    if (!total.isMeasured() || total.credit(count * SECOND, key))
+      total.creditCell(gauge, total.timing.clock.now, count * SECOND, key);
   }
 
   rejected(count = 1): void {
-    const { metrics, timing } = this.total;
-    if (!this.total.isMeasured()) return;
-    metrics.rejected += count;
-    metrics.windows[Math.floor(timing.clock.now / timing.step)]!.dropped! += count;
+    this.gauge.current().rejected += count;
   }
 
   queued(length: number, isOnCredit?: boolean): void {
@@ -239,22 +261,28 @@ export class NodeMeter implements Meter {
   held(duration: Duration, key: string | number, keyClass?: string): void {
     const { total } = this;
     const { now } = total.timing.clock;
-    const measured = total.add(now - duration, now, 0, 1);
-    if (measured > 0) total.credit(measured, key, keyClass);
+    const measured = total.measured(now - duration, now);
+    this.gauge.add(now - duration, now, 1);
+    if (measured > 0 && !total.credit(measured, key, keyClass)) return;
+    for (let at = Math.max(0, now - duration); at < now; ) {
+      const until = Math.min(now, this.gauge.borderAfter(at));
+      total.creditCell(this.gauge, at, until - at, key);
+      at = until;
+    }
   }
 
   /** Records that a share of one unit was occupied but empty during the last `duration`. */
   spare(duration: Duration, share: number): void {
     const { metrics, timing } = this.total;
     const { now } = timing.clock;
-    const measured = Math.max(0, Math.min(now, timing.duration) - Math.max(now - duration, timing.warmUp));
-    metrics.spare = (metrics.spare ?? 0) + measured * share;
+    metrics.spare = (metrics.spare ?? 0) + this.total.measured(now - duration, now) * share;
   }
 
   /** Adds the use of one unit for `duration` to this node's utilisation. */
   charge(duration: Duration): void {
     const { now } = this.total.timing.clock;
-    this.area += this.total.add(now - duration, now, 0, 1);
+    this.gauge.add(now - duration, now, 1);
+    this.area += this.total.measured(now - duration, now);
   }
 
   /**
@@ -286,14 +314,14 @@ export class NodeMeter implements Meter {
     const { ends, total } = this;
     while (ends?.first !== undefined && ends.first <= total.timing.clock.now) {
       const end = ends.shift()!;
-      total.count(0, 1, end);
+      this.gauge.at(end).completed++;
       this.change(end, Math.max(0, ends.length - 1), Math.min(1, ends.length));
     }
   }
 
   private change(at: Instant, length: number, units: number): void {
-    if (this.length > 0 || this.units > 0)
-      this.area += this.units * this.total.add(this.since, at, this.length, this.units);
+    if (this.units > 0) this.area += this.units * this.total.measured(this.since, at);
+    this.gauge.set(units, length, at);
     this.since = at;
     this.length = length;
     this.units = units;

@@ -1,5 +1,6 @@
 /** The options for creating a world, including its observers. */
 
+import type { Grid } from '../../analysis/record/grid.js';
 import type { EventQueue } from '../../kernel/queue.js';
 import type { Streams } from '../../kernel/random.js';
 import type { EventWatch } from '../../kernel/watched.js';
@@ -13,13 +14,15 @@ import type { WatchFor } from './resource/watch.js';
 import type { Tracer } from './trace.js';
 
 /** The parts of the world that an observer may read. `kernel` is not yet set when the observer is created. */
-export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups' | 'network'>;
+export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups' | 'network' | 'recorder'>;
 
 export interface WorldOptions {
   readonly seed: string;
   /** Replaces the random streams that the seed would give. */
   readonly streams?: Streams | undefined;
   readonly queue: EventQueue;
+  /** The grid of the time series. Without one, nothing is recorded. */
+  readonly grid?: Grid | undefined;
   readonly link: CompiledLink;
   readonly linkRules?: readonly LinkRule[];
   readonly topology?: Topology | undefined;

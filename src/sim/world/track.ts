@@ -1,4 +1,5 @@
 /** Series: values that a model tracks, such as a node's role, recorded when they change. */
+import { IN_CHARGE } from '../../analysis/results/roles.js';
 import type { NodeId } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 
@@ -7,14 +8,18 @@ const MAX_SERIES = 200_000;
 const LOST_POINTS = 'time series points dropped over the limit';
 
 export function track(
-  world: Pick<WorldCore, 'kernel' | 'nodes' | 'series' | 'trace'>,
+  world: Pick<WorldCore, 'kernel' | 'nodes' | 'series' | 'trace' | 'recorder'>,
   id: NodeId,
   series: string,
   value: number | string,
 ): void {
-  const { kernel, trace } = world;
-  const { name, tracked, counters } = world.nodes[id]!;
+  const { kernel, trace, recorder } = world;
+  const { name, mode, tracked, counters } = world.nodes[id]!;
   if (tracked.get(series) === value) return;
+  if (typeof value === 'number') recorder.level(name, series, value);
+  else if (typeof tracked.get(series) === 'number') recorder.level(name, series, 0);
+  else if (series === 'role' && IN_CHARGE.includes(value)) recorder.event('failover', name, series, value);
+  else if (series !== 'role' && mode !== 'down') recorder.event('state', name, series, value);
   tracked.set(series, value);
   if (world.series.length < MAX_SERIES) world.series.push({ node: name, series, at: kernel.now, value });
   else counters.set(LOST_POINTS, (counters.get(LOST_POINTS) ?? 0) + 1);

@@ -5,14 +5,19 @@
  * invocations of a function are of the first kind. Records of a log and scheduled jobs are of the second. Defects,
  * faults, monitoring, autoscalers, prices and traces learn of work only here, so they treat all kinds alike.
  */
+
+import type { Gauge } from '../../analysis/record/gauge.js';
+import type { FlowRecorder } from '../../analysis/record/recorder.js';
+import { put } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
 import { isSuccess } from '../../model/control-plane.js';
 import { enqueues } from '../../model/extensions.js';
-import { type CallResult, type Reply, type Request, unknownOutcome } from '../../model/message.js';
+import { type CallResult, CONNECT, type Reply, type Request, unknownOutcome } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { FailBy, Node } from './node.js';
 import type { HeldWorkHooks, SessionHooks } from './observer.js';
 
-type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
+type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage' | 'recorder'>;
 
 /** Learns of the work that nodes begin themselves. */
 interface OwnWorkHooks {
@@ -36,7 +41,31 @@ export class Work {
   /** The work whose result a fault replaces by a reset, with that fault's error. */
   private readonly reset = new WeakMap<Request, string>();
 
+  /** The uptime and the requests of each node, by its id. */
+  private readonly gauges: (Gauge | undefined)[] = [];
+  private readonly flows = new Map<string, FlowRecorder>();
+  /** The work that nodes have begun themselves and that is in progress. */
+  private readonly jobs = new Map<
+    Request,
+    { readonly node: Node; readonly since: Instant; readonly count: number }
+  >();
+
   constructor(private readonly world: WorkPort) {}
+
+  started({ id, name, group }: Node): void {
+    while (this.gauges.length <= id) this.gauges.push(undefined);
+    this.gauges[id] ??= this.world.recorder.gauge({ group: group.name, name: 'nodes', kind: 'nodes' }, name);
+    this.gauges[id].set(1);
+  }
+
+  /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */
+  arrived(node: Node, { f }: Request, count: number): void {
+    this.onArrival?.(node, count);
+    const cell = f === CONNECT.f ? undefined : this.gauges[node.id]?.current();
+    if (cell === undefined) return;
+    cell.offered += count;
+    cell.completed++;
+  }
 
   /** A request from the network reaches its handler. */
   received(node: Node, request: Request): void {
@@ -49,7 +78,10 @@ export class Work {
   beginOwn(node: Node, request: Request): CallResult | undefined {
     if (request.from !== node.id || request.id >= 0)
       throw new Error('ctx.begin needs a request from this node, with a negative id');
-    this.onArrival?.(node, request.items ?? 1);
+    const job = { node, since: this.world.recorder.clock.now, count: request.items ?? 1 };
+    this.arrived(node, request, job.count);
+    this.jobs.set(request, job);
+    this.flowOf(node).began(job.since, job.count);
     const by = node.failing.length === 0 ? undefined : failureOf(node, true);
     this.world.observers?.beganOwn(node, request);
     this.world.lineage?.beganOwn(node, request);
@@ -73,6 +105,7 @@ export class Work {
     if (status !== 'fail') node.gc?.ended(request.items ?? 1);
     this.countUnawaited(request.id, status, request.items ?? 1);
     this.own?.ended(request, isSuccess(status));
+    this.endJob(request, result.ok || isSuccess(status) ? undefined : String(result.error ?? 'rejected'));
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.endedOwn(request, isSuccess(status));
@@ -101,10 +134,29 @@ export class Work {
 
   /** The process of a node has ended, for whatever reason. All work that it had in progress has failed. */
   crashed(node: Node): void {
+    this.gauges[node.id]?.set(0);
+    for (const [request, job] of this.jobs) if (job.node === node) this.endJob(request, 'the process ended');
     this.held?.crashed(node);
     this.world.lineage?.crashed(node);
     for (const [id, each] of this.open)
       if (each.node === node) this.countUnawaited(id, 'unknown', each.count);
+  }
+
+  /** Records the jobs that are in progress at the end of the run. */
+  finish(): void {
+    for (const { node, since, count } of this.jobs.values()) this.flowOf(node).unfinished(since, count);
+  }
+
+  private endJob(request: Request, error: string | undefined): void {
+    const job = this.jobs.get(request);
+    if (job === undefined) return;
+    this.jobs.delete(request);
+    if (error === undefined) this.flowOf(job.node).succeeded(job.since, false, job.count);
+    else this.flowOf(job.node).failed(job.since, error, job.count);
+  }
+
+  private flowOf({ group: { name } }: Node): FlowRecorder {
+    return this.flows.get(name) ?? put(this.flows, name, this.world.recorder.flow('consumer', name));
   }
 
   private isCountedDelivery({ group }: Node, request: Request): boolean {

@@ -7,6 +7,8 @@
 
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
+import { createGrid } from '../../analysis/record/grid.js';
+import { SeriesRecorder } from '../../analysis/record/recorder.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { GcPause, SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
 import { numbersFrom, objectList } from '../../kernel/collect.js';
@@ -93,7 +95,8 @@ export class World implements WorldCore {
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
   readonly measures = new MeasureRegistry();
-  readonly meters = new Meters();
+  readonly meters: Meters;
+  readonly recorder: SeriesRecorder;
   readonly orders = new Map<string, OrderRecord>();
   storedValues: StoredValues | undefined = undefined;
   /** Why the run was stopped early, if it was. */
@@ -124,6 +127,9 @@ export class World implements WorldCore {
     const settings = { queue, digest, shuffleTies };
     this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
     const { kernel, nodes } = this;
+    this.recorder = new SeriesRecorder(options.grid ?? createGrid({ warmUp: 0, duration: 0 }), kernel);
+    this.meters = new Meters(this.recorder);
+    this.measures.recorder = this.recorder;
     // Events that a node schedules carry its incarnation, so that they can be ignored after a crash.
     this.event = {
       deliver: kernel.handler((to, from, message) => {
@@ -153,6 +159,7 @@ export class World implements WorldCore {
         const event = typeof done === 'function' ? this.event.callback : this.event.self;
         kernel.postNow(event, node.id, node.incarnation, done);
       },
+      recorder: this.recorder,
       stream: (purpose: string) => this.stream(purpose),
       asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
     };
@@ -264,8 +271,8 @@ export class World implements WorldCore {
 
   private deliver(node: Node, from: NodeId, message: Message): void {
     // A request that a node passes on within its group has been counted already.
-    if (this.work.onArrival !== undefined && message.kind === 'request')
-      this.work.onArrival(node, Number(this.nodes[from]?.group !== node.group));
+    if (message.kind === 'request')
+      this.work.arrived(node, message as Request, Number(this.nodes[from]?.group !== node.group));
     const isChecked = node.listener !== undefined && message.kind === 'request';
     if (isChecked && this.callers.handshakes.rejects(node, message as Request)) return;
     if (node.plain === true) this.handle(node, from, message);

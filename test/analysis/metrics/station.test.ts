@@ -1,10 +1,10 @@
-/** Metrics of stations: windows, warm-up, classes, reasons for drops, and merging. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, meanOf, minOf } from '../../../src/analysis/metrics/histogram.js';
 import { createStationRecorders } from '../../../src/analysis/metrics/station/recorder.js';
 import { emptyStation, mergeStation, type StationMetrics } from '../../../src/analysis/metrics/station.js';
 import { windowCount, windowStep } from '../../../src/analysis/metrics/windows.js';
+import { createGrid } from '../../../src/analysis/record/grid.js';
 import { drive, type Job } from '../../sim/world/resource/drive.js';
 import { type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
 
@@ -126,7 +126,7 @@ test('under processor sharing all customers are in service, and busy servers nev
 
 test('the nodes of a group share one recorder, each of their resources has its own', () => {
   const recorders = createStationRecorders(100 * MS);
-  const world = createWorld({ watch: recorders.watch });
+  const world = createWorld({ watch: recorders.watch, grid: createGrid({ warmUp: 0, duration: 100 * MS }) });
   const model = modelOf(
     {
       go(_s: unknown, _m: unknown, ctx: Ctx) {
@@ -146,7 +146,7 @@ test('the nodes of a group share one recorder, each of their resources has its o
   world.stations.beginMeasuring();
   world.run(100 * MS, 1000);
   const seen = recorders
-    .metrics()
+    .metrics(world.recorder.finish())
     .map((station) => [
       `${station.group} ${station.resource}`,
       station.nodes,

@@ -1,6 +1,9 @@
 /** Meters add up what nodes report: counts, areas, time windows, and the busiest node or key. */
+
 import { expect, test } from 'vitest';
 import { utilisationOf } from '../../../src/analysis/metrics/resource.js';
+import { createGrid } from '../../../src/analysis/record/grid.js';
+import { SeriesRecorder } from '../../../src/analysis/record/recorder.js';
 import type { MeterSpec } from '../../../src/model/meter.js';
 import { Meters } from '../../../src/sim/world/meters.js';
 
@@ -9,14 +12,15 @@ const S = 1e9;
 /** Creates meters for two nodes in a run of 10 s, with a warm-up of 2 s and windows of 5 s. */
 function rig(spec: Omit<MeterSpec, 'name'>) {
   const clock = { now: 0 };
-  const meters = new Meters();
-  meters.timing = { duration: 10 * S, warmUp: 2 * S, step: 5 * S, clock };
+  const meters = new Meters(
+    new SeriesRecorder(createGrid({ duration: 10 * S, warmUp: 2 * S }, [], 5 * S), clock),
+  );
   const group = { name: 'g', members: [0, 1] };
   return {
     meters,
     at(seconds: number, id = 0, instance = 0) {
       clock.now = seconds * S;
-      return meters.of({ id, group }, { name: 'r', ...spec }, instance);
+      return meters.of({ id, name: `g/${id}`, group }, { name: 'r', ...spec }, instance);
     },
     result(seconds = 12) {
       clock.now = seconds * S;

@@ -4,9 +4,11 @@
  * This is the most frequently executed code in a run, so it avoids look-ups and closures and records times in batches.
  */
 
-import { mapped, put } from '../../../kernel/collect.js';
+import { mapped, put, sumOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
+import { windowTotals } from '../../record/gauge.js';
+import type { TimeSeries } from '../../record/time-series.js';
 import { BATCH, createBatch, recordValue, recordValues } from '../histogram.js';
 import {
   createVisits,
@@ -31,8 +33,8 @@ export interface StationRecorders {
    * of these jobs leaves. If `groups` is given, only the resources of those node groups count.
    */
   readonly close: (left: () => void, groups?: ReadonlySet<string>) => number;
-  /** The metrics of the measured period or, if it has not ended, up to the current time. */
-  readonly metrics: () => readonly StationMetrics[];
+  /** The metrics of the measured period or, if it has not ended, up to the current time. The levels come from `record`. */
+  readonly metrics: (record: TimeSeries) => readonly StationMetrics[];
 }
 
 /** Creates the recorders of a run. `duration` is the scenario's duration, which determines the time windows. */
@@ -46,7 +48,7 @@ export function createStationRecorders(duration: Instant): StationRecorders {
     },
     close: (left, groups) =>
       recorders.reduce((sum, each) => sum + (groups?.has(each.group) === false ? 0 : each.close(left)), 0),
-    metrics: () => mapped(recorders, (recorder) => recorder.result()),
+    metrics: (record) => mapped(recorders, (recorder) => recorder.result(record)),
   };
 }
 
@@ -93,16 +95,7 @@ export class StationRecorder {
   window = 0;
   /** End of the current window; `Infinity` for the last one. */
   private border: Instant = Number.POSITIVE_INFINITY;
-  /**
-   * The time of the last change in the number of jobs. The next fields hold the current numbers and their time integrals.
-   */
-  private at: Instant = 0;
-  private waiting = 0;
-  private busy = 0;
-  private present = 0;
-  private waitingArea = 0;
-  private busyArea = 0;
-  private presentArea = 0;
+
   /** Buffered waiting and response times of the current window that have not been added to the metrics yet. */
   private readonly batches: Batch[] = [];
   private readonly step: Duration;
@@ -144,18 +137,12 @@ export class StationRecorder {
   begin(): void {
     invariant(!this.measuring, 'the warm-up ends once');
     this.advance();
-    this.addAreas();
     this.measuring = true;
     this.from = this.clock.now;
   }
 
-  shift(waiting: number, busy: number, present: number): void {
-    const { now } = this.clock;
-    if (now >= this.border) this.advance();
-    this.add(now);
-    this.waiting += waiting;
-    this.busy += busy;
-    this.present += present;
+  shift(): void {
+    if (this.clock.now >= this.border) this.advance();
   }
 
   arrived(): void {
@@ -248,7 +235,6 @@ export class StationRecorder {
 
   end(): void {
     this.advance();
-    this.addAreas();
     const { metrics } = this;
     windowAt(metrics, this.last);
     this.until = this.clock.now;
@@ -266,44 +252,39 @@ export class StationRecorder {
     return [...dropped.values()].reduce((rest, each) => rest - each, arrivals - completed);
   }
 
-  result(): StationMetrics {
+  result({ grid, resources }: TimeSeries): StationMetrics {
     if (this.until === Number.POSITIVE_INFINITY) this.end();
-    return { ...this.metrics, servers: this.servers, isHeld: this.isHeld, queueLimit: this.queueLimit };
+    const { group, resource, windows, time } = this.metrics;
+    const members =
+      resources.find((each) => each.kind === 'units' && each.group === group && each.name === resource)
+        ?.members ?? [];
+    const all = windowTotals(grid, members);
+    all.forEach(({ waiting, busy, present }, i) => {
+      windows[i]!.waiting = waiting;
+      windows[i]!.busy = busy;
+      windows[i]!.present = present;
+    });
+    const measured = time === 0 ? [] : this.from === 0 ? all : windowTotals(grid, members, grid.warmUp);
+    const area = (level: keyof StationMetrics['areas']) => sumOf(measured, (window) => window[level]);
+    const areas = { waiting: area('waiting'), busy: area('busy'), present: area('present') };
+    return {
+      ...this.metrics,
+      areas,
+      servers: this.servers,
+      isHeld: this.isHeld,
+      queueLimit: this.queueLimit,
+    };
   }
 
-  /** Updates the time integrals up to now, splitting them at window boundaries. */
+  /** Moves on to the window of the current instant. */
   private advance(): void {
     this.flush();
     const { now } = this.clock;
     while (now >= this.border) {
-      this.add(this.border);
-      this.addAreas();
       this.window++;
       this.current = windowAt(this.metrics, this.window);
       this.border = this.window >= this.last ? Number.POSITIVE_INFINITY : (this.window + 1) * this.step;
     }
-    this.add(now);
-  }
-
-  private add(now: Instant): void {
-    const time = now - this.at;
-    this.waitingArea += time * this.waiting;
-    this.busyArea += time * this.busy;
-    this.presentArea += time * this.present;
-    this.at = now;
-  }
-
-  /** Adds the accumulated time integrals to the current window, and to the totals if the warm-up is over. */
-  private addAreas(): void {
-    const { metrics } = this;
-    for (const target of this.measuring ? [this.current, metrics.areas] : [this.current]) {
-      target.waiting += this.waitingArea;
-      target.busy += this.busyArea;
-      target.present += this.presentArea;
-    }
-    this.waitingArea = 0;
-    this.busyArea = 0;
-    this.presentArea = 0;
   }
 
   private visitsOf(of: string): Visits {

@@ -1,5 +1,5 @@
 /** Builds the world of a run from a scenario. */
-import { windowStep } from '../../../analysis/metrics/windows.js';
+
 import { mapped, numbersFrom } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { createFastQueue } from '../../../kernel/queue/fast.js';
@@ -26,6 +26,7 @@ import type { WatchFor } from '../../../sim/world/resource/watch.js';
 import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
+import { gridOf } from '../grid.js';
 import { slotsIn } from './deployments.js';
 import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
@@ -49,6 +50,7 @@ export function buildWorld(
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const settings: WorldOptions = {
     seed: options.seed,
+    grid: gridOf(scenario),
     streams: options.streams,
     onEvent: options.onEvent,
     spans: options.spans,
@@ -67,8 +69,8 @@ export function buildWorld(
     byOperation: needs.byOperation,
   };
   const world: World = options.journal ? new JournalledWorld(settings, options.journal) : new World(settings);
-  const { duration, warmUp } = scenario;
-  world.measures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
+  const { duration } = scenario;
+  world.measures.timing = world.meters.timing;
   world.measures.keyClasses = world.keyClasses;
   world.measures.lastingFaultAt = scenario.faults
     .filter(
@@ -76,7 +78,7 @@ export function buildWorld(
         each.at < duration && each.at + (each.duration ?? Infinity) >= duration && !isInstant(each.action),
     )
     .reduce((last, { at }) => Math.max(last, at), 0);
-  world.meters.timing = world.measures.timing;
+
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
   const numbers = numberNodes(scenario.nodes, slots);

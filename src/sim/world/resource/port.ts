@@ -1,4 +1,5 @@
 /** What a station and its parts need from the world. */
+import type { SeriesRecorder } from '../../../analysis/record/recorder.js';
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { Stream } from '../../../kernel/random.js';
 import type { Node } from '../node.js';
@@ -7,6 +8,7 @@ import type { JobCompletion } from './job.js';
 
 export interface StationPort {
   readonly kernel: Kernel;
+  readonly recorder: SeriesRecorder;
   readonly spans?: Observer | undefined;
   /**
    * The number of the handler for the resource's events. An event with a job, a node and its incarnation calls

@@ -4,6 +4,7 @@
  * The queue orders the waiting jobs, and the servers do the work. `Counters` and `StationWatch` record statistics.
  */
 
+import type { Gauge } from '../../../analysis/record/gauge.js';
 import type { Discipline } from '../../../kernel/discipline.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Kernel } from '../../../kernel/kernel.js';
@@ -47,6 +48,7 @@ export class Station implements NodeResource, JobOwner {
   private readonly servers: Servers;
   private readonly orbit: Orbit;
   private readonly spans: JobObserver | undefined;
+  private readonly gauge: Gauge | undefined;
   private readonly count: number;
   /** The maximum number of jobs in service. `room` is the maximum including the waiting jobs. */
   private readonly slots: number;
@@ -90,6 +92,12 @@ export class Station implements NodeResource, JobOwner {
     if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers | ServersOnCpu);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
+    if (spec.hasMetrics !== false)
+      this.gauge = port.recorder.gauge(
+        { group: node.group.name, name, kind: 'units' },
+        node.name,
+        spec.servers,
+      );
     watch.join(spec.servers, spec.isHeld, spec.queueLimit);
   }
 
@@ -101,7 +109,7 @@ export class Station implements NodeResource, JobOwner {
         const sign = isStalled ? 1 : -1;
         const busy = Math.min(this.counted, this.count);
         this.isStalled = isStalled;
-        this.watch.shift(sign * this.counted, -sign * busy, 0);
+        this.shift(sign * this.counted, -sign * busy, 0);
         this.counters.shift(0, -sign * busy);
         this.spans?.stalled?.(isStalled);
       },
@@ -132,6 +140,7 @@ export class Station implements NodeResource, JobOwner {
     job.served = 0;
     job.delayed = this.inService >= this.count;
     job.counted = this.counters.measuring;
+    if (this.gauge !== undefined) this.gauge.current().offered++;
     if (job.counted === true) {
       this.counters.arrivals++;
       this.watch.arrived();
@@ -160,6 +169,10 @@ export class Station implements NodeResource, JobOwner {
 
   recordRejection(why: string): void {
     if (this.room === this.spec.servers) this.spans?.blocked();
+    if (this.gauge !== undefined) {
+      this.gauge.current().offered++;
+      this.gauge.current().rejected++;
+    }
     if (!this.counters.measuring) return;
     this.counters.arrivals++;
     this.counters.dropped++;
@@ -387,13 +400,16 @@ export class Station implements NodeResource, JobOwner {
   private depart(job: Job, why: string | undefined): void {
     this.counters.left(job, why === undefined);
     this.watch.left(job, why);
+    const cell = this.gauge?.current();
+    if (cell !== undefined && why === undefined) cell.completed++;
+    else if (cell !== undefined && why !== 'cancelled' && why !== 'crash') cell.rejected++;
     this.spans?.left(job, why);
     this.jobs.release(job);
   }
 
   /** Changes the number of retrying jobs, which wait but do not occupy the queue. */
   private changeAway(away: number): void {
-    this.watch.shift(away, 0, away);
+    this.shift(away, 0, away);
     this.counters.shift(away, 0);
   }
 
@@ -406,8 +422,14 @@ export class Station implements NodeResource, JobOwner {
     // With more jobs in service than servers, the additional jobs do not count as busy servers.
     const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
     const busy = idle || this.isStalled ? 0 : serving;
-    this.watch.shift(this.isStalled ? present : waiting, busy, present);
+    this.shift(this.isStalled ? present : waiting, busy, present);
     this.counters.shift(present, busy);
+  }
+
+  private shift(waiting: number, busy: number, present: number): void {
+    this.watch.shift(waiting, busy, present);
+    if (this.spec.isQueue === true) this.gauge?.shift(present, 0, present);
+    else this.gauge?.shift(waiting, busy, present);
   }
 
   /** All jobs, in the queue and in service. */

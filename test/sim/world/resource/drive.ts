@@ -3,6 +3,7 @@
 import { createStationRecorders } from '../../../../src/analysis/metrics/station/recorder.js';
 import type { StationMetrics } from '../../../../src/analysis/metrics/station.js';
 import { auditProblems } from '../../../../src/analysis/metrics/station.js';
+import { createGrid } from '../../../../src/analysis/record/grid.js';
 import type { AnyModel, Resource } from '../../../../src/model/index.js';
 import { type Ctx, modelOf, pair } from '../../../support/world.js';
 
@@ -57,7 +58,13 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
   );
   const recorders = createStationRecorders(until);
   const { seed = '1', heap = false, shuffleTies = false } = options;
-  const whole = pair(model as AnyModel, { watch: recorders.watch, seed, heap, shuffleTies });
+  const whole = pair(model as AnyModel, {
+    watch: recorders.watch,
+    grid: createGrid({ warmUp: options.warmUp ?? 0, duration: until }),
+    seed,
+    heap,
+    shuffleTies,
+  });
   const { world, db, when } = whole;
   for (const [at, run] of options.events ?? []) when(at, () => run(whole));
   const station = () => world.stations.of(db, 'cpu');
@@ -88,5 +95,5 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
     const problems = auditProblems(audit);
     if (problems.length > 0) throw new Error(problems.join('\n'));
   }
-  return { fates, metrics: recorders.metrics()[0]!, world };
+  return { fates, metrics: recorders.metrics(world.recorder.finish())[0]!, world };
 }

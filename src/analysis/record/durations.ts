@@ -1,0 +1,53 @@
+/** Writes and reads the durations in the cells of a record. */
+
+import { sumOf } from '../../kernel/collect.js';
+import type { Duration } from '../../kernel/time.js';
+import {
+  BATCH,
+  bucketAtRank,
+  createHistogram,
+  finiteCountOf,
+  maxOf,
+  meanOf,
+  mergeHistogram,
+  recordEqualValues,
+  recordValues,
+} from '../metrics/histogram.js';
+import type { Durations } from './time-series.js';
+
+/** Adds `count` equal durations, each a whole number of nanoseconds. */
+export function addDurations(cell: Durations, duration: Duration, count: number): void {
+  if (count === 1 && cell.batch.push(duration) < BATCH) return;
+  cell.histogram ??= createHistogram();
+  if (count > 1) recordEqualValues(cell.histogram, duration, count);
+  recordValues(cell.histogram, cell.batch, cell.batch.length);
+  cell.batch.length = 0;
+}
+
+export const durationCount = ({ histogram, batch }: Durations): number =>
+  batch.length + (histogram === undefined ? 0 : finiteCountOf(histogram));
+
+/**
+ * Returns a quantile (by nearest rank, to within 0.4 %), the mean or the maximum, or `undefined` if there is no value.
+ *
+ * @param failed the number of items that never succeeded. A quantile ranks them last, and is infinite if it falls on one.
+ */
+export function statisticOf(cells: readonly Durations[], failed: number, statistic: number | 'mean' | 'max') {
+  const all = createHistogram();
+  for (const { histogram, batch } of cells) {
+    if (histogram !== undefined) mergeHistogram(all, histogram);
+    recordValues(all, batch, batch.length);
+  }
+  const finite = finiteCountOf(all);
+  const unfinished = sumOf(cells, (cell) => cell.unfinished);
+  if (typeof statistic === 'string') {
+    const value = statistic === 'mean' ? meanOf(all) : maxOf(all);
+    return value === undefined ? undefined : { value, population: finite, isLowerBound: unfinished > 0 };
+  }
+  const population = finite + failed;
+  if (population === 0) return undefined;
+  const rank = Math.max(1, Math.ceil(statistic * population * (1 - 2 * Number.EPSILON)));
+  if (rank > finite) return { value: Infinity, population, isLowerBound: false };
+  const { low, high } = bucketAtRank(all, rank);
+  return { value: (low + high) / 2, population, isLowerBound: rank > finite - unfinished };
+}

@@ -1,0 +1,238 @@
+/** Fills the time series of a run. It schedules no event and draws no random number, so it does not affect the run. */
+
+import { put } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
+import { addDurations, durationCount } from './durations.js';
+import { type Clock, Gauge } from './gauge.js';
+import { cellAt, emptyCells, type Grid } from './grid.js';
+import {
+  type Flow,
+  type FlowCell,
+  groupOfNode,
+  type Measure,
+  type MeasureCell,
+  type RecordedEvent,
+  type ResourceSpec,
+  type TimeSeries,
+} from './time-series.js';
+
+/** The number of events that are kept for each group and name. */
+export const EVENTS_MAX = 100;
+/** Errors are free text, so a cell counts further reasons together. */
+const REASONS_MAX = 20;
+
+export class SeriesRecorder {
+  private readonly flows = new Map<string, FlowRecorder>();
+  private readonly resources = new Map<string, ResourceSpec & { readonly gauges: Gauge[] }>();
+  private readonly levels = new Map<string, Map<string, Gauge>>();
+  private readonly measures: MeasureRecorder[] = [];
+  private readonly counters = new Map<string, Map<string, MeasureRecorder>>();
+  private readonly events = new Map<string, RecordedEvent[]>();
+
+  constructor(
+    readonly grid: Grid,
+    readonly clock: Clock,
+  ) {}
+
+  /** Returns the flow with this identity, and creates it on first use. */
+  flow(kind: Flow['kind'], group: string, part = '', isKeyClass = false): FlowRecorder {
+    const key = `${kind} ${group} ${part} ${isKeyClass}`;
+    return (
+      this.flows.get(key) ??
+      put(this.flows, key, new FlowRecorder(this.grid, this.clock, { kind, group, part, isKeyClass }))
+    );
+  }
+
+  /** Adds a member to a resource. */
+  gauge({ group, name, kind }: ResourceSpec, node: string, capacity = Infinity): Gauge {
+    const key = `${kind} ${group} ${name}`;
+    const { gauges } = this.resources.get(key) ?? put(this.resources, key, { group, name, kind, gauges: [] });
+    const gauge = new Gauge(this.grid, this.clock, node, capacity);
+    gauges.push(gauge);
+    return gauge;
+  }
+
+  /** Sets a quantity of a node or a group, such as its number of connections. */
+  level(of: string, name: string, value: number): void {
+    const own = this.levels.get(of) ?? put(this.levels, of, new Map<string, Gauge>());
+    const gauge =
+      own.get(name) ?? put(own, name, this.gauge({ group: groupOfNode(of), name, kind: 'level' }, of));
+    gauge.set(value);
+  }
+
+  measure(identity: Omit<Measure, 'cells'>): MeasureRecorder {
+    const measure = new MeasureRecorder(this.grid, identity);
+    this.measures.push(measure);
+    return measure;
+  }
+
+  count(group: string, name: string, by: number): void {
+    const own = this.counters.get(group) ?? put(this.counters, group, new Map<string, MeasureRecorder>());
+    const counter =
+      own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit: 'counter' }));
+    counter.add(this.clock.now, by);
+  }
+
+  /** Records an event. What holds at time 0 is the initial state, and not an event. */
+  event(kind: RecordedEvent['kind'], of: string, name: string, value: string): void {
+    const at = this.clock.now;
+    if (at === 0 || at >= this.grid.duration) return;
+    const key = `${groupOfNode(of)} ${name}`;
+    const own = this.events.get(key) ?? put(this.events, key, []);
+    if (own.length < EVENTS_MAX) own.push({ at, kind, of, name, value });
+    else own.at(-1)!.omitted = (own.at(-1)!.omitted ?? 0) + 1;
+  }
+
+  /** Returns the record up to now. The periods of faults are known only after the run. */
+  finish(faults: readonly RecordedEvent[] = []): TimeSeries {
+    const resources = Array.from(this.resources.values(), ({ group, name, kind, gauges }) => {
+      for (const gauge of gauges) gauge.shift(0, 0, 0);
+      return {
+        group,
+        name,
+        kind,
+        members: gauges.map(({ node, capacity, cells }) => ({ node, capacity, cells })),
+      };
+    });
+    return {
+      grid: this.grid,
+      end: Math.min(this.clock.now, this.grid.duration),
+      flows: Array.from(this.flows.values(), ({ identity, cells }) => ({ ...identity, cells })),
+      resources,
+      measures: this.measures.map(({ identity, cells }) => ({ ...identity, cells })),
+      events: faults.concat(...this.events.values()).sort((a, b) => a.at - b.at),
+    };
+  }
+}
+
+/** Each method takes the instant at which the work was due. */
+export class FlowRecorder {
+  readonly cells: (FlowCell | undefined)[];
+  /** The latest cell and its period. */
+  private cell: FlowCell | undefined = undefined;
+  private from: Instant = Number.NEGATIVE_INFINITY;
+  private to: Instant = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly grid: Grid,
+    private readonly clock: Clock,
+    readonly identity: Omit<Flow, 'cells'>,
+  ) {
+    this.cells = emptyCells(grid);
+  }
+
+  began(due: Instant, count = 1): void {
+    this.at(due).due += count;
+  }
+
+  attempted(due: Instant): void {
+    this.at(due).attempts++;
+    this.at(this.clock.now).attempted++;
+  }
+
+  attemptFailed(due: Instant, reason: string): void {
+    this.at(due).failedAttempts++;
+    addReason(this.at(due), reason, 1);
+  }
+
+  succeeded(due: Instant, isDegraded = false, count = 1): void {
+    const { now } = this.clock;
+    const cell = this.at(due);
+    addDurations(cell, Math.round(now - due), count);
+    if (isDegraded) cell.degraded += count;
+    this.at(now).completed += count;
+  }
+
+  /** An edge gives no reason here, because its attempts have one. */
+  failed(due: Instant, reason?: string, count = 1): void {
+    this.at(due).failed += count;
+    if (reason !== undefined) addReason(this.at(due), reason, count);
+  }
+
+  /** Records the age of work that is in progress at the end of the run. */
+  unfinished(due: Instant, count = 1): void {
+    this.at(due).unfinished += count;
+    addDurations(this.at(due), Math.round(this.clock.now - due), count);
+  }
+
+  /** Counts all work without an outcome as failed. It suits clients, for which the run waits as long as it can. */
+  failRemaining(reason: string): void {
+    for (const cell of this.cells) {
+      const open = cell === undefined ? 0 : cell.due - cell.failed - durationCount(cell);
+      if (open === 0) continue;
+      cell!.failed += open;
+      addReason(cell!, reason, open);
+    }
+  }
+
+  private at(instant: Instant): FlowCell {
+    return instant >= this.from && instant < this.to ? this.cell! : this.find(instant);
+  }
+
+  private find(instant: Instant): FlowCell {
+    const { grid, cells } = this;
+    const index = cellAt(grid, instant);
+    cells[index] ??= {
+      histogram: undefined,
+      batch: [],
+      unfinished: 0,
+      due: 0,
+      failed: 0,
+      degraded: 0,
+      attempts: 0,
+      failedAttempts: 0,
+      reasons: undefined,
+      attempted: 0,
+      completed: 0,
+    };
+    if (instant >= this.to) {
+      this.cell = cells[index];
+      this.from = grid.borders[index]!;
+      this.to = instant < grid.duration ? grid.borders[index + 1]! : Infinity;
+    }
+    return cells[index];
+  }
+}
+
+function addReason(cell: FlowCell, reason: string, count: number): void {
+  cell.reasons ??= new Map();
+  const key = cell.reasons.size < REASONS_MAX || cell.reasons.has(reason) ? reason : 'other errors';
+  cell.reasons.set(key, (cell.reasons.get(key) ?? 0) + count);
+}
+
+export class MeasureRecorder {
+  readonly cells: (MeasureCell | undefined)[];
+
+  constructor(
+    private readonly grid: Grid,
+    readonly identity: Omit<Measure, 'cells'>,
+  ) {
+    this.cells = emptyCells(grid);
+  }
+
+  /** Records `count` equal values. With `isUnfinished`, a duration is the time so far. */
+  add(at: Instant, value: number, count = 1, isUnfinished = false): void {
+    const index = cellAt(this.grid, at);
+    this.cells[index] ??= {
+      histogram: undefined,
+      batch: [],
+      unfinished: 0,
+      count: 0,
+      sum: 0,
+      max: -Infinity,
+      lost: 0,
+    };
+    const cell = this.cells[index];
+    if (value === Infinity) {
+      cell.lost += count;
+      return;
+    }
+    cell.count += count;
+    cell.sum += count * value;
+    if (value > cell.max) cell.max = value;
+    if (this.identity.unit !== 'duration') return;
+    if (isUnfinished) cell.unfinished += count;
+    // A model may report any number, such as a negative offset of a clock, but a histogram takes only safe integers from 0.
+    addDurations(cell, value > 0 ? Math.min(Math.round(value), Number.MAX_SAFE_INTEGER) : 0, count);
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * The series that can be read from the record of a run. The table of phases, the dashboard, the CSV file and bounds all
+ * read this one list.
+ */
+
+import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import { edgeName, formatQuantile } from '../format.js';
+import { statisticOf } from './durations.js';
+import { cellsIn, type Period } from './grid.js';
+import { quotient, rateIn, type Series, seriesFor } from './query.js';
+import { nodeSeries, resourceSeries } from './resource-series.js';
+import type { Durations, Flow, FlowCell, Measure, TimeSeries } from './time-series.js';
+
+const QUANTILES = [0.5, 0.99];
+
+/** Lists the series of a run. Durations have p50, p99 and any further `quantiles`. Values are computed on demand. */
+export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []): Series[] {
+  const wanted = [...new Set([...QUANTILES, ...quantiles])].sort((a, b) => a - b);
+  return [
+    ...populationsOf(record).flatMap((each) => flowSeries(record, each, wanted)),
+    ...record.resources.flatMap((each) =>
+      (each.kind === 'nodes' ? nodeSeries : resourceSeries)(record, each),
+    ),
+    ...record.measures.flatMap((each) => measureSeries(record, each, wanted)),
+  ];
+}
+
+/** Work that is counted together, such as `users`, `users.read` or `api → db`. */
+export interface Population {
+  readonly kind: Flow['kind'];
+  readonly of: string;
+  readonly group: string;
+  /** Set if the population of a whole client group counts the same work. */
+  readonly isPart: boolean;
+  cellsIn(period: Period): FlowCell[];
+}
+
+export function populationsOf({ flows, grid }: TimeSeries): Population[] {
+  const used = flows.filter(({ cells }) => cells.some((cell) => cell !== undefined));
+  const clients = groupedBy(
+    used.filter(({ kind, isKeyClass }) => kind === 'client' && !isKeyClass),
+    ({ group }) => group,
+  );
+  const population = (of: string, own: readonly Flow[], isPart: boolean): Population => ({
+    kind: own[0]!.kind,
+    of,
+    group: own[0]!.group,
+    isPart,
+    cellsIn: (period) => own.flatMap(({ cells }) => cellsIn(grid, cells, period)),
+  });
+  return [
+    ...Array.from(clients, ([group, own]) => population(group, own, false)),
+    ...used.map((flow) => {
+      const { kind, group, part } = flow;
+      const names = {
+        client: `${group}.${part}`,
+        edge: edgeName({ from: group, to: part }),
+        consumer: group,
+      };
+      return population(names[kind], [flow], clients.has(group));
+    }),
+  ];
+}
+
+export const FLOW_NAMES = { client: 'operations', edge: 'calls', consumer: 'jobs' } as const;
+
+type Count = Exclude<keyof FlowCell, 'histogram' | 'batch' | 'reasons'>;
+
+function flowSeries(record: TimeSeries, population: Population, quantiles: readonly number[]): Series[] {
+  const { kind, of, group, isPart } = population;
+  const name = FLOW_NAMES[kind];
+  const series = seriesFor({ source: kind, of, group, name });
+  const total = (period: Period, count: Count) => sumOf(population.cellsIn(period), (cell) => cell[count]);
+  const rate = (count: Count) => (period: Period) => rateIn(record, period, total(period, count));
+  const share = (part: Count, whole: Count) => (period: Period) =>
+    quotient(total(period, part), total(period, whole));
+  const errors = isPart ? undefined : 'errors';
+  const common = [
+    series('throughput', 'goodput', '1/s', rate('completed')),
+    series('errors', 'failed', 'ratio', share('failed', 'due'), kind === 'edge' ? undefined : errors),
+    series(
+      'degraded',
+      'fallback responses',
+      'ratio',
+      share('degraded', 'due'),
+      kind === 'client' ? errors : undefined,
+    ),
+    ...durationsOf(population.cellsIn, (period) => total(period, 'failed'), quantiles).map(
+      ([statistic, read]) =>
+        series(statistic, statistic, 'ms', read, statistic === 'p99' && !isPart ? 'latency' : undefined),
+    ),
+  ];
+  if (kind !== 'edge')
+    return [
+      series('rate', name, '1/s', rate('due'), kind === 'client' && !isPart ? 'traffic' : undefined),
+      ...common,
+    ];
+  return [
+    series('rate', 'attempts', '1/s', rate('attempted')),
+    series('call-rate', 'calls', '1/s', rate('due')),
+    series('attempts', 'attempts per call', 'count', share('attempts', 'due'), 'amplification'),
+    series('failed-attempts', 'failed attempts', 'ratio', share('failedAttempts', 'attempts'), errors),
+    ...common,
+  ];
+}
+
+/** The name of each statistic of durations, and the function that reads it in ms. */
+const durationsOf = (
+  cellsOf: (period: Period) => readonly Durations[],
+  failedIn: (period: Period) => number,
+  quantiles: readonly number[],
+) =>
+  [...quantiles, 'mean' as const, 'max' as const].map((statistic): [string, Series['valueIn']] => [
+    typeof statistic === 'number' ? formatQuantile(statistic) : statistic,
+    (period) => {
+      const found = statisticOf(cellsOf(period), failedIn(period), statistic);
+      return found && { ...found, value: found.value / MILLISECOND };
+    },
+  ]);
+
+function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly number[]): Series[] {
+  const { group, name, description, unit } = measure;
+  const series = seriesFor({ source: 'measure', of: group, group, name });
+  const cellsOf = (period: Period) => cellsIn(record.grid, measure.cells, period);
+  const total = (period: Period, field: 'count' | 'sum' | 'lost') =>
+    sumOf(cellsOf(period), (cell) => cell[field]);
+  const mean = (period: Period) => quotient(total(period, 'sum'), total(period, 'count'));
+  const lost = (period: Period) => total(period, 'lost');
+  switch (unit) {
+    case 'counter':
+      return [
+        series(
+          'rate',
+          description,
+          '1/s',
+          (period) => rateIn(record, period, total(period, 'sum')),
+          'counter',
+        ),
+      ];
+    case 'share':
+      return [series('mean', description, 'ratio', mean, 'measure')];
+    case 'count': {
+      const max = (period: Period) => {
+        const found = mean(period);
+        return found && { ...found, value: Math.max(...cellsOf(period).map((cell) => cell.max)) };
+      };
+      return [
+        series('mean', description, 'count', mean, 'measure'),
+        series('max', `${description}, max`, 'count', max),
+      ];
+    }
+    case 'duration': {
+      const lostShare = (period: Period) => quotient(lost(period), lost(period) + total(period, 'count'));
+      return [
+        ...durationsOf(cellsOf, lost, quantiles).map(([statistic, read]) =>
+          series(
+            statistic,
+            `${description}, ${statistic}`,
+            'ms',
+            read,
+            statistic === 'p99' ? 'measure' : undefined,
+          ),
+        ),
+        series('lost', `${description}, never ended`, 'ratio', lostShare, 'errors'),
+      ];
+    }
+  }
+}

@@ -1,0 +1,116 @@
+/** Queries the record of one run for the table of phases and for the dashboard. */
+
+import type { Period } from '../../analysis/record/grid.js';
+import type { Series } from '../../analysis/record/query.js';
+import { FLOW_NAMES, populationsOf, seriesOf } from '../../analysis/record/series.js';
+import type { TimeSeries } from '../../analysis/record/time-series.js';
+import type { Dashboard, Phases, RunEvent, SeriesRow, SeriesValue } from '../../analysis/results/phases.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { columnsOf } from './phases/columns.js';
+import { rankedSeries } from './phases/ranking.js';
+import { quantilesOf, subjectsOf } from './phases/subjects.js';
+
+type Run = Pick<RunRecord, 'seed' | 'timeSeries'>;
+
+/** `results` are those of the scenario's expectations, in order. They decide which expectation leads. */
+export function phasesOf(
+  scenario: Scenario,
+  { seed, timeSeries }: Run,
+  results: readonly Pick<ExpectationResult, 'verdict'>[],
+): Phases {
+  const all = seriesOf(timeSeries, quantilesOf(scenario));
+  const subjects = subjectsOf(scenario, results, all);
+  const columns = columnsOf(scenario, timeSeries, subjects);
+  const others = all.filter((each) => subjects.every(({ series }) => series !== each));
+  const rows = [
+    ...subjects.map(({ series, expectation }) => ({
+      ...rowOf(series, columns),
+      ...(expectation && { expectation: expectation.text }),
+    })),
+    ...rankedSeries(others, columns).map((series) => rowOf(series, columns)),
+  ];
+  return {
+    seed,
+    columns: columns.map(({ kind, from, to }) => ({ kind, from_s: from / SECOND, to_s: to / SECOND })),
+    rows: rows.filter((row) =>
+      row.values.some((each) => (row.expectation ? each.population > 0 : isNonZero(each))),
+    ),
+    events: eventsOf(timeSeries),
+    failures: failuresOf(timeSeries),
+  };
+}
+
+const isNonZero = ({ value, population }: SeriesValue): boolean => value !== 0 && population > 0;
+
+/** Reads the wanted series in every cell of the grid. */
+export function dashboardOf(
+  scenario: Scenario,
+  { seed, timeSeries }: Run,
+  isWanted: (series: Series) => boolean = () => true,
+): Dashboard {
+  const { grid, end } = timeSeries;
+  const borders = [...grid.borders.filter((at) => at < end), end];
+  const cells = borders.slice(1).map((to, i) => ({ from: borders[i]!, to }));
+  return {
+    seed,
+    warmUp_s: grid.warmUp / SECOND,
+    borders_s: borders.map((at) => at / SECOND),
+    series: seriesOf(timeSeries, quantilesOf(scenario))
+      .filter(isWanted)
+      .map((series) => rowOf(series, cells)),
+    events: eventsOf(timeSeries),
+  };
+}
+
+const rowOf = ({ valueIn, ...identity }: Series, periods: readonly Period[]): SeriesRow => ({
+  ...identity,
+  values: periods.map((period) => {
+    const { value, population, idlest, isLowerBound } = valueIn(period) ?? {
+      value: Number.NaN,
+      population: 0,
+    };
+    return {
+      value: Number.isFinite(value) ? value : null,
+      population,
+      ...(idlest !== undefined && { idlest }),
+      ...(isLowerBound && { isLowerBound }),
+    };
+  }),
+});
+
+const eventsOf = ({ events, end }: TimeSeries): RunEvent[] =>
+  events.map(({ at, until, ...rest }) => ({
+    time_s: at / SECOND,
+    ...(until !== undefined && { until_s: Math.min(until, end) / SECOND }),
+    ...rest,
+  }));
+
+function failuresOf(record: TimeSeries): Phases['failures'] {
+  const places = populationsOf(record)
+    .filter(({ isPart }) => !isPart)
+    .map(({ kind, of, cellsIn }) => {
+      const cells = cellsIn({ from: record.grid.warmUp, to: record.end });
+      const byReason = groupedBy(
+        cells.flatMap(({ reasons = [] }) => [...reasons]),
+        ([reason]) => reason,
+      );
+      const reasons = Array.from(byReason, ([reason, own]) => ({
+        reason,
+        count: sumOf(own, ([, count]) => count),
+      }));
+      return {
+        of,
+        name: kind === 'edge' ? ('attempts' as const) : FLOW_NAMES[kind],
+        failed: sumOf(reasons, ({ count }) => count),
+        population: sumOf(cells, (cell) => (kind === 'edge' ? cell.attempts : cell.due)),
+        reasons: reasons.sort((a, b) => b.count - a.count),
+      };
+    });
+  const rank = ({ name, failed, population }: (typeof places)[number]) =>
+    Number(name === 'operations') + failed / population;
+  return places.filter(({ failed }) => failed > 0).sort((a, b) => rank(b) - rank(a));
+}

@@ -1,0 +1,73 @@
+/**
+ * Divides a run into the columns of the table of phases.
+ *
+ * They are the times before, during and after a disturbance, which is a fault, a burst or several that overlap. Of
+ * several disturbances, the table takes the last one that begins before the end of the worst window. If that leaves
+ * fewer than three columns, the worst window is added.
+ */
+
+import { type Period, widened } from '../../../analysis/record/grid.js';
+import type { TimeSeries } from '../../../analysis/record/time-series.js';
+import type { Phase } from '../../../analysis/results/phases.js';
+import { joined } from '../../../kernel/collect.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { burstsOf } from '../../run/disturbed-bounds.js';
+import type { Subject } from './subjects.js';
+
+export interface Column extends Period {
+  readonly kind: Phase['kind'];
+}
+
+/** The length of the worst window as a share of the measured period, unless the leading expectation has a window. */
+const WINDOW_SHARE = 0.1;
+
+export function columnsOf(scenario: Scenario, record: TimeSeries, subjects: readonly Subject[]): Column[] {
+  const { grid, end, events } = record;
+  if (end <= grid.warmUp) return [];
+  const whole = { from: grid.warmUp, to: end };
+  const within = (periods: readonly Period[]) =>
+    periods
+      .filter(({ from, to }) => from < end && to > whole.from && (from > whole.from || to < end))
+      .map((period) => widened(grid, period))
+      .map(({ from, to }) => ({ from: Math.max(from, whole.from), to: Math.min(to, end) }));
+  const faults = within(
+    events.flatMap(({ at, until }) => (until === undefined ? [] : { from: at, to: until })),
+  );
+  const all = joined([...faults, ...within(burstsOf(scenario))].sort((a, b) => a.from - b.from));
+  const worst = worstWindow(record, whole, subjects);
+  const index = Math.max(
+    0,
+    all.findLastIndex(({ from }) => from < worst.to),
+  );
+  const during = all[index];
+  const phases: Column[] =
+    during === undefined
+      ? [{ kind: 'whole run', ...whole }]
+      : [
+          { kind: 'before', from: all[index - 1]?.to ?? whole.from, to: during.from },
+          {
+            kind: faults.some(({ from }) => from >= during.from && from < during.to) ? 'fault' : 'burst',
+            ...during,
+          },
+          { kind: 'after', from: during.to, to: all[index + 1]?.from ?? end },
+        ];
+  const columns = phases.filter(({ from, to }) => from < to);
+  const isNew = columns.every(({ from, to }) => from !== worst.from || to !== worst.to);
+  return columns.length < 3 && isNew ? [...columns, { kind: 'worst window', ...worst }] : columns;
+}
+
+/** The window with the worst value of the first subject. Later subjects break ties, and then the latest window wins. */
+function worstWindow({ grid }: TimeSeries, whole: Period, subjects: readonly Subject[]): Period {
+  const expectation = subjects[0]?.expectation;
+  const length =
+    expectation?.kind === 'in every' ? expectation.window : WINDOW_SHARE * (whole.to - whole.from);
+  let windows = grid.borders
+    .filter((from) => from >= whole.from && from + length <= whole.to)
+    .map((from) => ({ from, to: Math.min(whole.to, widened(grid, { from, to: from + length }).to) }));
+  for (const { series, isLowerWorse } of subjects) {
+    const values = windows.map((window) => series.valueIn(window)?.value);
+    const worst = (isLowerWorse ? Math.min : Math.max)(...values.filter((value) => value !== undefined));
+    if (values.includes(worst)) windows = windows.filter((_, i) => values[i] === worst);
+  }
+  return windows.at(-1) ?? whole;
+}

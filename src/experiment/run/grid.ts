@@ -1,0 +1,26 @@
+/** Plans the time grid of a run, so that its faults and bursts begin and end at the borders of cells. */
+
+import { createGrid, type Grid } from '../../analysis/record/grid.js';
+import type { RecordedEvent } from '../../analysis/record/time-series.js';
+import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { burstsOf } from './disturbed-bounds.js';
+
+export const gridOf = (scenario: Scenario): Grid =>
+  createGrid(scenario, [
+    ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
+    ...burstsOf(scenario).flatMap(({ from, to }) => [from, to]),
+  ]);
+
+/** The faults that took place, as events. */
+export const faultEvents = (faults: readonly FaultRecord[]): RecordedEvent[] =>
+  faults
+    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
+    .map(({ from, to, nodes, kind, text, bareText = text }) => ({
+      at: from,
+      until: to,
+      kind: 'fault',
+      of: nodes.join(', '),
+      name: kind,
+      value: bareText,
+    }));
