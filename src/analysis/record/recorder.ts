@@ -125,9 +125,20 @@ export class FlowRecorder {
     this.at(due).due += count;
   }
 
-  attempted(due: Instant): void {
-    this.at(due).attempts++;
-    this.at(this.clock.now).attempted++;
+  attempted(due: Instant, count = 1, at = this.clock.now): void {
+    this.at(due).attempts += count;
+    this.at(at).attempted += count;
+  }
+
+  count(due: Instant, what: 'hedges' | 'repeated' | 'oneWay'): void {
+    this.at(due)[what]++;
+  }
+
+  sentOneWay(): void {
+    const { now } = this.clock;
+    this.began(now);
+    this.attempted(now);
+    this.count(now, 'oneWay');
   }
 
   attemptFailed(due: Instant, reason: string): void {
@@ -181,6 +192,9 @@ export class FlowRecorder {
       degraded: 0,
       attempts: 0,
       failedAttempts: 0,
+      hedges: 0,
+      repeated: 0,
+      oneWay: 0,
       reasons: undefined,
       attempted: 0,
       completed: 0,

@@ -51,6 +51,11 @@ export interface FlowCell extends Durations {
   /** The attempts of this work, including hedged requests and attempts that a breaker or a pool refused. */
   attempts: number;
   failedAttempts: number;
+  hedges: number;
+  /** The calls with which a model, such as a load balancer, repeats a failed call. */
+  repeated: number;
+  /** The requests that were forwarded, or sent without waiting for a response. They have no outcome. */
+  oneWay: number;
   /** The failures by reason. An edge counts attempts here. */
   reasons: Map<string, number> | undefined;
   /** The attempts that began, and the work that succeeded, in this cell, whenever the work was due. */
@@ -128,6 +133,9 @@ export interface RecordedEvent {
   /** The number of later events of the same group and name that were not kept. */
   omitted?: number;
 }
+
+/** The name of the level that is the share of a caller's breakers to a group that are open or half-open. */
+export const breakerLevelOf = (callee: string): string => `open breaker to ${callee}`;
 
 /** The group of a node, such as `db` for `db/2`. */
 export const groupOfNode = (node: string): string => node.split('/')[0]!;

@@ -99,7 +99,7 @@ export interface Breaker {
   holds(now: Instant, wake: () => void): boolean;
 }
 
-export function createBreaker(data: BreakerData): Breaker | undefined {
+export function createBreaker(data: BreakerData, onChange?: () => void): Breaker | undefined {
   if (data.kind === 'none') return undefined;
   const window = createWindow(data);
   let state: 'closed' | 'open' | 'half-open' = 'closed';
@@ -121,6 +121,7 @@ export function createBreaker(data: BreakerData): Breaker | undefined {
     failed = 0;
     if (next === 'open') opened = now;
     if (next === 'closed') window.clear(now);
+    onChange?.();
     wakeAll();
   };
   const update = (now: Instant): void => {

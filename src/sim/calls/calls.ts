@@ -6,6 +6,7 @@
  * timeout, load balancing, connection. Simulated failures are returned as values and never thrown.
  */
 
+import { moveTo, RepeatedCalls } from './flows.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -41,6 +42,8 @@ export class Calls implements Engine {
   private readonly waiting = new Waiting();
   readonly ledger = new Ledger(this.waiting);
   private readonly kernel: Kernel;
+  /** Created by the first call that fails. */
+  private repeated: RepeatedCalls | undefined = undefined;
   private nextId = 1;
   private readonly timeouts: Timeouts;
   private readonly event: number;
@@ -71,6 +74,7 @@ export class Calls implements Engine {
     const flow = outgoing.request.f === CONNECT.f ? undefined : edge.flow;
     const operation = new Operation(edge, policy, outgoing, until, onResponse, this.kernel.now, flow);
     flow?.began(operation.beganAt);
+    this.repeated?.began(operation);
     this.ledger.began++;
     this.port.spans?.callBegan(operation);
     if (edge.isPlain && !edge.hasGates && until === Infinity && outgoing.depth <= DEPTH_MAX)
@@ -96,8 +100,8 @@ export class Calls implements Engine {
   notify(callee: Edge, request: RequestSpec, session: number): void {
     const edge = callee.carrying(request);
     const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
-    edge.flow.began(this.kernel.now);
-    edge.flow.attempted(this.kernel.now);
+    (edge.flows?.get(to) ?? edge.flow).sentOneWay();
+    this.port.spans?.notifies(edge, request, this.nextId);
     this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }
 
@@ -200,7 +204,10 @@ export class Calls implements Engine {
     const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
-    this.transmit(attempt, edge.transport?.choose(operation) ?? choose(operation));
+    const to = edge.transport?.choose(operation) ?? choose(operation);
+    const flow = edge.flows?.get(to) ?? edge.flow;
+    if (flow !== operation.flow) moveTo(flow, attempt, now);
+    this.transmit(attempt, to);
     const { hedge } = edge;
     const delay = hedge !== undefined && hedges < hedge.max ? hedge.delay() : undefined;
     if (delay !== undefined && delay < policy.timeout && delay < policy.deadline)
@@ -418,7 +425,11 @@ export class Calls implements Engine {
     this.ledger.finish(operation);
     if (response.status === 'ok' || response.status === 'no')
       operation.flow?.succeeded(operation.beganAt, response.degraded === true);
-    else operation.flow?.failed(operation.beganAt);
+    else {
+operation.flow?.failed(operation.beganAt);
+this.repeated ??= new RepeatedCalls();
+this.repeated.failed(operation);
+}
     this.port.spans?.callEnded(operation, response);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);

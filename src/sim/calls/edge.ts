@@ -61,6 +61,9 @@ export interface EdgePort {
   readonly meter: (spec: MeterSpec) => Meter;
   /** Records the calls from the group of the caller to that of the callee. */
   readonly flow: FlowRecorder;
+  /** The flow for each member, if the callee spans several groups. */
+  readonly flows: ReadonlyMap<NodeId, FlowRecorder> | undefined;
+  readonly onBreakerChange: () => void;
   readonly rankOf: BalancePort['rankOf'];
   /** Set if the callee is a name service. */
   readonly name?: NamePort<Edge> | undefined;
@@ -84,6 +87,7 @@ export class Edge {
   /** Whether the callee is a name service itself, and not a group to which the name resolves. */
   readonly isName: boolean;
   readonly flow: FlowRecorder;
+  readonly flows: EdgePort['flows'];
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
@@ -98,8 +102,6 @@ export class Edge {
   transport: Transport<Attempt, Operation> | undefined = undefined;
   /** False after the caller has crashed. */
   alive = true;
-  /** Data that the tracing observer attaches, if there is an observer. */
-  traced: unknown = undefined;
   private isOnSessions = false;
   /** Whether the caller learns of a change of the members only from a look-up. */
   private isHeadless = false;
@@ -132,6 +134,7 @@ export class Edge {
     this.clock = port.clock;
     this.callee = port.callee;
     this.flow = port.flow;
+    this.flows = port.flows;
     this.group = group;
     this.members = members;
     const balancing = {
@@ -153,7 +156,7 @@ export class Edge {
     else this.pace = pace.kind === 'none' ? undefined : new Pace(pace, port.now);
     const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
     this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
-    this.breaker = createBreaker(policy.breaker);
+    this.breaker = createBreaker(policy.breaker, port.onBreakerChange);
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
     this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port);
@@ -321,7 +324,7 @@ export class Operation {
     readonly onResponse: (response: Response, operation: Operation) => void,
     readonly beganAt: Instant,
     /** Where the call is recorded. A probe of a connection is not. */
-    readonly flow: FlowRecorder | undefined,
+    public flow: FlowRecorder | undefined,
   ) {}
 }
 

@@ -1,8 +1,11 @@
 /** The events that the call engine reports for tracing. An observer must not affect the run. See `src/sim/spans`. */
-import type { Attempt, Operation } from './edge.js';
+import type { RequestSpec } from '../../model/message.js';
+import type { Attempt, Edge, Operation } from './edge.js';
 import type { Response } from './outgoing.js';
 
 export interface CallObserver {
+  /** A request with this id is about to be sent without waiting for a response. */
+  notifies(edge: Edge, request: RequestSpec, id: number): void;
   callBegan(operation: Operation): void;
   /** Reports that the next call to begin is the fallback of this operation. */
   fallsBack(operation: Operation): void;
@@ -15,6 +18,6 @@ export interface CallObserver {
   attemptSent(attempt: Attempt): void;
   /** Reports that the attempt begins or ends a wait for its connection to open; see `isConnecting`. */
   attemptConnects(attempt: Attempt): void;
-  /** Called after the breaker has counted the attempt. `response` is missing if it was withdrawn. */
+  /** `response` is missing if the attempt was withdrawn. */
   attemptEnded(attempt: Attempt, response?: Response): void;
 }

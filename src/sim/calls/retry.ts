@@ -59,6 +59,7 @@ function hedgeAfterFailure(engine: Engine, operation: Operation, response: Respo
 
 function countHedge(engine: Engine, operation: Operation): void {
   operation.hedges++;
+  operation.flow?.count(operation.beganAt, 'hedges');
   operation.flow?.attempted(operation.beganAt);
   engine.port.count(operation.edge.caller, 'hedges');
 }

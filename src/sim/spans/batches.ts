@@ -4,8 +4,7 @@ import type { Batching } from '../../model/process.js';
 import type { Node } from '../world/node.js';
 import type { BatchObserver, MemberObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
-import { Gauge } from './gauge.js';
-import type { Ledger } from './ledger.js';
+import type { Hops } from './hops.js';
 import { Span, stepOf } from './span.js';
 import type { Visits } from './visits.js';
 
@@ -23,66 +22,37 @@ class BatchSpan extends Span {
 }
 
 export class Batches implements BatchObserver {
-  private readonly gauges = new Map<string, Gauge>();
 
   constructor(
     private readonly world: WorldView,
-    private readonly ledger: Ledger,
+    private readonly hops: Hops,
     private readonly visits: Visits,
   ) {}
 
-  joined(node: Node, id: number, batching: Batching): MemberObserver {
+  joined(node: Node, id: number, batching: Batching): MemberObserver | undefined {
     const { world, visits } = this;
     const { kernel } = world;
-    const gauge = this.gaugeOf(node, batching);
     const visit = visits.causeAt(node, id);
-    let step = visit && stepOf(visit, this.ledger.queue(node, batching.name, false), kernel.now);
+    if (visit === undefined) return undefined;
+    const { hops } = this;
+    let step = stepOf(visit, hops.queue(node, batching.name, false), kernel.now);
     let batch: BatchSpan | undefined;
-    gauge?.shift(kernel.now, 1, 0);
     return {
-      began(batchId) {
-        batch = visits.batches.get(batchId) as BatchSpan;
-        gauge?.shift(kernel.now, -1, 1);
-        if (step === undefined) return;
+      began(batchId, size) {
+        batch = (visits.batches.get(batchId) ?? put(visits.batches, batchId,
+          new BatchSpan('step', `batch of ${size}`, node, hops.group(node).work, kernel.now, undefined, undefined))) as BatchSpan;
+        batch.choice = { weight: batch.choice.weight + visit.choice.weight / size, serial: undefined };
         step.end(kernel.now);
         step = new Span('step', batch.name, node, batch.hop, kernel.now, visit, undefined);
         batch.members.add(step);
       },
       left(result) {
-        gauge?.shift(kernel.now, batch ? 0 : -1, batch ? -1 : 0);
-        if (step === undefined) return;
         batch?.members.delete(step);
         if (result === undefined) step.end(kernel.now, 'cancelled');
         else if (result.ok) step.end(kernel.now, result.degraded ? 'degraded' : 'ok');
         else step.end(kernel.now, result.status === 'no' ? 'ok' : 'failed', String(result.error));
       },
     };
-  }
-
-  /** Returns a gauge of the request slots in running batches. It is saturated only while all batches are full. */
-  private gaugeOf(node: Node, { name, size, concurrency }: Batching): Gauge | undefined {
-    if (concurrency === Infinity) return undefined;
-    const key = `${node.name} ${name}`;
-    const known = this.gauges.get(key);
-    if (known !== undefined) return known;
-    const gauge = new Gauge(node.name, `places in the ${name}`, size * concurrency, this.ledger.period, name);
-    this.ledger.group(node).resources.push(gauge);
-    return put(this.gauges, key, gauge);
-  }
-
-  began(node: Node, id: number, size: number): void {
-    const { work } = this.ledger.group(node);
-    const span = new BatchSpan(
-      'step',
-      `batch of ${size}`,
-      node,
-      work,
-      this.world.kernel.now,
-      undefined,
-      undefined,
-    );
-    span.id = id;
-    this.visits.batches.set(id, span);
   }
 
   ended(id: number): void {

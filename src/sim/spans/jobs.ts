@@ -4,7 +4,6 @@ import type { Duration } from '../../kernel/time.js';
 import type { Node } from '../world/node.js';
 import type { JobObserver } from '../world/observer.js';
 import type { Job } from '../world/resource/job.js';
-import type { Gauge } from './gauge.js';
 import { type Hop, type Span, stepOf } from './span.js';
 import type { Visits } from './visits.js';
 
@@ -23,12 +22,12 @@ export class Jobs implements JobObserver {
   /** The traced jobs, indexed by each job's slot. */
   protected readonly jobs: Followed[] = [];
 
-  /** @param gauge `undefined` if the resource is unlimited */
+  /** @param servers 0 for a queue that the model manages itself */
   constructor(
     protected readonly kernel: Kernel,
     private readonly visits: Visits,
     protected readonly hops: { readonly queue: Hop; readonly work: Hop },
-    protected readonly gauge: Gauge | undefined,
+    private readonly servers: number,
   ) {}
 
   waits(job: Job): void {
@@ -36,14 +35,10 @@ export class Jobs implements JobObserver {
   }
 
   began(job: Job): void {
-    if (this.gauge?.size === 0) this.waits(job);
+    if (this.servers === 0) this.waits(job);
     else if (job.work !== Infinity) this.change(job, 0, 1, this.hops.work);
     // Holding a thread gets no span. Only what the request does while it holds the thread is traced.
-    else if (this.gauge !== undefined || this.isPresent(job)) this.change(job, 0, 1, undefined);
-  }
-
-  blocked(): void {
-    if (this.gauge !== undefined) this.gauge.blocks = true;
+    else if (this.servers < Infinity || this.isPresent(job)) this.change(job, 0, 1, undefined);
   }
 
   left(job: Job, why: string | undefined): void {
@@ -53,17 +48,12 @@ export class Jobs implements JobObserver {
     if (why === 'cancelled') step?.end(step.to, why);
   }
 
-  protected count(waiting: number, busy: number): void {
-    this.gauge?.shift(this.kernel.now, waiting, busy);
-  }
-
   private isPresent({ slot }: Job): boolean {
     const job = slot < this.jobs.length ? this.jobs[slot] : undefined;
     return job !== undefined && job.waiting + job.busy > 0;
   }
 
   private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
-    const { now } = this.kernel;
     this.jobs[slot] ??= {
       waiting: 0,
       busy: 0,
@@ -74,12 +64,11 @@ export class Jobs implements JobObserver {
     };
     const job = this.jobs[slot];
     if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
-    this.count(waiting - job.waiting, busy - job.busy);
     job.waiting = waiting;
     job.busy = busy;
-    job.step?.end(now);
+    job.step?.end(this.kernel.now);
     if (waiting + busy === 0) job.visit = undefined;
-    job.step = hop && job.visit && stepOf(job.visit, hop, now);
+    job.step = hop && job.visit && stepOf(job.visit, hop, this.kernel.now);
   }
 }
 
@@ -88,7 +77,6 @@ export class Jobs implements JobObserver {
  * divided into the wait for a core, garbage collection, throttling and its work. Only their sums are exact.
  */
 export class JobsOnCpu extends Jobs {
-  private inService = 0;
   private isStalled = false;
 
   constructor(
@@ -114,10 +102,11 @@ export class JobsOnCpu extends Jobs {
     }
     super.began(job);
     const own = this.jobs[job.slot]!;
+    if (own.step === undefined) return;
     own.throttledBefore = this.throttledTime();
     own.collectedBefore = this.collectedTime();
     // A caller that gives up sees the span before it is divided.
-    if (own.step !== undefined && this.isStalled) own.step.hop = this.stalls.throttling;
+    if (this.isStalled) own.step.hop = this.stalls.throttling;
   }
 
   override left(job: Job, why: string | undefined): void {
@@ -152,15 +141,5 @@ export class JobsOnCpu extends Jobs {
 
   stalled(isStalled: boolean): void {
     this.isStalled = isStalled;
-    this.count(0, 0);
-  }
-
-  protected override count(waiting: number, inService: number): void {
-    const { gauge } = this;
-    if (gauge === undefined) return;
-    this.inService += inService;
-    const running = this.isStalled ? 0 : Math.min(this.inService, gauge.size);
-    const more = running - gauge.busy;
-    gauge.shift(this.kernel.now, waiting + inService - more, more);
   }
 }

@@ -1,42 +1,19 @@
-/** Records finished client operations: critical paths, outcomes over time, and example traces. */
+/** Adds up the traced operations of clients when they end: their critical paths, and example traces. */
 import type { CriticalPath, OperationTrace } from '../../analysis/results/system.js';
 import { put, sumOf } from '../../kernel/collect.js';
-import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
 import type { Sample } from './sample.js';
-import { Sampler } from './sampler.js';
-import {
-  addCause,
-  addOutcome,
-  addTo,
-  createSeries,
-  isMeasured,
-  type Period,
-  ratio,
-  type Series,
-  STUCK,
-  type Window,
-  windowAt,
-} from './series.js';
-import { causeOf, type Hop, hasFailed, type Span } from './span.js';
+import { type Hop, hasFailed, type Span } from './span.js';
 import { prune } from './trace.js';
 
 /** The statistics of one type of operation of one client group. */
-export interface OperationRecord {
-  readonly operation: string;
+interface OperationRecord {
   readonly succeeded: Ranking;
   readonly unsuccessful: Ranking;
-  /** Failed operations have their own sampler, because they may be rare. */
-  readonly samplers: readonly [succeeded: Sampler, unsuccessful: Sampler];
-  readonly failing: Series;
-  readonly degraded: Series;
-  /** The latency of all operations, including failed ones. Each window's `causes` splits it along the critical path. */
-  readonly latency: Series;
-  /** The latest start of an operation that has ended within the run. */
-  lastBegan: Instant;
 }
 
-export interface ClientRecord {
+interface ClientRecord {
   readonly client: string;
   readonly operations: Map<string, OperationRecord>;
   slowest?: Span;
@@ -48,71 +25,28 @@ export class Operations {
 
   /** @param sample keeps operations for export */
   constructor(
-    private readonly period: Period,
     private readonly sample: Sample | undefined,
   ) {}
 
   add(span: Span, name = span.node.group.name): void {
-    const { period, clients } = this;
+    const { clients, sample } = this;
+    sample?.offer(span);
+    if (span.choice.weight === 0) return;
     const client: ClientRecord =
       clients.get(name) ?? put(clients, name, { client: name, operations: new Map() });
     const record =
-      client.operations.get(span.name) ?? put(client.operations, span.name, this.record(span.name));
+      client.operations.get(span.name) ?? put(client.operations, span.name, { succeeded: new Ranking(), unsuccessful: new Ranking() });
     const took = span.to - span.from;
     const failed = hasFailed(span);
-    const degraded = span.outcome === 'degraded';
-    const measured = isMeasured(period, span.from);
-    const isStuck = measured && took > STUCK * period.duration;
-    const isOpen = span.to >= period.duration;
-    if (!isOpen) record.lastBegan = Math.max(record.lastBegan, span.from);
-    // An operation that has no response at the end of the run, and no timeout to date its failure, fails when it began.
-    const isUnanswered = isStuck && isOpen && failed && span.outcome !== 'timeout';
-    // A stuck operation counts in the last window, unless later ones have ended and so show how the run ends.
-    const isOvertaken = isUnanswered && span.from < record.lastBegan;
-    const at = isOvertaken ? span.from : isStuck ? Math.min(span.to, period.duration - 1) : span.to;
-    if (isUnanswered && !isOvertaken) addOutcome(record.failing, span.from, span.from, 1, causeOf(span));
-    // Ignore unfinished operations that are not stuck, because the end of a run also cuts off healthy operations.
-    if (isStuck || span.outcome !== 'unfinished')
-      addOutcome(record.failing, span.from, at, Number(failed), failed ? causeOf(span) : undefined);
-    addOutcome(record.degraded, span.from, at, Number(degraded), degraded ? causeOf(span) : undefined);
-    addOutcome(record.latency, span.from, at, took);
-    const ranking = measured ? (failed ? record.unsuccessful : record.succeeded) : undefined;
-    const isExample = ranking?.enter(span) === true;
-    // Examples are always analysed, so that every bucket has a sample.
-    const weight = record.samplers[failed ? 1 : 0].weigh(span, isExample);
-    if (weight > 0) addPath(span, weight, windowAt(record.latency, at), ranking?.hopsOf(span));
-    if (!measured) return;
+    const isExample = (failed ? record.unsuccessful : record.succeeded).enter(span);
     if (failed) client.firstFailed ??= span;
     if (client.slowest === undefined || took > client.slowest.to - client.slowest.from) client.slowest = span;
-    if (this.sample !== undefined) this.sample.offer(span);
-    else if (isExample) prune(span);
-  }
-
-  private record(operation: string): OperationRecord {
-    const outcomes = () => createSeries(this.period, createSeries(this.period));
-    return {
-      operation,
-      succeeded: new Ranking(),
-      unsuccessful: new Ranking(),
-      samplers: [new Sampler(this.period), new Sampler(this.period)],
-      failing: outcomes(),
-      degraded: outcomes(),
-      latency: outcomes(),
-      lastBegan: 0,
-    };
+    if (isExample && sample === undefined) prune(span);
   }
 }
 
-function addPath(
-  span: Span,
-  weight: number,
-  window: Window | undefined,
-  hops: Map<Hop, number> | undefined,
-): void {
-  walkPath(span, 'whole', (_, hop, from, to) => {
-    addCause(window, hop.hop, (to - from) * weight);
-    if (hops !== undefined) addTo(hops, hop, (to - from) * weight);
-  });
+function addTo(sums: Map<Hop, number>, hop: Hop, time: number): void {
+  sums.set(hop, (sums.get(hop) ?? 0) + time);
 }
 
 const bucketsOf = (records: readonly OperationRecord[]) => ({
@@ -158,12 +92,11 @@ export function chosenOf(client: ClientRecord): ReadonlyMap<Span, OperationTrace
 interface Bucket {
   /** Buckets with longer durations have higher numbers. */
   readonly number: number;
-  readonly example: Span;
-  /** The time on the critical paths. Long runs estimate it from a sample. */
+  example: Span;
+  traces: number;
+  /** The weighted sums of the operations, and of the time on their critical paths. */
+  count: number;
   readonly hops: Map<Hop, number>;
-  /** The exact number and total duration of the operations. */
-  readonly count: number;
-  readonly time: number;
 }
 
 /** Each octave of durations has this many buckets. Octave 0 has twice as many, for the durations below 256 ns. */
@@ -172,39 +105,21 @@ const SLOTS = 128;
 const WIDTHS = Array.from({ length: 46 }, (_, octave) => Number(1n << BigInt(octave)));
 
 class Ranking {
-  /** The count and the total duration of each bucket. Most operations update only this array. */
-  private readonly totals = new Float64Array(2 * SLOTS * (WIDTHS.length + 1));
-  private readonly details = new Map<number, { example: Span; readonly hops: Map<Hop, number> }>();
+  readonly buckets = new Map<number, Bucket>();
 
   /**
    * Counts an operation, and returns whether it became its bucket's example. The 1st, 2nd, 4th, … operation in a bucket
    * replaces the example, because the first operation is rarely typical.
    */
   enter(example: Span): boolean {
-    const { totals, details } = this;
-    const duration = example.to - example.from;
-    const number = numberOf(duration);
-    const count = ++totals[2 * number]!;
-    totals[2 * number + 1]! += duration;
-    if ((count & (count - 1)) !== 0) return false;
-    (details.get(number) ?? put(details, number, { example, hops: new Map() })).example = example;
-    return true;
-  }
-
-  /** Returns the critical-path totals of the operation's bucket. Call `enter` for the operation first. */
-  hopsOf({ from, to }: Span): Map<Hop, number> {
-    return this.details.get(numberOf(to - from))!.hops;
-  }
-
-  buckets(): Bucket[] {
-    const { totals } = this;
-    return [...this.details].map(([number, { example, hops }]) => ({
-      number,
-      example,
-      hops,
-      count: totals[2 * number]!,
-      time: totals[2 * number + 1]!,
-    }));
+    const { weight } = example.choice;
+    const number = numberOf(example.to - example.from);
+    const bucket = this.buckets.get(number) ?? put(this.buckets, number, { number, example, traces: 0, count: 0, hops: new Map() });
+    const traces = ++bucket.traces;
+    bucket.count += weight;
+    walkPath(example, 'whole', (_, hop, from, to) => addTo(bucket.hops, hop, (to - from) * weight));
+    if ((traces & (traces - 1)) === 0) bucket.example = example;
+    return bucket.example === example;
   }
 }
 
@@ -214,13 +129,13 @@ function numberOf(duration: Duration): number {
 }
 
 const fastestFirst = (rankings: readonly Ranking[]): readonly Bucket[] =>
-  rankings.flatMap((ranking) => ranking.buckets()).sort((a, b) => a.number - b.number || a.count - b.count);
+  rankings.flatMap(({ buckets }) => [...buckets.values()]).sort((a, b) => a.number - b.number || a.count - b.count);
 
 const countIn = (buckets: readonly Bucket[]): number => sumOf(buckets, ({ count }) => count);
 
 /** Returns an example operation from the bucket that contains the given percentile. */
 function exampleAt(buckets: readonly Bucket[], percent: number): Span | undefined {
-  let rank = Math.ceil((percent * countIn(buckets)) / 100);
+  let rank = (percent * countIn(buckets)) / 100;
   for (const { count, example } of buckets) {
     rank -= count;
     if (rank <= 0) return example;
@@ -238,20 +153,16 @@ function meanPath(
 ): Pick<CriticalPath, 'operations' | 'mean_ms' | 'hops'> {
   const sums = new Map<Hop, number>();
   let left = operations;
-  let total = 0;
-  for (const { count, time: all, hops } of buckets.toReversed()) {
+  for (const { count, hops } of buckets.toReversed()) {
     if (left <= 0) break;
     const share = Math.min(1, left / count);
     for (const [hop, time] of hops) addTo(sums, hop, time * share);
-    total += all * share;
     left -= count;
   }
-  // Scale the sampled hops so that they add up to the exact total.
-  const scale = ratio(total, sumOf([...sums.values()]));
   const hops = [...sums].map(([hop, time]) => ({
     ...hop,
-    mean_ms: (time * scale) / operations / MILLISECOND,
+    mean_ms: time / operations / MILLISECOND,
   }));
   hops.sort((a, b) => b.mean_ms - a.mean_ms);
-  return { operations, mean_ms: sumOf(hops, ({ mean_ms }) => mean_ms), hops };
+  return { operations: Math.round(operations), mean_ms: sumOf(hops, ({ mean_ms }) => mean_ms), hops };
 }

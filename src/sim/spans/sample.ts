@@ -11,13 +11,23 @@ export class Sample {
   private offered = 0;
   private spans = 0;
 
+  /** Returns the serial number of the operation that begins, or `undefined` if it will not be kept. */
+  choose(): number | undefined {
+    const serial = this.offered++;
+    return serial % this.every === 0 ? serial : undefined;
+  }
+
+  private isWanted({ choice: { serial } }: Span): boolean {
+    return serial !== undefined && serial % this.every === 0;
+  }
+
   offer(operation: Span): void {
-    if (this.offered++ % this.every !== 0) return;
+    if (!this.isWanted(operation)) return;
     this.kept.push(operation);
     this.spans += sizeOf(operation);
     if (this.spans <= SPANS_MAX) return;
     this.every *= 2;
-    this.kept = this.kept.filter((_, i) => i % 2 === 0);
+    this.kept = this.kept.filter((each) => this.isWanted(each));
     this.spans = sumOf(this.kept, sizeOf);
   }
 }

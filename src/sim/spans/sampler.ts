@@ -1,67 +1,75 @@
 /**
- * Chooses the spans whose time is broken down along the critical path, which is the most expensive part of tracing.
+ * Chooses the operations that get spans, at the moment when they begin (head sampling).
  *
- * A short run has all spans analysed. In a long run, each time window gets its own sample, so that a short fault is not
- * missed. A long span is more likely to be chosen than a short one. Each chosen span is weighted by the inverse of its
- * probability, which makes weighted sums unbiased: D. Horvitz and D. Thompson, "A Generalization of Sampling Without
- * Replacement From a Finite Universe", JASA 47, 1952.
+ * A short run has all measured operations traced. In a long run, each cell of the grid and each kind of operation has
+ * its own sample, so that neither a short fault nor a rare operation is missed. Each chosen operation is weighted by the
+ * inverse of its probability, which makes weighted sums unbiased: D. Horvitz and D. Thompson, "A Generalization of
+ * Sampling Without Replacement From a Finite Universe", JASA 47, 1952.
  */
+import { cellAt, type Grid } from '../../analysis/record/grid.js';
+import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { type Period, widthOf } from './series.js';
-import type { Span } from './span.js';
 
-/** A sampler chooses all spans until it has seen this many. */
-export const COMPLETE_UNTIL = 10_000;
-/** After that, it chooses between one and two times this many spans in each window, if the load is steady. */
-const PER_WINDOW = 64;
+/** A sampler chooses all operations until it has seen this many. */
+export const COMPLETE_UNTIL = 2000;
+/** After that, it chooses about this many in each cell if the load is steady, and at least `PER_KIND` of each kind. */
+const PER_CELL = 50;
+const PER_KIND = 6;
 /**
  * The multiples of the golden ratio, modulo 1, take the place of random numbers. They are evenly spread and have no
  * period that could match a pattern such as round-robin balancing.
  */
 const GOLDEN = 0.618_033_988_749_894_9;
 
-export class Sampler {
-  /** Whether no span has been left out. */
-  isComplete = true;
-  private seen = 0;
-  private draw = 0.5;
-  private readonly width: number;
-  private windowEnd: Instant = 0;
-  /** The number and total duration of the spans in the current window, and in the last window before it that had any. */
-  private count = 0;
-  private time = 0;
-  private countBefore = 0;
-  private timeBefore = 0;
+/** The operations of one kind, or of all kinds. */
+class Stratum {
+  draw = 0.5;
+  seen = 0;
+  inCell = 0;
+  /** The number in the current cell, if the rate of the previous cell continues. */
+  expected = 0;
 
-  constructor(period: Period) {
-    this.width = widthOf(period);
+  /** Counts an operation, and returns an estimate of the number in its cell. */
+  add(): number {
+    this.seen++;
+    return Math.max(++this.inCell, this.expected);
   }
+}
 
-  /**
-   * Returns the number of spans that this finished span represents, or 0 if it is left out.
-   *
-   * @param isNeeded chooses the span in any case, for a statistic that might otherwise have no sample
-   */
-  weigh({ from, to }: Pick<Span, 'from' | 'to'>, isNeeded = false): number {
-    if (to >= this.windowEnd) this.beginWindow(to);
-    const duration = to - from;
-    this.count++;
-    this.time += duration;
-    if (++this.seen <= COMPLETE_UNTIL || isNeeded) return 1;
-    const byTime = duration > 0 ? Math.max(this.time, this.timeBefore) / duration : Infinity;
-    const weight = Math.min(byTime, Math.max(this.count, this.countBefore)) / PER_WINDOW;
-    if (weight <= 1) return 1;
-    this.draw += this.draw < 1 - GOLDEN ? GOLDEN : GOLDEN - 1;
-    if (this.draw * weight < 1) return weight;
+export class Sampler {
+  /** Whether no operation has been left out. */
+  isComplete = true;
+  private readonly all = new Stratum();
+  private readonly kinds = new Map<string, Map<string, Stratum>>();
+  private from: Instant = 0;
+  private to: Instant = 0;
+
+  constructor(private readonly grid: Grid) {}
+
+  /** Returns the number of operations that this one represents, or 0 if it is left out. `now` is in the measured period. */
+  weigh(group: string, operation: string, now: Instant): number {
+    if (now >= this.to) this.beginCell(now);
+    const kinds = this.kinds.get(group) ?? put(this.kinds, group, new Map<string, Stratum>());
+    const own = kinds.get(operation) ?? put(kinds, operation, new Stratum());
+    const weight = Math.min(this.all.add() / PER_CELL, own.add() / PER_KIND);
+    if (weight <= 1 || this.all.seen <= COMPLETE_UNTIL) return 1;
+    own.draw += own.draw < 1 - GOLDEN ? GOLDEN : GOLDEN - 1;
+    if (own.draw * weight < 1) return weight;
     this.isComplete = false;
     return 0;
   }
 
-  private beginWindow(at: Instant): void {
-    this.windowEnd = (Math.floor(at / this.width) + 1) * this.width;
-    this.countBefore = this.count;
-    this.timeBefore = this.time;
-    this.count = 0;
-    this.time = 0;
+  private beginCell(now: Instant): void {
+    const cell = cellAt(this.grid, now);
+    const from = this.grid.borders[cell]!;
+    const to = this.grid.borders[cell + 1]!;
+    // A burst in a short cell says little about a longer one.
+    const scale = Math.min(1, (to - from) / (from - this.from));
+    for (const each of [this.all, ...[...this.kinds.values()].flatMap((kinds) => [...kinds.values()])]) {
+      each.expected = each.inCell * scale;
+      each.inCell = 0;
+    }
+    this.from = from;
+    this.to = to;
   }
 }

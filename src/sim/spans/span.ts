@@ -23,6 +23,16 @@ export interface Hop {
   readonly part: Part;
 }
 
+/** Why the root of a trace was chosen. */
+export interface Choice {
+  /** The number of operations that the trace represents. It is 0 if the trace is needed only for export or for a journey. */
+  readonly weight: number;
+  /** Its number among the candidates for export. */
+  readonly serial: number | undefined;
+}
+
+export const UNWEIGHTED: Choice = { weight: 0, serial: undefined };
+
 export class Span<Place = unknown> {
   /** For a visit, the id of its request. For a call, a serial number. */
   id = 0;
@@ -44,7 +54,7 @@ export class Span<Place = unknown> {
 
   /**
    * @param hop the place to which the time outside all child spans is attributed
-   * @param place the statistics to which the span is added when it ends
+   * @param place the hops of the span's edge or group
    */
   constructor(
     readonly kind: SpanRow['kind'],
@@ -54,6 +64,7 @@ export class Span<Place = unknown> {
     readonly from: Instant,
     readonly parent: Span | undefined,
     public place: Place,
+    public choice: Choice = parent?.choice ?? UNWEIGHTED,
   ) {
     parent?.append(this);
   }
@@ -104,16 +115,3 @@ export function isAbandoned({ parent }: Span): boolean {
     if (above.outcome === 'cancelled' || (!isOpen(above) && hasFailed(above))) return true;
   return false;
 }
-
-/** Returns the original error behind a failure or fallback, and where it occurred: `timeout (shop → payments)`. */
-export function causeOf(span: Span): string {
-  const below = failedChildOf(span);
-  // If an attempt timed out, the callee's own error never reached the caller, as when the callee is unreachable.
-  const isUnseen = span.outcome === 'timeout' && below?.kind === 'visit' && !failedChildOf(below);
-  return below === undefined || isUnseen ? `${span.error ?? 'fallback'} (${span.hop.at})` : causeOf(below);
-}
-
-const failedChildOf = (span: Span): Span | undefined =>
-  childrenOf(span).findLast(
-    (child) => child.to <= span.to && (hasFailed(child) || child.outcome === 'degraded'),
-  );

@@ -6,33 +6,29 @@ import { Waiting } from '../calls/waiting.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
-import { timesOf } from './counts.js';
-import type { Ledger, NodeRecord } from './ledger.js';
-import type { Sample } from './sample.js';
-import { addValue, isMeasured } from './series.js';
-import { childrenOf, isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
+import { type GroupHops, type Hops, remainderAt } from './hops.js';
+import { TimesByGroup } from './node-times.js';
+import type { Roots } from './roots.js';
+import { type Choice, childrenOf, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
 /** When this many requests are pending, those that were lost or discarded are removed to save memory. */
 const SWEEP_FROM = 10_000;
 
-/** A node's first requests are always analysed, so that a node that gets few of them has a sample. */
-const MEMBER_SAMPLE_MIN = 30;
-
-type Visit = Span<NodeRecord>;
+type Visit = Span<GroupHops>;
 const NO_VISITS: readonly Visit[] = [];
 
-/** A request that was sent and has no response yet. */
+/** A traced request that was sent and has no response yet. */
 interface Pending {
   readonly id: number;
   /** `undefined` if the sender does not wait for a response. */
   readonly attempt: Span | undefined;
   /** The open server spans of the request. There are several if the network has duplicated it. */
   visits: readonly Visit[];
-  /** Set for a message that is delivered, and for work that a node has begun itself. */
-  isRoot: boolean;
+  readonly choice: Choice;
 }
 
 export class Visits implements RequestObserver {
+  readonly times = new TimesByGroup();
   /** The pending requests, keyed by request id. */
   readonly pending = new Waiting<Pending>();
   /** The spans of the running batches, keyed by the negative ids of their requests. */
@@ -55,15 +51,14 @@ export class Visits implements RequestObserver {
 
   constructor(
     private readonly world: WorldView,
-    private readonly ledger: Ledger,
-    /** Keeps for export the work that has no caller. */
-    private readonly sample: Sample | undefined,
+    private readonly hops: Hops,
+    private readonly roots: Roots,
   ) {}
 
   /** Registers a request before it is sent. */
-  expect(id: number, attempt: Span | undefined): Pending {
+  expect(id: number, attempt: Span | undefined, choice: Choice): Pending {
     if (this.pending.size >= this.sweepAt) this.sweep();
-    const pending = { id, attempt, visits: NO_VISITS, isRoot: false };
+    const pending = { id, attempt, visits: NO_VISITS, choice };
     this.pending.add(pending);
     return pending;
   }
@@ -78,6 +73,7 @@ export class Visits implements RequestObserver {
   }
 
   sent(from: NodeId, to: NodeId, message: Message): void {
+    if (this.pending.size === 0) return;
     const { nodes } = this.world;
     const { kind } = message;
     if (kind === 'request') this.passed(nodes[from]!, nodes[to]!, message as Request);
@@ -95,8 +91,10 @@ export class Visits implements RequestObserver {
     if (isCollecting && message.kind === 'reply') this.holdReply((message as Reply).id);
     if (message.kind !== 'request') return;
     const { id, f } = message as Request;
-    const visit = this.arrive(node, f, this.pending.find(id) ?? this.expect(id, undefined));
-    const { collection, inbox } = visit.place.group;
+    const pending = this.pending.find(id);
+    if (pending === undefined) return;
+    const visit = this.arrive(node, f, pending);
+    const { collection, inbox } = visit.place;
     stepOf(visit, isCollecting ? collection : inbox, visit.from);
   }
 
@@ -111,16 +109,24 @@ export class Visits implements RequestObserver {
     const since = this.heldReplies.get(id);
     this.heldReplies.delete(id);
     if (since === undefined) return;
-    stepOf(attempt, this.ledger.group(attempt.node).collection, since).end(this.world.kernel.now);
+    stepOf(attempt, this.hops.group(attempt.node).collection, since).end(this.world.kernel.now);
   }
 
-  received(node: Node, { id, f, meta }: Request): void {
-    const pending = this.pending.find(id) ?? this.expect(id, undefined);
-    if (pending.attempt === undefined) pending.isRoot = id < 0 || meta?.operationSeed !== undefined;
+  received(node: Node, request: Request): void {
+    const { id } = request;
+    const choice = id < 0 ? this.roots.choose(node, request.f, true) : undefined;
+    const pending = this.pending.find(id) ?? (choice && this.expect(id, undefined, choice));
+    if (pending === undefined) this.resumed(undefined);
+    else this.begin(node, request.f, pending);
+  }
+
+  /** The node's handler gets a traced request. */
+  begin(node: Node, f: string, pending: Pending): Span {
     const held = pending.visits.length === 0 ? undefined : this.takeHeld(node, pending);
     const visit = held ?? this.arrive(node, f, pending);
     this.resumed(visit);
     if (this.waits.size > 0) this.joinWait(visit);
+    return visit;
   }
 
   endedOwn(node: Node, id: number, result: CallResult): void {
@@ -149,7 +155,7 @@ export class Visits implements RequestObserver {
     this.endWait(id);
     const visit = this.find(node, id);
     if (visit === undefined || what === undefined) return;
-    const hop = this.ledger.wait(node, what);
+    const hop = this.hops.wait(node, what);
     this.waits.set(id, { node, steps: [stepOf(visit, hop, this.world.kernel.now)] });
   }
 
@@ -182,9 +188,10 @@ export class Visits implements RequestObserver {
     }
   }
 
-  /** Records that the node is now working on this request. */
-  resumed(visit: Span): void {
-    this.latestNode = visit.node.id;
+  /** Records that a node is now working on this request, or on one that is not traced. */
+  resumed(visit: Span | undefined): void {
+    this.latestNode = visit?.node.id ?? -1;
+    if (visit === undefined) return;
     this.latestId = visit.id;
     this.latestAt = this.world.kernel.now;
   }
@@ -223,19 +230,13 @@ export class Visits implements RequestObserver {
   }
 
   private arrive(node: Node, f: string, pending: Pending): Visit {
-    const { ledger } = this;
     const { now } = this.world.kernel;
-    const place = ledger.node(node);
-    const { group, member, hop } = place;
+    const place = this.hops.group(node);
     const way = pending.attempt?.last;
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
-    const visit = new Span('visit', f, node, hop, now, pending.attempt, place);
+    const visit = new Span('visit', f, node, remainderAt(node, place), now, pending.attempt, place, pending.choice);
     visit.id = pending.id;
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
-    if (isMeasured(ledger.period, now)) {
-      group.visits.began++;
-      if (member !== undefined) member.began++;
-    }
     return visit;
   }
 
@@ -246,26 +247,20 @@ export class Visits implements RequestObserver {
   /** Ends the request's wait in the inbox of a paused or delayed node. Returns false if it was not waiting there. */
   private take({ place, first }: Visit): boolean {
     if (first === undefined || !isOpen(first)) return false;
-    if (first.hop !== place.group.inbox && first.hop !== place.group.collection) return false;
+    if (first.hop !== place.inbox && first.hop !== place.collection) return false;
     first.end(this.world.kernel.now);
     return true;
   }
 
-  /** Counts a one-way or forwarded request. Forwarding a request ends its server span at the forwarding node. */
-  private passed(node: Node, to: Node, { id, from }: Request): void {
+  /** Forwarding a request ends its server span at the forwarding node. */
+  private passed(node: Node, to: Node, { id }: Request): void {
     const pending = this.pending.find(id);
-    const attempt = pending?.attempt;
     const visit = pending && visitAt(node, pending);
-    if (attempt !== undefined && visit === undefined && from === node.id) return;
-    const { now } = this.world.kernel;
-    const edge = this.ledger.edge(node, to.group.name);
-    if (isMeasured(this.ledger.period, now)) edge.counts.oneWay++;
-    addValue(edge.passing, now, 1);
     if (visit?.node !== node) return;
+    const { attempt, choice } = pending!;
     this.leave(pending!, visit, 'ok');
-    if (attempt === undefined) return;
-    if (this.pending.find(id) === undefined) this.expect(id, attempt);
-    stepOf(attempt, edge.hops.network, now);
+    if (this.pending.find(id) === undefined) this.expect(id, attempt, choice);
+    if (attempt !== undefined) stepOf(attempt, this.hops.edge(node, to.group.name).network, this.world.kernel.now);
   }
 
   private leave(pending: Pending, visit: Visit, outcome: Outcome, error?: string): void {
@@ -274,31 +269,9 @@ export class Visits implements RequestObserver {
     else pending.visits = visits.toSpliced(visits.indexOf(visit), 1);
     this.take(visit);
     this.leaveWait(pending.id);
-    this.record(visit, this.world.kernel.now, outcome, error);
-    if (pending.isRoot && isMeasured(this.ledger.period, visit.from)) this.sample?.offer(visit);
-  }
-
-  private record(visit: Visit, at: Instant, outcome: Outcome, error?: string): void {
-    const { period } = this.ledger;
-    const { group, member } = visit.place;
-    visit.end(at, outcome, error);
-    const counts =
-      isMeasured(period, visit.from) && !group.visits.isInProgress(visit, this.world.kernel.now, period);
-    if (counts) {
-      group.visits.add(visit);
-      member?.add(visit);
-    }
-    const weight = group.sampler.weigh(
-      visit,
-      counts && member !== undefined && member.ended <= MEMBER_SAMPLE_MIN,
-    );
-    if (weight === 0) return;
-    const times = timesOf(visit);
-    if (times.working > 0) addValue(group.working, visit.to, times.working, undefined, weight);
-    if (!counts) return;
-    const abandoned = isAbandoned(visit);
-    group.visits.addTimes(times, weight, abandoned);
-    member?.addTimes(times, weight, abandoned);
+    visit.end(this.world.kernel.now, outcome, error);
+    this.times.add(visit);
+    if (pending.attempt === undefined) this.roots.exported?.offer(visit);
   }
 
   /**
@@ -324,7 +297,8 @@ export class Visits implements RequestObserver {
       const end = Math.max(visit.from, visit.last?.to ?? 0, attempt?.to ?? 0);
       const isDone = attempt === undefined && end < Infinity;
       const outcome = isDone ? 'ok' : attempt?.outcome === 'cancelled' ? 'cancelled' : 'unfinished';
-      this.record(visit, Math.min(end, this.world.kernel.now), outcome);
+      visit.end(Math.min(end, this.world.kernel.now), outcome);
+      if (end < this.world.kernel.now) this.times.add(visit);
     }
   }
 }

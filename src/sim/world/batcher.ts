@@ -135,10 +135,9 @@ export class Batcher {
     const requests = members.map((member) => member.request);
     const request = this.requestFor(requests);
     world.lineage?.batched(request.id, requests);
-    world.spans?.batches.began(node, request.id, members.length);
     for (const member of members) {
       member.phase = 'running';
-      member.span?.began(request.id);
+      member.span?.began(request.id, members.length);
       node.ctx.measure(BATCH_WAIT, world.kernel.now - member.joinedAt);
     }
     node.ctx.measure(BATCH_SIZE, members.length);

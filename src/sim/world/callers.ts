@@ -4,6 +4,7 @@
  * Connects the call engine to the models, so that models need not handle sessions, tokens or deadlines.
  */
 
+import { breakerLevelOf } from '../../analysis/record/time-series.js';
 import type { FailedCalls } from '../../analysis/run-record.js';
 import { put, withField } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -128,6 +129,8 @@ export class Callers {
     const all = first.group.members;
     const isWholeGroup = members.length === all.length && members.every((id, i) => id === all[i]);
     const balance = isWholeGroup && given?.balance === undefined ? balanceFor(model) : undefined;
+    const isOneGroup = isWholeGroup || members.every((id) => world.nodes[id]?.group === first.group);
+    const flowTo = (id: NodeId) => world.recorder.flow('edge', node.group.name, world.nodes[id]?.group.name ?? group);
     const edge: Edge = new Edge(
       {
         caller: node.id,
@@ -153,7 +156,9 @@ export class Callers {
         ),
         via,
         startedAt: node.startedAt,
-        flow: world.recorder.flow('edge', node.group.name, group),
+        flow: flowTo(first.id),
+        flows: isOneGroup ? undefined : new Map(members.map((id) => [id, flowTo(id)])),
+        onBreakerChange: () => this.recordBreakers(node, group),
         poolFor: (policy) => this.handshakes.poolFor(edge, policy, first),
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>
@@ -164,8 +169,15 @@ export class Callers {
     );
     if (!edge.isName) edge.transport = this.handshakes.poolFor(edge, edge.shared, first);
     node.edges.set(to, edge);
+    if (edge.breaker !== undefined) this.recordBreakers(node, group);
     if (typeof to !== 'number') this.follow(edge, to);
     return edge;
+  }
+
+  private recordBreakers(node: Node, group: string): void {
+    const own = [...node.edges.values()].filter((edge) => edge.group === group && edge.breaker !== undefined);
+    const open = own.filter(({ alive, breaker }) => alive && !breaker!.isClosed());
+    this.world.recorder.level(node.name, breakerLevelOf(group), open.length / Math.max(1, own.length));
   }
 
   /** Keeps the members of an edge up to date if some of them belong to a group whose nodes come and go. */
@@ -414,6 +426,7 @@ export class Callers {
     if (node.listener !== undefined) this.handshakes.crashed(node);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
+    for (const { breaker, group } of node.edges.values()) if (breaker !== undefined) this.recordBreakers(node, group);
     node.edges.clear();
     node.lastEdge = undefined;
   }

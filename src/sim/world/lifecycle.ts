@@ -5,6 +5,7 @@
  * node handles their effects only after it resumes.
  */
 
+import type { Quorums } from './quorums.js';
 import { invariant } from '../../kernel/invariant.js';
 import { type BackgroundPort, startTasks } from './background.js';
 import type { Callers } from './callers.js';
@@ -38,6 +39,7 @@ interface LifecyclePort
     > {
   readonly callers: Callers;
   readonly work: Work;
+  readonly quorums: Quorums;
   readonly pipes: Pipes | undefined;
   readonly programs: ProgramHooks | undefined;
 }
@@ -58,7 +60,6 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   if (node.disk.restart() > 0)
     world.conditions.recordDiskEvent(node.group.name, 'a record is lost from the disk');
   if (node.incarnation > 0) world.trace?.mark(node.id, now, 'restart');
-  if (node.incarnation > 0) world.spans?.restarted(node);
   world.pipes?.started(node);
   world.step(node, () => {
     if (node.stations === undefined) world.stations.open(node, model.resources?.(node.ctx.params) ?? {});
@@ -66,7 +67,7 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
     startTasks(world, node);
   });
   node.group.changes?.started(node);
-  world.spans?.reachChanged();
+  if (now > 0) world.quorums.check();
 }
 
 /**
@@ -97,7 +98,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.cpu?.restart();
   world.meters.crash(node.id);
   world.spans?.crashed(node);
-  world.spans?.reachChanged();
+  world.quorums.check();
   // The spans of the requests have ended by now, so that traces do not take a reset for the node's response.
   world.callers.calls.reset(node.id);
   world.observers?.changed(node);
@@ -137,7 +138,7 @@ export function pause(world: LifecyclePort, node: Node): void {
   node.cpu?.changed();
   world.inboxes.interrupt(node.inbox);
   node.group.monitor?.paused?.(node.id, world.kernel.now);
-  world.spans?.reachChanged();
+  world.quorums.check();
   world.observers?.changed(node);
 }
 
@@ -148,7 +149,7 @@ export function resume(world: LifecyclePort, node: Node): void {
   setMode(node, 'up');
   node.workedAt += world.kernel.now - node.pausedAt;
   node.group.monitor?.resumed?.(node.id, world.kernel.now);
-  world.spans?.reachChanged();
+  world.quorums.check();
   world.observers?.changed(node);
   node.cpu?.changed();
   world.stations.thaw(node);

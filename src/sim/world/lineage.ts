@@ -193,7 +193,8 @@ export class Lineage implements LineageHooks {
     for (const [seed, runner] of this.runners) if (runner === node) this.actionEnded(seed, false);
   }
 
-  began(node: Node, { id, f, operationSeed }: Request): void {
+  began(node: Node, request: Request): void {
+    const { id, f, operationSeed } = request;
     const cause = this.open.get(id);
     if (cause === undefined) return;
     const spans = this.drop ? undefined : this.world.spans;
@@ -203,7 +204,7 @@ export class Lineage implements LineageHooks {
       ? (this.find(operationSeed, store) ?? this.add(operationSeed, store, cause))
       : undefined;
     if (isStored) this.publishing.set(id, store);
-    spans?.journeys.reached(node, id, cause, stored?.publishedBy.since === cause.since ? stored : undefined);
+    spans?.journeys.reached(node, request, cause, stored?.publishedBy.since === cause.since ? stored : undefined);
   }
 
   /** A request in progress pushes a message to sessions. Returns when the action that caused it began, if that is known. */

@@ -19,9 +19,6 @@ export interface Observer {
   /** Returns the observer of a node's resource. `servers` is 0 for a queue that the model manages itself. */
   station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
-  restarted(node: Node): void;
-  /** A node has started, crashed, paused or resumed, or a partition has begun or ended. */
-  reachChanged(): void;
 }
 
 export interface RequestObserver {
@@ -41,15 +38,14 @@ export interface RequestObserver {
 }
 
 export interface BatchObserver {
-  /** The request with this id begins to wait for a batch. */
-  joined(node: Node, id: number, batching: Batching): MemberObserver;
+  /** The request with this id begins to wait for a batch. Returns `undefined` if it is not traced. */
+  joined(node: Node, id: number, batching: Batching): MemberObserver | undefined;
   /** `id` is the id of the batch's own request. */
-  began(node: Node, id: number, size: number): void;
   ended(id: number): void;
 }
 
 export interface MemberObserver {
-  began(batch: number): void;
+  began(batch: number, size: number): void;
   /** `result` is `undefined` if the request was dropped. */
   left(result: CallResult | undefined): void;
 }
@@ -60,8 +56,6 @@ export interface JobObserver {
   began(job: Job): void;
   /** The CPU of the jobs is throttled, or continues. */
   stalled?(isStalled: boolean): void;
-  /** A job is rejected by a resource that has no queue. */
-  blocked(): void;
   /** Called when a job leaves. `why` is the reason if the job was not served. */
   left(job: Job, why: string | undefined): void;
 }
@@ -125,7 +119,7 @@ export interface HeldWorkHooks {
 
 export interface JourneyObserver {
   /** A request with this cause has reached a node. `stored` is the message that it publishes there, if any. */
-  reached(node: Node, id: number, cause: Cause, stored: Stored | undefined): void;
+  reached(node: Node, request: Request, cause: Cause, stored: Stored | undefined): void;
   /** A stage whose measure `end-to-end` is needed has finished with a message. */
   finished(stage: string, message: Stored): void;
 }

@@ -89,8 +89,8 @@ function ids(marks: Int8Array): readonly NodeId[] {
   return [...marks.keys()].filter((id) => marks[id] === 1);
 }
 
-/** Tells the monitors of all groups, and the observer, that a partition has begun or ended. */
-export function tellMonitors({ groups, kernel, spans }: World): void {
+/** Tells the monitors of all groups that a partition has begun or ended. */
+export function tellMonitors({ groups, kernel, quorums }: World): void {
   for (const { monitor } of groups.values()) monitor?.partitionsChanged?.(kernel.now);
-  spans?.reachChanged();
+  quorums.check();
 }

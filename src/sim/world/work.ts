@@ -44,6 +44,7 @@ export class Work {
   /** The uptime and the requests of each node, by its id. */
   private readonly gauges: (Gauge | undefined)[] = [];
   private readonly flows = new Map<string, FlowRecorder>();
+  private readonly forwards = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
   /** The work that nodes have begun themselves and that is in progress. */
   private readonly jobs = new Map<
     Request,
@@ -56,6 +57,16 @@ export class Work {
     while (this.gauges.length <= id) this.gauges.push(undefined);
     this.gauges[id] ??= this.world.recorder.gauge({ group: group.name, name: 'nodes', kind: 'nodes' }, name);
     this.gauges[id].set(1);
+  }
+
+  /** A request reaches a node. The call engine has recorded it on its edge, unless the sender merely passes it on. */
+  delivered(sender: Node | undefined, node: Node, request: Request): void {
+    const isForeign = sender?.group !== node.group;
+    this.arrived(node, request, Number(isForeign));
+    if (sender === undefined || sender.id === request.from || sender === node) return;
+    const flows = this.forwards.get(sender.group) ?? put(this.forwards, sender.group, new Map<Node['group'], FlowRecorder>());
+    const flow = flows.get(node.group) ?? put(flows, node.group, this.world.recorder.flow('edge', sender.group.name, node.group.name));
+    flow.sentOneWay();
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */

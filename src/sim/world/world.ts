@@ -5,6 +5,7 @@
  * hashed, nor are lost messages. `core.ts` documents the members that other modules use.
  */
 
+import { Quorums } from './quorums.js';
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import { createGrid } from '../../analysis/record/grid.js';
@@ -75,6 +76,7 @@ export class World implements WorldCore {
   readonly stations: Stations;
   readonly callers: Callers;
   readonly work = new Work(this);
+  readonly quorums = new Quorums(this);
   lineage: Lineage | undefined = undefined;
   pipes: Pipes | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
@@ -270,9 +272,7 @@ export class World implements WorldCore {
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
-    // A request that a node passes on within its group has been counted already.
-    if (message.kind === 'request')
-      this.work.arrived(node, message as Request, Number(this.nodes[from]?.group !== node.group));
+    if (message.kind === 'request') this.work.delivered(this.nodes[from], node, message as Request);
     const isChecked = node.listener !== undefined && message.kind === 'request';
     if (isChecked && this.callers.handshakes.rejects(node, message as Request)) return;
     if (node.plain === true) this.handle(node, from, message);

@@ -168,7 +168,6 @@ export class Station implements NodeResource, JobOwner {
   }
 
   recordRejection(why: string): void {
-    if (this.room === this.spec.servers) this.spans?.blocked();
     if (this.gauge !== undefined) {
       this.gauge.current().offered++;
       this.gauge.current().rejected++;
