@@ -27,21 +27,12 @@ const SHORTFALLS: Readonly<Record<Closest['shortfall'], string>> = {
   undecided: 'Nothing fails then, but the runs are too short to show a pass.',
 };
 
-/** @param evidence what was observed at the cause, as a sentence */
-export function causeRemarks(
-  { diagnosis, cause }: Pick<Result, 'diagnosis' | 'cause'>,
-  evidence = '',
-): Remark[] {
+export function causeRemarks({ diagnosis, cause }: Pick<Result, 'diagnosis' | 'cause'>): Remark[] {
   const [first, second] = diagnosis?.causes ?? [];
   if (first === undefined) return [];
   const lead = !isBottleneck(first) && cause?.faults.length ? 'The weak point is ' : '';
   const given = second === undefined ? '' : `, together with ${causeText(second)}`;
-  return [
-    remark(
-      isBottleneck(first) ? 'Bottleneck' : 'Cause',
-      `${lead}${causeText(first)}${given}. ${evidence}`.trim(),
-    ),
-  ];
+  return [remark(isBottleneck(first) ? 'Bottleneck' : 'Cause', `${lead}${causeText(first)}${given}`)];
 }
 
 export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Remark[] {

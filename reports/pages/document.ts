@@ -183,15 +183,8 @@ function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]):
   ];
 }
 
-/** The readers of a document do not run the command, so they get facts in place of advice on options and references. */
+/** The readers of a document do not run the command, so they get facts in place of advice on options . */
 function forReaders(block: Block): Block[] {
-  if (block.kind === 'table')
-    return [
-      {
-        ...block,
-        rows: block.rows.map((cells) => cells.map((cell) => ({ ...cell, text: cell.fact ?? cell.text }))),
-      },
-    ];
   if (block.kind !== 'remark') return [block];
   const { options: _, isCommand, fact = block.text, ...rest } = block;
   return isCommand || fact === null ? [] : [{ ...rest, text: fact }];

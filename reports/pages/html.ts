@@ -85,7 +85,10 @@ function timelineLine(line: TimelineLine): string {
 
 function table(item: Table): string {
   const head = item.columns
-    .map((column) => `<th scope="col" class="${column.align}">${escapeHtml(column.title)}</th>`)
+    .map(
+      (column) =>
+        `<th scope="col" class="${column.align}">${escapeHtml(column.title)}${column.subtitle ? `<br><small>${escapeHtml(column.subtitle)}</small>` : ''}</th>`,
+    )
     .join('');
   const rows = item.rows.map(
     (row) => `<tr>${row.map((it, i) => tableCell(it, item.columns[i]?.align ?? 'left')).join('')}</tr>`,

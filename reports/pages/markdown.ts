@@ -105,7 +105,11 @@ function fenced(text: string): string {
 
 function table(item: Table): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  const head = line(item.columns.map((column) => escapeMarkdown(column.title)));
+  const head = line(
+    item.columns.map((column) =>
+      escapeMarkdown(column.subtitle ? `${column.title}, ${column.subtitle}` : column.title),
+    ),
+  );
   const rule = line(item.columns.map((column) => (column.align === 'right' ? '---:' : '---')));
   return [head, rule, ...item.rows.map((row) => line(row.map(tableCell)))].join('\n');
 }

@@ -33,6 +33,8 @@ export interface Overview {
   readonly verdict?: Verdict;
   /** One sentence that says what was found, with the numbers. */
   readonly answer: string;
+  /** Set if the answer only restates checks: how many of them pass. */
+  readonly briefAnswer?: string | undefined;
   /** Facts that limit trust in the answer. They are the last lines that a writer cuts. */
   readonly warnings: readonly (string | Hinted)[];
   /** The values that the file does not state, and that acted. */
@@ -64,6 +66,8 @@ interface Numbers {
   readonly noun: string;
   /** The indexes of the rows that a writer never cuts. */
   readonly keyRows?: readonly number[];
+  /** The rank of each row, if it is not its position. */
+  readonly ranks?: readonly number[];
 }
 
 export interface ResultPage extends Page {
@@ -117,7 +121,12 @@ function textBlocks(overview: Overview): Block[] {
   }));
   return [
     ...ranked('question', question === '' ? [] : [{ kind: 'question', text: question }]),
-    always({ kind: 'answer', verdict, text: answer }),
+    always({
+      kind: 'answer',
+      verdict,
+      text: answer,
+      ...(overview.briefAnswer && { brief: overview.briefAnswer }),
+    }),
     ...ranked(
       'checks',
       checks.map((check) => ({ kind: 'check', ...check })),
@@ -153,12 +162,14 @@ function textBlocks(overview: Overview): Block[] {
   ];
 }
 
-function rankedRows({ table, noun, keyRows = [] }: Numbers): Table {
+function rankedRows({ table, noun, keyRows = [], ranks }: Numbers): Table {
   let others = 0;
   return {
     ...table,
     noun,
-    rowPriorities: table.rows.map((_, i) => (keyRows.includes(i) ? 0 : priorityOf('rows', others++))),
+    rowPriorities: table.rows.map((_, i) =>
+      keyRows.includes(i) ? 0 : priorityOf('rows', ranks?.[i] ?? others++),
+    ),
   };
 }
 

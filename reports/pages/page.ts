@@ -46,8 +46,13 @@ type Content =
   | { readonly kind: 'paragraph'; readonly text: string }
   | { readonly kind: 'note'; readonly text: string }
   | { readonly kind: 'list'; readonly texts: readonly string[] }
-  /** One sentence that says what was found. A command such as `size` has no verdict. */
-  | { readonly kind: 'answer'; readonly verdict?: Verdict | undefined; readonly text: string }
+  /** One sentence that says what was found. A command such as `size` has no verdict. If the sentence only restates checks, a screen that has them shows `brief`, or nothing. */
+  | {
+      readonly kind: 'answer';
+      readonly brief?: string;
+      readonly verdict?: Verdict | undefined;
+      readonly text: string;
+    }
   | ({ readonly kind: 'check' } & Check)
   | ({ readonly kind: 'remark'; readonly role: 'warning' | 'finding' | 'step' } & Remark)
   /** The steps that led to a violation. `length` also counts those that were omitted. */
@@ -79,7 +84,7 @@ export interface Check {
   readonly verdict: Verdict;
   readonly text: string;
   readonly observed: string;
-  /** What a screen shows in place of `observed`, because the answer above already states that. */
+  /** What the first screen shows in place of `observed`. */
   readonly besideAnswer?: string;
   /** In a comparison, the results of A and B. A design that lacks the expectation has null. */
   readonly sides?: readonly ({ readonly verdict: Verdict; readonly observed: string } | null)[];
@@ -131,6 +136,8 @@ export interface Column {
    * Columns with weight 0 are always omitted, and the first column is always shown.
    */
   readonly weight: number;
+  /** A second line of the title, such as a period. */
+  readonly subtitle?: string;
   /** A shorter title for use on a terminal. */
   readonly brief?: string;
   /** Title of an extra terminal column for the confidence intervals. Without it, the terminal omits them. */
@@ -141,8 +148,7 @@ export interface Cell {
   readonly text: string;
   /** A shorter text for use on a terminal. */
   readonly brief?: string;
-  /** What a design document says in place of `text`, which refers to another line of the screen. */
-  readonly fact?: string;
+
   /** Colours the cell by its verdict. */
   readonly verdict?: Verdict;
   /** A note in small type after the text. */
@@ -194,7 +200,7 @@ export const addressOf = (path: string): string => {
 
 const escaped = (character: string): string => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
 
-type More = Partial<Pick<Column, 'brief' | 'interval'>>;
+type More = Partial<Pick<Column, 'brief' | 'interval' | 'subtitle'>>;
 
 export const left = (title: string, weight = 5, more: More = {}): Column => ({
   title,

@@ -25,8 +25,12 @@ export type List =
  */
 const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: number])[] = [
   ['chain', 8],
-  ['findings', 3],
+  ['rows', 16],
+  ['findings', 8],
   ['rows', 12],
+  ['findings', 6],
+  ['rows', 10],
+  ['findings', 3],
   ['checks', 8, 4],
   ['assumed', 4],
   ['findings', 2],

@@ -19,6 +19,12 @@ import { clientMetric, clientNames } from './stations.js';
 /** The number of results that the answer of a passing run names. */
 const CLAUSES_MAX = 2;
 
+const VERBS = {
+  pass: ['passes', 'pass'],
+  fail: ['fails', 'fail'],
+  inconclusive: ['is inconclusive', 'are inconclusive'],
+};
+
 /** A result, with the details of its failure if they are known yet. */
 export interface Judged {
   readonly result: Result;
@@ -29,30 +35,39 @@ export interface Answer {
   readonly text: string;
   /** The reason for the verdict that the answer states, if any. */
   readonly reason?: Reason;
-  /** The expectations whose results it states. */
-  readonly stated?: readonly ExpectationResult[];
+  /** Set if the answer is about expectations, which a screen lists anyway: how many have the verdict. */
+  readonly brief?: string | undefined;
+  /** What the answer then says beyond the line of its expectation. */
+  readonly explanation?: string;
   /** The part of that reason that has no room in the answer. */
   readonly rest?: string;
 }
 
 export function answerOf(data: Judged): Answer {
-  const { verdict } = data.result;
-  if (verdict === 'pass') return { text: sentence(passed(data.result)), stated: namedIn(data.result) };
+  const { verdict, expectations } = data.result;
+  const { length } = expectations.filter((each) => each.verdict === verdict);
+  const brief =
+    length === 0
+      ? undefined
+      : `${length} of ${formatCount(expectations.length, 'expectation')} ${VERBS[verdict][Number(length > 1)]}.`;
+  if (verdict === 'pass') return { text: sentence(passed(data.result)), brief };
   const reason = leadingReason(data);
   if (reason === undefined) return { text: sentence(`the verdict is ${verdict}`) };
   const subject = reason.kind === 'expectation' ? reason.expectation : undefined;
   const { head, rest } = split(subject === undefined ? reasonText(reason) : expectationReasonText(subject));
   if (subject === undefined) return { text: sentence(head), reason, rest };
-  const stated = [subject];
+  const isInLine =
+    head.endsWith(subject.observed) || ['timeout', 'failed'].includes(subject.metric?.missing ?? '');
+  const explanation = isInLine ? '' : sentence(head);
   // A reason that counts runs begins with the verdict.
   const lead = (verb: string) =>
     subject.reason?.kind === 'runs' ? subject.text : `${subject.text} ${verb}:`;
   if (verdict === 'inconclusive')
-    return { text: sentence(`${lead('is inconclusive')} ${head}`), reason, stated, rest };
+    return { text: sentence(`${lead('is inconclusive')} ${head}`), reason, brief, explanation, rest };
   const { metric, text, checked } = subject;
   if (metric !== undefined && isViolated(metric)) {
     const side = metric.value! > metric.bound ? 'above' : 'below';
-    return { text: `${valueText(metric)}, ${side} its bound of ${boundText(metric)}.`, reason, stated };
+    return { text: `${valueText(metric)}, ${side} its bound of ${boundText(metric)}.`, reason, brief };
   }
   const kind = violationOf(data, subject);
   const often =
@@ -63,9 +78,9 @@ export function answerOf(data: Judged): Answer {
     return {
       text: `${text} fails${often}: there is ${kind} among ${formatCount(checked, 'operation')}.`,
       reason,
-      stated,
+      brief,
     };
-  return { text: sentence(`${lead('fails')} ${head}`), reason, stated, rest };
+  return { text: sentence(`${lead('fails')} ${head}`), reason, brief, explanation, rest };
 }
 
 /** Prefers the failure that the report explains in detail, unless the first reason is an exception. */

@@ -24,7 +24,7 @@ import { fitted, priorityOf } from './priority.js';
 import { tableLines } from './terminal-table.js';
 import { clip, type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
 
-const LINES_MAX = { pass: 25, inconclusive: 40, fail: 40 };
+const LINES_MAX = { pass: 30, inconclusive: 40, fail: 45 };
 /** The limit if the explanation of a failure and its decisive steps do not fit otherwise. */
 const EXPLAINED_LINES_MAX = 60;
 /** The number of lines after which a text omits its remaining sentences. */
@@ -94,7 +94,8 @@ const footerOf = (all: readonly Block[], shown: readonly Block[]): Remark[] =>
 
 function head(title: string, blocks: readonly Block[], writing: Writing): string[] {
   const { width, paint, isWhole } = writing;
-  const [{ verdict, text: answer } = { verdict: undefined, text: undefined }] = blocksOf(blocks, 'answer');
+  const { verdict, text, brief } = blocksOf(blocks, 'answer')[0] ?? {};
+  const answer = brief === undefined || isWhole ? text : undefined;
   const label = verdict === undefined ? '' : `${verdictLabel(verdict)}  `;
   const margin = verdict === undefined ? INDENT.length : 'PASS  '.length;
   const lines = (text: string, max: number) => wrapped(text, width - margin, isWhole ? Infinity : max);

@@ -22,6 +22,7 @@ interface Printed {
   readonly align: Column['align'];
   readonly weight: number;
   readonly title: string;
+  readonly subtitle?: string | undefined;
   readonly texts: readonly string[];
   readonly tones: readonly Cell['verdict'][];
   readonly min: number;
@@ -60,6 +61,12 @@ export function tableLines(
       kept.map(({ title }) => title),
       () => paint.bold,
     ),
+    ...(kept.some(({ subtitle }) => subtitle)
+      ? line(
+          kept.map(({ subtitle = '' }) => subtitle),
+          () => paint.dim,
+        )
+      : []),
     ...shown.flatMap((_, row) =>
       line(
         kept.map(({ texts }) => texts[row]!),
@@ -82,6 +89,7 @@ function printed(
   const distinct = place === 0 ? texts.map((text, i) => (text === texts[i - 1] ? '' : text)) : texts;
   const metrics = measured({
     title: brief ?? title,
+    subtitle: column.subtitle,
     align,
     weight,
     texts: distinct,
@@ -100,7 +108,7 @@ function textOf({ text, brief, small }: Cell): string {
 function measured(column: Omit<Printed, 'min' | 'max'>): Printed {
   const { title, texts, align } = column;
   const longest = (all: readonly string[]) => Math.max(1, ...all.map(({ length }) => length));
-  const widest = longest(texts);
+  const widest = longest([...texts, column.subtitle ?? '']);
   const head = title.length <= TITLE_MAX ? title.length : longest(title.split(' '));
   const word = Math.min(WORD_MAX, longest(texts.flatMap((text) => text.split(' '))));
   const least = align === 'left' ? Math.min(widest, Math.max(TEXT_MIN, word)) : widest;

@@ -28,7 +28,7 @@ const MAY_IMPORT = {
   'src/host': ['src', 'reports', 'models/index.ts', 'models/kit'],
   reports: ['src/(kernel|analysis)'],
   // Stricter rules for some subfolders.
-  'src/sim/calls': ['src/(kernel|model|language)'],
+  'src/sim/calls': ['src/(kernel|model|language)', 'src/analysis/record'],
   'src/sim/steps': ['src/(kernel|model|language)', 'src/sim/declared-groups.ts'],
   'src/sim/places': ['src/(kernel|model|language)'],
   'src/sim/world': ['src/(kernel|model|language|analysis)', 'src/sim/(calls|places)'],

@@ -30,7 +30,7 @@ export const durationCount = ({ histogram, batch }: Durations): number =>
 /**
  * Returns a quantile (by nearest rank, to within 0.4 %), the mean or the maximum, or `undefined` if there is no value.
  *
- * @param failed the number of items that never succeeded. A quantile ranks them last, and is infinite if it falls on one.
+ * @param failed the number of items that never succeeded. They are infinitely slow, but the mean omits them.
  */
 export function statisticOf(cells: readonly Durations[], failed: number, statistic: number | 'mean' | 'max') {
   const all = createHistogram();
@@ -40,6 +40,8 @@ export function statisticOf(cells: readonly Durations[], failed: number, statist
   }
   const finite = finiteCountOf(all);
   const unfinished = sumOf(cells, (cell) => cell.unfinished);
+  if (statistic === 'max' && failed > 0)
+    return { value: Infinity, population: finite + failed, isLowerBound: false };
   if (typeof statistic === 'string') {
     const value = statistic === 'mean' ? meanOf(all) : maxOf(all);
     return value === undefined ? undefined : { value, population: finite, isLowerBound: unfinished > 0 };

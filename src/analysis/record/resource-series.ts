@@ -43,7 +43,7 @@ export function nodeSeries(record: TimeSeries, { group, members }: Resource): Se
   return [
     requests('rate', 'requests', '1/s', (period) => rateIn(record, period, offered(period)), 'traffic'),
     requests('amplification', 'requests per client operation', 'count', amplification, 'amplification'),
-    nodes('running', 'running nodes', 'count', running, 'size'),
+    nodes('running', 'running nodes', 'count', running, 'level'),
     nodes('idle', 'nodes without requests', 'count', idle, 'idle'),
   ];
 }
@@ -63,7 +63,7 @@ export function resourceSeries(record: TimeSeries, resource: Resource): Series[]
   if (kind === 'level') {
     const byNode = (period: Period) =>
       extremesOf(usesIn(record, resource, period).map(({ busy, time }) => busy / time));
-    return [series('mean', `${name}${population > 1 ? ' per node' : ''}`, 'count', byNode, 'measure')];
+    return [series('mean', `${name}${population > 1 ? ' per node' : ''}`, 'count', byNode, 'level')];
   }
   if (kind === 'memory')
     return [
@@ -72,14 +72,14 @@ export function resourceSeries(record: TimeSeries, resource: Resource): Series[]
     ];
   const queue = (period: Period) =>
     mean(Math.max(0, total(period, 'present') - total(period, 'busy')), period);
-  const waiting = `${name}: waiting${population > 1 ? ' at a node' : ''}, max`;
+
   return [
     ...limited,
     series('use', `${name} in use`, kind === 'rate' ? '1/s' : 'count', (period) =>
       mean(total(period, 'busy'), period),
     ),
     series('queue', `${name}: waiting`, 'count', queue),
-    series('queue-max', waiting, 'count', (period) => peak(period, 'queueMax'), 'queue'),
+    series('queue-max', `${name}: longest queue`, 'count', (period) => peak(period, 'queueMax'), 'queue'),
     series('offered', `${name}: offered`, '1/s', rate('offered')),
     series('throughput', `${name}: completed`, '1/s', rate('completed')),
     series('rejected', `${name}: rejected`, '1/s', rate('rejected'), 'rejections'),
@@ -117,7 +117,9 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
         area += highest(members.map(({ cells }) => cells[i]?.busiestKey ?? 0));
       return { value: Math.min(1, area / capacity / lengthOf(record, period)), population: 1 };
     };
-    return [series('busiest', `${label} used, busiest key`, 'ratio', byKey, 'utilisation')];
+    return [
+      series('busiest', `${capacity === 1 ? name : label} used, busiest key`, 'ratio', byKey, 'utilisation'),
+    ];
   }
   // Memory runs out at its peak, whatever its mean is.
   const byNode = (period: Period) =>

@@ -13,6 +13,8 @@ import { nodeSeries, resourceSeries } from './resource-series.js';
 import type { Durations, Flow, FlowCell, Measure, TimeSeries } from './time-series.js';
 
 const QUANTILES = [0.5, 0.99];
+/** A measure with a longer description is labelled with its name. */
+const LABEL_LENGTH_MAX = 52;
 
 /** Lists the series of a run. Durations have p50, p99 and any further `quantiles`. Values are computed on demand. */
 export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []): Series[] {
@@ -99,7 +101,7 @@ function flowSeries(record: TimeSeries, population: Population, quantiles: reado
   return [
     series('rate', 'attempts', '1/s', rate('attempted')),
     series('call-rate', 'calls', '1/s', rate('due')),
-    series('attempts', 'attempts per call', 'count', share('attempts', 'due'), 'amplification'),
+    series('attempts', 'attempts per call', 'count', share('attempts', 'due'), 'retries'),
     series('failed-attempts', 'failed attempts', 'ratio', share('failedAttempts', 'attempts'), errors),
     ...common,
   ];
@@ -120,7 +122,8 @@ const durationsOf = (
   ]);
 
 function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly number[]): Series[] {
-  const { group, name, description, unit } = measure;
+  const { group, name, unit } = measure;
+  const description = measure.description.length <= LABEL_LENGTH_MAX ? measure.description : name;
   const series = seriesFor({ source: 'measure', of: group, group, name });
   const cellsOf = (period: Period) => cellsIn(record.grid, measure.cells, period);
   const total = (period: Period, field: 'count' | 'sum' | 'lost') =>

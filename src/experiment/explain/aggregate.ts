@@ -23,7 +23,7 @@ import type { WindowSeries } from '../../analysis/results/worst-window.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
-import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { SECOND } from '../../kernel/time.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import { withoutBound } from '../../scenario/expectations/keyword.js';
@@ -300,13 +300,9 @@ function withTheory(row: Row, { predict, holds }: ScenarioTheory): Row {
   return how === undefined ? { ...row, theory } : { ...row, theory, theory_is: how };
 }
 
-/** An outage must exceed that of the first run by this much to be worth repeating its run. */
-const LONGER = { factor: 1.05, extra: 20 * MILLISECOND };
-
 /**
  * Chooses the run to show. In order of priority, it is the first run with: a violated invariant or history, a fault
- * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the run with
- * the longest outage, or the first run.
+ * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the first run.
  */
 function mostInformative(
   expectations: readonly Expectation[],
@@ -322,9 +318,16 @@ function mostInformative(
       ({ verdict }, i) =>
         verdict === 'fail' && isExplained(i) && isMetric(withoutWindow(expectations[i]!)) === bounds,
     );
+  // A percentile that falls on failed work is shown by a run in which it does so too.
+  const hasSameFailures = ({ evaluations }: KeptRun) =>
+    results.every(
+      ({ verdict, metric }, i) =>
+        verdict !== 'fail' || metric?.value !== null || evaluations[i]!.value === Infinity,
+    );
   const failed =
     runs.find((run) => run.violations.length > 0 || broke(run, false)) ??
     runs.find(({ faults }) => faults.some(isIdle)) ??
+    runs.find((run) => broke(run, true) && hasSameFailures(run)) ??
     runs.find((run) => broke(run, true)) ??
     runs.find(({ stopped }) => stopped !== undefined);
   if (failed !== undefined) return { seed: failed.seed, why: 'the first that did not pass' };
@@ -333,19 +336,8 @@ function mostInformative(
   );
   if (violating !== undefined)
     return { seed: violating.seed, why: 'the first that violates an observed expectation' };
-  const [first] = runs;
-  if (runs.length === 1) return { seed: first!.seed, why: 'the only one' };
-  const slowest = runs.reduce((worst, run) => (longestOf(run) > longestOf(worst) ? run : worst));
-  const hadOutage =
-    slowest.faults.length > 0 && longestOf(slowest) > LONGER.factor * longestOf(first!) + LONGER.extra;
-  return hadOutage
-    ? { seed: slowest.seed, why: 'the one with the longest outage' }
-    : { seed: first!.seed, why: 'the first' };
+  return { seed: runs[0]!.seed, why: runs.length === 1 ? 'the only one' : 'the first' };
 }
-
-/** The longest outage of any client group. */
-const longestOf = ({ outages }: KeptRun): number =>
-  Math.max(0, ...outages.map(({ operation, longest = 0 }) => (operation === undefined ? longest : 0)));
 
 /** Combines the fault results of all runs. Every run has the same faults in the same order. */
 function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {

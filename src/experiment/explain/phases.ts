@@ -25,7 +25,14 @@ export function phasesOf(
   const all = seriesOf(timeSeries, quantilesOf(scenario));
   const subjects = subjectsOf(scenario, results, all);
   const columns = columnsOf(scenario, timeSeries, subjects);
-  const others = all.filter((each) => subjects.every(({ series }) => series !== each));
+  // Another statistic of a bounded measure would add little.
+  const isShown = (other: Series) =>
+    subjects.some(
+      ({ series }) =>
+        series === other ||
+        (other.signal === 'measure' && series.of === other.of && series.name === other.name),
+    );
+  const others = all.filter((each) => !isShown(each));
   const rows = [
     ...subjects.map(({ series, expectation }) => ({
       ...rowOf(series, columns),
@@ -111,6 +118,6 @@ function failuresOf(record: TimeSeries): Phases['failures'] {
       };
     });
   const rank = ({ name, failed, population }: (typeof places)[number]) =>
-    Number(name === 'operations') + failed / population;
+    name === 'operations' ? 2 : failed / population;
   return places.filter(({ failed }) => failed > 0).sort((a, b) => rank(b) - rank(a));
 }

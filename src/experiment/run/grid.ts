@@ -1,5 +1,6 @@
 /** Plans the time grid of a run, so that its faults and bursts begin and end at the borders of cells. */
 
+import { formatInstant } from '../../analysis/format.js';
 import { createGrid, type Grid } from '../../analysis/record/grid.js';
 import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
@@ -16,11 +17,14 @@ export const gridOf = (scenario: Scenario): Grid =>
 export const faultEvents = (faults: readonly FaultRecord[]): RecordedEvent[] =>
   faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
-    .map(({ from, to, nodes, kind, text, bareText = text }) => ({
+    .map(({ from, to, nodes, kind, job, text, bareText = text }) => ({
       at: from,
       until: to,
       kind: 'fault',
       of: nodes.join(', '),
       name: kind,
-      value: bareText,
+      value:
+        job === undefined || job.isUnfinished
+          ? bareText
+          : `${bareText}, until ${formatInstant(Number(to.toPrecision(4)))}`,
     }));

@@ -5,6 +5,8 @@ import type { WorldCore } from './core.js';
 
 /** Maximum number of points; further points are only counted, in a counter of the node. */
 const MAX_SERIES = 200_000;
+/** These numbers identify a leader's period of office, and are no quantities. */
+const GENERATIONS = ['term', 'epoch'];
 const LOST_POINTS = 'time series points dropped over the limit';
 
 export function track(
@@ -14,14 +16,24 @@ export function track(
   value: number | string,
 ): void {
   const { kernel, trace, recorder } = world;
-  const { name, mode, tracked, counters } = world.nodes[id]!;
+  const { name, tracked, counters } = world.nodes[id]!;
   if (tracked.get(series) === value) return;
-  if (typeof value === 'number') recorder.level(name, series, value);
-  else if (typeof tracked.get(series) === 'number') recorder.level(name, series, 0);
-  else if (series === 'role' && IN_CHARGE.includes(value)) recorder.event('failover', name, series, value);
-  else if (series !== 'role' && mode !== 'down') recorder.event('state', name, series, value);
+  if (!GENERATIONS.includes(series)) record(recorder, world.nodes[id]!, series, value);
   tracked.set(series, value);
   if (world.series.length < MAX_SERIES) world.series.push({ node: name, series, at: kernel.now, value });
   else counters.set(LOST_POINTS, (counters.get(LOST_POINTS) ?? 0) + 1);
   trace?.mark(id, kernel.now, typeof value === 'number' ? `${series} ${value}` : value);
+}
+
+/** A number is a level, and a text is an event. A crash sets each series of its node to `down`. */
+function record(
+  recorder: WorldCore['recorder'],
+  { name, mode, tracked }: WorldCore['nodes'][number],
+  series: string,
+  value: number | string,
+): void {
+  if (typeof value === 'number') recorder.level(name, series, value);
+  else if (typeof tracked.get(series) === 'number') recorder.level(name, series, 0);
+  else if (series === 'role' && IN_CHARGE.includes(value)) recorder.event('failover', name, series, value);
+  else if (series !== 'role' && mode !== 'down') recorder.event('state', name, series, value);
 }

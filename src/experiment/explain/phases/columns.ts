@@ -18,8 +18,12 @@ export interface Column extends Period {
   readonly kind: Phase['kind'];
 }
 
-/** The length of the worst window as a share of the measured period, unless the leading expectation has a window. */
-const WINDOW_SHARE = 0.1;
+/**
+ * The worst window is as long as that of the leading expectation. Without one, it is long enough for the samples that a p99
+ * needs, but at most this share of the measured period.
+ */
+const WINDOW_SHARE_MAX = 0.1;
+const WINDOW_SAMPLES = 100;
 
 export function columnsOf(scenario: Scenario, record: TimeSeries, subjects: readonly Subject[]): Column[] {
   const { grid, end, events } = record;
@@ -59,8 +63,14 @@ export function columnsOf(scenario: Scenario, record: TimeSeries, subjects: read
 /** The window with the worst value of the first subject. Later subjects break ties, and then the latest window wins. */
 function worstWindow({ grid }: TimeSeries, whole: Period, subjects: readonly Subject[]): Period {
   const expectation = subjects[0]?.expectation;
+  const share = Math.min(
+    WINDOW_SHARE_MAX,
+    WINDOW_SAMPLES / (subjects[0]?.series.valueIn(whole)?.population ?? 0),
+  );
   const length =
-    expectation?.kind === 'in every' ? expectation.window : WINDOW_SHARE * (whole.to - whole.from);
+    expectation?.kind === 'in every'
+      ? expectation.window
+      : Math.max(grid.step, share * (whole.to - whole.from));
   let windows = grid.borders
     .filter((from) => from >= whole.from && from + length <= whole.to)
     .map((from) => ({ from, to: Math.min(whole.to, widened(grid, { from, to: from + length }).to) }));

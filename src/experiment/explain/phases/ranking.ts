@@ -20,20 +20,26 @@ const level: Score = (values) => Math.max(...values.map((each) => rounded(each?.
 const change: Score = (values) =>
   1 - Math.min(...values.map((each) => rounded(each?.idlest ?? each?.value))) / level(values) || 0;
 
+/** Rates and latencies always vary a little, so they need a row only if one value is at least a third below another. */
+const markedChange: Score = (values) => (change(values) >= 1 / 3 ? change(values) : 0);
+
+const excess: Score = (values) => level(values) - 1;
+
 /** How each signal is ranked, and how many of its series are shown at most. */
 const SIGNALS: Readonly<Record<NonNullable<Series['signal']>, readonly [score: Score, rows: number]>> = {
-  utilisation: [level, 3],
+  utilisation: [(values) => Math.round(100 * level(values)), 3],
   queue: [level, 2],
   rejections: [level, 2],
   errors: [level, 2],
-  amplification: [(values) => level(values) - 1, 3],
+  retries: [excess, 2],
+  amplification: [excess, 1],
   idle: [level, 1],
   // A model's measure is of interest even if it is constant.
   measure: [(values) => Math.sign(level(values)) + change(values), 3],
-  size: [change, 1],
-  traffic: [change, 1],
-  latency: [change, 1],
-  counter: [change, 1],
+  level: [change, 2],
+  traffic: [markedChange, 1],
+  latency: [markedChange, 1],
+  counter: [markedChange, 1],
 };
 
 const ROUNDS = Math.max(...Object.values(SIGNALS).map(([, rows]) => rows));

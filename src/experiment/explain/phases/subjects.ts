@@ -3,7 +3,8 @@
 import { formatQuantile } from '../../../analysis/format.js';
 import type { Series } from '../../../analysis/record/query.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
-import { boundedBy } from '../../../scenario/expectations/bounded.js';
+import { greatest } from '../../../kernel/collect.js';
+import { boundedBy, isStatistical } from '../../../scenario/expectations/bounded.js';
 import { type Expectation, groupOf, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Metric } from '../../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -36,14 +37,21 @@ export const quantilesOf = ({ expect }: Scenario): number[] =>
 
 /** Lists the bounded series, those of failed expectations first, and then the series of the leading client group. */
 export function subjectsOf(
-  { expect, clients }: Scenario,
+  { expect, clients, warmUp, duration }: Scenario,
   results: readonly Pick<ExpectationResult, 'verdict'>[],
   all: readonly Series[],
 ): Subject[] {
   const ordered = ORDER.flatMap((verdict) => expect.filter((_, i) => results[i]?.verdict === verdict));
   const bounded = ordered.flatMap((expectation): Subject[] => {
     const series = boundedSeries(withoutWindow(expectation), all);
-    if (series === undefined) return [];
+    if (series === undefined) {
+      // A metric that is not a series, such as the lag of a pipeline, is represented by the longest queue.
+      const isOfNodes =
+        isStatistical(expectation) && clients.every(({ name }) => name !== groupOf(expectation));
+      const queues = all.filter(({ signal }) => isOfNodes && signal === 'queue');
+      const longest = greatest(queues, ({ valueIn }) => valueIn({ from: warmUp, to: duration })?.value ?? 0);
+      return longest === undefined ? [] : [{ series: longest, isLowerWorse: false }];
+    }
     const isLowerWorse = series.statistic !== 'errors' && boundedBy(expectation)!.comparison.startsWith('>');
     return [{ series, expectation, isLowerWorse }];
   });
