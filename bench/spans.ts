@@ -5,9 +5,11 @@
  *
  * To measure the cost of the hooks in untraced runs, compare with a commit without them: `bench/beside.ts`.
  */
+
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { simulateAndFollow } from '../src/experiment/run/follow.js';
+import { gridOf } from '../src/experiment/run/grid.js';
 import { simulate } from '../src/experiment/run/simulate.js';
 import { loadScenario } from '../src/host/files/scenario-file.js';
 import { type Follow, Spans } from '../src/sim/spans/index.js';
@@ -40,13 +42,11 @@ console.log(`20 s of eight hops: ${plain.toFixed(0)} ms of CPU, followed ${follo
 for (const duration of ['30s', '300s']) {
   const { scenario, models } = await load(duration);
   let spans: Spans | undefined;
-  const { record } = simulate(scenario, models, {
+  simulate(scenario, models, {
     seed: '1',
-    spans: (world) => (spans = new Spans(world, scenario, 'system')),
+    spans: (world) => (spans = new Spans(world, gridOf(scenario), 'system')),
   });
   collect();
   const heapMb = process.memoryUsage().heapUsed / 1e6;
-  console.log(
-    `${spans!.conclude(record).system.paths[0]!.operations} operations followed: heap ${heapMb.toFixed(1)} MB`,
-  );
+  console.log(`${spans!.conclude().paths[0]!.operations} operations followed: heap ${heapMb.toFixed(1)} MB`);
 }

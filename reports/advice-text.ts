@@ -134,7 +134,7 @@ export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost
   return `${formatMoney(difference, currencyOf(unit)!)}/month ${after > before ? 'more' : 'less'}`;
 }
 
-/** The group or the edge to which a factor belongs, as the timeline and the diagram name it. */
+/** The group or the edge to which a factor belongs, as the diagram names it. */
 export const placeOfFactor = ({ group = '', callee }: Factor): string =>
   callee === undefined ? group : edgeName({ from: group, to: callee });
 

@@ -5,12 +5,10 @@ import { limiterStore } from './limiter-store.js';
 import { loadBalancer } from './load-balancer.js';
 import { failingChecks } from './plugin/failing-checks.js';
 import { products } from './plugin/products.js';
-import { rotations } from './plugin/rotations.js';
 
 export const traffic = defineFamily({
   name: 'traffic',
   models: [loadBalancer, gateway, limiterStore],
-  explanations: [rotations],
   notes: [failingChecks],
   products,
 });

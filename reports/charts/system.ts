@@ -1,7 +1,7 @@
 /** Defines the charts of a system of services. */
 import type { Chart } from '../../src/analysis/results/chart.js';
+import type { Diagram } from '../../src/analysis/results/diagram.js';
 import { criticalPathSpec } from './system/critical-path.js';
-import type { ShownDiagram } from './system/focused.js';
 import { graphSpec } from './system/graph.js';
 import { hopByHopSpec } from './system/hop-by-hop.js';
 import type { Variant } from './system/text.js';
@@ -13,9 +13,9 @@ const GRAPHS_MAX = 6;
 /**
  * Creates the charts `system-graph`, `critical-path` and `hop-by-hop`. Named variants get `system-graph-1` and so on.
  *
- * @param diagram the diagram of a single run, which may have no variant because it was not traced
+ * @param diagram the diagram of a single run
  */
-export function systemCharts(variants: readonly Variant[], diagram?: ShownDiagram): readonly Chart<Source>[] {
+export function systemCharts(variants: readonly Variant[], diagram?: Diagram): readonly Chart<Source>[] {
   const graphs = diagram
     ? [graphChart('system-graph', diagram, '')]
     : variants.flatMap(({ name, system }, i) =>
@@ -50,15 +50,12 @@ export function systemCharts(variants: readonly Variant[], diagram?: ShownDiagra
   ];
 }
 
-const graphChart = (name: string, diagram: ShownDiagram, variant: string): Chart<Source> => ({
+const graphChart = (name: string, diagram: Diagram, variant: string): Chart<Source> => ({
   name,
   title: 'System diagram',
   question: 'Which components call each other, at what rate, and how busy are they?',
   howToRead: () =>
-    'A box is a group of nodes, and its bar shows the utilisation of its busiest resource. An arrow shows the rate of calls and their latency as the caller sees it, or their error rate if calls fail. On a dashed arrow, the sender does not wait for a response. Amber marks faults and errors. Red marks what made an expectation fail.' +
-    (diagram.focus
-      ? ' The diagram shows the period of the finding. Its error rates count attempts, including retries.'
-      : '') +
+    'A box is a group of nodes, and its bar shows the utilisation of its busiest resource at the busiest node. An arrow shows the rate of calls and their latency as the caller sees it, or their error rate if calls fail. On a dashed arrow, the sender does not wait for a response. Amber marks faults and errors. Red marks what made an expectation fail.' +
     (diagram.links
       ? ' A dotted arrow carries no requests. It leads to a group that is controlled, named or looked up, or to the machines of a group.'
       : '') +

@@ -22,7 +22,6 @@ import {
   sizingCharts,
 } from '../charts/index.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
-import { shownDiagram } from '../charts/system/focused.js';
 import type { Variant } from '../charts/system/text.js';
 import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
@@ -189,12 +188,7 @@ async function drawSystems(
   const seed = run?.detail.seed ?? variants[0]?.system.seed;
   if (seed === undefined) return [];
   const source: Source = { scenario, version, seeds: [seed] };
-  return draw(
-    source,
-    choose(systemCharts(variants, run && shownDiagram(run)), source, undefined),
-    options,
-    files,
-  );
+  return draw(source, choose(systemCharts(variants, run?.diagram), source, undefined), options, files);
 }
 
 /** Removes control characters, which neither XML nor HTML allows but names in a scenario may contain. */

@@ -267,6 +267,6 @@ export function mainResource(points: readonly SweepPoint[]): string | undefined 
 export function mainResourceTitle(points: readonly SweepPoint[]): string | undefined {
   const name = mainResource(points);
   const group = points.flatMap(({ system }) => system?.nodes ?? []).find((each) => each.name === name);
-  const first = group?.resources.find(({ size }) => size > 0);
+  const first = group?.resources.find(({ size }) => size !== null);
   return first === undefined ? name : `${name} ${first.name}`;
 }

@@ -14,7 +14,7 @@ import { invariant } from '../kernel/invariant.js';
 import { isCorrectness } from '../scenario/expectations/bounded.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
-import type { Follow, Followed } from '../sim/spans/index.js';
+import type { Follow, Traced } from '../sim/spans/index.js';
 import { cutShort } from './evaluate/interrupted.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate, type Shown } from './explain/aggregate.js';
@@ -28,8 +28,8 @@ import { phasesOf } from './explain/phases.js';
 import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { hasRealServer, unrepeatable } from './run/determinism/unrepeatable.js';
-import { simulateAndFollow } from './run/follow.js';
-import { isSystem } from './run/is-system.js';
+import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
+import { isTraceable } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
@@ -48,10 +48,8 @@ export interface ExperimentOptions extends RunOptions {
   readonly settings?: readonly string[];
   /** The modules of the user's models, if causes are tested in other threads. */
   readonly modelFiles?: ModelFiles;
-  /** Which spans to trace in the run that the report shows. */
+  /** Which spans to trace in the run that the report shows. A failure has critical paths in any case. */
   readonly follow?: Follow | undefined;
-  /** Whether a failed system is traced in any case, so that its advice is the same with and without a report. */
-  readonly tracesFailure?: boolean;
 }
 
 export interface Experiment {
@@ -59,7 +57,7 @@ export interface Experiment {
   readonly report: ReportData;
   /** The run shown in the report, with its history. */
   readonly record: RunRecord;
-  readonly traces?: Followed['traces'];
+  readonly traces?: Traced['exported'];
 }
 
 /** Aggregates the outcomes of runs; the caller may stop at any time. */
@@ -125,7 +123,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       ...(sqlErrors.length > 0 && { sqlErrors }),
     };
     const aggregated = requested ? cutShort(all, done, requested) : all;
-    if (options.tracesFailure && !requested && aggregated.verdict === 'fail') shown.followSystem();
+    if (!requested && aggregated.verdict === 'fail') shown.followSystem();
     return { ...shown.replay(seed), aggregated, why };
   };
   const present = (replayed: Replayed, explained?: Explained) =>
@@ -184,8 +182,8 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
   const kept = new Map<string, Kept>();
   let following = options.follow;
   const common = { queue, shuffleTies, histories };
-  const follow = (seed: string, recording: Partial<SimulateOptions>) =>
-    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);
+  const follow = (seed: string, recording: Partial<SimulateOptions>, mode = following) =>
+    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, mode);
   const repeat = (seed: string): Repeated<FollowedRun> => {
     const { span, subject, isIncorrect } = kept.get(seed)!;
     const recording = { histories: isIncorrect ? 'all' : histories } as const;
@@ -204,7 +202,11 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
           .record;
       const at = firstFaultAt(scenario.faults);
       const trace = at !== undefined && { trace: aroundFault(at) };
-      repeated = { again: follow(seed, { watchesDisturbances: true, ...trace }), shown: undefined };
+      // Tracing a sample now costs less than repeating the run if it fails.
+      repeated = {
+        again: follow(seed, { watchesDisturbances: true, ...trace }, following ?? 'system'),
+        shown: undefined,
+      };
       return repeated.again.record;
     },
     keep({ seed, span, subject, summary }: FinishedRun): void {
@@ -233,8 +235,8 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
       return atHand === undefined || atHand === best.seed ? best : { seed: atHand, why: 'the first' };
     },
     followSystem(): void {
-      if (following === undefined && isSystem(scenario, models))
-        [following, repeated] = ['system', undefined];
+      following ??= 'system';
+      if (repeated?.again.traced === undefined && isTraceable(scenario, models)) repeated = undefined;
     },
     replay(seed: string) {
       const { summary, subject } = kept.get(seed)!;
@@ -281,8 +283,6 @@ function confirmed(
   };
 }
 
-type FollowedRun = ReturnType<typeof simulateAndFollow>;
-
 interface Replayed extends ReturnType<ReturnType<typeof createShownRun>['replay']> {
   readonly aggregated: Result;
   readonly why: string;
@@ -302,12 +302,14 @@ function experimentOf(
 ): Experiment {
   const { file, shuffleTies = false, settings = [] } = options;
   const { again, shown, journal, aggregated, why, summary, subject, notRepeated } = replayed;
-  const { record, traces, system } = again;
+  const { record } = again;
+  // Whether any other run has been traced depends on the thread in which it ran.
+  const spans = options.follow !== undefined || aggregated.verdict === 'fail' ? again.traced : undefined;
   const result = {
     ...aggregated,
     ...(explained && { cause: explained.cause }),
     phases: phasesOf(scenario, record, aggregated.expectations),
-    ...(system && { system }),
+    system: systemOf(scenario, { record, traced: spans }),
     ...(notRepeated && { notRepeated }),
   };
   const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
@@ -333,15 +335,13 @@ function experimentOf(
   );
   const diagram = diagramOf(scenario, models, {
     record,
-    metrics,
     expectations: result.expectations,
-    system,
-    loads: again.loads,
-    nodeLoads: again.nodeLoads,
+    columns: result.phases.columns,
+    hasWindows: options.follow !== undefined,
     causes: result.cause?.faults,
     isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
   });
-  return { result, report: { ...report, diagram }, record, traces };
+  return { result, report: { ...report, diagram }, record, traces: spans?.exported };
 }
 
 /**

@@ -9,10 +9,12 @@ import { runTrials } from './collapse/stable.js';
 import { subjectOf } from './explain/chain/subject.js';
 import { spanToShow } from './explain/detail/window.js';
 import { diagramOf } from './explain/diagram.js';
+import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
-import { simulateAndFollow } from './run/follow.js';
+import { simulateAndFollow, systemOf } from './run/follow.js';
+import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { summarise } from './run/summary.js';
 import { needsPilots, pilot } from './run/warm-up.js';
@@ -48,22 +50,18 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const { record, system } = simulateAndFollow(
+  const { record, traced } = simulateAndFollow(
     scenario,
     models,
     { ...options, seed, watchesDisturbances: true, isShown: false },
-    follow,
+    follow && isSystem(scenario, models) ? follow : undefined,
   );
   const run = evaluateRecord(scenario, models, record, options);
-  if (system === undefined) return run;
-  const { metrics, evaluations } = run.summary;
-  const diagram = diagramOf(scenario, models, {
-    record,
-    metrics,
-    expectations: evaluations,
-    system,
-  });
-  return { ...run, system: { ...system, diagram } };
+  if (traced === undefined) return run;
+  const { evaluations: expectations } = run.summary;
+  const { columns } = phasesOf(scenario, record, expectations);
+  const diagram = diagramOf(scenario, models, { record, expectations, columns, hasWindows: false });
+  return { ...run, system: { ...systemOf(scenario, { record, traced }), diagram } };
 }
 
 /** Measures a run, and checks its expectations. */

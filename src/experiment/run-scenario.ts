@@ -204,7 +204,6 @@ function collectRuns(
     settings: settings.map(settingText),
     version,
     follow,
-    tracesFailure: request.advice === true,
   };
   const experiment = createExperiment(scenario, models, options);
   const precision = request.untilCi

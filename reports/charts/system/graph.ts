@@ -1,20 +1,22 @@
 /** Draws the scene of the system diagram as a Vega-Lite chart. */
 import type { Spec } from '../../../src/analysis/results/chart.js';
+import type { Diagram } from '../../../src/analysis/results/diagram.js';
 import { groupedBy } from '../../../src/kernel/collect.js';
-import { periodText } from '../focus.js';
 import { frame } from '../frame.js';
 import { group, type Row } from '../marks.js';
 import type { Source } from '../text.js';
-import { FAILING, INK } from '../theme.js';
-import type { ShownDiagram } from './focused.js';
+import { FAILING, INK, PADDING } from '../theme.js';
 import type { Box } from './geometry.js';
 import { KINDS } from './kinds.js';
 import { PAGE_WIDTH } from './layout.js';
 import { type SceneEdge, type SceneFrame, type SceneNode, sceneOf } from './scene.js';
+import { periodText } from './title.js';
 
 /** A narrow diagram is enlarged to fill the page, by at most this factor and up to this height. */
 const ZOOM_MAX = 1.35;
 const HEIGHT_MAX = 600;
+/** A wider diagram is scaled down, so that no page scrolls sideways. */
+const WIDTH_MAX = 1090 - 2 * PADDING;
 
 const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
 const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };
@@ -30,12 +32,12 @@ const PAINT = {
 };
 
 /** @param name the name of the variant, or an empty string for a single run */
-export function graphSpec(source: Source, diagram: ShownDiagram, name: string): Spec {
+export function graphSpec(source: Source, diagram: Diagram, name: string): Spec {
   const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram);
-  const zoom = Math.max(1, Math.min(ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
+  const enlarged = Math.max(1, Math.min(ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
+  const zoom = Math.min(enlarged, WIDTH_MAX / width);
   const margin = Math.max(0, (PAGE_WIDTH / zoom - width) / 2);
   const paths = pathsAt(zoom);
-  const isSteady = diagram.faults.length === 0 && diagram.failure === undefined;
   const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
   const styles = groupedBy(
     [...frames, ...nodes, ...edges].flatMap(({ texts }) => texts),
@@ -79,11 +81,7 @@ export function graphSpec(source: Source, diagram: ShownDiagram, name: string): 
     source,
     {
       title: name === '' ? title : `${name}: ${title}`,
-      subtitle: [
-        diagram.focus
-          ? `Values are means ${periodText(diagram.focus.averaged)} of ${run}. Latencies cover the whole run.`
-          : `Values are from ${run}.${isSteady ? '' : ' Rates and utilisation are means over the whole run.'}`,
-      ],
+      subtitle: [`Values are those of the ${diagram.phase.kind}, ${periodText(diagram)} of ${run}.`],
     },
     // A narrow diagram is centred under the title.
     {

@@ -1,4 +1,4 @@
-/** Writes the texts of the system diagram, for the whole run or for one moment. */
+/** Writes the texts of the system diagram, for its phase or for one moment. */
 
 import type { Factor } from '../../../src/analysis/results/advice.js';
 import type {
@@ -11,12 +11,11 @@ import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { isBottleneck, placeOfFactor } from '../../advice-text.js';
 import { number, percent, seconds } from '../text.js';
 import { textWidth } from '../theme.js';
-import type { ShownGroup } from './focused.js';
 
 /** `fault` marks injected faults and errors. `cause` marks what made an expectation fail. */
 export type Tone = 'ink' | 'soft' | 'fault' | 'cause';
 
-/** The index of a time window, or `undefined` for the whole run. */
+/** The index of a time window, or `undefined` for the phase of the diagram. */
 export type Window = number | undefined;
 
 /** Smaller shares of errors and retries are not shown. */
@@ -46,26 +45,18 @@ export function edgeLines(edge: DiagramEdge, window: Window): readonly { text: s
   ].filter((line) => line !== false);
 }
 
-/** The bar of a group: the resource that the finding is about, or else the busiest one with a limited capacity. */
-export function barOf({ resources, subject }: ShownGroup, window: Window) {
-  const bars = resources.flatMap(({ name, node, members, ...load }) => {
-    if (load.utilisation === null) return [];
-    const isSubject = window === undefined && subject?.resource === name;
-    // If the nodes are loaded unevenly, a moment shows the node that is busiest then.
-    const busiest =
-      node && window !== undefined && greatest(members ?? [], (each) => each.utilisations[window] ?? 0);
-    const utilisation = valueIn(window, load.utilisation, (busiest || load).utilisations);
-    const shownNode = busiest ? busiest.node : window === undefined && node;
-    const label = shownNode ? `${name} of ${shownNode}` : name;
-    return { name, label, utilisation, isSubject };
-  });
-  return bars.find(({ isSubject }) => isSubject) ?? greatest(bars, ({ utilisation }) => utilisation);
+/** The bar of a group: its busiest resource with a limited capacity. */
+export function barOf({ resources }: DiagramGroup, window: Window) {
+  const bars = resources.flatMap(({ name, utilisation, utilisations }) =>
+    utilisation === null ? [] : { name, utilisation: valueIn(window, utilisation, utilisations) },
+  );
+  return greatest(bars, ({ utilisation }) => utilisation);
 }
 
 /**
  * The line under a group's name, such as `service × 4 · 120 queued`. If it does not fit, the icon alone shows the kind.
  */
-export function groupLine(group: ShownGroup, window: Window, fits: (text: string) => boolean): string {
+export function groupLine(group: DiagramGroup, window: Window, fits: (text: string) => boolean): string {
   const { kind, count, countMin = count } = group;
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
@@ -76,9 +67,8 @@ export function groupLine(group: ShownGroup, window: Window, fits: (text: string
   return fits(whole) ? whole : `${replicas && `${replicas} · `}${state}`;
 }
 
-function stateText({ resources, subject, throttled }: ShownGroup, window: Window): string {
-  if (window === undefined && throttled !== undefined) return `${wholePercent(throttled.share)} throttled`;
-  if (window === undefined && subject?.queueMax) return `up to ${compact(subject.queueMax)} queued`;
+function stateText({ resources, throttled }: DiagramGroup, window: Window): string {
+  if (window === undefined && throttled !== undefined) return `${wholePercent(throttled)} throttled`;
   const queue = sumOf(resources, (each) => valueIn(window, each.queue, each.queues));
   return queue >= 1 ? `${compact(Math.round(queue))} queued` : '';
 }

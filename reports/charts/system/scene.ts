@@ -4,11 +4,15 @@
  */
 
 import { edgeName } from '../../../src/analysis/format.js';
-import type { Diagram, DiagramEdge, DiagramFault } from '../../../src/analysis/results/diagram.js';
+import type {
+  Diagram,
+  DiagramEdge,
+  DiagramFault,
+  DiagramGroup,
+} from '../../../src/analysis/results/diagram.js';
 import { put } from '../../../src/kernel/collect.js';
 import { isBottleneck } from '../../advice-text.js';
 import { textWidth } from '../theme.js';
-import type { ShownDiagram, ShownGroup } from './focused.js';
 import type { Box, Layout, Point, Route, Size } from './geometry.js';
 import { KINDS, type Kind } from './kinds.js';
 import {
@@ -87,7 +91,6 @@ export interface SceneEdge {
 }
 
 export interface Scene extends Size {
-  /** The finding of the whole run, as a sentence. */
   readonly title: string;
   readonly nodes: readonly SceneNode[];
   readonly edges: readonly SceneEdge[];
@@ -96,7 +99,7 @@ export interface Scene extends Size {
 }
 
 export interface View {
-  /** The moment whose load and faults are shown. The default is the focus, or the whole run. It does not affect any position. */
+  /** The moment whose load and faults are shown. The default is the phase of the diagram. It does not affect any position. */
   readonly at_s?: number | undefined;
   /** The width of the available area divided by its height. The default is a page that is 700 pixels wide. */
   readonly aspect?: number | undefined;
@@ -121,7 +124,7 @@ const STACKED = 3;
 /** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
 const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
 
-export function sceneOf(diagram: ShownDiagram, { at_s, aspect }: View = {}): Scene {
+export function sceneOf(diagram: Diagram, { at_s, aspect }: View = {}): Scene {
   const { groups, edges, step_s } = diagram;
   const known = layouts.get(diagram) ?? new Map<number | undefined, Layout>();
   layouts.set(diagram, known);
@@ -179,7 +182,7 @@ function graphOf(diagram: Diagram) {
         TEXT_LEFT +
           widest(windows.map((at) => groupLine(group, at, fitsIn(at === undefined ? NODE_WIDTH_MAX : 0)))),
         PADDING + widest([...faults, cause ?? '']),
-        PADDING + textWidth(`${busiest?.label ?? ''}  100 %`, TEXT_SIZE) + 6,
+        PADDING + textWidth(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
         ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
       );
       const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
@@ -228,7 +231,7 @@ const textAt = (
   ...more,
 });
 
-function nodeOf(diagram: Diagram, group: ShownGroup, box: Box, window: Window, at_s?: number): SceneNode {
+function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window, at_s?: number): SceneNode {
   const { name, kind, count } = group;
   const { x, y, width, height } = box;
   const busiest = barOf(group, window);
@@ -259,7 +262,7 @@ function nodeOf(diagram: Diagram, group: ShownGroup, box: Box, window: Window, a
       textAt(
         left,
         below + 8,
-        fitted(busiest.label, room - textWidth(share, TEXT_SIZE, 'bold') - 6, TEXT_SIZE),
+        fitted(busiest.name, room - textWidth(share, TEXT_SIZE, 'bold') - 6, TEXT_SIZE),
         'soft',
       ),
     busiest && textAt(right, below + 8, share, 'ink', { anchor: 'end' }),

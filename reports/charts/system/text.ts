@@ -1,7 +1,7 @@
 /** Labels and colours that the diagrams and tables of systems share. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
-import type { CriticalPath, Part, System, SystemMetrics } from '../../../src/analysis/results/system.js';
+import type { CriticalPath, EdgeMetrics, Part, System } from '../../../src/analysis/results/system.js';
 import { byName } from '../frame.js';
 import { percent, quantity } from '../text.js';
 import { INK, OKABE_ITO } from '../theme.js';
@@ -36,7 +36,7 @@ export function partColors(rows: readonly { readonly part: string }[]): Spec {
 /** Formats milliseconds. Values below 1 ns are shown as 0, because they come only from the minimum retry delay. */
 export const ms = (value: number): string => quantity(value < 1e-6 ? 0 : value, 'ms');
 
-export const percentileText = ({ value_ms, missing }: SystemMetrics['p99']): string =>
+export const percentileText = ({ value_ms, missing }: EdgeMetrics['p99']): string =>
   value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no response';
 
 /** Names the operations that a critical path covers, such as `shoppers` or `shoppers.browse`. */

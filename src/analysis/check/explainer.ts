@@ -1,7 +1,6 @@
-/** Hooks through which a family adds its own details to checkers' explanations and to the timeline of a run. */
+/** Hooks through which a family adds its own details to checkers' explanations. */
 import type { Instant } from '../../kernel/time.js';
 import type { Observed, Recording } from '../observed.js';
-import type { RunDetail } from '../results/result.js';
 import type { RunRecord } from '../run-record.js';
 import type { StaleRead } from './staleness.js';
 
@@ -22,8 +21,6 @@ export interface Explainer {
   staleRead?(stale: StaleRead, record: ExplainedRecord, storeDuring: StoreDuring): string;
   /** The node group that assigns versions, if any. Groups that forward requests to it share its version order. */
   versionSource?(record: ExplainedRecord): string | undefined;
-  /** Builds lines for a report's timeline of the run, from the time series that the nodes recorded. */
-  timeline?(series: RunDetail['series']): RunDetail['timeline'];
 }
 
 export interface Explaining {

@@ -8,8 +8,12 @@ import type { GaugeCell, Member, Resource, TimeSeries } from './time-series.js';
 
 type Field = keyof GaugeCell;
 
-const totalOf = ({ grid }: TimeSeries, members: readonly Member[], period: Period, field: Field): number =>
-  sumOf(members, ({ cells }) => sumOf(cellsIn(grid, cells, period), (cell) => cell[field]));
+export const totalOf = (
+  { grid }: TimeSeries,
+  members: readonly Member[],
+  period: Period,
+  field: Field,
+): number => sumOf(members, ({ cells }) => sumOf(cellsIn(grid, cells, period), (cell) => cell[field]));
 
 const highest = (values: readonly number[]): number => values.reduce((most, each) => Math.max(most, each), 0);
 

@@ -13,9 +13,7 @@ export const cause = record(
   'The faults that caused the symptom. This is a minimal set whose removal makes the symptom disappear for the same seed. Absent if there is no symptom, or no fault or message loss that could cause it.',
   {
     seed: text('Seed of the run.'),
-    symptom: text(
-      'The failed expectation or violated invariant. If there is none, an event from the timeline.',
-    ),
+    symptom: text('The failed expectation or violated invariant.'),
     faults: texts(
       'The faults that cause the symptom, in plan order. Empty if the symptom also occurs without faults.',
     ),

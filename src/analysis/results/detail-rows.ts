@@ -1,12 +1,5 @@
-/** The rows that describe the outages, operations and messages of the run that a report shows. */
+/** The rows that describe the operations and messages of the run that a report shows. */
 import type { Json } from '../../kernel/json.js';
-
-export interface OutageRow {
-  readonly client: string;
-  readonly operation: string;
-  readonly from_s: number;
-  readonly to_s: number;
-}
 
 export interface OperationRow {
   readonly id: number;

@@ -13,25 +13,18 @@ import {
   text,
   texts,
 } from './definition.js';
+import { phase } from './phases.js';
 
 const windows = (what: string) => list(`${what} in each time window.`, number('A value.'));
 
-const member = record('A resource of one node.', {
-  node: text('Name of the node.'),
-  utilisations: windows('Utilisation'),
-  queues: windows('Mean queue length'),
-});
-
 const resource = record('A resource that queues or rejects work.', {
   name: text('Name of the resource.'),
-  utilisation: numberOrNull('Utilisation, from 0 to 1. Null for a queue without servers.'),
+  utilisation: numberOrNull(
+    'Utilisation of the busiest node or key, from 0 to 1. Null for a queue without servers.',
+  ),
   queue: number('Mean queue length, summed over the nodes.'),
   utilisations: windows('Utilisation'),
   queues: windows('Mean queue length'),
-  members: list(
-    'The busiest nodes and the least busy node, if the run has time windows.',
-    member,
-  ).exactOptional(),
 });
 
 const place = record('The nodes of a group in one zone, or in a region but in none of its zones.', {
@@ -69,12 +62,9 @@ const group = record('A client group or a node group.', {
   ),
   countMin: count('For a group that changes size, the smallest desired number of nodes.').exactOptional(),
   places: list('Where the nodes are, if the group has a placement.', place).exactOptional(),
-  throttled: record('Present if the nodes reach their CPU limit in at least 1 % of the periods with work.', {
-    share: number('The share of these periods in which a node was stopped.'),
-    shares: list('That share in each time window.', numberOrNull('A share, or null if no node had work.')),
-    utilisation: number('The share of the limit that the nodes used.'),
-    utilisations: windows('The used share of the limit'),
-  }).exactOptional(),
+  throttled: number(
+    'The share of the periods with work in which a node reached its CPU limit, unless it is 0.',
+  ).exactOptional(),
   resources: list('The resources that were used.', resource),
 });
 
@@ -89,7 +79,7 @@ const edge = record('The requests from one group to another.', {
   p99_ms: numberOrNull('The 99th percentile of the latency, if it was measured.'),
   rates_per_s: windows('Rate of requests'),
   retryRates_per_s: windows('Rate of retries'),
-  failures: windows('Share of the attempts that failed'),
+  failures: windows('Share of the calls that failed'),
 });
 
 const fault = record('A fault that had an effect.', {
@@ -108,21 +98,23 @@ const failure = record('The first expectation that failed.', {
   cause: list('The most direct cause that a change has confirmed, if any.', factor).exactOptional(),
 });
 
-export const diagram = record('The data of the system diagram.', {
-  step_s: number('Length of a time window. Windows start at time 0. Sweeps and comparisons have no windows.'),
-  groups: list('The client groups, then the node groups, in scenario order.', group),
-  edges: list('The edges.', edge),
-  links: list('The links, if there are any.', link).exactOptional(),
-  faults: list('The faults, in plan order.', fault),
-  busiest: text(
-    'The group with the busiest resource, not counting resources that merely wait for another. Absent if no resource has a utilisation.',
-  ).exactOptional(),
-  failure: failure.exactOptional(),
-});
+export const diagram = record(
+  'The data of the system diagram. Its values are those of one column of the table of phases.',
+  {
+    phase,
+    step_s: number(
+      'Length of a time window. Windows start at time 0. Sweeps and comparisons have no windows.',
+    ),
+    groups: list('The client groups, then the node groups, in scenario order.', group),
+    edges: list('The edges.', edge),
+    links: list('The links, if there are any.', link).exactOptional(),
+    faults: list('The faults, in plan order.', fault),
+    failure: failure.exactOptional(),
+  },
+);
 
 export type Diagram = TypeOf<typeof diagram>;
 export type DiagramGroup = TypeOf<typeof group>;
 export type DiagramResource = TypeOf<typeof resource>;
-export type DiagramMember = TypeOf<typeof member>;
 export type DiagramEdge = TypeOf<typeof edge>;
 export type DiagramFault = TypeOf<typeof fault>;

@@ -44,7 +44,7 @@ const row = record('One series.', {
   values: list('One value for each period.', value),
 });
 
-const phase = record('A period of the run. Work belongs to the period in which it was due.', {
+export const phase = record('A period of the run. Work belongs to the period in which it was due.', {
   kind: oneOf('The kind of phase.', ['before', 'fault', 'burst', 'after', 'whole run', 'worst window']),
   from_s: number('Its start.'),
   to_s: number('Its end.'),

@@ -27,7 +27,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
-import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
+import type { MessageRow, OperationRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { expectation, type metric, opensWith } from './expectation.js';
 import { familyNotes } from './notes.js';
@@ -138,7 +138,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   files,
 });
 
-export type { MessageRow, OperationRow, OutageRow };
+export type { MessageRow, OperationRow };
 export type Result = TypeOf<typeof result>;
 export type Row = TypeOf<typeof row>;
 export type ExpectationResult = Result['expectations'][number];
@@ -269,17 +269,11 @@ export interface RunDetail {
     readonly nodes: readonly string[];
     readonly affected: number;
     readonly unit: string;
-    /** Lasting effects: `the clock of db/1 10.0 s behind`. */
-    readonly left?: readonly string[];
   }[];
   /** The operations, sorted by invocation time. For a long history, only the failing operations and a sample are kept. */
   readonly operations: readonly OperationRow[];
-  /** Lines that families add to the timeline. */
-  readonly timeline: readonly { readonly time_s: number; readonly text: string }[];
   /** True if `operations` is not the whole history. */
   readonly sampled: boolean;
-  /** Notable outages of the whole history, by client group and operation (`all` for all of them), sorted by time. */
-  readonly outages: readonly OutageRow[];
   /** The time series of the nodes. Each value holds from `from_s` to `to_s`. */
   readonly series: readonly {
     readonly node: string;

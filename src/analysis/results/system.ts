@@ -1,4 +1,4 @@
-/** The analysis of one run of a system: metrics of edges and nodes, critical paths, traces and the timeline. */
+/** The analysis of one run of a system: metrics of edges and nodes, critical paths and traces. */
 import {
   count,
   flag,
@@ -26,14 +26,14 @@ const percentile = (name: string) =>
 
 const metrics = {
   rate_per_s: number(
-    'For an edge, calls per second excluding retries. For a node, arriving requests per second including retries.',
+    'Calls per second, excluding retries. A call that tries several groups counts on the edge to each.',
   ),
   failed: number(
-    'Share of requests that failed or got no response, from 0 to 1. Requests that were cancelled or still in progress at the end do not count as failures.',
+    'Share of the calls that failed, from 0 to 1. Calls that were cancelled or still in progress at the end do not count as failures.',
   ),
   degraded: number('Share of requests that were served by a fallback, here or in a dependency.'),
   errors: list(
-    'The errors, most frequent first.',
+    'The errors of the attempts, most frequent first.',
     record('An error.', {
       error: text('The error message.'),
       count: count('Number of times that the error occurred.'),
@@ -41,26 +41,18 @@ const metrics = {
   ),
   p50: percentile('median'),
   p99: percentile('99th percentile'),
-  mean_ms: number(
-    'Mean duration regardless of outcome. It is the sum of waiting_ms, working_ms, calling_ms and network_ms.',
-  ),
-  waiting_ms: number(
-    'Mean time in the node’s queues, or waiting for a lock or a commit. For an edge, this includes connection waits and retry backoff.',
-  ),
-  working_ms: number('Mean processing time at the node, excluding queues and calls.'),
-  calling_ms: number('Mean time in the node’s own calls and fallbacks.'),
-  network_ms: number('Mean time on the network or waiting for a lost response. Always 0 for a node.'),
 };
 
-const resource = record('Threads, cores, servers or connections, if their number is limited.', {
-  name: text('Name of the resource: the name that the model uses, "connections" or "adaptive limit".'),
-  size: count(
-    'Capacity per node, averaged over time for an adaptive limit. It is 0 for a queue that the model manages itself.',
+const resource = record('A resource that has a limited capacity, or at which work has waited.', {
+  name: text('Name of the resource.'),
+  size: numberOrNull(
+    'Capacity per node. It is 1 for an adaptive limit, and null for a queue without servers.',
   ),
-  utilisation: number('Mean share of the capacity that is in use, from 0 to 1.'),
-  saturation: number('Share of the time in which the resource was fully used, averaged over the nodes.'),
+  utilisation: numberOrNull(
+    'Mean share of the capacity that is in use at the busiest node or key, from 0 to 1. For memory, it is the highest share.',
+  ),
   queue: number('Mean queue length, summed over the nodes.'),
-  queueMax: count('The longest queue at one node.'),
+  queueMax: number('The longest queue at one node.'),
 });
 
 const edge = record('The calls from one group to another.', {
@@ -75,23 +67,28 @@ const edge = record('The calls from one group to another.', {
   breakerOpen_s: numberOrNull(
     'Time for which the breaker was open or half-open, averaged over the callers. Null if there is no breaker.',
   ),
-  pool: resource.exactOptional(),
 });
 
 const served = {
   name: text('Name of the group or node.'),
-  ...metrics,
+  rate_per_s: number('Arriving requests per second, including retries.'),
+  resources: list('The resources, including the pools for calls to other groups.', resource),
+};
+
+const times = record('How the traced requests of the group spend their time.', {
+  waiting_ms: number('Mean time in the node’s queues, or waiting for a lock or a commit.'),
+  working_ms: number('Mean processing time at the node, excluding queues and calls.'),
+  calling_ms: number('Mean time in the node’s own calls and fallbacks.'),
   abandoned: number(
     'The fraction of processing time that was wasted on requests whose caller had stopped waiting.',
   ),
-  resources: list('The resources of the node or group that have limited capacity.', resource),
-};
+});
 
-const node = record('A node group that received requests or made calls.', {
+const node = record('A group that received requests or has resources.', {
   ...served,
-  count: count('Number of nodes in the group.'),
+  times: times.exactOptional(),
   members: list(
-    'The individual nodes, if the group has several. Only the 12 in which requests spent the most time are listed.',
+    'The individual nodes, if the group has several. Only the 12 with the most requests are listed.',
     record('A node.', served),
   ),
 });
@@ -104,7 +101,7 @@ const path = record('The critical path of some operations: what their clients we
     'Which operations the path covers. "slowest" selects the slowest 1 % of the successful operations.',
     ['all', 'slowest', 'failed'],
   ),
-  operations: count('Number of operations.'),
+  operations: count('Number of operations that the traced ones represent.'),
   mean_ms: number('Mean duration of the operations, which is the sum of the hops.'),
   hops: list(
     'The hops, longest first.',
@@ -155,66 +152,19 @@ const trace = record('One operation, hop by hop.', {
   spans: list('The spans of the trace. Each parent is listed before its children.', span),
 });
 
-const event = record('An event.', {
-  time_s: number(
-    'Start of the event. If the event is a lasting state, such as saturation, its start is accurate to about 1/240 of the run’s duration.',
-  ),
-  until_s: number('End of the state, if it ended before the run did.').exactOptional(),
-  arrivals: record(
-    'For events of client operations, the period in which the affected operations arrived. The times of the event itself are those at which they ended.',
-    {
-      time_s: number('Start of the period.'),
-      until_s: number('End of the period, if the event ended before the run did.').exactOptional(),
-    },
-  ).exactOptional(),
-  kind: oneOf(
-    'The kind of event. "killed" means that processes run out of memory or crash by themselves. "no quorum" means that too few replicas are up and connected. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
-    [
-      'fault',
-      'load',
-      'killed',
-      'no quorum',
-      'slow',
-      'full',
-      'backlog',
-      'failing',
-      'retries',
-      'breaker',
-      'failed',
-      'degraded',
-      'delayed',
-      'unnoticed',
-      'recovered',
-      'not recovered',
-    ],
-  ),
-  at: text('The affected group or edge. For a fault, the affected nodes.'),
-  text: text('The event as a sentence.'),
-  nodes: count('The number of saturated nodes, if there are several.').exactOptional(),
-  resource: text(
-    'For "full" and "backlog", the name of the resource, as in the result’s resources.',
-  ).exactOptional(),
-  usage: record(
-    'For "full" and "backlog", the use of the resource during the event, at the most saturated node.',
-    {
-      node: text('The most saturated node, unless all nodes are saturated.').exactOptional(),
-      utilisation: number('Mean utilisation, from 0 to 1, rounded to whole percent.').exactOptional(),
-      queueMax: count('The longest queue.').exactOptional(),
-    },
-  ).exactOptional(),
-});
-
 export const system = record(
   'The analysis of one run of a system, as printed by foretell run, sweep and compare. Metrics exclude the warm-up and have no confidence intervals.',
   {
     seed: text('Seed of the run.'),
     sampled: flag(
-      'Present if the run was so long that time was broken down for only a sample of the requests. The hops of critical paths, waiting_ms, working_ms, calling_ms, network_ms, abandoned, and the timeline’s statements about working time are then estimates. Rates, failures, retries, latencies and resources always cover every request.',
+      'Present if only a sample of the operations was traced. The critical paths and the times of nodes are then estimates, and the example traces come from that sample. Rates, failures, retries, latencies and resources always cover every request.',
     ).exactOptional(),
-    timeline: list('The events, in time order.', event),
     edges: list('The edges of the call graph (caller and callee pairs), in order of first use.', edge),
-    nodes: list('The node groups, in scenario order.', node),
-    paths: list('The critical paths, by client group and operation.', path),
+    nodes: list('The node groups and then the client groups, in scenario order.', node),
+    paths: list(
+      'The critical paths, by client group and operation. A run that does not fail has paths and traces only with a report or with --spans.',
+      path,
+    ),
     traces: list('Example traces, by client group.', trace),
     diagram: diagram.exactOptional(),
   },
@@ -224,9 +174,8 @@ export type System = TypeOf<typeof system>;
 export type Part = TypeOf<typeof part>;
 export type EdgeMetrics = TypeOf<typeof edge>;
 export type NodeMetrics = TypeOf<typeof node>;
-export type SystemMetrics = Pick<EdgeMetrics, keyof typeof metrics>;
+export type NodeTimes = TypeOf<typeof times>;
 export type ResourceMetrics = TypeOf<typeof resource>;
 export type CriticalPath = TypeOf<typeof path>;
 export type SpanRow = TypeOf<typeof span>;
 export type OperationTrace = TypeOf<typeof trace>;
-export type TimelineEvent = TypeOf<typeof event>;

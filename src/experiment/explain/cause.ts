@@ -15,7 +15,6 @@ import { greatest } from '../../kernel/collect.js';
 import { firstFew, listed } from '../../kernel/text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
-import type { Followed } from '../../sim/spans/index.js';
 import { createEvaluator } from '../evaluate/evaluator.js';
 import { theoryOf } from '../predict/theory.js';
 import { disturbanceOf } from '../run/disturbance.js';
@@ -37,7 +36,7 @@ const NAMED_MAX = 4;
 const SATURATED_MIN = 0.95;
 
 /** The run that the report shows. */
-export interface ShownRun extends Partial<Pick<Followed, 'system'>> {
+export interface ShownRun {
   readonly record: RunRecord;
   readonly evaluations: readonly Evaluation[];
 }

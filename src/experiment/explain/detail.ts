@@ -5,16 +5,13 @@
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { explainersOf } from '../../analysis/check/explainer.js';
-import { notableOutages, outagesOf } from '../../analysis/metrics/outages.js';
 import type { Chain } from '../../analysis/results/chain.js';
-import type { Failure, OutageRow, Result, RunDetail } from '../../analysis/results/result.js';
+import type { Failure, Result, RunDetail } from '../../analysis/results/result.js';
 import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CONNECTIONS_SERIES } from '../../sim/sessions/spec.js';
 import { type Flags, runCommand } from '../run/seeds.js';
 import { evidenceOf } from './detail/failure.js';
-import { leftBy } from './detail/lasting-effects.js';
 import { operationRows } from './detail/operations.js';
 import { seriesRows } from './detail/series.js';
 
@@ -64,9 +61,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
     faults: record.faults.map(faultRow),
     operations: rows,
     sampled,
-    outages: outageRows(scenario, record),
     ...tracked,
-    timeline: explainersOf(scenario).flatMap((each) => each.timeline?.(tracked.series) ?? []),
     window: options.window,
     failure: failure && chained(failure),
     ...(violated.length > 0 && { violated: violated.map(chained) }),
@@ -75,20 +70,6 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
 
 function faultRow(fault: FaultRecord): RunDetail['faults'][number] {
   const { text, kind, from, to, nodes, affected, unit } = fault;
-  const left = leftBy(fault);
   const times = { from_s: from / NS_PER_S, to_s: to / NS_PER_S };
-  return { text, kind, ...times, nodes, affected, unit, ...(left.length > 0 && { left }) };
-}
-
-/** Sorted by start time. For equal times, outages of all operations come first. */
-function outageRows(scenario: Scenario, record: RunRecord): readonly OutageRow[] {
-  return outagesOf(record, scenario)
-    .filter(({ operation }) => !scenario.keyClasses?.some(({ name }) => name === operation))
-    .flatMap((own) =>
-      notableOutages(own).map(({ from, to }): OutageRow => {
-        const { client, operation = 'all' } = own;
-        return { client, operation, from_s: from / NS_PER_S, to_s: to / NS_PER_S };
-      }),
-    )
-    .sort((a, b) => a.from_s - b.from_s);
+  return { text, kind, ...times, nodes, affected, unit };
 }

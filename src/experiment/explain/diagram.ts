@@ -1,77 +1,70 @@
 /** Collects the data of the system diagram from one run. */
 
-import { quantileOf } from '../../analysis/metrics/histogram.js';
+import { cellsIn, type Period } from '../../analysis/record/grid.js';
 import {
-  type Metrics,
-  type OperationStats,
-  requestsOf,
-  statsOf,
-  timeOf,
-  windowsOf,
-} from '../../analysis/metrics/metrics.js';
-import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
-import { sampleMean } from '../../analysis/metrics/sample.js';
-import type { Diagram, DiagramEdge } from '../../analysis/results/diagram.js';
-import type { EdgeMetrics, System } from '../../analysis/results/system.js';
-import type { RunRecord } from '../../analysis/run-record.js';
-import { type DeploymentRecord, isIdle } from '../../analysis/run-record.js';
+  edgeCounts,
+  edgeMetrics,
+  edgesIn,
+  resourceReader,
+  resourcesAt,
+} from '../../analysis/record/system.js';
+import type { Flow, Resource, TimeSeries } from '../../analysis/record/time-series.js';
+import type { Diagram, DiagramEdge, DiagramResource } from '../../analysis/results/diagram.js';
+import type { Phase } from '../../analysis/results/phases.js';
+import { type DeploymentRecord, isIdle, type RunRecord } from '../../analysis/run-record.js';
 import type { Verdict } from '../../analysis/verdict.js';
-import { sumOf } from '../../kernel/collect.js';
-import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { numbersFrom, sumOf } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps, pullersOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
-import type { Load, NodeLoad } from '../../sim/spans/loads.js';
-import { ratio } from '../../sim/spans/series.js';
-import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { THROTTLED_MIN } from '../evaluate/throttling.js';
+import { THROTTLED } from '../../sim/pods/resources.js';
 import type { Models } from '../run/simulate.js';
 import { linksOf, placesOf, roleOf } from './diagram/places.js';
-import { busiestOf } from './utilisation.js';
 
 interface Run {
   readonly record: RunRecord;
   /** The verdicts of the scenario's expectations, in order. They may cover more runs than this one. */
   readonly expectations: readonly { readonly verdict: Verdict }[];
-  /** The result of span tracing, if the run was traced. */
-  readonly system: System | undefined;
-  readonly metrics: Metrics;
+  /** The columns of the table of phases. */
+  readonly columns: readonly Phase[];
+  /** Whether the values of each time window are needed too. */
+  readonly hasWindows: boolean;
   /** Whether the experiment fails and a backlog grows without bound. */
   readonly isOverloaded?: boolean;
-  /** The load on each edge of `system`. If it is `undefined`, the edges of `system` have no time windows. */
-  readonly loads?: readonly Load[] | undefined;
-  readonly nodeLoads?: readonly NodeLoad[] | undefined;
   /** The faults that reruns have shown to be the cause. */
   readonly causes?: readonly string[] | undefined;
 }
 
-const NO_LOAD: Load = { rates_per_s: [], retryRates_per_s: [], failures: [] };
+/** The periods for which the record is read. */
+interface Query {
+  readonly series: TimeSeries;
+  readonly period: Period;
+  readonly windows: readonly Period[];
+}
 
 export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram {
-  const { record, metrics, system, loads, nodeLoads = [], causes = [] } = run;
-  const hasWindows = system === undefined || loads !== undefined;
-  const used = resourcesIn(metrics).filter(
-    ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
-  );
-  // The health checks of a DNS or anycast group are not requests, so they are drawn as a link instead of an edge.
-  const carriesRequests = ({ from, rate_per_s }: DiagramEdge) =>
-    rate_per_s > 0 || !scenario.nodes.some(({ name, model }) => name === from && roleOf(models.get(model)!));
-  const edges =
-    system?.edges
-      .map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD))
-      .filter(carriesRequests)
-      .filter(isBetweenGroups(scenario)) ?? scenario.clients.map((client) => clientEdge(client, metrics));
-  const resources = (name: string) =>
-    used
-      .filter(({ group }) => group === name)
-      .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics, nodeLoads));
+  const { record, causes = [] } = run;
+  const series = record.timeSeries;
+  const { step } = series.grid;
   const failure = failureOf(scenario, run);
-  const busiest = busiestOf(scenario, used);
+  const phase = phaseOf(run, failure !== undefined);
+  const query = {
+    series,
+    period: { from: Math.round(phase.from_s * SECOND), to: Math.round(phase.to_s * SECOND) },
+    windows: numbersFrom(0, run.hasWindows ? Math.ceil(series.end / step) : 0).map((i) => ({
+      from: i * step,
+      to: Math.min(series.end, (i + 1) * step),
+    })),
+  };
+  const edges = edgesIn(series)
+    .map((flow) => edgeOf(query, flow))
+    .filter(isBetweenGroups(scenario));
   const faults = faultsOf(record, causes);
   const links = linksOf(scenario, models, edges);
   return {
-    step_s: metrics.step / SECOND,
+    phase,
+    step_s: step / SECOND,
     groups: [
       ...scenario.clients.map((group) => ({
         name: group.name,
@@ -89,16 +82,23 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
         ),
         ...placesOf(scenario, { name, count, placement }, faults),
       })),
-    ].map((group) => {
-      const own = resources(group.name);
-      return { ...group, ...throttledOf(record, group.name, own), resources: own };
-    }),
-    edges: edges.map((edge) => recordsEdge(edge, scenario, used, metrics) ?? edge),
+    ].map((group) => ({
+      ...group,
+      ...throttledOf(query, group.name),
+      resources: resourcesAt(series, group.name).map((each) => resourceOf(query, each)),
+    })),
+    edges: edges.map((edge) => recordsEdge(query, edge, scenario) ?? edge),
     ...(links.length > 0 && { links }),
     faults,
-    ...(busiest && { busiest: busiest.group }),
     ...(failure && { failure }),
   };
+}
+
+/** The fault or burst, or else the worst window of a failure, or else the whole run. */
+function phaseOf({ columns, record }: Run, hasFailed: boolean): Phase {
+  const kinds = ['fault', 'burst', ...(hasFailed ? ['worst window'] : []), 'whole run'];
+  const [phase] = kinds.flatMap((kind) => columns.filter((column) => column.kind === kind));
+  return phase ?? { kind: 'whole run', from_s: 0, to_s: record.timeSeries.end / SECOND };
 }
 
 const faultsOf = ({ faults, endedAt }: RunRecord, causes: readonly string[]) =>
@@ -122,19 +122,11 @@ function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }:
   return isOverloaded ? {} : undefined;
 }
 
-function throttledOf(
-  { measures }: RunRecord,
-  name: string,
-  resources: Diagram['groups'][number]['resources'],
-) {
-  const limit = resources.find((each) => each.name === CPU_LIMIT);
-  const periods = limit && measures.find(({ group, key }) => group === name && key === THROTTLED);
-  const share = periods === undefined ? 0 : sampleMean(periods);
-  if (!(share >= THROTTLED_MIN)) return {};
-  const { utilisation, utilisations } = limit!;
-  const windows = periods!.windows!.slice(0, utilisations.length);
-  const shares = windows.map(({ count, sum }) => (count === 0 ? null : rounded([sum / count])[0]!));
-  return { throttled: { share, shares, utilisation: utilisation ?? 0, utilisations } };
+function throttledOf({ series, period }: Query, group: string) {
+  const measure = series.measures.find((each) => each.group === group && each.name === THROTTLED);
+  const cells = cellsIn(series.grid, measure?.cells ?? [], period);
+  const throttled = sumOf(cells, ({ sum }) => sum) / sumOf(cells, ({ count }) => count);
+  return throttled > 0 ? { throttled } : {};
 }
 
 const sizeOf = (deployment: DeploymentRecord | undefined, count: number) =>
@@ -151,32 +143,16 @@ const kindOf = ({ kind = 'service' }: AnyModel, settings: Scenario['nodes'][numb
 /** Three digits are all that the diagram shows. */
 const rounded = (values: readonly number[]) => values.map((value) => Number(value.toPrecision(3)));
 
-const lengthOf = ({ step, duration }: Metrics, window: number) => Math.min(step, duration - window * step);
-
-function resourceOf(resource: ResourceMetrics, metrics: Metrics, nodeLoads: readonly NodeLoad[]) {
-  const { group, name, time, waiting, windows } = resource;
-  const members = nodeLoads
-    .filter((each) => each.group === group && each.resource === name)
-    .map(({ node, utilisations, queues }) => ({
-      node,
-      utilisations: rounded(utilisations),
-      queues: rounded(queues),
-    }));
-  const utilisation = utilisationOf(resource) ?? null;
-  // The unit of busy time differs between resources, so scale it to match the utilisation after the warm-up.
-  const measured = (i: number) =>
-    Math.min(1, Math.max(0, 1 - (metrics.warmUp - i * metrics.step) / lengthOf(metrics, i)));
-  const busy = sumOf([...windows.keys()], (i) => windows[i]!.busy * measured(i));
-  const scale = ratio((utilisation ?? 0) * time, busy);
+function resourceOf({ series, period, windows }: Query, resource: Resource): DiagramResource {
+  const read = resourceReader(series, resource);
+  const { name, utilisation, queue } = read(period);
+  const values = windows.map(read);
   return {
     name,
     utilisation,
-    queue: waiting / time,
-    utilisations: rounded(
-      windows.map((each, i) => Math.min(1, ratio(scale * each.busy, lengthOf(metrics, i)))),
-    ),
-    queues: rounded(windows.map((each, i) => ratio(each.waiting, lengthOf(metrics, i)))),
-    ...(members.length > 0 && { members }),
+    queue,
+    utilisations: rounded(values.map((each) => each.utilisation ?? 0)),
+    queues: rounded(values.map((each) => each.queue)),
   };
 }
 
@@ -186,36 +162,38 @@ const isBetweenGroups =
   ({ from, to }: DiagramEdge) =>
     [from, to].every((end) => [...clients, ...nodes].some(({ name }) => name === end));
 
-const tracedEdge = (edge: EdgeMetrics, load: Load): DiagramEdge => ({
-  from: edge.from,
-  to: edge.to,
-  isOneWay: edge.oneWay_per_s > 0 && edge.attempts_per_s === 0,
-  // An edge that only receives retries or hedges has attempts but no calls of its own.
-  rate_per_s: edge.rate_per_s + edge.oneWay_per_s || edge.attempts_per_s,
-  retries_per_s: edge.rate_per_s * edge.retriesPerCall,
-  failed: edge.failed,
-  p50_ms: edge.p50.value_ms,
-  p99_ms: edge.p99.value_ms,
-  rates_per_s: rounded(load.rates_per_s),
-  retryRates_per_s: rounded(load.retryRates_per_s),
-  failures: rounded(load.failures),
-});
+function edgeOf({ series, period, windows }: Query, flow: Flow): DiagramEdge {
+  const edge = edgeMetrics(series, flow, period);
+  const values = windows.map((window) => edgeCounts(series, flow, window));
+  const rateOf = (each: (typeof values)[number]) => each.rate_per_s + each.oneWay_per_s;
+  const retriesOf = (each: (typeof values)[number]) => each.rate_per_s * each.retriesPerCall;
+  return {
+    from: edge.from,
+    to: edge.to,
+    isOneWay: flow.cells.every((cell) => cell?.oneWay === cell?.due),
+    rate_per_s: rateOf(edge),
+    retries_per_s: retriesOf(edge),
+    failed: edge.failed,
+    p50_ms: edge.p50.value_ms,
+    p99_ms: edge.p99.value_ms,
+    rates_per_s: rounded(values.map(rateOf)),
+    retryRates_per_s: rounded(values.map(retriesOf)),
+    failures: rounded(values.map(({ failed }) => failed)),
+  };
+}
 
 /** For a group that pulls its work, replaces the edge of its fetch requests with a reverse edge for the records. */
 function recordsEdge(
+  { series, period, windows }: Query,
   { from, to }: DiagramEdge,
   scenario: Scenario,
-  used: readonly ResourceMetrics[],
-  metrics: Metrics,
 ): DiagramEdge | undefined {
-  const inputs = used.filter(({ group, isInput }) => group === from && isInput);
-  if (inputs.length === 0 || !pullersOf(scenario, to).includes(from)) return undefined;
+  const jobs = series.flows.find(({ kind, group }) => kind === 'consumer' && group === from);
+  if (jobs === undefined || !pullersOf(scenario, to).includes(from)) return undefined;
   const { params } = scenario.nodes.find(({ name }) => name === from)!;
   // If the group also publishes to that queue, keep the edge, because it carries those requests too.
   if (Object.values(params).flatMap(groupsInSteps).includes(to)) return undefined;
-  const rates = inputs[0]!.windows.map(
-    (_, i) => (sumOf(inputs, ({ windows }) => windows[i]?.completed ?? 0) * SECOND) / lengthOf(metrics, i),
-  );
+  const rateOf = (within: Period) => edgeCounts(series, jobs, within).rate_per_s;
   return {
     from: to,
     to: from,
@@ -224,31 +202,9 @@ function recordsEdge(
     failed: 0,
     p50_ms: null,
     p99_ms: null,
-    ...NO_LOAD,
-    rate_per_s: sumOf(inputs, ({ completed, time }) => (completed * SECOND) / time),
-    rates_per_s: rounded(rates),
-  };
-}
-
-function clientEdge({ name, target }: ClientGroup, metrics: Metrics): DiagramEdge {
-  const all = statsOf(metrics, name, undefined, 'always');
-  const windows = windowsOf(metrics, name, undefined);
-  const failed = (stats: OperationStats) => ratio(stats.fail + stats.info, requestsOf(stats));
-  const latency = (quantile: number) => {
-    const value = quantileOf(all.latency, quantile) ?? Infinity;
-    return value === Infinity ? null : value / MILLISECOND;
-  };
-  return {
-    from: name,
-    to: target,
-    isOneWay: false,
-    rate_per_s: ratio(requestsOf(all) * SECOND, timeOf(metrics, 'always', name)),
-    retries_per_s: 0,
-    failed: failed(all),
-    p50_ms: latency(0.5),
-    p99_ms: latency(0.99),
-    rates_per_s: rounded(windows.map((each, i) => (requestsOf(each) * SECOND) / lengthOf(metrics, i))),
+    rate_per_s: rateOf(period),
+    rates_per_s: rounded(windows.map(rateOf)),
     retryRates_per_s: [],
-    failures: rounded(windows.map(failed)),
+    failures: [],
   };
 }

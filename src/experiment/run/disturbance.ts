@@ -12,7 +12,6 @@ import type { Instant } from '../../kernel/time.js';
 import type { Profile } from '../../language/arrivals/profile.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
-import { triggersOf } from '../../sim/spans/timeline/triggers.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { lastOfLoad } from './constant-load.js';
 import { isSameData } from './same-data.js';
@@ -92,19 +91,6 @@ function calmed(scenario: Scenario): Scenario {
   const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
   const observe = [...scenario.expect, ...scenario.observe].filter(({ kind }) => kind === 'recovers');
   return { ...scenario, clients, faults, expect: [], observe };
-}
-
-/** Removes the faults, and the load peaks that end within the run. Returns `undefined` if there are none. */
-export function withoutPassingTriggers(scenario: Scenario): Scenario | undefined {
-  const { duration, faults } = scenario;
-  const peaks = triggersOf(scenario.clients, [], duration);
-  const calm = calmed(scenario).clients;
-  const clients = scenario.clients.map((group, i) => {
-    const own = peaks.filter(({ at }) => at === group.name);
-    return own.length > 0 && own.every(({ to }) => to < duration) ? calm[i]! : group;
-  });
-  if (faults.length === 0 && clients.every((group, i) => group === scenario.clients[i])) return undefined;
-  return { ...scenario, clients, faults: [], expect: [], observe: [] };
 }
 
 /**

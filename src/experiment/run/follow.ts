@@ -1,44 +1,56 @@
-/** Runs with span tracing, for the system view of a report. */
+/** Runs with span tracing, and builds the system view of a run. */
 
-import type { Instant } from '../../kernel/time.js';
+import { edgeMetrics, edgesIn, nodeMetrics } from '../../analysis/record/system.js';
+import type { System } from '../../analysis/results/system.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type Follow, type Followed, Spans } from '../../sim/spans/index.js';
-import { withoutPassingTriggers } from './disturbance.js';
-import { isSystem } from './is-system.js';
-import { isExempt } from './key-classes.js';
+import { type Follow, Spans, type Traced } from '../../sim/spans/index.js';
+import { gridOf } from './grid.js';
+import { isTraceable } from './is-system.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 
+export interface FollowedRun extends Simulated {
+  readonly traced?: Traced | undefined;
+}
+
 /**
- * Like `simulate`, and returns the same record, but also traces spans. The mode `system` traces only scenarios that get
- * the system view; the mode `spans` traces every scenario. A time of recovery takes a second run, without
- * the faults and load peaks.
+ * Like `simulate`, and returns the same record, but also traces spans. The mode `system` traces only scenarios in which
+ * spans can follow the requests; the mode `spans` traces every scenario.
  */
 export function simulateAndFollow(
   scenario: Scenario,
   models: Models,
   options: SimulateOptions,
   follow: Follow | undefined,
-): Simulated & Partial<Followed> {
-  if (follow === undefined || (follow === 'system' && !isSystem(scenario, models)))
+): FollowedRun {
+  if (follow === undefined || (follow === 'system' && !isTraceable(scenario, models)))
     return simulate(scenario, models, options);
-  const traced = (variant: Scenario, own: SimulateOptions, mode: Follow) => {
-    let spans: Spans | undefined;
-    // The control has the time windows of the scenario, although it may be shorter.
-    const run = simulate(variant, models, {
-      ...own,
-      spans: (world) => (spans = new Spans(world, scenario, mode)),
-    });
-    const meters = run.record.meters.filter((each) => !isExempt(scenario, each));
-    return { run, spans: spans!, ended: { ...run.record, meters } };
+  let spans: Spans | undefined;
+  const run = simulate(scenario, models, {
+    ...options,
+    spans: (world) => (spans = new Spans(world, gridOf(scenario), follow)),
+  });
+  return { ...run, traced: spans!.conclude() };
+}
+
+/** Edges and nodes come from the record. Only what concerns the time of single requests needs spans. */
+export function systemOf(
+  { nodes, clients }: Scenario,
+  { record, traced }: Pick<FollowedRun, 'record' | 'traced'>,
+): System {
+  const { seed, timeSeries } = record;
+  const period = { from: timeSeries.grid.warmUp, to: timeSeries.end };
+  const { sampled, paths = [], traces = [], times } = traced ?? {};
+  return {
+    seed,
+    ...(sampled && { sampled }),
+    edges: edgesIn(timeSeries).map((flow) => edgeMetrics(timeSeries, flow, period)),
+    nodes: [...nodes, ...clients]
+      .map(({ name }) => ({
+        ...nodeMetrics(timeSeries, name, period),
+        ...(times?.has(name) && { times: times.get(name)! }),
+      }))
+      .filter(({ rate_per_s, resources }) => rate_per_s > 0 || resources.length > 0),
+    paths,
+    traces,
   };
-  const { run, spans, ended } = traced(scenario, options, follow);
-  const controlUntil = (duration: Instant) => {
-    const calm = isSystem(scenario, models) ? withoutPassingTriggers(scenario) : undefined;
-    if (calm === undefined) return undefined;
-    const { seed, queue = 'fast', shuffleTies = false } = options;
-    const own = { seed, queue, shuffleTies, histories: 'needed', isShown: false } as const;
-    const control = traced({ ...calm, duration }, own, 'system');
-    return control.spans.asControl(control.ended, duration, calm.clients);
-  };
-  return { ...run, ...spans.conclude(ended, controlUntil) };
 }

@@ -1,21 +1,31 @@
-/** Decides whether a scenario gets the system view, which needs a run with span tracing. */
+/** Decides which scenarios are traced. */
 import type { ParamSetting, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { hasPrograms } from './simulate/programs.js';
 
 /**
- * Whether the report shows the system view. This requires node groups that call each other, or else clients of
- * queues under faults, garbage collection, load peaks or call policies. The standard metrics fully describe a single queue,
- * and a replicated store exchanges messages rather than calls. Spans cannot follow a request through a program.
+ * Whether spans can follow the requests. This requires node groups that call each other, or else clients of nodes with
+ * resources. Other stores exchange messages rather than calls, and spans cannot follow a request through a program.
  */
-export function isSystem({ nodes, clients, faults }: Scenario, models: Models): boolean {
+export function isTraceable({ nodes, clients }: Scenario, models: Models): boolean {
   if (hasPrograms({ nodes, clients })) return false;
-  const isConnected = nodes.length > 1 && nodes.some(({ params }) => Object.values(params).some(namesGroups));
   const hasQueues = nodes.some(({ model }) => models.get(model)?.resources !== undefined);
-  const isDisturbed = faults.length > 0 || nodes.some(({ runtime }) => runtime?.gc !== undefined);
-  return isConnected || (clients.length > 0 && hasQueues && (isDisturbed || !clients.every(isPlain)));
+  return isConnected(nodes) || (clients.length > 0 && hasQueues);
 }
+
+/**
+ * Whether the variants of a study are worth tracing. The standard metrics fully describe a single queue, unless it has
+ * faults, garbage collection, load peaks or call policies.
+ */
+export function isSystem(scenario: Scenario, models: Models): boolean {
+  const { nodes, clients, faults } = scenario;
+  const isDisturbed = faults.length > 0 || nodes.some(({ runtime }) => runtime?.gc !== undefined);
+  return isTraceable(scenario, models) && (isConnected(nodes) || isDisturbed || !clients.every(isPlain));
+}
+
+const isConnected = (nodes: Scenario['nodes']): boolean =>
+  nodes.length > 1 && nodes.some(({ params }) => Object.values(params).some(namesGroups));
 
 const namesGroups = (value: ParamSetting): boolean =>
   typeof value === 'object' &&

@@ -6,7 +6,6 @@
  * timeout, load balancing, connection. Simulated failures are returned as values and never thrown.
  */
 
-import { moveTo, RepeatedCalls } from './flows.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -17,6 +16,7 @@ import type { Release } from './connection/transport.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
 import { type Engine, noReply, REFUSED, RESET, type Step, TIMEOUT } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
+import { moveTo, RepeatedCalls } from './flows.js';
 import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
@@ -426,10 +426,10 @@ export class Calls implements Engine {
     if (response.status === 'ok' || response.status === 'no')
       operation.flow?.succeeded(operation.beganAt, response.degraded === true);
     else {
-operation.flow?.failed(operation.beganAt);
-this.repeated ??= new RepeatedCalls();
-this.repeated.failed(operation);
-}
+      operation.flow?.failed(operation.beganAt);
+      this.repeated ??= new RepeatedCalls();
+      this.repeated.failed(operation);
+    }
     this.port.spans?.callEnded(operation, response);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);

@@ -22,7 +22,6 @@ class BatchSpan extends Span {
 }
 
 export class Batches implements BatchObserver {
-
   constructor(
     private readonly world: WorldView,
     private readonly hops: Hops,
@@ -39,8 +38,20 @@ export class Batches implements BatchObserver {
     let batch: BatchSpan | undefined;
     return {
       began(batchId, size) {
-        batch = (visits.batches.get(batchId) ?? put(visits.batches, batchId,
-          new BatchSpan('step', `batch of ${size}`, node, hops.group(node).work, kernel.now, undefined, undefined))) as BatchSpan;
+        batch = (visits.batches.get(batchId) ??
+          put(
+            visits.batches,
+            batchId,
+            new BatchSpan(
+              'step',
+              `batch of ${size}`,
+              node,
+              hops.group(node).work,
+              kernel.now,
+              undefined,
+              undefined,
+            ),
+          )) as BatchSpan;
         batch.choice = { weight: batch.choice.weight + visit.choice.weight / size, serial: undefined };
         step.end(kernel.now);
         step = new Span('step', batch.name, node, batch.hop, kernel.now, visit, undefined);

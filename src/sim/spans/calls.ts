@@ -10,7 +10,17 @@ import type { WorldView } from '../world/options.js';
 import type { EdgeHops, Hops } from './hops.js';
 import type { Operations } from './operations.js';
 import type { Roots } from './roots.js';
-import { childrenOf, type Hop, hasFailed, isOpen, type Outcome, outcomeOf, repeatsEarlier, Span, stepOf } from './span.js';
+import {
+  childrenOf,
+  type Hop,
+  hasFailed,
+  isOpen,
+  type Outcome,
+  outcomeOf,
+  repeatsEarlier,
+  Span,
+  stepOf,
+} from './span.js';
 import type { Visits } from './visits.js';
 
 /** The span of a call or an attempt. The call engine keeps it in the field `traced`. */

@@ -55,12 +55,12 @@ function edgeHops(from: string, to: string) {
   const name = edgeName({ from, to });
   const hop = (what: string, part: Part): Hop => ({ hop: `${what} ${name}`, at: name, part });
   return {
-      network: hop('network', 'network'),
-      redirects: hop('redirects', 'network'),
-      pool: hop('wait for a connection', 'pool'),
-      handshake: hop('handshake', 'pool'),
-      backoff: hop('backoff', 'backoff'),
-      silence: hop('no response', 'silence'),
+    network: hop('network', 'network'),
+    redirects: hop('redirects', 'network'),
+    pool: hop('wait for a connection', 'pool'),
+    handshake: hop('handshake', 'pool'),
+    backoff: hop('backoff', 'backoff'),
+    silence: hop('no response', 'silence'),
   };
 }
 

@@ -3,17 +3,17 @@
  *
  * A journey is joined from the traces of its legs when it ends. The later legs are traced if the action is in the sample.
  */
-import type { Request } from '../../model/message.js';
+
 import { edgeName } from '../../analysis/format.js';
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import type { Request } from '../../model/message.js';
 import type { Node } from '../world/node.js';
 import type { Cause, JourneyObserver, Stored } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import type { Operations } from './operations.js';
 import { type Hop, isOpen, Span, stepOf, UNWEIGHTED } from './span.js';
 import type { Visits } from './visits.js';
-
 
 /** The value of `Cause.traced` for an action that is not in the sample. */
 const SKIPPED = null;
@@ -31,7 +31,8 @@ export class Journeys implements JourneyObserver {
     const { visits } = this;
     let visit = visits.causeAt(node, id);
     if (cause.traced === undefined) {
-      const isFollowed = cause.message === undefined ? visit?.choice.weight : cause.message.publishedBy.traced;
+      const isFollowed =
+        cause.message === undefined ? visit?.choice.weight : cause.message.publishedBy.traced;
       if (isFollowed) visit ??= visits.begin(node, f, visits.expect(id, undefined, UNWEIGHTED));
       cause.traced = isFollowed ? rootOf(visit!) : SKIPPED;
     }

@@ -24,9 +24,7 @@ export class Operations {
   readonly clients = new Map<string, ClientRecord>();
 
   /** @param sample keeps operations for export */
-  constructor(
-    private readonly sample: Sample | undefined,
-  ) {}
+  constructor(private readonly sample: Sample | undefined) {}
 
   add(span: Span, name = span.node.group.name): void {
     const { clients, sample } = this;
@@ -35,7 +33,8 @@ export class Operations {
     const client: ClientRecord =
       clients.get(name) ?? put(clients, name, { client: name, operations: new Map() });
     const record =
-      client.operations.get(span.name) ?? put(client.operations, span.name, { succeeded: new Ranking(), unsuccessful: new Ranking() });
+      client.operations.get(span.name) ??
+      put(client.operations, span.name, { succeeded: new Ranking(), unsuccessful: new Ranking() });
     const took = span.to - span.from;
     const failed = hasFailed(span);
     const isExample = (failed ? record.unsuccessful : record.succeeded).enter(span);
@@ -114,7 +113,9 @@ class Ranking {
   enter(example: Span): boolean {
     const { weight } = example.choice;
     const number = numberOf(example.to - example.from);
-    const bucket = this.buckets.get(number) ?? put(this.buckets, number, { number, example, traces: 0, count: 0, hops: new Map() });
+    const bucket =
+      this.buckets.get(number) ??
+      put(this.buckets, number, { number, example, traces: 0, count: 0, hops: new Map() });
     const traces = ++bucket.traces;
     bucket.count += weight;
     walkPath(example, 'whole', (_, hop, from, to) => addTo(bucket.hops, hop, (to - from) * weight));
@@ -129,7 +130,9 @@ function numberOf(duration: Duration): number {
 }
 
 const fastestFirst = (rankings: readonly Ranking[]): readonly Bucket[] =>
-  rankings.flatMap(({ buckets }) => [...buckets.values()]).sort((a, b) => a.number - b.number || a.count - b.count);
+  rankings
+    .flatMap(({ buckets }) => [...buckets.values()])
+    .sort((a, b) => a.number - b.number || a.count - b.count);
 
 const countIn = (buckets: readonly Bucket[]): number => sumOf(buckets, ({ count }) => count);
 

@@ -234,7 +234,16 @@ export class Visits implements RequestObserver {
     const place = this.hops.group(node);
     const way = pending.attempt?.last;
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
-    const visit = new Span('visit', f, node, remainderAt(node, place), now, pending.attempt, place, pending.choice);
+    const visit = new Span(
+      'visit',
+      f,
+      node,
+      remainderAt(node, place),
+      now,
+      pending.attempt,
+      place,
+      pending.choice,
+    );
     visit.id = pending.id;
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
     return visit;
@@ -260,7 +269,8 @@ export class Visits implements RequestObserver {
     const { attempt, choice } = pending!;
     this.leave(pending!, visit, 'ok');
     if (this.pending.find(id) === undefined) this.expect(id, attempt, choice);
-    if (attempt !== undefined) stepOf(attempt, this.hops.edge(node, to.group.name).network, this.world.kernel.now);
+    if (attempt !== undefined)
+      stepOf(attempt, this.hops.edge(node, to.group.name).network, this.world.kernel.now);
   }
 
   private leave(pending: Pending, visit: Visit, outcome: Outcome, error?: string): void {

@@ -130,7 +130,8 @@ export class Callers {
     const isWholeGroup = members.length === all.length && members.every((id, i) => id === all[i]);
     const balance = isWholeGroup && given?.balance === undefined ? balanceFor(model) : undefined;
     const isOneGroup = isWholeGroup || members.every((id) => world.nodes[id]?.group === first.group);
-    const flowTo = (id: NodeId) => world.recorder.flow('edge', node.group.name, world.nodes[id]?.group.name ?? group);
+    const flowTo = (id: NodeId) =>
+      world.recorder.flow('edge', node.group.name, world.nodes[id]?.group.name ?? group);
     const edge: Edge = new Edge(
       {
         caller: node.id,
@@ -426,7 +427,8 @@ export class Callers {
     if (node.listener !== undefined) this.handshakes.crashed(node);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
-    for (const { breaker, group } of node.edges.values()) if (breaker !== undefined) this.recordBreakers(node, group);
+    for (const { breaker, group } of node.edges.values())
+      if (breaker !== undefined) this.recordBreakers(node, group);
     node.edges.clear();
     node.lastEdge = undefined;
   }

@@ -5,7 +5,6 @@
  * node handles their effects only after it resumes.
  */
 
-import type { Quorums } from './quorums.js';
 import { invariant } from '../../kernel/invariant.js';
 import { type BackgroundPort, startTasks } from './background.js';
 import type { Callers } from './callers.js';
@@ -13,6 +12,7 @@ import type { WorldCore } from './core.js';
 import type { DelayBy, FailBy, Mode, Node, SlowBy } from './node.js';
 import type { Pipes } from './pipes.js';
 import type { ProgramHooks } from './program-hooks.js';
+import type { Quorums } from './quorums.js';
 import { setSlowness } from './slowness.js';
 import { track } from './track.js';
 import type { Work } from './work.js';

@@ -204,7 +204,12 @@ export class Lineage implements LineageHooks {
       ? (this.find(operationSeed, store) ?? this.add(operationSeed, store, cause))
       : undefined;
     if (isStored) this.publishing.set(id, store);
-    spans?.journeys.reached(node, request, cause, stored?.publishedBy.since === cause.since ? stored : undefined);
+    spans?.journeys.reached(
+      node,
+      request,
+      cause,
+      stored?.publishedBy.since === cause.since ? stored : undefined,
+    );
   }
 
   /** A request in progress pushes a message to sessions. Returns when the action that caused it began, if that is known. */

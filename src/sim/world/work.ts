@@ -64,13 +64,17 @@ export class Work {
     const isForeign = sender?.group !== node.group;
     this.arrived(node, request, Number(isForeign));
     if (sender === undefined || sender.id === request.from || sender === node) return;
-    const flows = this.forwards.get(sender.group) ?? put(this.forwards, sender.group, new Map<Node['group'], FlowRecorder>());
-    const flow = flows.get(node.group) ?? put(flows, node.group, this.world.recorder.flow('edge', sender.group.name, node.group.name));
+    const flows =
+      this.forwards.get(sender.group) ??
+      put(this.forwards, sender.group, new Map<Node['group'], FlowRecorder>());
+    const flow =
+      flows.get(node.group) ??
+      put(flows, node.group, this.world.recorder.flow('edge', sender.group.name, node.group.name));
     flow.sentOneWay();
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */
-  arrived(node: Node, { f }: Request, count: number): void {
+  private arrived(node: Node, { f }: Request, count: number): void {
     this.onArrival?.(node, count);
     const cell = f === CONNECT.f ? undefined : this.gauges[node.id]?.current();
     if (cell === undefined) return;

@@ -5,7 +5,6 @@
  * hashed, nor are lost messages. `core.ts` documents the members that other modules use.
  */
 
-import { Quorums } from './quorums.js';
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import { createGrid } from '../../analysis/record/grid.js';
@@ -47,6 +46,7 @@ import type { WorldOptions } from './options.js';
 import type { Pipes } from './pipes.js';
 import { Processes } from './processes.js';
 import type { ProgramHooks } from './program-hooks.js';
+import { Quorums } from './quorums.js';
 import type { JobCompletion } from './resource/job.js';
 import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';

@@ -48,10 +48,6 @@ export function aftermath(
 /** Names a fault. Settings are dropped from a long name, because the list of faults already shows them. */
 export const briefText = (fault: FaultRecord): string => fault.bareText ?? fault.text;
 
-/** The lasting effects of one fault, as phrases for the timeline. */
-export const leftBy = (fault: FaultRecord): readonly string[] =>
-  [...clocksOff([fault], fault.to), ...recordsLost([fault])].map(({ what, how }) => `${what} ${how}`);
-
 /** The offset of each node's clock after its last clock fault, including the drift accumulated since that fault. */
 function clocksOff(over: readonly FaultRecord[], at: Instant): readonly Effect[] {
   const clocks = new Map<string, number>();

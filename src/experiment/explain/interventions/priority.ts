@@ -147,7 +147,11 @@ function kindsOf(
     latency: isOfTime ? Math.max(DEFAULT, 1 - ofErrors) : DEFAULT,
     // Calls behind a queue or a retry can fail although no operation of a client does.
     errors: Math.max(
-      system?.timeline.some(({ kind }) => kind === 'failing') ? NEIGHBOUR : UNLIKELY,
+      system?.edges.some(
+        ({ from, attemptsFailed }) => attemptsFailed > 0 && scenario.nodes.some(({ name }) => name === from),
+      )
+        ? NEIGHBOUR
+        : UNLIKELY,
       ofErrors,
     ),
     overload: 1,

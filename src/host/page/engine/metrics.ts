@@ -1,6 +1,5 @@
 /** Prepares a result for the page: the answer, the report's blocks and the charts' specifications. */
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
-import { shownDiagram } from '../../../../reports/charts/system/focused.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
 import { answerOf } from '../../../../reports/pages/run-answer.js';
@@ -30,7 +29,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       report,
     ),
     ...(result.system
-      ? pictures(choose(systemCharts(variantsOfRun(report), shownDiagram(report)), source, undefined), source)
+      ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
       : []),
   ];
   const { blocks } = composePage(report, { charts: [], missing: [] });

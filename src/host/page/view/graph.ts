@@ -2,7 +2,7 @@
  * Draws the system diagram so that it fills its area. Only a large system scrolls. Each node and link is a button whose `data-name`
  * attribute holds its name.
  */
-import type { ShownDiagram } from '../../../../reports/charts/system/focused.js';
+
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
 import {
   type SceneEdge,
@@ -12,6 +12,7 @@ import {
   type SceneText,
   sceneOf,
 } from '../../../../reports/charts/system/scene.js';
+import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
 /** Room around the scene, for stacked replicas and the outline of the selection. */
@@ -22,7 +23,7 @@ const GROUPS_FITTED = 12;
 
 export function createGraph() {
   const area = byId('graph');
-  let diagram: ShownDiagram | undefined;
+  let diagram: Diagram | undefined;
   /** The group that was last scrolled into view. Later runs leave the position alone unless the finding moves. */
   let revealed: string | undefined;
   let at_s: number | undefined;
@@ -60,7 +61,7 @@ export function createGraph() {
     ]);
     area.scrollTo(scrollLeft, scrollTop);
     highlight(highlighted);
-    if (scrolls) reveal(diagram.focus?.subject?.group ?? nodes.find(({ state }) => state !== 'normal')?.name);
+    if (scrolls) reveal(nodes.find(({ state }) => state !== 'normal')?.name);
   }
 
   function reveal(name: string | undefined): void {
@@ -86,7 +87,7 @@ export function createGraph() {
   return {
     highlight,
     /** @param time_s the moment to show, or `undefined` for the whole run */
-    show(next: ShownDiagram | undefined, time_s: number | undefined): void {
+    show(next: Diagram | undefined, time_s: number | undefined): void {
       [diagram, at_s] = [next, time_s];
       draw();
     },

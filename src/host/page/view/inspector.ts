@@ -4,7 +4,7 @@ import { ms, percentileText } from '../../../../reports/charts/system/text.js';
 import { capital, number, percent, seconds } from '../../../../reports/charts/text.js';
 import { edgeName } from '../../../analysis/format.js';
 import type { Result } from '../../../analysis/results/result.js';
-import type { EdgeMetrics, NodeMetrics, SystemMetrics } from '../../../analysis/results/system.js';
+import type { EdgeMetrics, NodeMetrics } from '../../../analysis/results/system.js';
 import { byId, html, refill } from '../dom.js';
 import type { Outline, Part } from '../messages.js';
 import { type Change, createControls } from './controls.js';
@@ -90,7 +90,7 @@ function partTiles(
   return [...known, ...tiles(own, []).slice(0, ROWS_MAX)];
 }
 
-const commonEntries = ({ rate_per_s, p50, p99, failed, degraded }: SystemMetrics): readonly Entry[] =>
+const callEntries = ({ rate_per_s, p50, p99, failed, degraded }: EdgeMetrics): readonly Entry[] =>
   rate_per_s === 0
     ? []
     : [
@@ -101,17 +101,16 @@ const commonEntries = ({ rate_per_s, p50, p99, failed, degraded }: SystemMetrics
         degraded > 0 && ['Fallbacks', percent(degraded)],
       ];
 
-const nodeEntries = (node: NodeMetrics): readonly Entry[] => [
-  ...commonEntries(node),
-  node.waiting_ms >= 0.01 && ['Mean wait', ms(node.waiting_ms)],
-  node.abandoned >= 0.01 && ['Wasted work', percent(node.abandoned)],
+const nodeEntries = ({ rate_per_s, times }: NodeMetrics): readonly Entry[] => [
+  rate_per_s > 0 && ['Requests', `${number(rate_per_s)}/s`],
+  times !== undefined && times.waiting_ms >= 0.01 && ['Mean wait', ms(times.waiting_ms)],
+  times !== undefined && times.abandoned >= 0.01 && ['Wasted work', percent(times.abandoned)],
 ];
 
 const edgeEntries = (edge: EdgeMetrics): readonly Entry[] => [
-  ...commonEntries(edge),
+  ...callEntries(edge),
   edge.oneWay_per_s > 0 && ['One-way', `${number(edge.oneWay_per_s)}/s`],
   edge.retriesPerCall > 0 && ['Retries per call', number(edge.retriesPerCall)],
   edge.hedgesPerCall > 0 && ['Hedges per call', number(edge.hedgesPerCall)],
-  edge.pool !== undefined && ['Pool', `${percent(edge.pool.utilisation)} busy`],
   (edge.breakerOpen_s ?? 0) > 0 && ['Breaker open', seconds(edge.breakerOpen_s!, 1)],
 ];

@@ -1,6 +1,5 @@
 /** The system: its diagram with the load slider and the timeline, and the tabs that act on the diagram. */
-import { periodText } from '../../../../reports/charts/focus.js';
-import { type ShownDiagram, shownDiagram } from '../../../../reports/charts/system/focused.js';
+import { periodText } from '../../../../reports/charts/system/title.js';
 import { seconds } from '../../../../reports/charts/text.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import { byId } from '../dom.js';
@@ -23,8 +22,6 @@ export function createSystem(change: Change, add: (fault: string) => void) {
    * runs are extended.
    */
   let timed: ReportData | undefined;
-  /** Layouts are cached for each diagram, so a report must keep the same one. */
-  const diagrams = new WeakMap<ReportData, ShownDiagram | undefined>();
   let at_s: number | undefined;
   let isPreview = true;
   const timeline = createTimeline((time_s) => {
@@ -44,8 +41,8 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     const report = moment === undefined ? latest : timed;
     if (report === undefined) return;
     const { seed, duration_s } = report.detail;
-    const diagram = diagrams.get(report);
-    const period = diagram?.focus && `, ${periodText(diagram.focus.averaged)}`;
+    const { diagram } = report;
+    const period = diagram && `, ${periodText(diagram)}`;
     graph.show(diagram, moment);
     byId('graph-about').textContent = isPreview
       ? `Preview of the first ${seconds(duration_s, 2)}`
@@ -83,7 +80,6 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     },
     show({ stage, report }: Metrics): void {
       latest = report;
-      diagrams.set(report, shownDiagram(report));
       isPreview = stage === 'preview';
       if (!isPreview && report.result.settings === undefined) {
         timed = report;

@@ -41,7 +41,7 @@ const step = (time_s: number, text: string, at: readonly string[], failing = fal
 function timeline(report: ReportData): Walk {
   const { result, detail } = report;
   const placesAt = (time_s: number) => [
-    ...(result.system?.timeline ?? []).filter((event) => event.time_s === time_s).map(({ at }) => at),
+    ...(result.phases?.events ?? []).filter((event) => event.time_s === time_s).map(({ of }) => groupOf(of)),
     ...detail.faults
       .filter(({ from_s, to_s }) => from_s === time_s || to_s === time_s)
       .flatMap(({ nodes }) => nodes.map(groupOf)),
