@@ -185,8 +185,8 @@ export interface Outages {
    * longest outages are kept.
    */
   readonly outages: readonly Outage[] | undefined;
-  /** If no history was recorded, the measured time before the first success. It is an outage only after a fault. */
-  readonly startUp?: Outage | undefined;
+  /** If no history was recorded, the outages before the first success. They count only after a fault. */
+  readonly startUp?: readonly Outage[];
   /** The number of successes. */
   readonly responses: number;
   /** The start and end of the first successes, in the order of completion. They define the usual latency and gap. */

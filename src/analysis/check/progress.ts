@@ -1,14 +1,14 @@
 /**
  * Progress: after the last fault, an operation succeeds at least once per interval while clients are active.
  *
- * A system must provide this liveness whenever a majority of its nodes is healthy. Outages are defined as in
+ * A system must provide this liveness whenever a majority of its nodes is healthy. A wait is a gap as defined in
  * `metrics/outages.ts`, except that the wait for the first success also counts. An operation that was invoked during a
  * fault counts only if its client retries, because its request may have been lost.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../format.js';
 import type { Operation } from '../history/history.js';
-import { findOutages, type Outage } from '../metrics/outages.js';
+import { findGaps, type Outage } from '../metrics/outages.js';
 import type { RunRecord } from '../run-record.js';
 import { type CheckedClients, type Evaluation, evaluation, nothingChecked } from './evaluation.js';
 import { type Healing, healingOf } from './healing.js';
@@ -34,7 +34,7 @@ export function evaluateProgress(
   const from = witnesses.reduce((least, { intendedAt }) => Math.min(least, intendedAt!), Infinity);
   const to = after.reduce((latest, each) => Math.max(latest, reportedTime(each)), 0);
   const left = Math.max(0, to - from);
-  const longest = findOutages(requested, record.endedAt, 0)
+  const longest = findGaps(requested, record.endedAt, 0)
     .map((outage): Outage => ({ from: Math.max(outage.from, healing.at), to: Math.min(outage.to, to) }))
     .reduce<Outage>((most, each) => (each.to - each.from > most.to - most.from ? each : most), {
       from,

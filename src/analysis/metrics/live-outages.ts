@@ -4,7 +4,14 @@
  * Operations must begin at their intended times. Only those that can still determine an outage stay in memory.
  */
 import type { Instant } from '../../kernel/time.js';
-import { longestOf, NOTABLE_MAX, type Outage, type Outages, SAMPLED_RESPONSES } from './outages.js';
+import {
+  longestOf,
+  NOTABLE_MAX,
+  type Outage,
+  type Outages,
+  outagesIn,
+  SAMPLED_RESPONSES,
+} from './outages.js';
 
 /** An operation in a list that is sorted by start time. `to` is `Infinity` while it is in progress. */
 export interface Tracked {
@@ -26,7 +33,7 @@ export class LiveOutages {
   /** The number of operations that began within the duration and did not end during the warm-up. */
   private measured = 0;
   private responses = 0;
-  private startUp: Outage | undefined = undefined;
+  private startUp: readonly Outage[] = [];
   private readonly sample: Outage[] = [];
 
   constructor(private readonly period: { readonly warmUp: Instant; readonly duration: Instant }) {}
@@ -45,11 +52,7 @@ export class LiveOutages {
     if (now <= this.period.warmUp) this.measured--;
     if (!isResponse) return;
     if (this.last >= 0) this.endOutage(now);
-    else
-      this.startUp = {
-        from: Math.max(this.head!.from, this.period.warmUp),
-        to: Math.min(now, this.period.duration),
-      };
+    else this.startUp = this.outagesSince(this.head!, now);
     this.last = now;
     this.overtaken = Math.max(this.overtaken, operation.from);
     if (this.responses++ < SAMPLED_RESPONSES) this.sample.push({ from: operation.from, to: now });
@@ -70,11 +73,18 @@ export class LiveOutages {
       head = next;
     }
     this.head = head;
-    if (head === undefined) return;
-    const from = Math.max(head.from, this.last, this.period.warmUp);
-    const to = Math.min(now, this.period.duration);
-    if (to - from <= this.floor || this.outages.push({ from, to }) < 2 * NOTABLE_MAX) return;
+    if (head === undefined || now - Math.max(head.from, this.last, this.period.warmUp) <= this.floor) return;
+    if (this.outages.push(...this.outagesSince(head, now)) < 2 * NOTABLE_MAX) return;
     this.outages = longestOf(this.outages);
     this.floor = Math.min(...this.outages.map((each) => each.to - each.from));
+  }
+
+  private outagesSince(first: Tracked, now: Instant): readonly Outage[] {
+    let pausedAt = first.from;
+    let pending: Tracked | undefined = first;
+    for (; pending !== undefined && pending.to < now; pending = pending.next)
+      pausedAt = Math.max(pausedAt, pending.to);
+    const gap = { from: Math.max(first.from, this.last), to: now, pausedAt, resumedAt: pending?.from ?? now };
+    return outagesIn(gap, this.period.warmUp, this.period.duration);
   }
 }

@@ -8,7 +8,9 @@
  *   first success or at the start of the next operation, whichever is later. It ends at the second success or at the
  *   end of the run.
  * - An operation is in progress from its intended start (`intendedAt`, else `invokedAt`) until its client receives a
- *   response or gives up. An outage continues between two failed attempts.
+ *   response or gives up.
+ * - A pause, in which no operation is in progress, shows neither an outage nor a recovery. It is part of an outage only
+ *   if the next operation also fails, or waits for longer than the pause lasted. Otherwise the last failure ends it.
  * - An operation is ignored if one that started later succeeded sooner, because its delay may be due to one lost message.
  * - The time before the first success is start-up and counts only after the first fault. If no operation succeeds, the
  *   outage lasts from the first operation to the end.
@@ -21,6 +23,14 @@ import { hasResponse, type Operation } from '../history/history.js';
 import { isIdle, type Outage, type Outages, type RunRecord } from '../run-record.js';
 
 export type { Outage, Outages };
+
+/** The time from a request to the next success. No operation was in progress from `pausedAt` until `resumedAt`. */
+export interface Gap extends Outage {
+  /** The end of the last failure before `resumedAt`. */
+  readonly pausedAt: Instant;
+  /** The start of the oldest operation that is still in progress at `to`, or else `to`. */
+  readonly resumedAt: Instant;
+}
 
 interface Classified {
   readonly keyClasses?: readonly KeyClass[] | undefined;
@@ -65,9 +75,7 @@ export function outagesOf(
     );
     return [[undefined, operations] as const, ...byName, ...byClass].map(([operation, own]): Outages => {
       const hasOperations = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
-      const outages = findOutages(own, endedAt, firstFaultAt)
-        .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))
-        .filter(({ from, to }) => from < to);
+      const outages = findGaps(own, endedAt, firstFaultAt).flatMap((gap) => outagesIn(gap, warmUp, duration));
       const responses = own.filter(hasResponse).sort((a, b) => endOf(a, 0) - endOf(b, 0));
       const sample = responses
         .slice(0, SAMPLED_RESPONSES)
@@ -83,10 +91,11 @@ export function outagesOf(
   });
 }
 
-function withStartUp({ startUp, ...found }: Outages, firstFaultAt: Instant): Outages {
-  const from = Math.max(startUp?.from ?? 0, firstFaultAt);
-  if (startUp === undefined || found.outages === undefined || from >= startUp.to) return found;
-  return { ...found, outages: [{ from, to: startUp.to }, ...found.outages] };
+function withStartUp({ startUp = [], ...found }: Outages, firstFaultAt: Instant): Outages {
+  const early = startUp
+    .filter(({ to }) => to > firstFaultAt)
+    .map(({ from, to }) => ({ from: Math.max(from, firstFaultAt), to }));
+  return { ...found, outages: found.outages && [...early, ...found.outages] };
 }
 
 /** Length of the longest outage, 0 if there was none; `undefined` without operations. */
@@ -94,17 +103,17 @@ export function longestOutage({ outages }: Pick<Outages, 'outages'>): Duration |
   return outages?.reduce((max, each) => Math.max(max, lengthOf(each)), 0);
 }
 
-/** Finds all outages, sorted by time. Before the first success, only the time after `startUpUntil` counts as an outage. */
-export function findOutages(
+/** Finds all gaps, sorted by time. Before the first success, only the time after `startUpUntil` counts. */
+export function findGaps(
   operations: readonly Operation[],
   endedAt: Instant,
   startUpUntil: Instant = Infinity,
-): readonly Outage[] {
+): readonly Gap[] {
   const from = new Float64Array(operations.map(startOf));
   const to = new Float64Array(operations.map((operation) => endOf(operation, endedAt)));
   const witnesses = orderBy(from);
   const successes = orderBy(to).filter((i) => hasResponse(operations[i]!));
-  const outages: Outage[] = [];
+  const gaps: Gap[] = [];
   let last = -1;
   let overtaken = -1;
   let next = 0;
@@ -117,7 +126,12 @@ export function findOutages(
     }
     const first = next < witnesses.length ? from[witnesses[next]!]! : end;
     const start = Math.max(first, earliest);
-    if (start < end) outages.push({ from: start, to: end });
+    if (start >= end) return;
+    let pausedAt = first;
+    while (next < witnesses.length && to[witnesses[next]!]! < end)
+      pausedAt = Math.max(pausedAt, to[witnesses[next++]!]!);
+    const resumedAt = next < witnesses.length ? Math.min(from[witnesses[next]!]!, end) : end;
+    gaps.push({ from: start, to: end, pausedAt, resumedAt });
   };
   for (const i of successes) {
     upTo(to[i]!, last < 0 ? startUpUntil : last);
@@ -125,7 +139,15 @@ export function findOutages(
     overtaken = Math.max(overtaken, from[i]!);
   }
   upTo(endedAt);
-  return outages;
+  return gaps;
+}
+
+/** The outages in a gap, as far as they lie between `start` and `end`. */
+export function outagesIn({ from, to, pausedAt, resumedAt }: Gap, start: Instant, end: Instant): Outage[] {
+  const part = (a: Instant, b: Instant) => ({ from: Math.max(a, from, start), to: Math.min(b, end) });
+  const isContinuous = resumedAt - pausedAt <= to - resumedAt;
+  const parts = isContinuous ? [part(from, to)] : [part(from, pausedAt), part(resumedAt, to)];
+  return parts.filter((each) => lengthOf(each) > 0);
 }
 
 /** Indices sorted by value, stable. Histories are almost sorted, which makes this fast. */

@@ -1,7 +1,7 @@
 /** The objectives of disaster recovery: `rpo` bounds the loss of data, and `rto` bounds the time to recover. */
 
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
-import { recoveryTime } from '../../analysis/check/recovery-time.js';
+import { type RecoveryTime, recoveryTime } from '../../analysis/check/recovery-time.js';
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { hasResponse } from '../../analysis/history/history.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -114,9 +114,21 @@ export const rto: ExpectationKeyword<Objective> = {
       return nothingChecked(
         'it needs a success between the warm-up and the first fault, and operations after it',
       );
-    return evaluated(objective, time, time === Infinity ? 'never recovered' : formatDuration(time));
+    return evaluatedRecovery(objective, time);
   },
 };
+
+function evaluatedRecovery(objective: Objective, { atLeast, atMost }: RecoveryTime): Evaluation {
+  if (atLeast === Infinity) return evaluated(objective, Infinity, 'never recovered');
+  const observed = `at least ${formatDuration(atLeast)}`;
+  if (holds(objective, atLeast) && !holds(objective, atMost)) {
+    const reason = `the recovery took ${observed}, and ${objective.of} sent too few requests after that to show when it was complete`;
+    return evaluation('inconclusive', observed, 1, { value: atLeast, reason });
+  }
+  return atMost < Infinity
+    ? evaluated(objective, atMost, formatDuration(atMost))
+    : { ...evaluated(objective, atLeast, observed), isLowerBound: true };
+}
 
 function readObjective(kind: Objective['kind'], { of, part, rest, text }: Subject): Read<Objective> {
   const sign = rest.next();

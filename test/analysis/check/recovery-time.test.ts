@@ -1,7 +1,8 @@
 /** The recovery time of constructed histories, with one operation per time unit. */
 import { describe, expect, test } from 'vitest';
-import { recoveryTime } from '../../../src/analysis/check/recovery-time.js';
+import { recoveryTime as limitsOf } from '../../../src/analysis/check/recovery-time.js';
 
+const recoveryTime = (...input: Parameters<typeof limitsOf>) => limitsOf(...input)?.atMost;
 const history = (fails: (at: number) => boolean) =>
   Array.from({ length: 3000 }, (_, at) => ({ beganAt: at, endedAt: at, isOk: !fails(at) }));
 const within = (at: number, from: number, to: number) => at >= from && at < to;
@@ -71,3 +72,18 @@ test.each([
     expect(time === seconds || Math.abs(time - seconds) < 0.02).toBe(true);
   },
 );
+
+test.each([
+  ['..x.......', 5, 35],
+  ['..xxxxx...', 125, 155],
+  ['..x.x.....', 65, Infinity],
+  ['..x..x..x.', Infinity, Infinity],
+  ['..xxxxxxxx', Infinity, Infinity],
+])('a rare caller with the failures %s recovers after %d to %d', (outcomes, atLeast, atMost) => {
+  const operations = [...outcomes].map((each, i) => ({
+    beganAt: 30 * i,
+    endedAt: 30 * i,
+    isOk: each === '.',
+  }));
+  expect(limitsOf(operations, [55])).toEqual({ atLeast, atMost });
+});

@@ -3,10 +3,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import {
-  findOutages,
+  findGaps,
   longestOutage,
   notableOutages,
   type Outages,
+  outagesIn,
   outagesOf,
 } from '../../../src/analysis/metrics/outages.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
@@ -14,6 +15,8 @@ import { fault } from '../../experiment/runs.js';
 import { type Brief, MS, operation, operations } from '../operations.js';
 
 const END = 1000 * MS;
+const findOutages = (list: readonly Operation[], endedAt: number) =>
+  findGaps(list, endedAt).flatMap((gap) => outagesIn(gap, 0, endedAt));
 const found = (...briefs: Brief[]) =>
   findOutages(briefs.map(operation), END).map(({ from, to }) => [from / MS, to / MS]);
 const summaryOf = (outages: Outages) => ({
@@ -43,7 +46,7 @@ describe('an outage', () => {
   test('continues across failed attempts and timeouts of any client', () => {
     const attempts: Brief[] = [20, 60, 100].map((at) => ({ at, took: 5, outcome: 'fail' }));
     expect(
-      found({ at: 0 }, ...attempts, { at: 150, took: 20, outcome: 'info' }, { at: 299, took: 1 }),
+      found({ at: 0 }, ...attempts, { at: 150, took: 20, outcome: 'info' }, { at: 200, took: 100 }),
     ).toEqual([[20, 300]]);
   });
 
@@ -63,7 +66,15 @@ describe('an outage', () => {
 
   test('lasts to the end of the run if no response arrives', () => {
     expect(found({ at: 0 }, { at: 400, open: true })).toEqual([[400, 1000]]);
-    expect(found({ at: 0 }, { at: 400, took: 100, outcome: 'info' })).toEqual([[400, 1000]]);
+  });
+
+  test('ends at the last failure if no request follows for a while', () => {
+    const failure: Brief = { at: 400, took: 100, outcome: 'info' };
+    expect(found({ at: 0 }, failure)).toEqual([[400, 500]]);
+    expect(found({ at: 0 }, failure, { at: 900 })).toEqual([
+      [400, 500],
+      [900, 901],
+    ]);
   });
 
   test('starts at the intended start of an operation, not at its invocation', () => {
@@ -103,7 +114,7 @@ describe('an outage', () => {
             ({ intendedAt, completedAt }) => intendedAt! <= from && (completedAt ?? endedAt) >= from,
           );
           expect(isPending).toBe(true);
-          expect(to === endedAt || responses.includes(to)).toBe(true);
+          expect(to === endedAt || list.some(({ completedAt }) => completedAt === to)).toBe(true);
         });
       }),
     );
@@ -159,7 +170,7 @@ describe('the outages of a run', () => {
           { warmUp: 0, duration: END },
         )[0]!,
       )! / MS;
-    expect([0, 100, 700].map((at) => longest(fault(1, { from: at * MS })))).toEqual([601, 501, 1]);
+    expect([0, 100, 700].map((at) => longest(fault(1, { from: at * MS })))).toEqual([591, 491, 1]);
     expect([longest(), longest(fault(0, { from: 0 }))]).toEqual([1, 1]);
   });
 
