@@ -63,9 +63,9 @@ export function growingReasonText({ backlog, explanation }: ReasonOf<'growing ba
 const livelockText = (backlog: GrowingBacklog): string =>
   `the backlog of ${nameOf(backlog)} does not drain: ${backlog.group} repeats the same work, and completed none of it in the last ${formatDuration(backlog.livelock_s! * SECOND, 2)}`;
 
-export const unclearTrendFact = ({ backlog, duration_s, day_s, mayBeUnbounded }: UnclearTrend): string =>
+export const unclearTrendFact = ({ backlog, duration_s, day_s }: UnclearTrend): string =>
   day_s === undefined
-    ? `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and ${mayBeUnbounded ? 'may grow without bound' : 'the run does not show whether it drains'}: ${ratesOf(backlog)}`
+    ? `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and the run does not show whether it drains`
     : `the backlog of ${nameOf(backlog)} is ${formatNumber(backlog.to)} after ${seconds(duration_s)}, and the run ends before it has drained`;
 
 export function unclearTrendText(trend: UnclearTrend): string {

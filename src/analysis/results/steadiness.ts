@@ -61,9 +61,6 @@ export const unclearTrend = record('A backlog whose trend only longer runs can s
   backlog,
   ...lengths,
   isChanging: flag('Whether the load or the faults change until near the end of the run.'),
-  mayBeUnbounded: flag(
-    'Set unless a limit, the number of clients or a disturbance that has ended accounts for the backlog.',
-  ).exactOptional(),
   day_s: number('The length of a day, if the scenario has daily traffic.').exactOptional(),
 });
 

@@ -236,7 +236,7 @@ const RELIABLE: Reliability = {
   rough: { independent: Infinity, missing: 0 },
 };
 
-/** Maximum share of the work that a rate limit may have admitted only because it started with a full burst. */
+/** Maximum share of the offered work that a rate limit may have admitted only because it started with a full burst. */
 const BURST_MAX = 0.005;
 
 /** The durations needed with this number of runs, and the queue that needs the longest. */
@@ -264,7 +264,7 @@ function neededSpans(
     return { start: startSpan(of), steady: steadySpan(of), slowest };
   });
   for (const sums of examined.backlogs.values()) {
-    const share = sums.beyondRate / Math.max(1, sums.completed);
+    const share = sums.beyondRate / Math.max(1, sums.offered);
     const span = Math.ceil(((duration - warmUp) * share) / BURST_MAX);
     const slowest = { group: sums.group, resource: sums.name, servers: Infinity };
     if (share > BURST_MAX && !classes.bypasses(sums)) needs.push({ start: span, steady: span, slowest });

@@ -137,13 +137,6 @@ export function calmPeriod(scenario: Scenario): Period | undefined {
   return groupRepeated(faults).length < faults.length ? undefined : { from, to: duration };
 }
 
-/** Whether the load or the faults change, and stop changing before the run ends. A repeated fault stands for a lasting one. */
-export function isOverBeforeEnd(scenario: Scenario): boolean {
-  const { duration, faults } = scenario;
-  const last = changeOf(scenario)?.last ?? 0;
-  return last > 0 && last < duration && groupRepeated(faults).length === faults.length;
-}
-
 /** The end of a fault, or its start if it lasts to the end of the run. */
 function lastOfFault({ at, duration = Infinity }: Fault, end: Instant): Instant {
   return at + duration < end ? at + duration : at;

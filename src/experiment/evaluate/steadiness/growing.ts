@@ -14,7 +14,6 @@ import { reachedFrom } from '../../../scenario/called-groups.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isInstant } from '../../../sim/faults/index.js';
 import { CORES, MACHINE_CPU } from '../../../sim/pods/resources.js';
-import { isOverBeforeEnd } from '../../run/constant-load.js';
 import { isExempt } from '../../run/key-classes.js';
 import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
 import { isQueue, queuesBefore } from './clients.js';
@@ -50,10 +49,7 @@ export function findGrowth(observed: Observed): Growth {
   const unclear = [...(mayCatchUp ? rising : []), ...withTrend('unclear'), ...growingAtEnd(observed)];
   return {
     growing: growing.map(describe),
-    unclear: unclear.filter(matters).map((sums) => {
-      const backlog = describe(sums);
-      return mayBeUnbounded(observed, sums, backlog) ? { ...backlog, mayBeUnbounded: true } : backlog;
-    }),
+    unclear: unclear.filter(matters).map(describe),
     exempt: rising.filter((sums) => !matters(sums)).map(describe),
   };
 }
@@ -157,14 +153,6 @@ function growingAtEnd(observed: Observed): readonly BacklogSums[] {
 
 const whenCalm = ({ calm }: Observed, { group, name }: BacklogSums) =>
   calm.backlogs.get(stationKey(group, name))?.series ?? emptySeries();
-
-/** A burst or a fault that is over explains a backlog, unless the backlog has kept rising since then. */
-function mayBeUnbounded(observed: Observed, sums: BacklogSums, { queueLimit }: Backlog): boolean {
-  if (queueLimit !== undefined || sums.rejected > 0 || mayHoldOnlyClients(observed, sums)) return false;
-  const { scenario, examined } = observed;
-  if (!isOverBeforeEnd(scenario)) return true;
-  return rises(sums.period === examined.period ? sums.series : whenCalm(observed, sums));
-}
 
 /** Whether each item in the queue may be a closed-loop client that waits. Clients do not wait for stored messages. */
 const mayHoldOnlyClients = (observed: Observed, sums: BacklogSums): boolean =>

@@ -101,7 +101,6 @@ const unclearTrendOf = (
   duration_s: duration / SECOND,
   needs_s: found.needs / SECOND,
   isChanging: found.isChanging,
-  ...(found.mayBeUnbounded && { mayBeUnbounded: true }),
   ...(found.day !== undefined && { day_s: found.day / SECOND }),
 });
 

@@ -65,8 +65,6 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly perSecond: number;
   /** The number of jobs that may wait at each node, if the queue is limited. */
   readonly queueLimit: number | undefined;
-  /** For an unclear trend: set unless a limit, the number of clients or a disturbance that has ended accounts for it. */
-  readonly mayBeUnbounded?: true;
   /** The work per second that arrived, and the work per second that was completed. */
   readonly offered: number;
   readonly completed: number;
