@@ -146,20 +146,6 @@ export const dilutionTexts = (expectations: readonly ExpectationResult[] = []): 
     return `${text} is violated around ${during.join(' and ')}: ${found}. The rest of the run hides this. To check it, expect "${expectation}"`;
   });
 
-/** Warns of each bound on one stage that leaves out the backlog of an earlier stage. */
-export const earlierBacklogTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
-  expectations.flatMap(({ text, earlierBacklog }) => {
-    if (earlierBacklog === undefined) return [];
-    const { stage, group, resource, longest, endToEnd_s, isGrowing } = earlierBacklog;
-    const size = isGrowing ? 'keeps growing' : `reaches ${formatCount(Math.round(longest), 'item')}`;
-    // The measurement does not show in which queue the messages wait.
-    const found =
-      endToEnd_s === null
-        ? `Before it, the backlog at ${resource} of ${group} ${size}. Whether that delays the messages was not measured`
-        : `From end to end, messages take ${isGrowing ? 'at least ' : ''}${formatDuration(endToEnd_s * SECOND)}`;
-    return `${text} covers only the last stage. ${found}. To include the earlier stages, bound ${stage}.end-to-end`;
-  });
-
 const FORMATS: Readonly<Record<string, (value: number, digits?: number) => string>> = {
   ms: (value, digits) => formatDuration(value * 1e6, digits),
   ratio: formatRatio,

@@ -6,12 +6,7 @@ import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { SECOND } from '../src/kernel/time.js';
-import {
-  causeText,
-  dilutionTexts,
-  earlierBacklogTexts,
-  expectationReasonText,
-} from './expectation-reason.js';
+import { causeText, dilutionTexts, expectationReasonText } from './expectation-reason.js';
 import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
 /** Runs need this multiple of the time in which a leak fills the memory, to show the kill and the recovery. */
@@ -167,7 +162,6 @@ export const warningTexts = ({
   expectations,
 }: Pick<SweepPoint, 'notes' | 'steadiness' | 'expectations'>): string[] => [
   ...dilutionTexts(expectations),
-  ...earlierBacklogTexts(expectations),
   ...warningsIn(notes),
   ...(steadiness?.exempt ?? []).map(exemptText),
 ];

@@ -92,8 +92,6 @@ export interface RunRecord extends Observed {
   readonly schedules?: readonly ScheduleRecord[];
   /** The messages that ended or stalled before they could be pushed to sessions, if there are any. */
   readonly unpushed?: readonly UnpushedRecord[];
-  /** For each bound on one stage of a pipeline, its statistic from end to end, keyed by the text of the expectation. */
-  readonly endToEnd?: ReadonlyMap<string, Duration>;
   /** The time slices for each bound that applies to every window, keyed by the text of the expectation. */
   readonly slices?: ReadonlyMap<string, Slices>;
   /** The per-key values for each bound on the worst key, keyed by the text of the expectation. */

@@ -168,7 +168,7 @@ export interface MeasureSpec {
    * The resource whose queueing time is part of the measure. If that queue grows without bound, so does the measure.
    */
   readonly growsWith?: string;
-  /** Marks the time of a message in one stage of a pipeline. A bound on it warns of a backlog in an earlier stage. */
+  /** Marks the time of a message in one stage of a pipeline. It leaves out the time in earlier stages. */
   readonly isOfStage?: true;
   /**
    * Marks a duration whose infinite values are work that was lost without any client seeing it. A run then warns that,

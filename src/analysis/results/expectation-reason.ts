@@ -120,20 +120,5 @@ export const dilution = record(
   },
 );
 
-export const earlierBacklog = record(
-  'Present if a bound covers one stage of a pipeline and does not fail, but an earlier stage has a backlog. Absent if the time from end to end meets the bound too.',
-  {
-    stage: text('The group that the bound is about.'),
-    group: text('The group that has the backlog.'),
-    resource: text('The resource at which the work waits.'),
-    longest: number('The longest queue in any time window, as a mean over the runs.'),
-    endToEnd_s: numberOrNull(
-      'The bounded statistic from end to end, as a mean over the runs, or null if it was not measured. Pending work counts with its age.',
-    ),
-    isGrowing: flag('Whether the backlog grows without bound.'),
-  },
-);
-
-export type EarlierBacklog = TypeOf<typeof earlierBacklog>;
 export type ExpectationReason = TypeOf<typeof expectationReason>;
 export type Dilution = TypeOf<typeof dilution>;

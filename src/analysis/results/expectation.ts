@@ -12,7 +12,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
-import { dilution, earlierBacklog, expectationReason } from './expectation-reason.js';
+import { dilution, expectationReason } from './expectation-reason.js';
 import { circumstances, statistic } from './statistic.js';
 
 export const metric = record('The metric that an expectation bounds, over all runs.', {
@@ -75,7 +75,6 @@ export const expectation = record('One expectation, over all runs.', {
   reason: expectationReason.exactOptional(),
   isUnconfirmed: mark('Present if the verdict rests on a single run that gives no confidence interval.'),
   dilution: dilution.exactOptional(),
-  earlierBacklog: earlierBacklog.exactOptional(),
   checked: count('Number of operations or checks on which the verdict is based.'),
   seeds: texts('Seeds of the runs that do not pass.'),
   metric: metric.exactOptional(),

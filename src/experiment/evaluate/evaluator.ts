@@ -26,7 +26,6 @@ import type { RunSummary } from '../run/summary.js';
 import type { Collector } from '../run/variants.js';
 import { behindBacklog } from './bounds/behind-backlog.js';
 import { findWorstRun } from './bounds/checks.js';
-import { earlierBacklogOf } from './bounds/earlier-backlog.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
 import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
@@ -99,14 +98,11 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
 
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
     const found = evidence.find(expectation, bySeed);
-    const result = expectationResultOf(expectation, found, bySeed, {
+    return expectationResultOf(expectation, found, bySeed, {
       standard,
       statistics: metricsOf(scenario, [...merged.stations.values()]),
       steady: isSteady(steadiness) ? scenario : undefined,
     });
-    if (result.verdict === 'fail' || found.value === undefined) return result;
-    const earlierBacklog = earlierBacklogOf(expectation, found.value, scenario, evidence);
-    return earlierBacklog ? { ...result, earlierBacklog } : result;
   };
 
   return {

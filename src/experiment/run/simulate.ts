@@ -64,7 +64,7 @@ import { sampleMeasures } from './simulate/sampled-measures.js';
 import { recordScheduledRuns } from './simulate/scheduled-runs.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
-import { endToEndIn, lineageOf, unpushedIn } from './simulate/stages.js';
+import { lineageOf, unpushedIn } from './simulate/stages.js';
 import { withUnseenWriters } from './simulate/unseen-writers.js';
 
 export type { Models };
@@ -179,7 +179,6 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...(deployments.length > 0 && { deployments }),
     ...(schedules && { schedules }),
     ...unpushedIn(scenario, world),
-    ...endToEndIn(scenario, world),
     ...(misfits.length > 0 && { misfits }),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),

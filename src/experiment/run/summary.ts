@@ -43,7 +43,6 @@ export interface RunSummary
     | 'costs'
     | 'schedules'
     | 'unpushed'
-    | 'endToEnd'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -115,7 +114,6 @@ export function summarise(
     ...(record.costs && { costs: record.costs }),
     ...(record.schedules && { schedules: record.schedules }),
     ...(record.unpushed && { unpushed: record.unpushed }),
-    ...(record.endToEnd && { endToEnd: record.endToEnd }),
     metrics,
     outages,
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),

@@ -3,12 +3,12 @@
  *
  * An action is an operation of a client or a scheduled job. A call has the cause of the request for which it is made. A
  * store keeps that cause under the id of the message, which is the `operationSeed` of the request that published it and
- * of each request that delivers it. Models therefore pass nothing on. Only a run that bounds the time of messages,
+ * of each request that delivers it. Models therefore pass nothing on. Only a run that bounds this measure,
  * or pushes messages to sessions, has a lineage.
  */
 import type { UnpushedRecord } from '../../analysis/run-record.js';
-import { pushTo, put } from '../../kernel/collect.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import { put } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
 import { isSuccess } from '../../model/control-plane.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { enqueues } from '../../model/extensions.js';
@@ -21,9 +21,7 @@ import type { Cause, LineageHooks, Stored } from './observer.js';
 export interface Stage {
   readonly name: string;
   readonly store: string;
-  /** Whether an expectation bounds the measure. Otherwise the times serve only to check a bound on this stage alone. */
-  readonly isBounded: boolean;
-  /** Set if the times of this stage are needed: the groups from which work can reach it. */
+  /** Set if an expectation bounds the measure: the groups from which work can reach it. */
   readonly upstream: ReadonlySet<string> | undefined;
 }
 
@@ -58,8 +56,6 @@ interface Pushed {
 
 /** A run with more messages is stopped, and is inconclusive. A message takes about 300 bytes. */
 const MESSAGES_MAX = 4_000_000;
-/** A lineage that no verdict needs is dropped when it holds more messages, requests and failures. */
-const OPTIONAL_MAX = 100_000;
 
 type LineagePort = Pick<WorldCore, 'kernel' | 'kinds' | 'nodes' | 'measures' | 'spans' | 'giveUp'>;
 
@@ -82,23 +78,15 @@ export class Lineage implements LineageHooks {
   private readonly pushes = new Map<string, Pushed>();
   private readonly stages: ReadonlyMap<string, Stage>;
   private readonly stores: ReadonlySet<string>;
-  /** By stage; see `timesTo`. */
-  private readonly times = new Map<string, Duration[]>();
-  /** The stages that have had a message of an unknown action. */
-  private readonly untraced = new Set<string>();
-  /** The number of messages and of unfinished pieces of work that are kept. */
-  private kept = 0;
   private isOver = false;
 
   /**
    * @param seedOf returns the `operationSeed` of the operation for which a client has sent a request
-   * @param drop removes the lineage from the world; it is given only if no verdict needs the lineage
    */
   constructor(
     private readonly world: LineagePort,
     stages: readonly Stage[],
     private readonly seedOf: (client: NodeId, request: number) => number | undefined,
-    private readonly drop?: () => void,
   ) {
     this.stages = new Map(stages.map((stage) => [stage.name, stage]));
     this.stores = new Set(stages.map(({ store }) => store));
@@ -109,7 +97,6 @@ export class Lineage implements LineageHooks {
   actionBegan(seed: number, group: string, operation: string, since: Instant): Cause {
     const source = `${group}.${operation}`;
     this.tallyOf(source, group);
-    this.dropIfLarge();
     return put(this.actions, seed, { since, source, published: [], awaited: [], traced: undefined });
   }
 
@@ -196,7 +183,7 @@ export class Lineage implements LineageHooks {
   began(node: Node, { id, f, operationSeed }: Request): void {
     const cause = this.open.get(id);
     if (cause === undefined) return;
-    const spans = this.drop ? undefined : this.world.spans;
+    const { spans } = this.world;
     const store = node.group.name;
     const isStored = this.isPublish(node.group, f);
     const stored = isStored
@@ -283,7 +270,7 @@ export class Lineage implements LineageHooks {
    * fast. Not all of them would have led to that stage, so they count in the proportion in which the finished ones did.
    */
   countUnfinished(): void {
-    const { kernel } = this.world;
+    const { kernel, measures } = this.world;
     for (const stage of this.stages.values())
       for (const [source, { group, finished, unfinished, descendants }] of this.tallies) {
         const { name, upstream } = stage;
@@ -298,7 +285,7 @@ export class Lineage implements LineageHooks {
         let due = 0.5;
         for (const { since, state } of stuck)
           for (due += share; due >= 1; due--)
-            this.note(stage, since, state === 'pending' ? kernel.now - since : Infinity);
+            measures.noteSince(name, END_TO_END, since, state === 'pending' ? kernel.now - since : Infinity);
       }
   }
 
@@ -311,8 +298,7 @@ export class Lineage implements LineageHooks {
     const isFinished = !isLost && !this.isOver;
     if (message === undefined) {
       // The action is unknown, so the time in this stage is only a lower limit.
-      this.untraced.add(name);
-      if (stage.isBounded) measures.note(name, END_TO_END, timeInStage, { isUndecided: !isLost });
+      if (stage.upstream) measures.note(name, END_TO_END, timeInStage, { isUndecided: !isLost });
       return;
     }
     const { since } = message.publishedBy;
@@ -320,37 +306,18 @@ export class Lineage implements LineageHooks {
     const causes = message.handledBy.filter((by) => by.source === name);
     this.count(tally, since, causes, isFinished ? 'finished' : isLost ? 'lost' : 'pending');
     if (stage.upstream === undefined) return;
-    this.note(stage, since, isLost ? Infinity : kernel.now - since);
+    measures.noteSince(name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
     for (let by: Cause | undefined = message.publishedBy; by !== undefined; by = by.message?.publishedBy) {
       const { descendants } = this.tallyOf(by.source, by.source);
       descendants.set(name, (descendants.get(name) ?? 0) + 1);
     }
-    if (isFinished && stage.isBounded) spans?.journeys.finished(name, message);
-  }
-
-  private note({ name, isBounded }: Stage, since: Instant, time: Duration): void {
-    if (isBounded) this.world.measures.noteSince(name, END_TO_END, since, time);
-    if (time < Infinity && this.isMeasured(since)) pushTo(this.times, name, time);
-  }
-
-  /** The times from end to end, with the ages of pending work but without lost work. There are none if an action is unknown. */
-  timesTo(stage: string): readonly Duration[] {
-    return this.untraced.has(stage) ? [] : (this.times.get(stage) ?? []);
-  }
-
-  private dropIfLarge(): void {
-    if (this.drop === undefined || this.kept + this.open.size <= OPTIONAL_MAX) return;
-    this.world.measures.onMessage = undefined;
-    this.drop();
+    if (isFinished) spans?.journeys.finished(name, message);
   }
 
   /** Work that ends well although a store has not confirmed its message may have lost that message. */
   private count(tally: Tally, since: Instant, causes: readonly Cause[], state: State): void {
     if (state === 'finished' && !causes.at(-1)?.awaited.length) tally.finished++;
-    else {
-      tally.unfinished.push({ since, state, causes });
-      this.kept++;
-    }
+    else tally.unfinished.push({ since, state, causes });
   }
 
   private tallyOf(source: string, group: string): Tally {
@@ -387,8 +354,6 @@ export class Lineage implements LineageHooks {
   private add(id: number, store: string, publishedBy: Cause): Stored {
     if (this.messages.size === MESSAGES_MAX)
       this.world.giveUp(`followed more than ${MESSAGES_MAX} messages for the measure ${END_TO_END}`);
-    this.kept++;
-    this.dropIfLarge();
     const earlier = this.messages.get(id);
     return put(this.messages, id, { store, publishedBy, earlier, handledBy: [], traced: undefined });
   }

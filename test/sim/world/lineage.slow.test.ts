@@ -186,7 +186,7 @@ test('a message of unknown origin makes the verdict inconclusive', () => {
   expect(run.verdicts).toEqual(['inconclusive', 'pass']);
 });
 
-test('a growing backlog in the outbox fails the whole path, and is named beside the last stage', () => {
+test('a growing backlog in the outbox fails the whole path, but not the last stage', () => {
   const overloaded = {
     'nodes.db.params': '{ outbox: poll, pollEvery: 1s, maxBatch: 15, upstream: log }',
     'clients.users.arrivals': 'poisson(20/s)',
@@ -194,26 +194,22 @@ test('a growing backlog in the outbox fails the whole path, and is named beside 
   };
   const [whole, last] = decided(PIPELINE, overloaded);
   expect(whole).toMatchObject({ verdict: 'fail', reason: { kind: 'backlog' } });
-  expect(last).toMatchObject({
-    verdict: 'pass',
-    earlierBacklog: { group: 'db', resource: 'outbox', isGrowing: true },
-  });
-  expect(decided(PIPELINE, {})[1]!.earlierBacklog).toBeUndefined();
+  expect(last!.verdict).toBe('pass');
 });
 
-test('a backlog that a fault leaves in an earlier stage is named too', () => {
+test('a backlog that a fault leaves in an earlier stage fails only the whole path', () => {
   const faults = '[{ at: 10s, for: 10s, crash: resizer }]';
   const settings = {
     faults,
     'nodes.first.params.maxDeliveries': 'unlimited',
-    expect: '["lag(mailer) < 5s"]',
+    expect: '["lag(mailer) < 5s", "max(second.end-to-end) < 5s"]',
   };
-  const { earlierBacklog } = decided(TWO_QUEUES, settings)[0]!;
-  expect(earlierBacklog).toMatchObject({ stage: 'second', group: 'first', isGrowing: false });
-  expect(earlierBacklog!.endToEnd_s).toBeCloseTo(10, -0.5);
+  const { verdicts, evaluations } = evaluated(TWO_QUEUES, settings);
+  expect(verdicts).toEqual(['pass', 'fail']);
+  expect(evaluations[1]!.value! / S).toBeCloseTo(10, -0.5);
 });
 
-test('a backlog of work that never publishes is not named', () => {
+test('a backlog of work that never publishes fails no bound', () => {
   const text = `
 duration: 10s
 nodes:
@@ -226,8 +222,6 @@ clients:
   viewers: { target: cdn, arrivals: constant(20/s), operations: { read: 100% }, keys: uniform(1), timeout: 10s }
   bidders: { target: cdn, arrivals: constant(2/s), operations: { bid: 100% } }
 faults: [ { at: 3s, for: 3s, pause: db } ]
-expect: [ lag(notifier) < 1s ]`;
-  const [lag] = decided(text, {});
-  expect(lag!.verdict).toBe('pass');
-  expect(lag!.earlierBacklog).toBeUndefined();
+expect: [ lag(notifier) < 1s, max(outbid.end-to-end) < 1s ]`;
+  expect(evaluated(text).verdicts).toEqual(['pass', 'pass']);
 });

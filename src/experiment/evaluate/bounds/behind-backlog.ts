@@ -1,8 +1,10 @@
 /** Prevents a bound from passing when its metric depends on a growing backlog. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import { resourcesIn } from '../../../analysis/metrics/resource.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
-import { reachedFrom } from '../../../scenario/called-groups.js';
+import { END_TO_END } from '../../../model/end-to-end.js';
+import { reachedFrom, upstreamOf } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { holds } from '../../../scenario/expectations/holds.js';
 import {
@@ -18,7 +20,6 @@ import { behindQueues, isQueue } from '../steadiness/clients.js';
 import { durationForRelease, growingBacklogOf, isHeldBack } from '../steadiness/result.js';
 import { groupsOnClock } from '../steadiness/stages.js';
 import type { Backlog, Steadiness, SteadinessTracker } from '../steadiness/types.js';
-import { isEndToEnd, resourcesBefore } from './earlier-backlog.js';
 import type { Finding } from './finding.js';
 
 /**
@@ -39,12 +40,14 @@ export function behindBacklog(
   const backlogs = backlogsBehind(expectation, steadiness);
   const counted = backlogs.find((each) => isCountedBy(each, expectation, found.value!, scenario));
   const delaying = counted ?? backlogs.find((each) => isDelayedBy(each, expectation, found.value!, scenario));
+  const plain = withoutWindow(expectation);
   const grows =
     counted !== undefined ||
     found.qualifiers?.missing === 'growing' ||
-    (isEndToEnd(expectation) &&
-      resourcesBefore(groupOf(expectation), scenario, merged).some(({ group, name }) =>
-        tracker.grows(group, name),
+    (plain.kind === 'measured' &&
+      plain.measure === END_TO_END &&
+      resourcesIn(merged).some(
+        ({ group, name }) => tracker.grows(group, name) && upstreamOf(scenario, plain.group).has(group),
       )) ||
     (expectation.kind === 'measured' &&
       expectation.growsWith !== undefined &&
