@@ -111,6 +111,7 @@ const BEGIN_BADLY = [
   'partitioning/kinesis-hot-shard.yaml',
   'services/graphql-n-plus-one.yaml',
   'services/resilience4j-defaults.yaml',
+  'services/retry-amplification.yaml',
   'transactions/three-phase-commit.yaml',
   'regions/cells.yaml',
   'regions/dns-resolver.yaml',

@@ -28,16 +28,23 @@ export interface Period {
 /** Further cuts are ignored. A phase that needs one is widened to whole cells. */
 export const CUTS_MAX = 120;
 
-/** Builds the grid of a run. `cuts` are the instants at which phases begin or end, most important first. */
+/**
+ * Builds the grid of a run. `cuts` are the instants at which phases begin or end, most important first.
+ * `required` are the cuts that bounds need, which do not count towards `CUTS_MAX`.
+ */
 export function createGrid(
-  { warmUp, duration }: Pick<Grid, 'warmUp' | 'duration'>,
+  {
+    warmUp,
+    duration,
+    required = [],
+  }: Pick<Grid, 'warmUp' | 'duration'> & { readonly required?: readonly Instant[] },
   cuts: readonly Instant[] = [],
   step = windowStep(duration),
 ): Grid {
-  const pending = [...new Set([warmUp, ...cuts])]
-    .filter((at) => at < duration && at % step > 0)
-    .slice(0, CUTS_MAX)
-    .sort((a, b) => b - a);
+  const inWindows = (all: readonly Instant[]) =>
+    [...new Set(all)].filter((at) => at < duration && at % step > 0);
+  const planned = inWindows([warmUp, ...cuts]).slice(0, CUTS_MAX);
+  const pending = inWindows([...planned, ...required]).sort((a, b) => b - a);
   const borders: Instant[] = [];
   const firstCells: number[] = [];
   for (let at = 0; at < duration; at += step) {

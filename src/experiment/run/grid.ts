@@ -1,17 +1,23 @@
-/** Plans the time grid of a run, so that its faults and bursts begin and end at the borders of cells. */
+/** Plans the time grid of a run, so that its faults, bursts and bounded windows begin and end at the borders of cells. */
 
 import { formatInstant } from '../../analysis/format.js';
 import { createGrid, type Grid } from '../../analysis/record/grid.js';
 import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
+import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { burstsOf } from './disturbed-bounds.js';
 
-export const gridOf = (scenario: Scenario): Grid =>
-  createGrid(scenario, [
+export function gridOf(scenario: Scenario): Grid {
+  const { expect, observe, warmUp, duration } = scenario;
+  const required = [...expect, ...observe]
+    .flatMap((each) => (each.kind === 'series' && each.window ? slidingWindows(each.window, scenario) : []))
+    .flatMap(({ from, to }) => [from, to]);
+  return createGrid({ warmUp, duration, required }, [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
     ...burstsOf(scenario).flatMap(({ from, to }) => [from, to]),
   ]);
+}
 
 /** The faults that took place, as events. */
 export const faultEvents = (faults: readonly FaultRecord[]): RecordedEvent[] =>

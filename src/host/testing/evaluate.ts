@@ -81,7 +81,7 @@ function withNeeds(expectation: Expectation, run: Run): Run {
   const { scenario, models, record } = run;
   const { expect } = scenario;
   const needsMore =
-    expectation.kind === 'in every' ||
+    'window' in expectation ||
     expectation.kind === 'eventually' ||
     (keywordAndDataOf(expectation)?.[0].needs.length ?? 0) > 0;
   if (!needsMore || expect.some(({ text }) => text === expectation.text)) return run;

@@ -42,6 +42,7 @@ import { rpo, rto } from './objectives.js';
 import { peakMemory, restarts } from './pods.js';
 import { type Known, misuseInWindows, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
+import { isOfSeries, joinEdge, readSeries, resolveSeries, SERIES_SHORT_FORMS, series } from './series.js';
 import { staleness } from './staleness.js';
 import { splitWindow, WINDOW_EXAMPLE } from './windowed.js';
 import { readWorstKey, type WorstKey, worstKey } from './worst-key.js';
@@ -72,6 +73,7 @@ const BUILT_IN = [
   cost,
   inEvery,
   worstKey,
+  series,
 ] as const;
 const EXPECTATION_KEYWORDS: readonly AnyExpectation[] = BUILT_IN;
 
@@ -86,11 +88,13 @@ export const EXPECTATIONS: readonly Keyword[] = [
   ...EXPECTATION_KEYWORDS,
   ...METRICS.map(({ name, shown = name, about, example }) => ({ name: shown, about, example })),
   ...GROUP_METRICS,
+  ...SERIES_SHORT_FORMS,
 ];
 
 export function parseExpectation(text: string, { keywords }: Outside): Read<Expectation> {
   const own = (keywords.expectation ?? []) as readonly AnyExpectation[];
-  return andThen(andThen(tokenize(text), splitWindow), ({ tokens, clause }) => {
+  const split = andThen(tokenize(text), (tokens) => splitWindow(joinEdge(tokens, text)));
+  return andThen(split, ({ tokens, clause }) => {
     if (clause === undefined) return readTokens(tokens, own, { text: text.trim() });
     const { window, offset, end } = clause;
     return andThen(readTokens(tokens, own, { text: text.trim(), window }), (read): Read<Expectation> => {
@@ -118,6 +122,8 @@ function readTokens(
     const isAlone = head.kind === 'word' && spec?.isGroupOptional === true;
     const call = isAlone ? ({ kind: 'call', name: written, args: [], offset: head.offset } as const) : head;
     if (call.kind !== 'call') return unknownName(call, written, own);
+    if (isOfSeries(call))
+      return andThen(readSeries(call, rest, whole), (bound) => andThen(endOf(rest), () => ok(bound)));
     const metric = metricOf(call.name);
     const ofGroup = GROUP_METRICS.find(({ name }) => name === call.name);
     if ((spec ?? metric ?? ofGroup) === undefined) return unknownName(call, call.name, own);
@@ -179,6 +185,7 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
     const inner = resolveBound(read.inner, known);
     return 'expected' in inner ? inner : (misuseInWindows(inner) ?? { ...read, inner });
   }
+  if (read.kind === 'series') return resolveSeries(read, known.groups);
   if (read.kind === 'worst-key') return resolveWorstKey(read, known);
   const [keyword, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
   const name = keyword.groupOf(expectation);

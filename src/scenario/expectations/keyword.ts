@@ -45,6 +45,7 @@ export type EvidenceRecord = Pick<
   | 'measures'
   | 'counters'
   | 'endedAt'
+  | 'timeSeries'
   | 'slices'
   | 'keyTallies'
   | 'faults'
@@ -188,7 +189,7 @@ export interface Misuse {
 }
 
 /** The text of an expectation without its comparison: `p99(app) outside faults` for `p99(app) < 5ms outside faults`. */
-export const withoutBound = (text: string): string => text.replace(/\s*[<>]=?\s*\S+/, '');
+export const withoutBound = (text: string): string => text.replace(/\s*(?<!-)[<>]=?\s*\S+/, '');
 
 /** Returns an error if the expectation names a single operation rather than a whole group. */
 export function wholeGroup({ call, of, part }: Subject, what: string, hint?: string) {

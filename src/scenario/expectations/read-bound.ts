@@ -83,7 +83,7 @@ function measuredOf(
 
 const DURING: readonly Share[] = ['outside faults', 'during faults'];
 
-function readDuring(rest: Cursor): Read<Share> {
+export function readDuring(rest: Cursor): Read<Share> {
   const first = rest.peek();
   if (first.kind === 'end') return ok('always');
   rest.next();

@@ -17,6 +17,7 @@ import type { Bound } from './bound.js';
 import type { Misuse } from './keyword.js';
 import type { Measured } from './measured.js';
 import { isOfMeasure } from './metrics.js';
+import { SERIES_WINDOWS_MAX, type SeriesBound } from './series-value.js';
 
 export interface Windowed {
   readonly kind: 'in every';
@@ -68,7 +69,12 @@ export function splitWindow(tokens: readonly Token[]): Read<Split> {
 }
 
 /** Checks the length of the window against the measured period, which is the duration without the warm-up. */
-export function misfitOf({ window, text }: Windowed, measured: Duration): Misuse | undefined {
+export function misfitOf(
+  { kind, window, text }: Windowed | SeriesBound,
+  measured: Duration,
+): Misuse | undefined {
+  if (window === undefined) return undefined;
+  const windowsMax = kind === 'series' ? SERIES_WINDOWS_MAX : WINDOWS_MAX;
   const keyword = /in\s+every\s+\S+/.exec(text)![0];
   const period = `the measured period of ${trimZeros(formatDuration(measured))}`;
   if (window > measured)
@@ -77,11 +83,11 @@ export function misfitOf({ window, text }: Windowed, measured: Duration): Misuse
       expected: `a window no longer than ${period}`,
       hint: `shorten the window, or let the run last at least ${durationNotation(window)} after the warm-up`,
     };
-  if (measured / window <= WINDOWS_MAX) return undefined;
+  if (measured / window <= windowsMax) return undefined;
   return {
     keyword,
-    expected: `a window that fits at most ${WINDOWS_MAX} times into ${period}`,
-    hint: `use a window of at least ${formatDuration(measured / WINDOWS_MAX, 2)}, or a shorter run`,
+    expected: `a window that fits at most ${windowsMax} times into ${period}`,
+    hint: `use a window of at least ${formatDuration(measured / windowsMax, 2)}, or a shorter run`,
   };
 }
 

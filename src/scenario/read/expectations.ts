@@ -65,7 +65,7 @@ export function readExpectations(
       return [];
     }
     const misfit =
-      read.value.kind === 'in every' &&
+      (read.value.kind === 'in every' || read.value.kind === 'series') &&
       measured !== undefined &&
       measured > 0 &&
       misfitOf(read.value, measured);

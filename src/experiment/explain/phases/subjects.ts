@@ -32,7 +32,7 @@ export const quantilesOf = ({ expect }: Scenario): number[] =>
     .flatMap((each) =>
       (each.kind === 'bound' || each.kind === 'measured') && each.metric.kind === 'quantile'
         ? each.metric.quantile
-        : [],
+        : (each.kind === 'series' && each.quantile) || [],
     );
 
 /** Lists the bounded series, those of failed expectations first, and then the series of the leading client group. */
@@ -69,6 +69,7 @@ export function subjectsOf(
 function boundedSeries(bound: Expectation, all: readonly Series[]): Series | undefined {
   const find = (of: string, name: string, statistic: string | undefined) =>
     all.find((each) => each.of === of && each.name === name && each.statistic === statistic);
+  if (bound.kind === 'series') return find(bound.of, bound.name, bound.statistic);
   if (bound.kind === 'measured') return find(bound.group, bound.measure, statisticOf(bound.metric));
   if (bound.kind !== 'bound') return undefined;
   const { of, operation, station, metric } = bound;
