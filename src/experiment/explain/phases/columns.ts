@@ -68,7 +68,7 @@ function worstWindow({ grid }: TimeSeries, whole: Period, subjects: readonly Sub
     WINDOW_SAMPLES / (subjects[0]?.series.valueIn(whole)?.population ?? 0),
   );
   const length =
-    expectation?.kind === 'in every'
+    expectation && 'window' in expectation && expectation.window
       ? expectation.window
       : Math.max(grid.step, share * (whole.to - whole.from));
   let windows = grid.borders
