@@ -23,6 +23,6 @@ export const releases = defineFamily({
   doubts: [unfinishedMove],
   notes: [moveWarnings, releaseNotes, pageNotes, warnings],
   proposals: [soundVersions, gatedCanary, gateOnLag, oneNodeAtATime, gentlerBackfill],
-  charts: [rolloutChart, dashboardChart],
+  charts: [rolloutChart],
   products,
 });

@@ -1,10 +1,9 @@
 /** Draws the bound of an expectation as a dashed line, over the time in which it applies. */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
-import type { RunDetail } from '../../src/analysis/results/result.js';
 import { joined } from '../../src/kernel/collect.js';
 import { timeScale } from './axes.js';
-import { faultsWithin } from './fault-bands.js';
+import { type Fault, faultsWithin } from './fault-bands.js';
 import { group } from './marks.js';
 
 export interface DrawnBound {
@@ -49,7 +48,7 @@ export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, s
 /** The parts of `span` in which a bound applies. */
 export function periodsOf(
   during: 'always' | 'outside faults' | 'during faults',
-  faults: RunDetail['faults'],
+  faults: readonly Fault[],
   span: Span,
 ): Span[] {
   if (during === 'always') return [span];

@@ -2,13 +2,11 @@
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf } from '../../src/analysis/results/subject.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import { boundsOf } from './verdicts.js';
+import { type Bounded, boundsOf } from './verdicts.js';
 
 /** The failed expectation of a run, if it has a metric. */
-const failedBound = ({ result, detail }: ReportData): ExpectationResult | undefined =>
-  result.expectations.find(
-    ({ text, metric }) => metric !== undefined && text === detail.failure?.expectation,
-  );
+const failedBound = (data: ReportData): Bounded | undefined =>
+  boundsOf(data).find(({ text }) => text === data.detail.failure?.expectation);
 
 /** Whether the failure consists of specific operations, messages or states, rather than of a metric. */
 export function isViolation(data: ReportData): boolean {
@@ -20,7 +18,7 @@ export function isViolation(data: ReportData): boolean {
 }
 
 /** The main bound of a run's report: the failed bound, else an inconclusive one, else the first. */
-export function leadBound(data: ReportData): ExpectationResult | undefined {
+export function leadBound(data: ReportData): Bounded | undefined {
   return data.result.verdict === 'fail' ? failedBound(data) : boundsOf(data)[0];
 }
 

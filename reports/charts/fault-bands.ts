@@ -17,7 +17,7 @@ const BANDS_MAX = 100;
 /** Maximum number of faults that the notes describe. */
 const NOTES_MAX = 5;
 
-type Fault = RunDetail['faults'][number];
+export type Fault = Pick<RunDetail['faults'][number], 'text' | 'kind' | 'nodes' | 'from_s' | 'to_s'>;
 
 /** An event other than a fault. It is labelled above the panel, as a fault is. */
 export interface Mark {

@@ -1,35 +1,34 @@
 /** Lists all charts for each kind of result, in the order in which reports show them. */
 
+import { currencyOf } from '../../src/analysis/cost.js';
 import type { Chart } from '../../src/analysis/results/chart.js';
 import type { CheapestResult } from '../../src/analysis/results/cheapest.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
-import { causeClause, isBottleneck } from '../advice-text.js';
-import { autoscaling, comparedAutoscaling, isDrawnIn } from './autoscaling.js';
+import { causeClause } from '../advice-text.js';
+import { comparedAutoscaling } from './autoscaling.js';
 import { expectation } from './bounds.js';
 import { cheapest } from './cheapest.js';
 import { comparison } from './comparison.js';
+import { dashboard } from './dashboard.js';
 import { isViolation, leadBound, sweptBound } from './expectation.js';
 import { withSubtitle } from './frame.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
 import { latencyDistribution } from './latency-distribution.js';
-import { latencyOverTime } from './latency-over-time.js';
 import { latencyPercentiles } from './latency-percentiles.js';
 import { leadership } from './leadership.js';
 import { limit } from './limit.js';
 import { margin } from './margin.js';
 import { measures } from './measures.js';
-import { memory } from './memory.js';
 import { operations } from './operations.js';
 import { scalability } from './scalability.js';
 import { sensitivity } from './sensitivity.js';
 import { sizing } from './sizing.js';
 import { spaceTime } from './space-time.js';
-import { stationsOverTime } from './stations-over-time.js';
 import {
   aborts,
   expectationByValue,
@@ -39,10 +38,7 @@ import {
 } from './sweep-charts.js';
 import { comparedExpectations, hasVariantsOnly } from './sweep-outcomes.js';
 import { subjectsOf } from './sweep-times.js';
-import { throttling } from './throttling.js';
-import { throughput } from './throughput.js';
 import { throughputByVariant } from './throughput-by-variant.js';
-import { worstWindow } from './worst-window.js';
 
 export type { Chart, Spec } from '../../src/analysis/results/chart.js';
 
@@ -56,16 +52,10 @@ export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   sensitivity,
   operations,
   spaceTime,
-  autoscaling,
-  memory,
-  throttling,
+  dashboard,
   ...families.flatMap((family) => family.charts),
-  worstWindow,
-  latencyOverTime,
-  throughput,
   latencyPercentiles,
   latencyDistribution,
-  stationsOverTime,
   leadership,
   measures,
 ];
@@ -173,17 +163,9 @@ export function chooseCharts(
   const lead = proofsOf(data, ordered, selected)
     .filter((chart) => chart.applies(data))
     .slice(0, 1);
-  const cause =
-    !isExplained && lead.length > 0
-      ? [
-          ...(hasKills(data) ? [memory] : []),
-          ...(isResized(data) ? [autoscaling] : []),
-          ...(showsSaturation(data) ? [...(isThrottled(data) ? [throttling] : []), stationsOverTime] : []),
-        ]
-      : [];
   const isProof = leadBound(data) !== undefined || ownProofs(data, lead).length > 0;
   const always = [...(isProof ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
-  const all = [...new Set([sensitivity, ...lead, ...cause, ...ordered])];
+  const all = [...new Set([sensitivity, ...lead, ...ordered])];
   const choice = choose(
     all,
     data,
@@ -206,25 +188,11 @@ function withCause(chart: Chart, { result }: ReportData): Chart {
   };
 }
 
-/** Whether a resource is the confirmed cause or, if no cause is known, was saturated. */
-function showsSaturation({ result: { diagnosis, system } }: ReportData): boolean {
-  const [cause] = diagnosis?.causes ?? [];
-  return cause ? isBottleneck(cause) : system?.timeline.some(({ kind }) => kind === 'full') === true;
-}
-
-/** Whether a group is throttled that is also the confirmed cause, if one is known. */
-function isThrottled({ diagram, result }: ReportData): boolean {
-  const [cause] = result.diagnosis?.causes ?? [];
-  const isCause = (name: string) => cause?.some(({ group }) => group === name) ?? true;
-  return diagram?.groups.some(({ name, throttled }) => throttled !== undefined && isCause(name)) === true;
-}
-
-const hasKills = ({ result }: ReportData): boolean =>
-  result.pods?.some(({ killCount }) => killCount > 0) === true;
-
-/** Whether the desired size of a group changed. */
-const isResized = ({ sizeCourse }: ReportData): boolean =>
-  sizeCourse?.groups.some(({ desired }) => new Set(desired).size > 1) === true;
+/** Whether something happened in the run, or the system did not stay in a steady state. */
+const timeMatters = ({ result: { phases, steadiness, traffic } }: ReportData): boolean =>
+  steadiness.kind !== 'steady' ||
+  traffic !== undefined ||
+  (phases !== undefined && (phases.events.length > 0 || phases.columns[0]?.kind !== 'whole run'));
 
 /** The charts that are specific to the failed expectation, if that expectation has no metric. */
 function ownProofs(data: ReportData, all: readonly Chart[]): readonly Chart[] {
@@ -243,25 +211,20 @@ function proofsOf(
 ): readonly Chart[] {
   const { result, detail } = data;
   if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
-  if (result.reasons[0]?.kind === 'leak') return [memory];
+  if (result.reasons[0]?.kind === 'leak' || result.phases?.trial !== undefined) return [dashboard];
   const proofs = ownProofs(data, all);
   if (proofs.length > 0) return proofs;
-  const bound = leadBound(data);
-  const { metric, text } = bound ?? {};
-  const { kind } = result.steadiness;
+  const { metric, text } = leadBound(data) ?? {};
   if (metric === undefined) {
     // If there is no bound, the charts that the scenario selects are the best guide to its subject.
     const chosen = selected.flatMap((name) => all.filter((chart) => chart.name === name));
     if (result.verdict === 'fail' && detail.failure?.context) return [...chosen, spaceTime];
-    if (result.faults.length > 0) return [...chosen, throughput];
-    if (kind !== 'growing') return chosen;
-    return [...chosen, ...all.filter(({ leads }) => leads?.(data, undefined)), stationsOverTime];
+    return timeMatters(data) ? [...chosen, dashboard] : chosen;
   }
-  const leading = all.filter(({ applies, leads }) => applies(data) && leads?.(data, bound!));
-  if (leading.length > 0) return leading;
-  if (isResized(data) && isDrawnIn(data, text)) return [autoscaling];
   const own = all.filter(({ name }) => name === metric.chart);
-  const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];
+  const isDrawn = data.dashboard?.panels.some(({ bounds }) => bounds.some((each) => each.text === text));
+  const isOverTime = timeMatters(data) && currencyOf(metric.unit) === undefined;
+  const others = [...(isOverTime ? [] : [latencyPercentiles]), ...(isOverTime || isDrawn ? [dashboard] : [])];
   return [...own, ...others, expectation].filter(
     ({ proves }) => proves === undefined || proves(data) === text,
   );

@@ -20,6 +20,7 @@ import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate, type Shown } from './explain/aggregate.js';
 import { createCauseFinder, type Explained } from './explain/cause.js';
 import { type ChainJournal, journalFor } from './explain/chain.js';
+import { dashboardOf } from './explain/dashboard.js';
 import { reportWithDatasets } from './explain/datasets.js';
 import { aroundFault, secondHalf, windowRows } from './explain/detail/window.js';
 import { detailOf } from './explain/detail.js';
@@ -46,6 +47,8 @@ export interface ExperimentOptions extends RunOptions {
   readonly file: string;
   /** Settings from the command line, for commands that reproduce a failure. */
   readonly settings?: readonly string[];
+  /** If it is `false`, the dashboard is not computed. */
+  readonly report?: boolean | undefined;
   /** The modules of the user's models, if causes are tested in other threads. */
   readonly modelFiles?: ModelFiles;
   /** Which spans to trace in the run that the report shows. */
@@ -341,7 +344,8 @@ function experimentOf(
     causes: result.cause?.faults,
     isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
   });
-  return { result, report: { ...report, diagram }, record, traces };
+  const dashboard = options.report !== false && dashboardOf(scenario, record.timeSeries, result.phases);
+  return { result, report: { ...report, diagram, ...(dashboard && { dashboard }) }, record, traces };
 }
 
 /**

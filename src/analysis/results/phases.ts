@@ -1,4 +1,4 @@
-/** The table of phases and the dashboard: two views of the record of one run. */
+/** The table of phases: a view of the record of one run. */
 
 import { count, list, mark, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
 
@@ -72,6 +72,9 @@ const failure = record('The failures at one place, after the warm-up.', {
 
 export const phases = record('What was measured in the run that the report shows.', {
   seed: text('The seed of the run.'),
+  trial: text(
+    'The trigger, if the run is the trial in which `stable` failed and not a run of the scenario itself.',
+  ).exactOptional(),
   columns: list('The phases.', phase),
   rows: list('The series of the expectations and the clients, and then the others by rank.', row),
   events: list('The events, in time order.', event),
@@ -84,13 +87,3 @@ export type SeriesRow = TypeOf<typeof row>;
 export type SeriesValue = TypeOf<typeof value>;
 export type SeriesIdentity = Pick<SeriesRow, keyof typeof identity>;
 export type RunEvent = TypeOf<typeof event>;
-
-/** Series of one run, with one value for each cell of its grid. */
-export interface Dashboard {
-  readonly seed: string;
-  readonly warmUp_s: number;
-  /** The start of each cell, and then the end of the run. */
-  readonly borders_s: readonly number[];
-  readonly series: readonly SeriesRow[];
-  readonly events: readonly RunEvent[];
-}

@@ -10,6 +10,7 @@ import type { BoundSeries } from './bound-series.js';
 import { cause } from './cause.js';
 import type { Chain } from './chain.js';
 import type { CollapseCourse } from './collapse-course.js';
+import type { Dashboard } from './dashboard.js';
 import type { DataTable } from './data-table.js';
 import {
   count,
@@ -159,6 +160,8 @@ export interface ReportData {
   readonly detail: RunDetail;
   /** The system diagram of the run in `detail`. */
   readonly diagram?: Diagram;
+  /** The series of the run in `result.phases`. Absent if no report was requested. */
+  readonly dashboard?: Dashboard;
   /** Latency over time, of all runs. */
   readonly latencyOverTime: readonly {
     readonly client: string;

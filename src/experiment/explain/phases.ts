@@ -1,10 +1,10 @@
-/** Queries the record of one run for the table of phases and for the dashboard. */
+/** Queries the record of one run for the table of phases. */
 
 import type { Period } from '../../analysis/record/grid.js';
 import type { Series } from '../../analysis/record/query.js';
 import { FLOW_NAMES, populationsOf, seriesOf } from '../../analysis/record/series.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
-import type { Dashboard, Phases, RunEvent, SeriesRow, SeriesValue } from '../../analysis/results/phases.js';
+import type { Phases, RunEvent, SeriesRow, SeriesValue } from '../../analysis/results/phases.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
@@ -46,27 +46,7 @@ export function phasesOf(
 
 const isNonZero = ({ value, population }: SeriesValue): boolean => value !== 0 && population > 0;
 
-/** Reads the wanted series in every cell of the grid. */
-export function dashboardOf(
-  scenario: Scenario,
-  { seed, timeSeries }: Run,
-  isWanted: (series: Series) => boolean = () => true,
-): Dashboard {
-  const { grid, end } = timeSeries;
-  const borders = [...grid.borders.filter((at) => at < end), end];
-  const cells = borders.slice(1).map((to, i) => ({ from: borders[i]!, to }));
-  return {
-    seed,
-    warmUp_s: grid.warmUp / SECOND,
-    borders_s: borders.map((at) => at / SECOND),
-    series: seriesOf(timeSeries, quantilesOf(scenario))
-      .filter(isWanted)
-      .map((series) => rowOf(series, cells)),
-    events: eventsOf(timeSeries),
-  };
-}
-
-const rowOf = ({ valueIn, ...identity }: Series, periods: readonly Period[]): SeriesRow => ({
+export const rowOf = ({ valueIn, ...identity }: Series, periods: readonly Period[]): SeriesRow => ({
   ...identity,
   values: periods.map((period) => {
     const { value, population, idlest, isLowerBound } = valueIn(period) ?? {

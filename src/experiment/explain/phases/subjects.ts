@@ -58,7 +58,7 @@ export function subjectsOf(
   );
 }
 
-function boundedSeries(bound: Expectation, all: readonly Series[]): Series | undefined {
+export function boundedSeries(bound: Expectation, all: readonly Series[]): Series | undefined {
   const find = (of: string, name: string, statistic: string | undefined) =>
     all.find((each) => each.of === of && each.name === name && each.statistic === statistic);
   if (bound.kind === 'measured') return find(bound.group, bound.measure, statisticOf(bound.metric));
