@@ -2,9 +2,9 @@
 
 import { formatBytes, formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
 import { leakText, secondsText } from '../src/analysis/pod-text.js';
-import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
+import { warningText } from '../src/analysis/warnings.js';
 import { SECOND } from '../src/kernel/time.js';
 import {
   causeText,
@@ -160,14 +160,14 @@ function warmUpText({ operations, isLate }: ReasonOf<'warm-up'>): string {
   return `the end of the warm-up (${what}) ${why}; a longer run is needed`;
 }
 
-/** The warnings that do not affect the verdict: those in the notes, and the exempt backlogs. */
+/** The warnings that do not affect the verdict. */
 export const warningTexts = ({
-  notes,
+  warnings = [],
   steadiness,
   expectations,
-}: Pick<SweepPoint, 'notes' | 'steadiness' | 'expectations'>): string[] => [
+}: Pick<SweepPoint, 'warnings' | 'steadiness' | 'expectations'>): string[] => [
   ...dilutionTexts(expectations),
   ...earlierBacklogTexts(expectations),
-  ...warningsIn(notes),
+  ...warnings.map(warningText),
   ...(steadiness?.exempt ?? []).map(exemptText),
 ];

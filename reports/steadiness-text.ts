@@ -54,9 +54,9 @@ export function growthText({ isAtPeak, queueLimit, idleAt, livelock_s }: Growing
     : `grows towards its limit of ${formatCount(queueLimit)} per node`;
 }
 
-export function growingReasonText({ backlog, explanation }: ReasonOf<'growing backlog'>): string {
+export function growingReasonText({ backlog }: ReasonOf<'growing backlog'>): string {
   if (backlog.livelock_s !== undefined) return livelockText(backlog);
-  const fact = explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`;
+  const fact = `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`;
   return backlog.idleAt === undefined ? `${fact}: ${ratesOf(backlog)}` : fact;
 }
 

@@ -17,6 +17,7 @@ export { readEdnHistory } from './analysis/history/edn.js';
 export { readJsonlHistory } from './analysis/history/jsonl.js';
 export { pairOperations } from './analysis/history/pair.js';
 export type { Result } from './analysis/results/result.js';
+export { warningText } from './analysis/warnings.js';
 export { createExperiment } from './experiment/experiment.js';
 export { seedsOf, simulate } from './experiment/run/simulate.js';
 export { runOne } from './experiment/run-one.js';

@@ -24,6 +24,7 @@ export type { ExpectationResult, MetricResult, ReportData, Row } from './analysi
 export type { SizeCourse } from './analysis/results/sizes.js';
 export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
 export type { FaultRecord, MeasureRecord, RunRecord, SeriesPoint } from './analysis/run-record.js';
+export type { Warning } from './analysis/warnings.js';
 export { courseOf } from './experiment/evaluate/group-sizes/course.js';
 export { afterName } from './experiment/evaluate/statistics/measures.js';
 export { queuesBefore } from './experiment/evaluate/steadiness/clients.js';
@@ -70,13 +71,13 @@ export type {
   FamilyChart,
   InitialState,
   NodeGroup,
-  NoteWriter,
   Pilot,
   Predictor,
   Preparer,
   Product,
   Proposer,
   Scenario,
+  WarningCheck,
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
 export { generateTargets } from './sim/faults/generate/nodes.js';

@@ -68,7 +68,7 @@ export function writeTo(settings: Settings, bytesPerSecond: number, total: numbe
   const ignore = () => {};
   const meter = () => ({ offered: ignore, completed: ignore, queued: ignore, inUse: ignore });
   // Writes use no random numbers.
-  const engine = lsm.start(settings, { ...clock, volume, meter } as unknown as Host);
+  const engine = lsm.start(settings, { ...clock, volume, meter, track() {} } as unknown as Host);
   const burst = bytesPerSecond / BURSTS_PER_SECOND / settings.recordSize;
   let records = 0;
   let stalled = 0;

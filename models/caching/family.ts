@@ -5,12 +5,12 @@ import { httpOrigin } from './http-origin.js';
 import { httpProxy } from './http-proxy.js';
 import { cacheByVariant, cacheOverTime } from './plugin/cache-over-time.js';
 import { hitRatio } from './plugin/hit-ratio.js';
-import { cacheNotes } from './plugin/notes.js';
 import { products } from './plugin/products.js';
 import { respond } from './plugin/respond.js';
 import { staleReads } from './plugin/stale-reads.js';
 import { stampedes } from './plugin/stampedes.js';
 import { warmStart } from './plugin/warm-start.js';
+import { cacheWarnings } from './plugin/warnings.js';
 import { redis } from './redis.js';
 import { cachingService } from './service.js';
 
@@ -20,7 +20,7 @@ export const caching = defineFamily({
   preparations: [warmStart],
   faults: [respond],
   explanations: [staleReads],
-  notes: [cacheNotes],
+  warnings: [cacheWarnings],
   charts: [cacheOverTime],
   sweepCharts: [stampedes, hitRatio, cacheByVariant],
   products,

@@ -3,7 +3,6 @@
 import { defineFamily } from '../../src/plugin.js';
 import { heartbeats } from './heartbeats.js';
 import { locks } from './locks.js';
-import { electionNotes } from './plugin/elections.js';
 import { holdersChart } from './plugin/holders-chart.js';
 import { ifLeader } from './plugin/if-leader.js';
 import { leadership } from './plugin/leadership.js';
@@ -11,9 +10,9 @@ import { lockHistory } from './plugin/lock-history.js';
 import { lockTimes } from './plugin/lock-times.js';
 import { products } from './plugin/products.js';
 import { fenced, mutualExclusion } from './plugin/safety.js';
-import { shortLeaseNotes } from './plugin/short-lease.js';
+import { shortLeaseWarnings } from './plugin/short-lease.js';
 import { detectorsChart, failovers } from './plugin/sweep-charts.js';
-import { unfencedNotes } from './plugin/unfenced.js';
+import { unfencedWarnings } from './plugin/unfenced.js';
 import { withLock } from './plugin/with-lock.js';
 import { swim } from './swim.js';
 
@@ -25,6 +24,6 @@ export const coordination = defineFamily({
   steps: [withLock, ifLeader],
   observers: [lockHistory, lockTimes, leadership],
   expectations: [mutualExclusion, fenced],
-  notes: [unfencedNotes, shortLeaseNotes, electionNotes],
+  warnings: [unfencedWarnings, shortLeaseWarnings],
   products,
 });

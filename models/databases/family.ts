@@ -1,9 +1,9 @@
 /** The family `databases`: a primary with replicas, as applications use it, and a connection pooler. */
 import { defineFamily } from '../../src/plugin.js';
 import { database } from './database.js';
+import { creditWarnings } from './plugin/credits.js';
 import { burstCredits } from './plugin/credits-chart.js';
-import { amplificationNotes, creditNotes, spentCreditNotes } from './plugin/engine-notes.js';
-import { gentlerMigration, migrate, migrationNotes } from './plugin/migrate.js';
+import { gentlerMigration, migrate, migrationWarnings } from './plugin/migrate.js';
 import { noRows } from './plugin/no-rows.js';
 import { products } from './plugin/products.js';
 import { localPrimary, recoverTable } from './plugin/proposals.js';
@@ -22,5 +22,5 @@ export const databases = defineFamily({
   charts: [burstCredits],
   proposals: [localPrimary, recoverTable, gentlerMigration],
   doubts: [youngCopy],
-  notes: [shortLogWarnings, amplificationNotes, creditNotes, spentCreditNotes, migrationNotes],
+  warnings: [shortLogWarnings, creditWarnings, migrationWarnings],
 });

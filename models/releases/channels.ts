@@ -11,16 +11,8 @@ export interface ReleaseEvent {
    * For `stalls`, the number of requests if the gate has seen too few.
    */
   readonly detail: string;
-  /** The first percentile in `detail`. */
-  readonly percentile?: Percentile;
-}
-
-/** A percentile value that a gate read, and the bounds of the histogram bucket in which it was interpolated, in ns. */
-export interface Percentile {
-  readonly name: string;
-  readonly quantile: number;
-  readonly value: number;
-  readonly bucket: readonly [number, number];
+  /** The histogram bucket in which the first percentile in `detail` was interpolated, in ns. */
+  readonly bucket?: readonly [number, number];
 }
 
 /** Counts the finished and the failed work in a period: operations of clients, deliveries, records and scheduled jobs. */
@@ -34,16 +26,9 @@ export const WORK_KINDS = ['clients', 'unawaited'] as const;
 
 export type OutcomesByKind = Readonly<Record<(typeof WORK_KINDS)[number], Outcomes>>;
 
-/**
- * The outcomes in three periods: `before` a release, `since` its start, and `afterwards`, which begins when the release
- * or its rollback finished.
- */
-export interface ReleaseTotals extends Readonly<Record<'before' | 'since' | 'afterwards', OutcomesByKind>> {
-  /** True if these totals were taken at the end of the run, and false if at the start of the next release. */
-  readonly isLast: boolean;
-  /** Whether the run ended while the release was neither complete nor being rolled back. */
-  readonly isInProgress: boolean;
-  readonly isAborted: boolean;
+/** The outcomes before a release. They are reported when its measures end. */
+export interface ReleaseTotals {
+  readonly before: OutcomesByKind;
 }
 
 export const releaseTotals = defineChannel<ReleaseTotals>('releases/totals');

@@ -6,10 +6,8 @@ import { dashboardChart } from './plugin/dashboard-chart.js';
 import { noPages, pages } from './plugin/expectations.js';
 import { gentlerBackfill } from './plugin/gentler-backfill.js';
 import { overwrittenRows } from './plugin/overwrites.js';
-import { pageNotes } from './plugin/page-notes.js';
 import { products } from './plugin/products.js';
 import { gatedCanary, gateOnLag, oneNodeAtATime, soundVersions } from './plugin/proposals.js';
-import { releaseNotes } from './plugin/release-notes.js';
 import { rolloutChart } from './plugin/rollout-chart.js';
 import { moveWarnings, unfinishedMove } from './plugin/unfinished-move.js';
 import { warnings } from './plugin/warnings.js';
@@ -21,7 +19,7 @@ export const releases = defineFamily({
   expectations: [pages, noPages],
   explanations: [overwrittenRows],
   doubts: [unfinishedMove],
-  notes: [moveWarnings, releaseNotes, pageNotes, warnings],
+  warnings: [moveWarnings, warnings],
   proposals: [soundVersions, gatedCanary, gateOnLag, oneNodeAtATime, gentlerBackfill],
   charts: [rolloutChart, dashboardChart],
   products,

@@ -105,6 +105,7 @@ function evaluate({ scrapers, active, firing }: State, alert: Alert, now: Instan
   if (isFiring) firing.add(name);
   else firing.delete(name);
   if (isFiring) ctx.count('pages');
+  ctx.track(`alert ${name}`, isFiring ? 'firing' : 'resolved');
   ctx.emit(alertEvents, { alert: name, isFiring });
 }
 

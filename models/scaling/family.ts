@@ -5,14 +5,14 @@ import { autoscaler } from './autoscaler.js';
 import { serverless } from './function.js';
 import { machine } from './machine.js';
 import { nodeController } from './node-controller.js';
-import { scalingNotes } from './plugin/notes.js';
 import { products } from './plugin/products.js';
 import { furtherMetrics, higherBounds } from './plugin/proposals.js';
+import { scalingWarnings } from './plugin/warnings.js';
 
 export const scaling = defineFamily({
   name: 'scaling',
   models: [autoscaler, machine, nodeController, serverless],
   products,
   proposals: [furtherMetrics, higherBounds],
-  notes: [scalingNotes],
+  warnings: [scalingWarnings],
 });

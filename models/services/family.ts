@@ -7,7 +7,6 @@ import { admissionControl } from './plugin/proposals.js';
 import { scheduleGuarantees } from './plugin/safeguards.js';
 import { scheduledRuns } from './plugin/scheduled-runs.js';
 import { scheduledRunsChart } from './plugin/scheduled-runs-chart.js';
-import { sessionsNote } from './plugin/sessions-note.js';
 import { service } from './service.js';
 
 export const services = defineFamily({
@@ -17,7 +16,6 @@ export const services = defineFamily({
   observers: [scheduledRuns],
   proposals: [admissionControl],
   safeguards: [scheduleGuarantees],
-  notes: [sessionsNote],
   charts: [scheduledRunsChart, connectionsChart],
   products,
 });

@@ -5,7 +5,7 @@ import { serviceDemand } from '../kit/service.js';
 import { assign } from './assignors.js';
 import type { params as consumerParams } from './consumer/params.js';
 import { replicasOf } from './log/cluster.js';
-import { type params as logParams, topicsOf } from './log/params.js';
+import { DEFAULT_TOPIC, type params as logParams, partitionResource, topicsOf } from './log/params.js';
 import { HEADER_BYTES, isPublish } from './log/sizes.js';
 import { partitionOf } from './partitioner.js';
 
@@ -165,7 +165,8 @@ export function consumerDemand(p: Consumer, load: Load): Demand {
     demand.use('handlers', p.handlers, 0, { during: [serviceDemand(p, operation), commit] }),
   );
   const share = Math.min(1, largest(shares));
-  const resource = partitions === 1 ? `partition ${name}/0` : `busiest partition of ${name}`;
+  const ofTopic = name === DEFAULT_TOPIC ? '' : ` of ${name}`;
+  const resource = partitions === 1 ? partitionResource(`${name}/0`) : `busiest partition${ofTopic}`;
   return [
     isRough &&
       demand.ignores('the uneven spread of keys over partitions', {

@@ -3,16 +3,9 @@ import { defineFamily } from '../../src/plugin.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
-import { failedDeliveries } from './plugin/failed-deliveries.js';
 import { products } from './plugin/products.js';
 import { morePartitions, promptRelay } from './plugin/proposals.js';
-import { stallingRebalances } from './plugin/rebalances.js';
-import {
-  abortedTransactions,
-  ineffectiveTransactions,
-  shorterTransactions,
-  useTransactions,
-} from './plugin/transactions.js';
+import { ineffectiveTransactions, shorterTransactions, useTransactions } from './plugin/transactions.js';
 import { processor } from './processor.js';
 import { projection } from './projection.js';
 
@@ -21,7 +14,7 @@ export const streaming = defineFamily({
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
   proposals: [morePartitions, promptRelay, useTransactions, shorterTransactions],
-  notes: [ineffectiveTransactions, abortedTransactions, failedDeliveries, stallingRebalances],
+  warnings: [ineffectiveTransactions],
   observers: [windowResults],
   products,
 });

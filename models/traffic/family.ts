@@ -11,6 +11,6 @@ export const traffic = defineFamily({
   name: 'traffic',
   models: [loadBalancer, gateway, limiterStore],
   explanations: [rotations],
-  notes: [failingChecks],
+  warnings: [failingChecks],
   products,
 });

@@ -94,7 +94,6 @@ export function comparisonOverview(result: ComparisonResult): Overview {
           fact: sentence(reasonFact(first)),
         },
   );
-  const families = familyFindings(result);
   return {
     topic: `How does “${b.name}” (B) differ from “${a.name}” (A)?`,
     question: questionText(result),
@@ -114,7 +113,6 @@ export function comparisonOverview(result: ComparisonResult): Overview {
     numbers: body.length === 0 ? undefined : { table: table(columns, body), noun: 'metric' },
     findings: [
       ...ifAny('Inputs', comparedInputsText(result)),
-      ...families.flatMap(({ contrast }) => contrast),
       aside('Designs', `A: ${a.name}; B: ${b.name}`),
       ...comparedCostRemarks(rows),
       ...reasons,
@@ -123,7 +121,6 @@ export function comparisonOverview(result: ComparisonResult): Overview {
       ),
       ...ifAny('Traffic', result.traffic),
       ...sensitivityRemarks(result.sensitivity),
-      ...families.flatMap(({ rest }) => rest),
     ],
     steps:
       result.seeds.length > 1
@@ -143,33 +140,6 @@ function familyWarnings({ a, b }: ComparisonResult): string[] {
     ...ofA.map((text) => `${ofB.includes(text) ? 'A and B' : 'A'}: ${text}`),
     ...ofB.filter((text) => !ofA.includes(text)).map((text) => `B: ${text}`),
   ];
-}
-
-const labelsOf = ({ a, b }: ComparisonResult): readonly string[] => [
-  ...new Set([a, b].flatMap(({ notes = [] }) => notes.flatMap(({ label }) => label ?? []))),
-];
-
-/**
- * The families' findings, such as hit ratios, for both designs. `contrast` has the first sentence that is unique to each
- * design, and `rest` has the other sentences.
- */
-function familyFindings(result: ComparisonResult): { contrast: Remark[]; rest: Remark[] }[] {
-  return labelsOf(result).map((label) => {
-    const sides = [result.a, result.b].map(({ notes = [] }) =>
-      notes.flatMap((note) =>
-        note.label === label ? note.text.split(/\.(?: (?=[A-Z])|$)/).filter(Boolean) : [],
-      ),
-    );
-    const unique = sides.map((own, i) => own.find((each) => !sides[1 - i]!.includes(each)));
-    const remarkOf = (isContrast: boolean) => {
-      const texts = sides.flatMap((own, i) => {
-        const some = own.filter((each) => (each === unique[i]) === isContrast);
-        return some.length === 0 ? [] : `${'AB'[i]}: ${some.join('. ')}`;
-      });
-      return texts.length === 0 ? [] : [remark(label, texts.join('; '))];
-    };
-    return { contrast: remarkOf(true), rest: remarkOf(false) };
-  });
 }
 
 /** Whether a metric belongs in a short table. These are the client metrics, the total cost and the utilisation. */

@@ -72,7 +72,6 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     ['Impact', isOfLoad && impact && ofOneRun(since(impact, impact.until_s))],
 
     ['Recovery', !isMinor && recovered],
-    ...(result.notes ?? []).map(({ label = '', text }) => [label, label !== '' && isOfLoad && text] as const),
     ['Memory', isOfLoad && !restarts && memoryText(result)],
     ['Busiest', showsUsage && !restarts && saturations.length === 0 && busiestText(result)],
   ];

@@ -82,9 +82,8 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): Overv
   const warnsOfSteadiness =
     steadiness.kind === 'growing' || (isTooShort && answered?.kind !== 'unclear backlog');
   const repeatsSteadiness = (reason: Reason) =>
-    reason.kind === 'growing backlog'
-      ? reason.explanation === undefined
-      : reason.kind === 'unclear backlog' && (isTooShort || steadiness.kind === 'growing');
+    reason.kind === 'growing backlog' ||
+    (reason.kind === 'unclear backlog' && (isTooShort || steadiness.kind === 'growing'));
   const others = reasons.filter(
     (reason) => reason !== answered && reason.kind !== 'expectation' && !repeatsSteadiness(reason),
   );

@@ -237,8 +237,6 @@ export interface JobRecord {
   readonly isUnfinished?: true;
   /** What the job was still waiting for at the end of the run, if it never began its work: `its table lock`. */
   readonly waitsFor?: string;
-  /** The longest time for which a replica waited to repeat the job, if that was long. */
-  readonly replicaWait?: number;
   /** Set if the job would have waited much longer, had it started at another time. */
   readonly missed?: {
     /** What it would have waited for, such as `long query of its table`. */

@@ -50,7 +50,7 @@ const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
   predictions: [],
   explanations: [],
   doubts: [],
-  notes: [],
+  warnings: [],
   products: [],
   charts: [],
   sweepCharts: [],

@@ -1,5 +1,6 @@
 /** Says how far the costs of garbage collection in a scenario rest on measurements. */
 import type { Assumption } from '../analysis/results/assumption.js';
+import type { Warning } from '../analysis/warnings.js';
 import { printMemory } from '../language/pod-quantity.js';
 import { MEASURED_HEAP, MIB } from '../sim/pods/collectors.js';
 import { collectorOf } from '../sim/pods/gc-settings.js';
@@ -18,10 +19,15 @@ export const gcOmissions = ({ nodes }: Scenario): Assumption[] =>
     isOmission: true,
   }));
 
-export const gcWarnings = ({ nodes }: Scenario): string[] =>
+export const gcWarnings = ({ nodes }: Scenario): Warning[] =>
   nodes.flatMap((group) => {
     const heap = heapLimitOf(group) ?? 0;
     return heap > HEAP_TRUSTED_MAX
-      ? `The heap of ${group.name} is ${printMemory(Math.round(heap / MIB) * MIB)}, but ${MEASURED}. Its pauses and the CPU time of its collections are extrapolated; compare them with a GC log`
+      ? {
+          kind: 'large heap',
+          group: group.name,
+          heap_bytes: Math.round(heap / MIB) * MIB,
+          measured_bytes: MEASURED_HEAP,
+        }
       : [];
   });

@@ -1,4 +1,6 @@
 /** Finds operations that a group's parameters name, and that the scenario sends, but never to that group. */
+
+import type { Warning } from '../analysis/warnings.js';
 import { forwards } from '../model/extensions.js';
 import type { AnyModel } from '../model/model.js';
 import { OTHER } from '../sim/steps/index.js';
@@ -54,11 +56,8 @@ function maySend(caller: NodeGroup, target: string, f: string, kind: string | un
   );
 }
 
-export const renamedHint = (group: string): string =>
-  `a step such as call ${group}.read sends the name read, whereas call ${group} passes on the name of its own operation`;
-
 /** Warns of the service times of a store that no request selects. */
-export const unreceivedWarnings = (scenario: Scenario): string[] =>
+export const unreceivedWarnings = (scenario: Scenario): Warning[] =>
   scenario.nodes
     .filter((group) => modelOf(scenario, group)?.kind === 'store')
     .flatMap(({ name, params }) =>
@@ -68,6 +67,6 @@ export const unreceivedWarnings = (scenario: Scenario): string[] =>
           .filter((f) => Object.hasOwn(scenario.operations ?? {}, f))
           .filter((f) => neverReceives(scenario, (group) => modelOf(scenario, group), name, f));
         if (unused.length === 0) return [];
-        return `The ${param} of ${name} has no effect for ${unused.join(' and ')}, which ${name} never receives: ${renamedHint(name)}`;
+        return { kind: 'unreceived operation', group: name, param, operations: unused };
       }),
     );

@@ -10,10 +10,10 @@ import type { Metrics } from '../analysis/metrics/metrics.js';
 import type { Recording } from '../analysis/observed.js';
 import type { Chart } from '../analysis/results/chart.js';
 import type { DataTable } from '../analysis/results/data-table.js';
-import type { FamilyNote } from '../analysis/results/notes.js';
 import type { ReportData, Row } from '../analysis/results/result.js';
 import type { SweepResult } from '../analysis/results/sweep.js';
-import type { MeasureRecord, RunRecord } from '../analysis/run-record.js';
+import type { RunRecord } from '../analysis/run-record.js';
+import type { Warning } from '../analysis/warnings.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { KeyClass } from '../language/keys/classes.js';
 import type { Link } from '../language/links/link.js';
@@ -84,8 +84,7 @@ export interface Family extends OwnKeyword {
   readonly predictions: readonly Predictor[];
   readonly explanations: readonly Explainer[];
   readonly doubts: readonly Doubt[];
-  readonly notes: readonly NoteWriter[];
-
+  readonly warnings: readonly WarningCheck[];
   readonly proposals: readonly Proposer[];
   /** Lists safety expectations as text. A remedy that breaks one of them says so, although the file does not state it. */
   readonly safeguards: readonly ((scenario: Scenario) => readonly string[])[];
@@ -97,23 +96,17 @@ export interface Family extends OwnKeyword {
 /** Proposes changes that the search for a remedy tries in addition to those that parameters declare. */
 export type Proposer = (scenario: Scenario) => readonly Proposal[];
 
-/** Writes a family's notes on the runs of a scenario. All commands show the warnings among them. */
-export type NoteWriter = (scenario: Scenario, found: RunFindings) => readonly FamilyNote[];
+/** Finds mistakes in a scenario, and results that depend on luck. Everything else is a measure, a counter or an event. */
+export type WarningCheck = (scenario: Scenario, found: RunFindings) => readonly Warning[];
 
-/** The merged data of all runs of a scenario. */
+/** The data of all runs of a scenario. */
 export interface RunFindings {
-  /** The metrics. The list is empty in a search, which shows only warnings. */
+  /** The statistics of the measures. The list is empty in a search. */
   readonly rows: readonly Row[];
-  /** For each measure that is declared `overTime`, the count and the sum of its values in each time window. */
-  readonly series: readonly Required<Pick<MeasureRecord, 'group' | 'key' | 'windows'>>[];
-  /** The node groups in which a fault crashed a node. */
-  readonly crashed: ReadonlySet<string>;
-  /** The faults that started a job, from all runs. */
-  readonly jobs: RunRecord['faults'];
-  /** The `facts` of the preparations, by node group. */
-  readonly prepared: Preparation['facts'];
-  /** What the datasets have collected from each run, by their names. */
-  readonly collected: ReadonlyMap<string, readonly unknown[]>;
+  /** `prepared` has the `facts` of the preparations, by node group. */
+  readonly runs: readonly (Pick<RunRecord, 'measures' | 'faults'> & {
+    readonly prepared?: Preparation['facts'] | undefined;
+  })[];
 }
 
 /** One way to model a real product, as `foretell models redis` prints it. */
@@ -189,7 +182,7 @@ export type InitialState = (group: string, index: number, seed: string) => unkno
 
 export interface Preparation {
   readonly initial: InitialState;
-  /** Plain data about the initial state, by node group. The family's `notes` receive it as `prepared`. */
+  /** Plain data about the initial state, by node group. The family's `warnings` receive it as `prepared`. */
   readonly facts: ReadonlyMap<string, unknown>;
 }
 

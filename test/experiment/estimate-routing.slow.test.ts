@@ -27,7 +27,7 @@ test.each([
   expect(ignoredWith('uniform(1M)')).not.toContain('uneven spread of keys');
 });
 
-test('prefetch slots count towards the consumers that are needed', () => {
+test('consumer slots count towards the consumers that are needed', () => {
   const resourcesOf = (params: object) =>
     of({
       api: { model: 'messaging/queue', params: { subscribers: ['mailers'], prefetch: 1, ...params } },
@@ -35,7 +35,7 @@ test('prefetch slots count towards the consumers that are needed', () => {
     }).resources;
   expect(resourcesOf({})[0]).toMatchObject({
     group: 'api',
-    resource: 'prefetch slots',
+    resource: 'consumer slots',
     utilisation: expect.closeTo(2, 2),
     nodesOf: 'mailers',
     nodesNeeded: 6,

@@ -5,7 +5,7 @@ import { runOne } from '../../src/experiment/run-one.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
 import { models } from '../support/small-scenario.js';
 
-/** The pool completes 50 calls per second. Nine more messages fit into the prefetch slots before the queue grows. */
+/** The pool completes 50 calls per second. Nine more messages fit into the consumer slots before the queue grows. */
 function resultAt(perSecond: number) {
   const nodes = {
     a: { model: 'messaging/queue', params: { consumers: 'w', prefetch: 14 }, disk: { sync: '0ms' } },

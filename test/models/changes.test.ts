@@ -13,7 +13,7 @@ const METERS = [
   'disk',
   'outbox',
   'per-key limit',
-  'prefetch slots',
+  'consumer slots',
   'rate limit',
   'replication',
   'server connections',

@@ -135,7 +135,7 @@ describe('the queue of a broker', () => {
   test('grows by the excess over the capacity of the consumers', () => {
     const found = broker('consumers: a, prefetch: 1');
     expectNear(found['front queue'], { offered: 100, completed: 50, waiting: 300 });
-    expectNear(found['front prefetch slots'], { capacity: 1, utilisation: 1 });
+    expectNear(found['front consumer slots'], { capacity: 1, utilisation: 1 });
   });
   test('is counted once with three replicas', () =>
     expectNear(broker('consumers: a, prefetch: 1, replication: raft', '100ms', 3)['front queue'], {
@@ -146,7 +146,7 @@ describe('the queue of a broker', () => {
   test('has a copy for each subscription', () => {
     const found = broker('subscribers: [a, b], prefetch: 4');
     expectNear(found['front queue'], { offered: 200, completed: 200, waiting: 0 });
-    expectNear(found['front prefetch slots'], { capacity: 4, utilisation: 0.5 });
+    expectNear(found['front consumer slots'], { capacity: 4, utilisation: 0.5 });
   });
   test.each([
     'ttl: 500ms',

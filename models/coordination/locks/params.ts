@@ -146,7 +146,7 @@ export const validityOf = (p: Params): Duration => Math.floor(leaseOf(p) * (1 - 
 export const renewalOf = (p: Params): Duration => p.renewEvery || Math.ceil(leaseOf(p) / 3);
 
 /** A duration as a scenario would state it. */
-export const inSeconds = (time: Duration): string => `${Number((time / SECOND).toFixed(6))}s`;
+const inSeconds = (time: Duration): string => `${Number((time / SECOND).toFixed(6))}s`;
 
 const REDLOCK_DEFECTS: readonly Params['defect'][] = ['none', 'releases-any-owner', 'wall-clock-lease'];
 

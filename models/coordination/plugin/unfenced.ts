@@ -1,10 +1,10 @@
 /** Warns about a store that checks fencing tokens but can never receive one. */
-import type { NodeGroup, NoteWriter, Scenario, Step, StepKeyword } from '../../../src/plugin.js';
+import type { NodeGroup, Scenario, Step, StepKeyword, WarningCheck } from '../../../src/plugin.js';
 import { allSteps, groupsCalled, reachedFrom, stepsOf } from '../../../src/plugin.js';
 import { fencedBy } from '../../kit/fencing.js';
 import { locks } from '../locks.js';
 
-export const unfencedNotes: NoteWriter = (scenario) =>
+export const unfencedWarnings: WarningCheck = (scenario) =>
   scenario.nodes.flatMap(({ name, model, params }) => {
     const param = fencedBy.of(
       scenario.families.flatMap(({ models }) => models).find((each) => each.name === model),
@@ -12,14 +12,8 @@ export const unfencedNotes: NoteWriter = (scenario) =>
     if (param === undefined || params[param] !== true) return [];
     const services = lockServicesBefore(name, scenario);
     const redlock = services.find((service) => service.params.replication === 'independent');
-    if (redlock !== undefined)
-      return {
-        text: `${name} has ${param}: true, but ${redlock.name} issues no fencing tokens, so its holders are not fenced. Tokens need replication: raft`,
-      };
-    if (services.length > 0) return [];
-    return {
-      text: `${name} has ${param}: true, but no fencing token reaches it. Call ${name} inside "with lock" or "if leader"`,
-    };
+    if (redlock === undefined && services.length > 0) return [];
+    return { kind: 'no fencing token', group: name, param, locks: redlock?.name ?? null };
   });
 
 /** The lock services whose holders call the store, directly or through other node groups. */

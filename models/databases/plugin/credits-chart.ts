@@ -3,7 +3,7 @@ import { group, metricsUpTo, runFrame, SERIES, tidy, WIDTH } from '../../../repo
 import { windowStep } from '../../../src/analysis/toolkit.js';
 import { formatDuration, SECOND } from '../../../src/model/index.js';
 import { defineDataset, type FamilyChart, type ReportData, type Spec } from '../../../src/plugin.js';
-import { type Credits, creditsOf } from './engine-notes.js';
+import { type Credits, creditsOf } from './credits.js';
 
 const UNITS = [
   ['h', 3600 * SECOND],

@@ -1,17 +1,18 @@
-/** The fault `migrate`, which starts the migration of a database, and the notes and proposals about migrations. */
+/** The fault `migrate`, which starts the migration of a database, and the warnings and proposals about migrations. */
 
-import { formatDuration, type Instant, MILLISECOND } from '../../../src/model/index.js';
+import { type Instant, MILLISECOND, SECOND } from '../../../src/model/index.js';
 import {
   applyEffect,
   durationNotation,
   hitsNodes,
   type NodeGroup,
-  type NoteWriter,
   type OnNodes,
   type Proposer,
+  type Warning,
+  type WarningCheck,
 } from '../../../src/plugin.js';
 import { structuredIn } from '../../kit/structured.js';
-import { LONG, missedHolds } from '../database/migration/holds.js';
+import { missedHolds } from '../database/migration/holds.js';
 import type { Alter, Backfill, MigrationSettings } from '../database/migration/settings.js';
 import { migrationTool, type Tool } from '../database/migration/types.js';
 import { database } from '../database.js';
@@ -39,7 +40,6 @@ export const migrate = hitsNodes<Migrate>({
       elapsed: () => world.kernel.now - from,
       queries: 0,
       lockedAfter: undefined,
-      replicaWait: 0,
       holds: undefined,
       isDone: false,
       isReplaying: false,
@@ -61,12 +61,12 @@ export const migrate = hitsNodes<Migrate>({
           : 'no query used the table after the migration began',
       period: () => ({ from, to }),
       job() {
-        const { holds, lockedAfter, replicaWait, isDone, isReplaying } = tool;
+        const { holds, lockedAfter, isDone, isReplaying } = tool;
         const ending = isDone && !isReplaying ? {} : ({ isUnfinished: true } as const);
         if (holds === undefined) return ending;
         if (lockedAfter === undefined) return { ...ending, waitsFor: 'its table lock' };
         const missed = missedHolds(holds, { from, to: from + lockedAfter }, world.kernel.now);
-        return { ...ending, ...(missed && { missed }), ...(replicaWait >= LONG && { replicaWait }) };
+        return { ...ending, ...(missed && { missed }) };
       },
     };
   },
@@ -80,23 +80,16 @@ const migrationOf = (group: NodeGroup): MigrationSettings | undefined =>
   group.model === database.name ? structuredIn(group, 'migration') : undefined;
 
 /** Warns of a migration that never starts, and of one whose end the run does not show. */
-export const migrationNotes: NoteWriter = ({ nodes, faults, duration }, { rows, jobs }) =>
-  nodes.flatMap((group) => {
+export const migrationWarnings: WarningCheck = ({ nodes, faults, duration }, { rows }) =>
+  nodes.flatMap((group): Warning | [] => {
     const { name } = group;
     if (migrationOf(group) === undefined) return [];
     if (!faults.some(({ action }) => action.kind === 'own' && action.of.kind === migrate.name))
-      return { text: `The migration of ${name} never starts. Add the fault { at: 10s, migrate: ${name} }` };
+      return { kind: 'unstarted migration', group: name };
     const time = rows.find(({ of, measured }) => of === name && measured === 'migration-time');
-    if (time?.value === undefined) return [];
-    if (time.value === null)
-      return { text: `The migration of ${name} was not complete after ${formatDuration(Number(duration))}` };
-    const own = jobs.filter(({ nodes }) => nodes.some((node) => node.split('/')[0] === name));
-    const wait = Math.max(0, ...own.map(({ job }) => job?.replicaWait ?? 0));
-    const onReplica = ` on the primary. On a replica, where lockTimeout does not apply, the ALTER waited up to ${formatDuration(wait)} for its lock, and later queries of the table waited behind it`;
-    return {
-      label: 'Migration',
-      text: `The migration of ${name} takes ${formatDuration(time.value * MILLISECOND)}${wait > 0 ? onReplica : ''}`,
-    };
+    return time?.value === null
+      ? { kind: 'unfinished migration', group: name, duration_s: duration / SECOND }
+      : [];
   });
 
 type Step = readonly [subject: string, label: string, set: Readonly<Record<string, string>>, factor?: number];

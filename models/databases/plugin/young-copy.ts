@@ -4,7 +4,7 @@
  * A run starts with an empty log, so a delayed replica cannot be further behind than the run is old. A backup is as old
  * as the time of the fault happens to make it, but an objective must also hold just before the next backup.
  */
-import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
+import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import {
   type Distribution,
   type Doubt,
@@ -14,10 +14,10 @@ import {
   evaluation,
   mean,
   type NodeGroup,
-  type NoteWriter,
   type Passed,
   reachedFrom,
   sumOf,
+  type WarningCheck,
 } from '../../../src/plugin.js';
 import { RECOVERED_WRITES } from '../database/dropped-table/machine.js';
 import { database } from '../database.js';
@@ -37,13 +37,11 @@ export const youngCopy: Doubt = (passed, evidence) => {
 };
 
 /** The short replay also flatters all other metrics, and the value of an objective that fails. */
-export const shortLogWarnings: NoteWriter = (scenario) =>
+export const shortLogWarnings: WarningCheck = (scenario) =>
   scenario.nodes
     .filter(({ model, params }) => model === database.name && params.tableRecovery === 'delayed-replica')
     .filter((db) => dropsOf(db, scenario).some((at) => at < backlogOf(db)))
-    .map((db) => ({
-      text: `The results understate the recovery of ${db.name}, because its delayed replica would have ${durationNotation(backlogOf(db))} of log to replay, and the table is dropped before the run has written that much`,
-    }));
+    .map((db) => ({ kind: 'short log', group: db.name, log_s: backlogOf(db) / SECOND }));
 
 /** The time of the restore does not depend on the age of the backup, so only `rpo` is in doubt. */
 function ofRestore({ name, params }: NodeGroup, passed: Passed, { record }: Evidence): string | undefined {

@@ -70,6 +70,10 @@ export class EngineNode implements Host {
     return this.ctx.meter(spec);
   }
 
+  track(name: string, state: string): void {
+    this.ctx.track(name, state);
+  }
+
   after(delay: Duration, callback: () => void): void {
     const slot = this.freeSlots.pop() ?? this.callbacks.length;
     this.callbacks[slot] = callback;
@@ -161,7 +165,9 @@ export class EngineNode implements Host {
     const now = this.now();
     demand.report(this.diskMeter, now - this.meteredAt, this.engine.writeCost());
     this.meteredAt = now;
-    if (this.settings.disk.burstCredits > 0) ctx.measure('burst-credits', demand.credits);
+    if (this.settings.disk.burstCredits === 0) return;
+    ctx.measure('burst-credits', demand.credits);
+    if (demand.credits === 0) ctx.track('burst credits', 'used up');
   }
 }
 

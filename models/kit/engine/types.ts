@@ -19,6 +19,8 @@ export interface Host {
   after(delay: Duration, callback: () => void): void;
   random(): number;
   meter(spec: MeterSpec): Meter;
+  /** Records a change of state as an event of the run. */
+  track(name: string, state: string): void;
 }
 
 /** Bytes written to disk per byte of records, disk reads per lookup, and bytes on disk per byte of live data. */

@@ -53,6 +53,6 @@ function delivered(p: Means, load: Load, groups: readonly string[], suffix: stri
   const growsWith = isPerNode && slots < p.maxUnacked ? { group: groups[0]!, servers } : undefined;
   return demand.use(`per-key limit${suffix}`, p.ordering === 'key' ? 1 : p.maxUnackedPerKey, 0, {
     per: 'key',
-    during: demand.use(`prefetch slots${suffix}`, slots, 0, { per: 'group', growsWith, during: call }),
+    during: demand.use(`consumer slots${suffix}`, slots, 0, { per: 'group', growsWith, during: call }),
   });
 }

@@ -1,4 +1,4 @@
-/** Meters the resources `queue`, `per-key limit` and `prefetch slots`. Only the leader reports, so that nothing is counted twice. */
+/** Meters the resources `queue`, `per-key limit` and `consumer slots`. Only the leader reports, so that nothing is counted twice. */
 import type { Meter, MeterSpec } from '../../../src/model/index.js';
 import { keyInData } from '../../kit/key-value.js';
 import { DEATHS, type Effect } from './machine/commands.js';
@@ -9,7 +9,7 @@ export interface QueueMeters {
   readonly queues: readonly Meter[];
   /** The meters of the per-key limit, indexed by key class. The list is empty without `maxUnackedPerKey`. */
   readonly keyLimits: readonly Meter[];
-  /** Present only if some subscription has a limited number of prefetch slots. */
+  /** Present only if some subscription has a limited number of consumer slots. */
   readonly slots: Slots | undefined;
 }
 
@@ -47,7 +47,7 @@ export function openMeters(
   return {
     queues,
     keyLimits,
-    slots: { meter: meterOf({ name: 'prefetch slots', capacity }), bySubscription, capacity, changesSize },
+    slots: { meter: meterOf({ name: 'consumer slots', capacity }), bySubscription, capacity, changesSize },
   };
 }
 

@@ -262,10 +262,10 @@ export const params = withChanges(definitions, {
     givesUp: 'the order of messages',
   }),
   prefetch: [
-    change.limit('prefetch slots'),
+    change.limit('consumer slots'),
     change.less(['latency', 'errors', 'safety', 'collapse'], { start: 20 }),
   ],
-  maxUnacked: change.limit('prefetch slots'),
+  maxUnacked: change.limit('consumer slots'),
   maxUnackedPerKey: [change.limit('per-key limit'), change.less('latency', { start: 8 })],
   ack: change.to('manual', 'safety'),
   onFailure: change.to('requeue', 'safety'),

@@ -1,4 +1,4 @@
-/** Collects the timeline of releases and alerts in each run, for the summary of `run` and for charts. */
+/** Collects the timeline of releases and alerts in each run, for charts. */
 import type { Instant } from '../../../src/model/index.js';
 import { eventsOf, type RunRecord } from '../../../src/plugin.js';
 import {
@@ -60,12 +60,9 @@ export function courseIn(record: RunRecord): Course {
 export const eventIn = ({ events }: Released, what: ReleaseEvent['what']) =>
   events.findLast((each) => each.what === what);
 
-export const isInProgress = ({ totals }: Released): boolean => totals?.isInProgress === true;
-
 /**
- * The data collection that the rollout and dashboard charts share. The charts show one run; the notes cover all runs.
+ * The data collection that the rollout and dashboard charts share.
  */
 export const COURSE = {
   needs: [releaseEvents, releaseTotals, alertEvents],
-  collect: ({ record }: { readonly record: RunRecord }) => courseIn(record),
 };

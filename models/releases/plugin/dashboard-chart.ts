@@ -36,7 +36,7 @@ interface Data {
   readonly level: SizeCourse;
 }
 
-export const dashboardData = defineDataset<Data, Course>({
+export const dashboardData = defineDataset<Data>({
   ...COURSE,
   name: 'dashboard',
   needs: [...COURSE.needs, dashboard],

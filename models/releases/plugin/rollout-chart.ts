@@ -28,7 +28,6 @@ import { type ReleaseEvent, versionCounts, WORK_KINDS } from '../channels.js';
 import { rollout } from '../rollout.js';
 import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
-import { type Observed, observedIn } from './observed.js';
 
 const GROUPS_MAX = 3;
 /** The number of times at which the nodes are counted. */
@@ -40,11 +39,10 @@ interface Data {
   readonly level: SizeCourse;
 }
 
-export const rolloutData = defineDataset<Data, Observed>({
+export const rolloutData = defineDataset<Data>({
   ...COURSE,
   name: 'rollout',
   needs: [...COURSE.needs, versionCounts],
-  collect: ({ record, metrics }) => observedIn(record, metrics),
   models: [rollout.name],
   detail(run) {
     const { scenario, record, metrics } = run;

@@ -1,4 +1,6 @@
 /** Keeps checks of the clients' data from passing if a move between stores was not finished, left keys behind, or had luck. */
+
+import { warningText } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import {
   type ClientGroup,
@@ -7,8 +9,9 @@ import {
   evaluation,
   isOwnKeys,
   type NodeGroup,
-  type NoteWriter,
   reachedFrom,
+  type Warning,
+  type WarningCheck,
 } from '../../../src/plugin.js';
 import { lastStage, STAGE } from '../migration/types.js';
 import { migration } from '../migration.js';
@@ -18,8 +21,9 @@ export const unfinishedMove: Doubt = ({ group, isPerformance }, { scenario, reco
   if (isPerformance || clients === undefined) return undefined;
   for (const move of movesOf(clients, scenario)) {
     // A hunt invents scans of fresh keys, which say nothing about the keys of the file.
-    const uncopied = isHunt && clients.keys.kind === 'scan' ? undefined : uncopiedText(move, clients);
-    if (uncopied !== undefined) return evaluation('inconclusive', 'not decided', 0, { reason: uncopied });
+    const uncopied = isHunt && clients.keys.kind === 'scan' ? undefined : uncopiedKeys(move, clients);
+    if (uncopied !== undefined)
+      return evaluation('inconclusive', 'not decided', 0, { reason: clauseOf(uncopied) });
     // Each row is copied once, and its next write repairs it, so a hunt of a long move rarely sees a loss.
     if (isHunt && !move.params.versioned && Number(move.params.backfillRows) > 0)
       return evaluation('inconclusive', 'not decided', 0, {
@@ -32,7 +36,7 @@ export const unfinishedMove: Doubt = ({ group, isPerformance }, { scenario, reco
       isHunt && left <= Number(move.params.cutOverSteps) && plannedEnd(move) < scenario.duration;
     if (left > 0 && !isDelayed)
       return evaluation('inconclusive', 'not decided', 0, {
-        reason: stageText(move, left, scenario),
+        reason: clauseOf(stageReached(move, left, scenario)),
         idle: 'too short',
       });
   }
@@ -40,30 +44,35 @@ export const unfinishedMove: Doubt = ({ group, isPerformance }, { scenario, reco
 };
 
 /** Bounds on performance keep their verdict, which then holds only for the stages that the run covered. */
-export const moveWarnings: NoteWriter = (scenario, { rows }) =>
+export const moveWarnings: WarningCheck = (scenario, { rows }) =>
   scenario.nodes
     .filter(({ model }) => model === migration.name)
     .flatMap((move) => {
       const left = rows.find(({ of, measured }) => of === move.name && measured === 'stages-left')?.value;
       const callers = scenario.clients.filter((clients) => movesOf(clients, scenario).includes(move));
       return [
-        ...(left ? [stageText(move, Math.ceil(left), scenario)] : []),
-        ...callers.flatMap((clients) => uncopiedText(move, clients) ?? []).slice(0, 1),
+        ...(left ? [stageReached(move, Math.ceil(left), scenario)] : []),
+        ...callers.flatMap((clients) => uncopiedKeys(move, clients) ?? []).slice(0, 1),
       ];
-    })
-    .map((text) => ({ text: text[0]!.toUpperCase() + text.slice(1) }));
+    });
+
+const clauseOf = (warning: Warning): string =>
+  warningText(warning).replace(/^./, (first) => first.toLowerCase());
 
 const movesOf = ({ target }: ClientGroup, { nodes = [] }: EvidenceScenario): NodeGroup[] =>
   nodes.filter(({ name, model }) => model === migration.name && reachedFrom(nodes, target).has(name));
 
-function uncopiedText({ name, params }: NodeGroup, { name: clients, keys }: ClientGroup): string | undefined {
-  if (isOwnKeys(keys))
-    return `the backfill of ${name} does not copy the keys of ${clients}, which has keys: own`;
-  if (keys.count <= Number(params.backfillRows)) return undefined;
-  return `the backfill of ${name} copies only ${params.backfillRows} of the ${keys.count} keys of ${clients}. Use --set nodes.${name}.params.backfillRows=${keys.count}`;
+function uncopiedKeys(
+  { name, params }: NodeGroup,
+  { name: clients, keys }: ClientGroup,
+): Warning | undefined {
+  const rows = Number(params.backfillRows);
+  const count = isOwnKeys(keys) ? null : keys.count;
+  if (count !== null && count <= rows) return undefined;
+  return { kind: 'uncopied keys', group: name, clients, rows, keys: count };
 }
 
-function stageText(move: NodeGroup, left: number, { duration }: EvidenceScenario): string {
+function stageReached(move: NodeGroup, left: number, { duration }: EvidenceScenario): Warning {
   const { name, params } = move;
   const cutOverSteps = Number(params.cutOverSteps);
   const stage = lastStage({ cutOverSteps }) - left;
@@ -72,8 +81,8 @@ function stageText(move: NodeGroup, left: number, { duration }: EvidenceScenario
     `in step ${stage - STAGE.shadowing} of ${cutOverSteps} of the cut-over`;
   // One more stepTime lets the clients use the new store alone.
   const needed = plannedEnd(move) + Number(params.stepTime);
-  const hint = needed > duration ? `Use --set duration=${Math.ceil(needed / SECOND)}s` : 'Increase duration';
-  return `the run ended ${when}, so ${name} did not retire the old store. ${hint}`;
+  const needs_s = needed > duration ? Math.ceil(needed / SECOND) : null;
+  return { kind: 'unfinished move', group: name, stage: when, needs_s };
 }
 
 /** The time at which the old store is retired if nothing delays the move. */

@@ -1,7 +1,13 @@
 /** Warns about rollout and alert settings that may not test what the scenario's author intended. */
-import { formatCount } from '../../../src/analysis/toolkit.js';
-import { formatRatio } from '../../../src/model/index.js';
-import { durationNotation, greatest, type NoteWriter, type Scenario } from '../../../src/plugin.js';
+import { SECOND } from '../../../src/model/index.js';
+import {
+  greatest,
+  groupedBy,
+  type NodeGroup,
+  type Scenario,
+  type Warning,
+  type WarningCheck,
+} from '../../../src/plugin.js';
 import { isGauge } from '../monitoring/query.js';
 import { nodesFor } from '../rollout/strategies.js';
 import { alertsOf, rolloutsOf } from './groups.js';
@@ -9,14 +15,51 @@ import { alertsOf, rolloutsOf } from './groups.js';
 /** The rounding of a stage to whole nodes is mentioned only if its relative error exceeds this value. */
 const ROUNDING_MAX = 0.1;
 
-export const warnings: NoteWriter = (scenario) =>
-  [...youngService(scenario), ...roundedSteps(scenario)].map((text) => ({ text }));
+export const warnings: WarningCheck = (scenario, found) => [
+  ...lastReleases(scenario, found),
+  ...youngService(scenario),
+  ...roundedSteps(scenario),
+];
+
+/** Warns if the measures of the last release depend on where the run ends. Each release records each measure once. */
+const lastReleases: WarningCheck = (scenario, { runs }) =>
+  rolloutsOf(scenario).flatMap(({ controller, target, versions }) => {
+    const ends = runs.flatMap(({ measures }) => {
+      const [duration, rolledBack, failed] = ['duration', 'rolled-back', 'failed-requests'].map((key) =>
+        measures.find((each) => each.group === controller.name && each.key === key),
+      );
+      if (duration === undefined) return [];
+      const version = versions[duration.values.length + (duration.unfinished ?? 0) - 1]!;
+      const isOpen = duration.undecided !== undefined;
+      const isLasting = !isOpen && rolledBack?.values.at(-1) === 0 && (failed?.values.at(-1) ?? 0) > 0;
+      return isOpen || (isLasting && isDefective(target, version)) ? { version, isOpen } : [];
+    });
+    return Array.from(
+      groupedBy(ends, ({ isOpen }) => isOpen),
+      ([isOpen, own]): Warning => {
+        const values = { version: own[0]!.version, count: own.length, runs: runs.length };
+        return isOpen
+          ? { kind: 'unfinished release', ...values }
+          : { kind: 'lasting defect', group: target.name, ...values };
+      },
+    );
+  });
+
+function isDefective({ versions }: NodeGroup, version: string): boolean {
+  const {
+    errors = 0,
+    slowdown = 1,
+    crashAfter,
+    leak,
+  } = versions?.find(({ name }) => name === version)?.defects ?? {};
+  return errors > 0 || slowdown > 1 || (crashAfter ?? leak) !== undefined;
+}
 
 /**
  * Warns if a fault or release begins before an alert's window has filled. The window then holds fewer successful
  * requests, so the same errors give a higher error ratio.
  */
-function youngService(scenario: Scenario): string[] {
+function youngService(scenario: Scenario): Warning[] {
   const windows = alertsOf(scenario).flatMap(({ name, queries }) =>
     queries.flatMap(({ metric, version, window }) =>
       metric === 'up' || isGauge(metric) || version !== null ? [] : { name, window },
@@ -26,21 +69,25 @@ function youngService(scenario: Scenario): string[] {
   const starts = [...scenario.faults, ...rolloutsOf(scenario)].flatMap(({ at }) => at);
   const first = Math.min(...starts);
   if (longest === undefined || first >= longest.window) return [];
-  const window = durationNotation(longest.window);
   return [
-    `The first fault or release begins at ${durationNotation(first)}, before the ${window} window of the alert ${longest.name} has filled. With so little history, the alert fires sooner than it would for an established service. Begin at ${window} or later`,
+    {
+      kind: 'unfilled alert window',
+      alert: longest.name,
+      window_s: longest.window / SECOND,
+      at_s: first / SECOND,
+    },
   ];
 }
 
-const roundedSteps = (scenario: Scenario): string[] =>
+const roundedSteps = (scenario: Scenario): Warning[] =>
   rolloutsOf(scenario).flatMap(({ controller, target: { name, count }, stages }) => {
     const rounded = stages.flatMap((share) => {
       const nodes = nodesFor(share, count);
       return count > 0 && Math.abs(nodes / count - share) > ROUNDING_MAX * share + 1e-9
-        ? `${formatRatio(share, 2)} becomes ${formatCount(nodes, 'node')}, or ${formatRatio(nodes / count, 2)}`
+        ? { share, nodes }
         : [];
     });
     return rounded.length === 0
       ? []
-      : `The stages of ${controller.name} are rounded down to whole nodes, of which ${name} has ${count}: ${rounded.join('; ')}`;
+      : { kind: 'rounded stages', rollout: controller.name, group: name, count, stages: rounded };
   });

@@ -137,7 +137,7 @@ export const queriesOf = (conditions: readonly Condition[], check: Check, to: Ca
     ];
   });
 
-export type Seen = Pick<ReleaseEvent, 'detail' | 'percentile'>;
+export type Seen = Pick<ReleaseEvent, 'detail' | 'bucket'>;
 
 /** The verdicts, each of which overrides those after it. */
 const VERDICTS = ['fails', 'too few requests', 'no data', 'passes'] as const;
@@ -162,10 +162,10 @@ export function decide(conditions: readonly Condition[], results: readonly CallR
   const verdict =
     VERDICTS.find((each) => decisions.some((decision) => decision.verdict === each)) ?? 'passes';
   const deciding = decisions.filter((each) => each.verdict === verdict);
-  const { percentile } = deciding.find((each) => each.percentile) ?? {};
+  const { bucket } = deciding.find((each) => each.bucket) ?? {};
   return {
     verdict,
-    ...(percentile && { percentile }),
+    ...(bucket && { bucket }),
     detail: deciding.map(({ detail }) => detail).join('; '),
   };
 }
@@ -205,7 +205,7 @@ function ofComparison(comparison: Comparison, value: unknown, baseline: unknown)
     buckets.find((bound) => bound >= value) ?? value,
   ] as const;
   return {
-    ...(isQuantile(metric) && { percentile: { name, ...metric, value, bucket } }),
+    ...(isQuantile(metric) && { bucket }),
     verdict: rounded! < limit! || (isInclusive && rounded === limit) ? 'passes' : 'fails',
     detail: `${name} ${format(value)}${factor > 0 ? `, baseline ${format(baseline)}` : ''}, limit ${format(limit!)}`,
   };

@@ -1,6 +1,6 @@
 /** The course of a release: its stages, the checks of its gate, its rollback, and its measures. */
 
-import { formatRatio, type Instant, type Process, SECOND } from '../../../src/model/index.js';
+import { formatDuration, formatRatio, type Instant, type Process, SECOND } from '../../../src/model/index.js';
 import {
   type Outcomes,
   type OutcomesByKind,
@@ -18,12 +18,19 @@ import { liveIn, pursue } from './strategies.js';
 const RETRY = 15 * SECOND;
 const BUDGET_PERIOD = 30 * 24 * 3600 * SECOND;
 
-const report = (
+function report(
   { group, durable }: State,
   ctx: Ctx,
   what: ReleaseEvent['what'],
   seen: Seen = { detail: '' },
-): void => ctx.emit(releaseEvents, { of: group, version: durable.release!.version, what, ...seen });
+): void {
+  const { version } = durable.release!;
+  const { detail, bucket } = seen;
+  ctx.emit(releaseEvents, { of: group, version, what, ...seen });
+  const gate = what === 'passes' || what === 'fails' ? ' the gate' : '';
+  const within = bucket ? `, bucket ${formatDuration(bucket[0])} to ${formatDuration(bucket[1])}` : '';
+  ctx.track('release', `${version} ${what}${gate}${detail && ` (${detail}${within})`}`);
+}
 
 export function begin(state: State, version: string, ctx: Ctx): void {
   const { durable, group } = state;
@@ -123,7 +130,7 @@ function finish(state: State, version: string, what: ReleaseEvent['what'], ctx: 
   deployment.setReplicaSets(undefined);
   deployment.route(undefined);
   Object.assign(durable, { stable: version, sets: [], limits: undefined });
-  Object.assign(durable.release!, { endedAt: control.now(), atEnd: control.outcomes() });
+  durable.release!.endedAt = control.now();
   report(state, ctx, what);
 }
 
@@ -174,8 +181,7 @@ export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
     ctx.measure(key, (to ?? (isUndecided ? now : Infinity)) - from, { isUndecided });
   const isAborted = abortedAt !== undefined;
   const isInProgress = isLast && !isAborted && endedAt === undefined;
-  const afterwards = between(release.atEnd ?? byKind, byKind);
-  ctx.emit(releaseTotals, { before, since, afterwards, isLast, isInProgress, isAborted });
+  ctx.emit(releaseTotals, { before });
   const canAbort = gate !== undefined || like !== KUBERNETES;
   ctx.measure('rolled-back', isAborted, { isUndecided: isInProgress && canAbort });
   ctx.measure('stalled', hasStalled, { isUndecided: isInProgress && !hasStalled });

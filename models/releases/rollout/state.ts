@@ -19,9 +19,8 @@ export interface Release {
   /** The last version whose release was completed. */
   readonly previous: string;
   readonly beganAt: Instant;
-  /** The cumulative outcomes at the start of the release (`before`) and at `endedAt` (`atEnd`). */
+  /** The cumulative outcomes at the start of the release. */
   readonly before: WorkOutcomes;
-  atEnd?: WorkOutcomes;
   /** The index of the current stage in `stages`. After the last stage, the version goes to all nodes. */
   step: number;
   bakeBeganAt?: Instant | undefined;

@@ -24,7 +24,9 @@ import {
   type SeriesPoint,
   type Spec,
 } from '../../../src/plugin.js';
-import { OPEN_CONNECTIONS, SESSION_MEASURES } from './sessions-note.js';
+
+const SESSION_MEASURES = ['connected', 'reconnect-time', 'delivery', 'missed'] as const;
+const OPEN_CONNECTIONS = 'open-connections';
 
 type Values = readonly (number | null)[];
 

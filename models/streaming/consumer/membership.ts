@@ -131,6 +131,7 @@ export const isMember = ({ generation, due, hasLeft }: State): boolean =>
   generation > 0 && due !== 'reset' && !hasLeft;
 
 function startJoining(state: State, ctx: Ctx): void {
+  if (!state.isOriginal) ctx.track('consumer group', 'rebalancing');
   state.isJoining = true;
   ctx.after(0, { kind: 'join' });
 }
@@ -142,6 +143,10 @@ function accept(
 ): void {
   const reset = state.isOriginal && generation === 1 ? 'earliest' : ctx.params.autoOffsetReset;
   state.generation = generation;
+  const count = Object.keys(partitions).length;
+  // The first assignment is an event only for a consumer that it leaves idle.
+  if (count === 0) ctx.track('consumer group', 'no partition');
+  else if (!state.isOriginal) ctx.track('consumer group', 'assigned');
   state.isOriginal = false;
   if (isOutdated) state.due = 'join';
   for (const lane of state.lanes) {

@@ -8,6 +8,7 @@ import {
 } from '../../../src/model/index.js';
 import { Group } from '../coordinator/group.js';
 import { directoryOf } from '../coordinator/operations.js';
+import { partitionResource } from '../log/params.js';
 import { LATE, SILENT } from './defaults.js';
 import { Progress } from './progress.js';
 import { type Consumer, offsetIn, type State, type Subscription } from './types.js';
@@ -57,7 +58,7 @@ function subscribe(ctx: Ctx): Subscription {
           view,
           route,
           params.isolationLevel,
-          ctx.meter({ name: `partition ${view.name}`, capacity: 1, isInput: true }),
+          ctx.meter({ name: partitionResource(view.name), capacity: 1, isInput: true }),
           retried,
           () => startsAtEnd(view.name),
         ),

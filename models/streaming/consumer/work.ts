@@ -16,7 +16,7 @@ const LANES_MAX = 1e5;
 const SLOTS_MAX = 1e10;
 
 /** The names of the counters of failed deliveries begin with this text, and end with the error. */
-export const FAILED_WITH = 'deliveries that failed with: ';
+const FAILED_WITH = 'deliveries that failed with: ';
 
 /** Starts all polls, fetches and handlers that can run now. Call this function after each change of the state. */
 export function proceed(state: State, ctx: Ctx): void {

@@ -23,7 +23,7 @@ import { TRANSACTION_OPERATIONS } from '../coordinator/transactions.js';
 const PARTITIONS_MAX = 10_000;
 
 /** The only topic of a log without the parameter `topics`. */
-const DEFAULT_TOPIC = 'events';
+export const DEFAULT_TOPIC = 'events';
 
 /** The operations of consumers and administrators. All other operations publish. */
 export const COMMANDS: readonly string[] = [
@@ -184,3 +184,7 @@ export const checkParams: ParamsCheck<typeof params> = (
     problem: 'at least recordSize, because every record would be deleted otherwise',
   },
 ];
+
+/** The name of a partition as a resource. It omits the default topic, which the file does not mention. */
+export const partitionResource = (name: string): string =>
+  `partition ${name}`.replace(` ${DEFAULT_TOPIC}/`, ' ');

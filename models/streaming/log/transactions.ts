@@ -12,9 +12,9 @@ import type { Ctx, Replica, State } from './types.js';
 const MARKER_ID = -1;
 
 /** The names of the counters of transactions. Those that time out are also aborted. */
-export const COMMITTED = 'transactions committed';
-export const ABORTED = 'transactions aborted';
-export const TIMED_OUT = 'transactions timed out';
+const COMMITTED = 'transactions committed';
+const ABORTED = 'transactions aborted';
+const TIMED_OUT = 'transactions timed out';
 
 export function onTransaction(state: State, request: Request, ctx: Ctx): void {
   const { transactions } = state.cluster;

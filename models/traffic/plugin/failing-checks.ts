@@ -2,11 +2,11 @@
  * Warns about a health check that no server can pass. Open sessions outlive the empty rotation, so a run may otherwise
  * show only that sessions do not reconnect.
  */
-import { groupsCalledBy, type NoteWriter, stepsOf } from '../../../src/plugin.js';
+import { groupsCalledBy, stepsOf, type WarningCheck } from '../../../src/plugin.js';
 import { HEALTH } from '../load-balancer/checks.js';
 import { loadBalancer } from '../load-balancer.js';
 
-export const failingChecks: NoteWriter = ({ nodes, operations }) =>
+export const failingChecks: WarningCheck = ({ nodes, operations }) =>
   nodes.flatMap((balancer) => {
     const { name, model, params } = balancer;
     if (model !== loadBalancer.name || params.check !== 'request') return [];
@@ -23,6 +23,9 @@ export const failingChecks: NoteWriter = ({ nodes, operations }) =>
         );
       })
       .map((group) => ({
-        text: `Every health check of ${name} fails at ${group.name}, which has no operation ${checked}. Add that operation, or name another in checkOperation`,
+        kind: 'failing health check',
+        balancer: name,
+        group: group.name,
+        operation: checked,
       }));
   });

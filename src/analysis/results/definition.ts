@@ -8,7 +8,7 @@ import * as z from 'zod';
 
 /** The TypeScript type of a definition; results are read-only. */
 export type TypeOf<S extends z.ZodType> = ReadonlyDeep<z.infer<S>>;
-type ReadonlyDeep<T> = unknown extends T ? T : { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
+export type ReadonlyDeep<T> = unknown extends T ? T : { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
 
 /** An object with exactly these keys. */
 export const record = <S extends z.ZodRawShape>(description: string, shape: S) =>

@@ -46,7 +46,6 @@ export const reason = z
     }),
     worded('growing backlog', 'Work arrives faster than it is completed.', {
       backlog: growingBacklog,
-      explanation: text('What the backlog means, if the model’s family explains it.').exactOptional(),
     }),
     worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),

@@ -30,7 +30,6 @@ import {
 import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { expectation, type metric, opensWith } from './expectation.js';
-import { familyNotes } from './notes.js';
 import { podFields } from './pods.js';
 import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
@@ -42,6 +41,7 @@ import { steadiness } from './steadiness.js';
 import { system } from './system.js';
 import { uncertainty } from './uncertainty.js';
 import { notRepeated, uncontrolled } from './uncontrolled.js';
+import { warnings } from './warning.js';
 import type { WindowSeries } from './worst-window.js';
 import { yearly } from './yearly.js';
 
@@ -104,7 +104,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   rows: list('Measurements.', row),
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
-  notes: familyNotes,
+  warnings,
   assumed,
 
   traffic: text(

@@ -26,7 +26,6 @@ import {
   verdict,
 } from './definition.js';
 import { expectation } from './expectation.js';
-import { familyNotes } from './notes.js';
 import { interruption, reasons } from './reason.js';
 import { evaluated, row } from './result.js';
 import { sensitivity } from './sensitivity.js';
@@ -35,6 +34,7 @@ import { circumstances, statistic } from './statistic.js';
 import { steadiness } from './steadiness.js';
 import { system } from './system.js';
 import { movedInputs, searchUncertainty } from './uncertainty.js';
+import { warnings } from './warning.js';
 
 const traffic = text('The time of day that was simulated. Present only with daily traffic.').exactOptional();
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
@@ -76,7 +76,7 @@ const point = record('A point of the grid.', {
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
   steadiness: steadiness.exactOptional(),
-  notes: familyNotes,
+  warnings,
   assumed,
   system: system.exactOptional(),
   throughputOverTime: list(
@@ -164,7 +164,7 @@ const side = record('One of the two designs.', {
   ).exactOptional(),
   digest: digest('Digest of all runs of the design.'),
   steadiness: steadiness.exactOptional(),
-  notes: familyNotes,
+  warnings,
   assumed,
   sizes: sizeFields.sizes,
   sizeCourse: sizeCourse.exactOptional(),

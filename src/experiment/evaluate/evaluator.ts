@@ -68,7 +68,7 @@ export interface EvaluatorOptions {
 }
 
 /** What is kept of a run. */
-export type KeptRun = Omit<RunSummary, 'metrics' | 'collected' | 'counters' | 'deployments' | 'prepared'>;
+export type KeptRun = Omit<RunSummary, 'metrics' | 'collected' | 'counters' | 'deployments'>;
 
 export interface Evaluator extends Collector {
   add(outcome: Pick<FinishedRun, 'kind' | 'summary'> | LostRun): void;
@@ -184,7 +184,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
     runs,
     merged,
     steadiness,
-    add({ metrics, collected, counters, deployments, prepared, ...kept }: RunSummary) {
+    add({ metrics, collected, counters, deployments, ...kept }: RunSummary) {
       invariant(
         kept.evaluations.length === scenario.expect.length,
         'every expectation is evaluated in every run',

@@ -1,11 +1,12 @@
 /** Warns of passes that depend on the size or the start time of a job, which is a fault that ends when its work is done. */
 
-import { formatDuration, formatNumber, formatRatio } from '../../analysis/format.js';
 import { finiteCountOf, meanOf } from '../../analysis/metrics/histogram.js';
+import { measureWindows } from '../../analysis/metrics/measure-windows.js';
 import { windowsOf } from '../../analysis/metrics/metrics.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { FaultRecord } from '../../analysis/run-record.js';
 import { mean } from '../../analysis/stats/interval.js';
+import type { Warning } from '../../analysis/warnings.js';
 import { sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
@@ -26,7 +27,7 @@ const PARTS = 4;
 const RISE_MIN = { part: 0.4, ofStart: 0.2, ofBound: 0.02 };
 const STARTS = { count: 5, rounding: 10 * MILLISECOND };
 
-export function jobWarnings(scenario: Scenario, evaluator: Evaluator): string[] {
+export function jobWarnings(scenario: Scenario, evaluator: Evaluator): Warning[] {
   const { runs } = evaluator;
   if (!runs[0]?.faults.some(({ job }) => job !== undefined)) return [];
   const results = evaluator.expectations();
@@ -60,7 +61,7 @@ function growthWarning(
   jobs: readonly FaultRecord[],
   { warmUp, duration }: Scenario,
   evaluator: Evaluator,
-): string | undefined {
+): Warning | undefined {
   const metric = boundedBy(expectation);
   const { from, to } = commonPeriod(jobs);
   if (metric === undefined || !isLowerBetter(metric) || metric.unit === 'ratio') return undefined;
@@ -71,9 +72,15 @@ function growthWarning(
   );
   const rise = steadyRise(during, metric.bound);
   if (rise === undefined) return undefined;
-  const rate = (metric.unit === 'duration' ? formatDuration : formatNumber)((rise * SECOND) / step);
-  const end = jobs.some((each) => each.to >= duration || each.job!.isUnfinished) ? 'run' : 'job';
-  return `${expectation.text} passes only because the ${end} ends. The metric grows steadily during "${jobs[0]!.text}", by ${rate} each second, so a longer ${end} can fail`;
+  const isDuration = metric.unit === 'duration';
+  return {
+    kind: 'growth during job',
+    expectation: expectation.text,
+    fault: jobs[0]!.text,
+    rise_per_s: (isDuration ? rise : rise * SECOND) / step,
+    isDuration,
+    isUnfinished: jobs.some((each) => each.to >= duration || each.job!.isUnfinished),
+  };
 }
 
 /** The values behind a bound in each time window, over all runs. It is empty if they are not recorded over time. */
@@ -86,11 +93,7 @@ function seriesOf(bound: Expectation, { runs, merged }: Evaluator): readonly Win
       return { count, sum: count * (meanOf(latency) ?? 0) };
     });
   }
-  if (bound.kind !== 'measured') return [];
-  const all = runs
-    .flatMap(({ measures }) => measures)
-    .filter(({ group, key }) => group === bound.group && key === bound.measure);
-  return all[0]?.windows?.map((_, i) => totalOf(all.flatMap(({ windows }) => windows?.[i] ?? []))) ?? [];
+  return bound.kind === 'measured' ? measureWindows(runs, bound.group, bound.measure) : [];
 }
 
 const totalOf = (windows: readonly Window[]): Window => ({
@@ -115,7 +118,11 @@ function steadyRise(windows: readonly Window[], bound: number): number | undefin
 }
 
 /** More seeds do not help if both the job and what it could wait for run on a schedule. */
-function luckWarnings(jobs: readonly FaultRecord[], index: number, { warmUp, duration }: Scenario): string[] {
+function luckWarnings(
+  jobs: readonly FaultRecord[],
+  index: number,
+  { warmUp, duration }: Scenario,
+): Warning[] {
   const missed = jobs.flatMap(({ job }) => job?.missed ?? []);
   if (missed.length < jobs.length) return [];
   const { what, from, to } = missed[0]!;
@@ -125,6 +132,13 @@ function luckWarnings(jobs: readonly FaultRecord[], index: number, { warmUp, dur
     durationNotation(Math.ceil(at / STARTS.rounding) * STARTS.rounding),
   );
   return [
-    `The job "${jobs[0]!.text}" may pass by luck. It met no ${what}, although one was active ${formatRatio(mean(missed.map(({ share }) => share)))} of the time, for up to ${formatDuration(to - from)}. To vary its start, run foretell sweep with --set faults.${index}.at=${low}..${high}:${STARTS.count}`,
+    {
+      kind: 'lucky job',
+      fault: jobs[0]!.text,
+      missed: what,
+      share: mean(missed.map(({ share }) => share)),
+      longest_s: (to - from) / SECOND,
+      sweep: `faults.${index}.at=${low}..${high}:${STARTS.count}`,
+    },
   ];
 }

@@ -1,9 +1,8 @@
 /** Warns about work that was finally lost or failed, but for which no client waits. */
 
 import { sizeOf } from '../../analysis/metrics/sample.js';
+import type { Warning } from '../../analysis/warnings.js';
 import { sumOf } from '../../kernel/collect.js';
-import { formatRatio } from '../../kernel/format.js';
-import { firstFew } from '../../kernel/text.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { enqueues } from '../../model/extensions.js';
 import { groupsCalledBy, upstreamOf } from '../../scenario/called-groups.js';
@@ -23,14 +22,10 @@ interface LostWork {
   readonly fate: string;
 }
 
-const PLACES_MAX = 3;
-
 /** Returns one warning for all lost work, or none. */
-export function lostWorkWarnings(scenario: Scenario, runs: Runs): string[] {
-  const parts = lostWorkOf(scenario, runs).map(
-    ({ of, share, items, fate }) => `${formatRatio(share)} of the ${items} of ${of} ${fate}`,
-  );
-  return parts.length === 0 ? [] : [`No client or expectation sees that ${firstFew(parts, PLACES_MAX)}`];
+export function lostWorkWarnings(scenario: Scenario, runs: Runs): Warning[] {
+  const losses = lostWorkOf(scenario, runs);
+  return losses.length === 0 ? [] : [{ kind: 'lost work', losses }];
 }
 
 /** Lists the losses that no expectation covers, the largest share first. */

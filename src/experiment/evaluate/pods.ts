@@ -1,15 +1,17 @@
 /** What the runs of a scenario show about memory and restarts, and what they cannot show. */
 import { MEBIBYTE } from '../../analysis/format.js';
-import { leakText } from '../../analysis/pod-text.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { utilisationOf } from '../../analysis/metrics/resource.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { Result, Row } from '../../analysis/results/result.js';
 import { mean, meanInterval } from '../../analysis/stats/interval.js';
+import type { Warning } from '../../analysis/warnings.js';
 import { greatest, groupedBy } from '../../kernel/collect.js';
-import { listed } from '../../kernel/text.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { CPU_LIMIT } from '../../sim/pods/resources.js';
 import { changeOf } from '../run/constant-load.js';
 
 export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
@@ -50,7 +52,7 @@ export const crashLoopReasons = (scenario: Scenario, runs: Runs): readonly Reaso
     return slowest ? { kind: 'crash loop' as const, ...slowest } : [];
   });
 
-export function memoryWarnings(scenario: Scenario, runs: Runs): readonly string[] {
+export function memoryWarnings(scenario: Scenario, runs: Runs): readonly Warning[] {
   const unchecked = scenario.nodes
     .filter(
       ({ resources, runtime }) => resources?.limits.memory !== undefined && runtime?.memory === undefined,
@@ -59,12 +61,8 @@ export function memoryWarnings(scenario: Scenario, runs: Runs): readonly string[
     .map(({ name }) => name);
   const leaks = leaksIn(runs).filter((leak) => !isNear(leak));
   return [
-    ...leaks.map(leakText),
-    ...(unchecked.length === 0
-      ? []
-      : [
-          `The memory limit of ${listed(unchecked, 3)} is not checked, because runtime.memory does not state the use`,
-        ]),
+    ...leaks.map((leak) => ({ ...leak, kind: 'slow leak' as const })),
+    ...(unchecked.length === 0 ? [] : [{ kind: 'unchecked memory' as const, groups: unchecked }]),
   ];
 }
 
@@ -100,3 +98,18 @@ export function podFieldsOf(runs: Runs, shown: string): Pick<Result, 'pods'> {
   );
   return pods.length === 0 ? {} : { pods };
 }
+
+/** The utilisation of each CPU limit. Under a limit, that of the cores says little. */
+export const cpuLimitRows = (metrics: Metrics): readonly Row[] =>
+  [...metrics.meters.values()]
+    .filter(({ name }) => name === CPU_LIMIT)
+    .map((limit) => ({
+      metric: 'utilisation',
+      of: `${limit.group} ${CPU_LIMIT}`,
+      operation: 'all',
+      value: utilisationOf(limit) ?? 0,
+      unit: 'ratio',
+      ciLow: null,
+      ciHigh: null,
+      runs: metrics.runs,
+    }));

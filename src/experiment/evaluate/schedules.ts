@@ -4,8 +4,8 @@ import { costRangeOf } from '../../analysis/cost.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ScheduleRecord } from '../../analysis/run-record.js';
 import { mean } from '../../analysis/stats/interval.js';
+import type { Warning } from '../../analysis/warnings.js';
 import { greatest } from '../../kernel/collect.js';
-import { formatDuration } from '../../kernel/format.js';
 import { SECOND } from '../../kernel/time.js';
 import { reachedFrom } from '../../scenario/called-groups.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
@@ -110,9 +110,10 @@ export function scheduleReasons(scenario: Scenario, { runs, steadiness }: Evalua
 const PERIODS_MIN = 5;
 
 /** Warns of the operation with the fewest whole periods, if a bound or the cost depends on it. */
-export function fewPeriodsWarnings(scenario: Scenario, { runs, steadiness }: Evaluated): string[] {
+export function fewPeriodsWarnings(scenario: Scenario, { runs, steadiness }: Evaluated): Warning[] {
   // No number of periods is representative of a growing backlog.
   if (steadiness.steadiness.kind === 'growing') return [];
+  if (scheduleReasons(scenario, { runs, steadiness }).length > 0) return [];
   const measured = { from: scenario.warmUp, to: scenario.duration };
   const billed = partlyBilled(scenario, runs).map(nameOf);
   const few = jobsIn(runs).filter(
@@ -125,7 +126,13 @@ export function fewPeriodsWarnings(scenario: Scenario, { runs, steadiness }: Eva
   if (job === undefined) return [];
   const { from, to } = wholeCycles(few, scenario);
   return [
-    `The results may misstate the work of ${nameOf(job)}, which starts every ${formatDuration(job.period)}, because the runs cover few of its periods, and some only in part. Use --set warmUp=${from / SECOND}s --set duration=${to / SECOND}s`,
+    {
+      kind: 'few periods',
+      job: nameOf(job),
+      period_s: job.period / SECOND,
+      warmUpNeeded_s: from / SECOND,
+      durationNeeded_s: to / SECOND,
+    },
   ];
 }
 

@@ -21,6 +21,7 @@ import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isOvershadowed } from '../../analysis/results/subject.js';
 import type { WindowSeries } from '../../analysis/results/worst-window.js';
 import { isIdle } from '../../analysis/run-record.js';
+import { pushTo } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -34,17 +35,13 @@ import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
 import { typicalRun } from '../evaluate/bounds/per-run.js';
-import { drainWarnings, placementWarnings } from '../evaluate/connections.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
-import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
-import { jobPeriodOf, jobWarnings } from '../evaluate/jobs.js';
-import { lostWorkWarnings } from '../evaluate/lost-work.js';
-import { luckyFaultWarnings } from '../evaluate/luck.js';
+import { jobPeriodOf } from '../evaluate/jobs.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
-import { memoryWarnings, podFieldsOf, podRows } from '../evaluate/pods.js';
+import { cpuLimitRows, podFieldsOf, podRows } from '../evaluate/pods.js';
 import { outcomeOf, type RunFacts } from '../evaluate/reasons.js';
-import { fewPeriodsWarnings, scheduleReasons } from '../evaluate/schedules.js';
+import { scheduleReasons } from '../evaluate/schedules.js';
 import { costRows } from '../evaluate/statistics/costs.js';
 import { extensionOf } from '../evaluate/statistics/extension.js';
 import { failureRows } from '../evaluate/statistics/failures.js';
@@ -55,11 +52,10 @@ import { boundedRows, countsOf, type RunMetrics, rowsOf } from '../evaluate/stat
 import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
-import { backlogReasons, noteOnBacklog, steadinessResultOf } from '../evaluate/steadiness/result.js';
+import { backlogReasons, steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
-import { cpuLimitRows, throttlingNotes } from '../evaluate/throttling.js';
 import { describeTraffic } from '../evaluate/traffic.js';
-import { unmeasuredWarnings } from '../evaluate/unmeasured.js';
+import { warningsOf } from '../evaluate/warnings.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { Period } from '../run/constant-load.js';
 import type { LostRun } from '../run/job.js';
@@ -67,7 +63,7 @@ import { burstOf } from '../run/load.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
 import type { InputEffects } from './uncertainty/effects.js';
-import { inputNotes, unknownNotes } from './uncertainty/notes.js';
+import { inputWarnings, unknownWarnings } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
 import { busiestOf, isMostlyBase, peakFactor, utilisationDuring } from './utilisation.js';
 
@@ -109,10 +105,10 @@ export function createAggregate(
   const evaluator = createEvaluator(scenario, { loads: theory.loads, steadiness: tracker });
   const { runs, merged } = evaluator;
   const statistics = trackStatistics(scenario, evaluator);
-  const families = trackFamilyNotes(scenario);
+  const collected = new Map<string, unknown[]>();
   const sizes = trackSizes(scenario);
   const traffic = describeTraffic(scenario);
-  const tracked = { scenario, version, theory, evaluator, statistics, families, sizes, traffic };
+  const tracked = { scenario, version, theory, evaluator, statistics, sizes, traffic };
   return {
     get wanted() {
       return evaluator.wanted;
@@ -120,14 +116,14 @@ export function createAggregate(
     add(run) {
       statistics.add(run);
       sizes.add(run);
-      families.add(run);
+      for (const [name, data] of run.collected) pushTo(collected, name, data);
     },
     throughput: () => throughputOverTime(scenario, merged),
     sizeCourse: (of) => sizes.course(merged, of),
     datasets: (wanted) =>
       Object.fromEntries(
         wanted.flatMap((dataset) => {
-          const own = families.collected.get(dataset.name);
+          const own = collected.get(dataset.name);
           const data = own && dataset.merge?.(own, scenario, merged);
           return data === undefined ? [] : [[dataset.name, data]];
         }),
@@ -196,13 +192,12 @@ interface Tracked {
   readonly theory: ScenarioTheory;
   readonly evaluator: Evaluator;
   readonly statistics: ReturnType<typeof trackStatistics>;
-  readonly families: ReturnType<typeof trackFamilyNotes>;
   readonly sizes: ReturnType<typeof trackSizes>;
   readonly traffic: ReturnType<typeof describeTraffic>;
 }
 
 function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefined): Result {
-  const { scenario, version, theory, evaluator, statistics, families, sizes, traffic } = tracked;
+  const { scenario, version, theory, evaluator, statistics, sizes, traffic } = tracked;
   const { runs, lost, merged, steadiness } = evaluator;
   invariant(runs.length > 0, 'a result has at least one run');
   const isAborted = runs.some(({ aborted }) => aborted !== undefined);
@@ -211,13 +206,9 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   const metrics = expectations.flatMap(({ metric }) => metric ?? []);
   const ofMeasures = tableRows(statistics.measured(), runs.length);
   const costs = costRows(scenario, runs);
-  const warnings = warningsOf(tracked, isAborted, inputs !== undefined);
-  const ofFamilies = families.notes([...ofMeasures, ...rows]);
-  const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
-  const notes = [
-    ...throttlingNotes(ofMeasures, merged),
-    ...ofFamilies.filter((note) => note !== onBacklog),
-    ...warnings.map((text) => ({ text: `${text}.` })),
+  const warnings = [
+    ...warningsOf(scenario, evaluator, ofMeasures),
+    ...(inputs === undefined ? inputWarnings(scenario) : unknownWarnings(scenario)),
   ];
   const nominal = {
     expectations,
@@ -241,7 +232,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   const ofSystem = isAborted
     ? []
     : [
-        ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
+        ...backlogReasons(steadiness.steadiness, scenario),
         ...neverSucceeded(scenario, expectations, merged),
         ...scheduleReasons(scenario, evaluator),
         ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
@@ -260,7 +251,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     rows: final.rows,
     resources: resourceResults(scenario, merged, jobPeriodOf(runs)),
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),
-    ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
     ...assumedIn(scenario, runs),
     ...(traffic !== undefined && { traffic }),
     ...(widened && { uncertainty: widened.uncertainty }),
@@ -271,19 +262,6 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     files: {},
   };
 }
-
-const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInputs: boolean) => [
-  ...(isAborted ? [] : unmeasuredWarnings(scenario, evaluator.merged)),
-  ...(isAborted ? [] : lostWorkWarnings(scenario, evaluator.runs)),
-  ...(isAborted || scheduleReasons(scenario, evaluator).length > 0
-    ? []
-    : fewPeriodsWarnings(scenario, evaluator)),
-  ...(isAborted ? [] : [...jobWarnings(scenario, evaluator), ...luckyFaultWarnings(evaluator)]),
-  ...memoryWarnings(scenario, evaluator.runs),
-  ...drainWarnings(scenario),
-  ...placementWarnings(scenario, evaluator),
-  ...(hasInputs ? unknownNotes(scenario) : inputNotes(scenario)),
-];
 
 /** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */
 function warmUpRow({ warmUp, warmUpBy }: Scenario, runs: number): readonly Row[] {

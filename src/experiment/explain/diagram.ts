@@ -25,10 +25,12 @@ import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
 import type { Load, NodeLoad } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { THROTTLED_MIN } from '../evaluate/throttling.js';
 import type { Models } from '../run/simulate.js';
 import { linksOf, placesOf, roleOf } from './diagram/places.js';
 import { busiestOf } from './utilisation.js';
+
+/** A smaller share of throttled periods is not drawn. */
+const THROTTLED_MIN = 0.01;
 
 interface Run {
   readonly record: RunRecord;

@@ -1,4 +1,4 @@
-/** Prepares results for JSON output: each reason and each steadiness gets its sentence in the field `text`. */
+/** Prepares results for JSON output: each reason, warning and steadiness gets its sentence in the field `text`. */
 
 import { expectationReasonText } from '../../../reports/expectation-reason.js';
 import { huntReasonText, reasonText } from '../../../reports/reason-text.js';
@@ -15,9 +15,10 @@ import type {
   SweepPoint,
   SweepResult,
 } from '../../analysis/results/sweep.js';
+import { warningText } from '../../analysis/warnings.js';
 
 /** A result without a kind, or a part of a result, such as a point or a compared design. */
-type Part = Partial<Pick<SweepPoint, 'reasons' | 'steadiness' | 'expectations'>>;
+type Part = Partial<Pick<SweepPoint, 'reasons' | 'steadiness' | 'expectations' | 'warnings'>>;
 
 /** Accepts the result of any command, or a point of a sweep. Texts that were read back from JSON are replaced. */
 export function published(data: object): object {
@@ -72,6 +73,9 @@ const ofPart = <P extends Part>(part: P): P => ({
   ...(part.reasons && { reasons: part.reasons.map(ofReason) }),
   ...(part.expectations && { expectations: part.expectations.map(ofExpectation) }),
   ...(part.steadiness && { steadiness: ofSteadiness(part.steadiness) }),
+  // Commands that make no runs have warnings of another form.
+  ...(part.steadiness &&
+    part.warnings && { warnings: part.warnings.map((each) => withText(each, warningText)) }),
 });
 
 const ofReason = (reason: Reason) =>

@@ -132,8 +132,9 @@ const meanOf = (values: readonly number[]) => sumOf(values, (each) => each) / va
  */
 const rowOf = (name: string): string =>
   name
+    .replace(/^partition \d+$/, 'busiest partition')
     .replace(/^partition (.+)\/\d+$/, 'busiest partition of $1')
-    .replace(/^(per-key limit|prefetch slots) (of class|for) .+$/, '$1');
+    .replace(/^(per-key limit|consumer slots) (of class|for) .+$/, '$1');
 
 /** The expected count of the busiest key in one run, divided by the expected count of the most popular key. */
 function excessOf(resource: EstimatedResource | undefined, { clients, duration, warmUp }: Scenario): number {

@@ -93,7 +93,7 @@ test.each([
   const found = size(queue(45, bound), ...WORKERS);
   expect(found).toMatchObject({ slo: bound, answer: { number: 5, ciLow: expect.any(Number) } });
   expect(found.nextCheaper).toMatchObject({ number: 4, verdict: 'fail' });
-  expect(found.answer!.resource).toBe('jobs prefetch slots');
+  expect(found.answer!.resource).toBe('jobs consumer slots');
   expect(found.answer!.load).toBeCloseTo(0.9, 1);
 });
 

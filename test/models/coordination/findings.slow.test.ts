@@ -1,6 +1,6 @@
 /** What a report says and shows first when a lock or an election fails. */
 import { expect, test } from 'vitest';
-import { shortLeaseNotes } from '../../../models/coordination/plugin/short-lease.js';
+import { shortLeaseWarnings } from '../../../models/coordination/plugin/short-lease.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -88,7 +88,7 @@ test.each([
     });
     const { scenario, verdicts } = evaluated(text, SETTINGS);
     expect(verdicts).toEqual([verdict]);
-    expect(shortLeaseNotes(scenario, {} as RunFindings)).toHaveLength(warnings);
+    expect(shortLeaseWarnings(scenario, {} as RunFindings)).toHaveLength(warnings);
   },
 );
 

@@ -1,6 +1,6 @@
 /** The expectations `mutual-exclusion` and `fenced` with a real lock service, and the hunts that test them. */
 import { expect, test } from 'vitest';
-import { unfencedNotes } from '../../../models/coordination/plugin/unfenced.js';
+import { unfencedWarnings } from '../../../models/coordination/plugin/unfenced.js';
 import type { RunFindings } from '../../../src/scenario/scenario.js';
 import { evaluated } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
@@ -47,7 +47,9 @@ test('a token passes through concurrent branches and through another service', (
 
 test('fencing that no token can reach is reported', () => {
   const warningsOf = (settings: Settings) =>
-    unfencedNotes(scenarioOf(FILE, { ...FENCING, ...settings }), {} as RunFindings).map(({ text }) => text);
+    unfencedWarnings(scenarioOf(FILE, { ...FENCING, ...settings }), {} as RunFindings).map(
+      ({ text }) => text,
+    );
   expect(warningsOf({})).toEqual([]);
   expect(warningsOf({ 'nodes.locks.params.replication': 'independent' }).join()).toContain(
     'issues no fencing tokens',

@@ -36,7 +36,7 @@ export const parts: Parts = [
       return {
         nodes: { [site.name]: queueOf(workers, each), [workers]: { ...serviceOf(work, next), count } },
         latency: 0,
-        resource: { group: site.name, resource: 'prefetch slots' },
+        resource: { group: site.name, resource: 'consumer slots' },
         delays: [`${site.name}.done`],
       };
     },

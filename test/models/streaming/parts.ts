@@ -25,7 +25,7 @@ function transactional({ name, capacity, roundTrip }: Site): Built {
       }),
     },
     latency: 0,
-    resource: { group, resource: 'partition events/0' },
+    resource: { group, resource: 'partition 0' },
     delays: [`${group}.done`, `${reader}.done`],
   };
 }
@@ -59,7 +59,7 @@ export const parts: Parts = [
           [group]: { model: 'streaming/consumer', params },
         },
         latency: 0,
-        resource: { group, resource: 'partition events/0' },
+        resource: { group, resource: 'partition 0' },
         delays: [`${group}.done`],
       };
     },

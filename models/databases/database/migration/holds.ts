@@ -5,7 +5,7 @@ import { uses } from './table.js';
 import type { Hold } from './types.js';
 
 /** A shorter wait for the lock is not worth a warning. */
-export const LONG = 100 * MILLISECOND;
+const LONG = 100 * MILLISECOND;
 /** A hold counts as missed if it is this many times as long as the wait of the ALTER. */
 const MISSED_FACTOR = 2;
 

@@ -48,7 +48,7 @@ export function advance(state: State, migration: Migration, ctx: Ctx): void {
   const { session } = migration;
   if (session.phase.kind === 'ready') beginStatement(migration, session, ctx);
   if (session.phase.kind === 'awaiting table') {
-    if (isInUse(state, table, ctx)) ctx.setTimer({ kind: 'migrationPoll' }, POLL);
+    if (isInUse(state, table, ctx)) awaitTable(ctx);
     else alter(state, migration, session, ctx);
   } else if (session.phase.kind === 'awaiting rows') {
     const rows = { from: session.filled, to: table.locked.to };
@@ -56,6 +56,11 @@ export function advance(state: State, migration: Migration, ctx: Ctx): void {
     const work = (rows.to - rows.from) * migration.settings.backfill!.perRow;
     session.phase = { kind: 'filling', ticket: ctx.serve('cores', work, { kind: 'migrationWorked' })! };
   }
+}
+
+function awaitTable(ctx: Ctx): void {
+  ctx.track('migration', 'awaits table lock');
+  ctx.setTimer({ kind: 'migrationPoll' }, POLL);
 }
 
 function beginStatement({ settings, table, tool }: Migration, session: Session, ctx: Ctx): void {
@@ -66,15 +71,18 @@ function beginStatement({ settings, table, tool }: Migration, session: Session, 
     if (alter.lockTimeout < Infinity) ctx.setTimer({ kind: 'migrationTimer' }, alter.lockTimeout);
   } else if (backfill !== undefined && session.filled < backfill.rows) {
     session.phase = { kind: 'awaiting rows' };
+    if (!table.isClosed) ctx.track('migration', 'backfills');
     const from = backfill.commit === 'each-batch' ? session.filled : 0;
     setLocks(table, table.isClosed, { from, to: Math.min(backfill.rows, session.filled + backfill.batch) });
   } else {
     ctx.measure('migration-time', tool!.elapsed());
+    ctx.track('migration', 'complete');
     tool!.finish();
   }
 }
 
 function alter(state: State, { settings, tool }: Migration, session: Session, ctx: Ctx): void {
+  ctx.track('migration', 'holds table lock');
   tool!.lockedAfter ??= tool!.elapsed();
   ctx.cancelTimer('migrationTimer');
   state.log.propose({ kind: 'migration', progress: { ...NOT_BEGUN, isLocked: true }, rows: 0 }, false);
@@ -87,6 +95,7 @@ export function onMigrationTimer({ session, settings, table }: Migration, ctx: C
   if (session?.phase.kind === 'paused') session.phase = { kind: 'ready' };
   else if (session?.phase.kind === 'awaiting table') {
     setLocks(table, false, NO_ROWS);
+    ctx.track('migration', 'lock timeout');
     ctx.count('lock timeouts of the migration');
     pause(session, settings.alter!.retryAfter, ctx);
   }
@@ -153,16 +162,14 @@ export function endSession(migration: Migration, ctx: Ctx): void {
 
 /** A replica takes the primary's lock too, so its queries also queue behind a long one (PostgreSQL 17 manual, §26.4.2). */
 function followLock(state: State, migration: Migration, ctx: Ctx): void {
-  const { table, replayWaitsUntil, tool } = migration;
-  if (tool !== undefined && replayWaitsUntil !== undefined)
-    tool.replicaWait = Math.max(
-      tool.replicaWait,
-      ctx.monotonicClock() - (replayWaitsUntil - STANDBY_DELAY_MAX),
-    );
+  const { table, replayWaitsUntil } = migration;
   const waits =
     replayWaitsUntil !== undefined && ctx.monotonicClock() < replayWaitsUntil && isInUse(state, table, ctx);
-  if (waits) ctx.setTimer({ kind: 'migrationPoll' }, POLL);
+  if (waits) awaitTable(ctx);
   else migration.replayWaitsUntil = undefined;
   if (table.isClosed) migration.tool?.prolong();
-  setLocks(table, waits || state.contents.progress.isLocked, NO_ROWS);
+  const { isLocked } = state.contents.progress;
+  if (!waits && (isLocked || table.isClosed))
+    ctx.track('migration', isLocked ? 'holds table lock' : 'lock released');
+  setLocks(table, waits || isLocked, NO_ROWS);
 }

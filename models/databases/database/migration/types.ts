@@ -50,8 +50,6 @@ export interface Tool {
   queries: number;
   /** The time after which the ALTER first got its lock. */
   lockedAfter: Duration | undefined;
-  /** The longest time for which the lock of the ALTER waited on a replica. */
-  replicaWait: Duration;
   /** The long holds of the whole run, once it has ended. `undefined` if the migration has no ALTER. */
   holds: readonly Hold[] | undefined;
   isDone: boolean;

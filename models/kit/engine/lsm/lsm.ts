@@ -220,6 +220,7 @@ class Lsm implements Engine {
       pending >= settings.hardPendingCompactionBytesLimit;
     const isSlowed = (memtablesMax > 3 && immutable >= memtablesMax - 1) || needsSlowdown(tree, settings);
     this.stall = isStopped ? 'stop' : isSlowed ? 'slowdown' : 'none';
+    if (this.stall !== before) this.host.track('write stall', this.stall);
     if (before !== 'none') {
       const factor = this.stall === 'none' ? RECOVERED : pending >= this.pendingBytes ? SLOWER : 1 / SLOWER;
       this.delayedRate = Math.min(

@@ -97,7 +97,7 @@ function trendAt(observed: Observed, sums: BacklogSums): Trend {
   const stated = observed.loads.get(group);
   if (isInLivelock(observed, sums)) return 'growing';
   const trend = measuredTrend(sums);
-  // A slight overload first fills the bounded buffers behind a queue, such as the prefetch slots of its consumers.
+  // A slight overload first fills the bounded buffers behind a queue, such as the consumer slots of its consumers.
   const risesLate = 2 * series.neverEmptyLate >= series.runs && rises(series);
   // A queue that closed-loop clients fill rises at first, but only until all of them wait in it.
   if (station === undefined && trend === 'growing' && mayHoldOnlyClients(observed, sums)) return 'unclear';

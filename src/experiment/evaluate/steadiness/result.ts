@@ -1,6 +1,5 @@
 /** Converts the findings about a steady state to the fields and reasons of a result. */
 
-import type { FamilyNote } from '../../../analysis/results/notes.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type {
   BacklogResult,
@@ -33,7 +32,7 @@ export function steadinessResultOf(
 }
 
 /** A growing backlog fails a scenario even if all expectations hold. One that is unclear or held back leaves it open. */
-export function backlogReasons(found: Steadiness, scenario: Scenario, note?: FamilyNote): readonly Reason[] {
+export function backlogReasons(found: Steadiness, scenario: Scenario): readonly Reason[] {
   // `no-collapse` judges the trend of every backlog itself, and does not depend on a steady state.
   const isJudged = scenario.expect.length > 0 && scenario.expect.every(({ kind }) => kind === 'no-collapse');
   if (found.kind === 'unclear' && !isJudged)
@@ -44,16 +43,8 @@ export function backlogReasons(found: Steadiness, scenario: Scenario, note?: Fam
     const trend = unclearTrendOf({ ...found, kind: 'unclear', needs, isChanging: false }, scenario);
     return [{ kind: 'unclear backlog', ...trend }];
   }
-  return [
-    { kind: 'growing backlog', backlog: growingBacklogOf(found), ...(note && { explanation: note.text }) },
-  ];
+  return [{ kind: 'growing backlog', backlog: growingBacklogOf(found) }];
 }
-
-/** Finds a model family's note that explains what the growing backlog means. */
-export const noteOnBacklog = (found: Steadiness, notes: readonly FamilyNote[]): FamilyNote | undefined =>
-  found.kind === 'growing'
-    ? notes.find(({ explains }) => explains?.group === found.of && explains.resource === found.resource)
-    : undefined;
 
 export const growingBacklogOf = (found: Extract<Steadiness, { kind: 'growing' }>): GrowingBacklog => ({
   ...backlogResultOf(found),

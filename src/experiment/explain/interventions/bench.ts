@@ -4,9 +4,8 @@ import { numbersFrom, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
-import { trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { theoryOf } from '../../predict/theory.js';
-import type { Point, RunOutcome } from '../../run/job.js';
+import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedAt } from '../../run/seeds.js';
 import { runVariants } from '../../run/variants.js';
@@ -83,7 +82,7 @@ export function createBench({ source, settings }: Editable, label: string, runne
       const isChanged = variants[variant.index]!.length > 0;
       runs += Number(isChanged);
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
-      const observation = observationOf(variant.scenario, collector.evaluator, collector.notes());
+      const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
       if (!isChanged) eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
     }
@@ -110,14 +109,9 @@ function collectorOf(
   wanted?: (evaluator: Evaluator) => number,
 ) {
   const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, runsMax });
-  const families = trackFamilyNotes(scenario);
   return {
     evaluator,
-    notes: families.notes,
-    add(outcome: RunOutcome) {
-      evaluator.add(outcome);
-      if (outcome.kind === 'finished') families.add(outcome.summary);
-    },
+    add: evaluator.add,
     get wanted() {
       return wanted?.(evaluator);
     },

@@ -4,7 +4,6 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
-import { type FamilyNote, warningsIn } from '../../../analysis/results/notes.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -14,6 +13,7 @@ import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { type Outcome, outcomeOf } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
+import { modelWarnings } from '../../evaluate/warnings.js';
 import { relevantResources } from '../../run/key-classes.js';
 
 export interface Observation extends Outcome {
@@ -54,11 +54,7 @@ export interface Pressure {
   readonly utilisation: number;
 }
 
-export function observationOf(
-  scenario: Scenario,
-  evaluator: Evaluator,
-  notes: readonly FamilyNote[],
-): Observation {
+export function observationOf(scenario: Scenario, evaluator: Evaluator): Observation {
   const { runs, lost, merged } = evaluator;
   const { steadiness } = evaluator.steadiness;
   const expectations = evaluator.expectations();
@@ -78,7 +74,7 @@ export function observationOf(
       steadiness.kind === 'growing' ||
       steadiness.kind === 'unclear' ||
       expectations.some(({ reason }) => reason?.kind === 'too short'),
-    warnings: warningsIn(notes).length,
+    warnings: modelWarnings(scenario, { runs, rows: [] }).length,
     operations,
     failed: shareWithout('succeeded'),
     disconnected: disconnectedIn(scenario, runs),

@@ -58,7 +58,7 @@ export async function compareScenarios(
   const short = runner.stopped && done < all;
   const resultOf = (
     { loaded, ...side }: Side,
-    { verdict, reasons, expectations, informational, digest, steadiness, notes, assumed, sizes }: Result,
+    { verdict, reasons, expectations, informational, digest, steadiness, warnings, assumed, sizes }: Result,
   ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'inconclusive']) : verdict,
@@ -70,7 +70,7 @@ export async function compareScenarios(
     }),
     digest,
     steadiness,
-    ...(notes && { notes }),
+    ...(warnings && { warnings }),
     ...(assumed && { assumed }),
     ...(sizes && { sizes }),
   });

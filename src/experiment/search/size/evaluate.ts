@@ -8,12 +8,12 @@
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
 import type { Assumed } from '../../../analysis/results/assumed.js';
-import { warningsIn } from '../../../analysis/results/notes.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { type Verdict, worst } from '../../../analysis/verdict.js';
+import { warningText } from '../../../analysis/warnings.js';
 import { put, sumOf } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
@@ -23,29 +23,24 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { drainWarnings, placementWarnings } from '../../evaluate/connections.js';
 import {
   createEvaluator,
   type Evaluator,
   type EvaluatorOptions,
   type KeptRun,
 } from '../../evaluate/evaluator.js';
-import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { jobPeriodOf, jobWarnings } from '../../evaluate/jobs.js';
-import { lostWorkWarnings } from '../../evaluate/lost-work.js';
-import { luckyFaultWarnings } from '../../evaluate/luck.js';
+import { jobPeriodOf } from '../../evaluate/jobs.js';
 import { nearMissWarnings, runsForNearMisses } from '../../evaluate/near-misses.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
-import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
-import { fewPeriodsWarnings, scheduleReasons } from '../../evaluate/schedules.js';
+import { scheduleReasons } from '../../evaluate/schedules.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { roundUp } from '../../evaluate/steadiness.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
-import { unmeasuredWarnings } from '../../evaluate/unmeasured.js';
+import { warningsOf } from '../../evaluate/warnings.js';
 import { resourcesOf, utilisationDuring } from '../../explain/utilisation.js';
 import type { Period } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
@@ -114,12 +109,11 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
   const others = expect.filter(({ kind }) => kind !== 'cost');
   const deciding = options.isCostApart && others.some(isBounded) ? others : expect;
   const evaluator = createEvaluator(scenario, { ...options, deciding, runsMax: options.seeds.length });
-  const families = trackFamilyNotes(scenario);
   let last: SizeEvaluation | undefined;
   const sizes = new Map<string, number[]>();
   const evaluation = () =>
     (last ??= {
-      ...evaluationOf(scenario, deciding, evaluator, families),
+      ...evaluationOf(scenario, deciding, evaluator),
       billed: new Map(Array.from(sizes, ([group, byRun]) => [group, mean(byRun)])),
     });
   return {
@@ -128,7 +122,6 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
       evaluator.add(outcome);
       last = undefined;
       if (outcome.kind !== 'finished') return;
-      families.add(outcome.summary);
       for (const { group, measured } of outcome.summary.deployments ?? [])
         (sizes.get(group) ?? put(sizes, group, [])).push(
           measured.billed / (scenario.duration - scenario.warmUp),
@@ -154,7 +147,6 @@ function evaluationOf(
   scenario: Scenario,
   deciding: readonly Expectation[],
   evaluator: Evaluator,
-  families: FamilyNotes,
 ): Omit<SizeEvaluation, 'billed'> {
   const { runs, lost, merged, steadiness } = evaluator;
   const goodput = goodputOf(merged, []);
@@ -216,26 +208,14 @@ function evaluationOf(
     ...assumedIn(scenario, runs),
     ...busiest(scenario, merged, isGrowing, jobPeriodOf(runs)),
     warnings: [
-      ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),
-      ...warningsOf(scenario, evaluator),
+      ...warningsOf(scenario, evaluator).map(warningText),
+      ...nearMissWarnings(scenario, evaluator),
       ...idleFaultWarnings(found, scenario),
-      ...warningsIn(families.notes()),
     ],
     longer,
     longerForShares: needsSample ? durationForShares(bounds, scenario, runs) : undefined,
   };
 }
-
-const warningsOf = (scenario: Scenario, evaluator: Evaluator): string[] => [
-  ...lostWorkWarnings(scenario, evaluator.runs),
-  ...fewPeriodsWarnings(scenario, evaluator),
-  ...jobWarnings(scenario, evaluator),
-  ...luckyFaultWarnings(evaluator),
-  ...memoryWarnings(scenario, evaluator.runs),
-  ...drainWarnings(scenario),
-  ...placementWarnings(scenario, evaluator),
-  ...nearMissWarnings(scenario, evaluator),
-];
 
 const hasMetric = (result: ExpectationResult): result is BoundResult => result.metric !== undefined;
 

@@ -92,7 +92,7 @@ export function createPointRuns(
         rows,
         steadiness,
         ...(result.assumed && { assumed: result.assumed }),
-        ...(result.notes && { notes: result.notes }),
+        ...(result.warnings && { warnings: result.warnings }),
         ...(system && { system }),
       };
       return {

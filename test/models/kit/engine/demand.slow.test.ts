@@ -1,6 +1,6 @@
 /** The resource `disk` reports the demand in the long run, including deferred work and all items of bulk calls. */
 import { expect, test } from 'vitest';
-import { creditNotes } from '../../../../models/databases/plugin/engine-notes.js';
+import { creditWarnings } from '../../../../models/databases/plugin/credits.js';
 import { evaluated } from '../../../support/evaluated.js';
 import { metered } from '../../../support/metered.js';
 
@@ -45,7 +45,7 @@ test.each([
 ])('a noisy balance that falls by %d per window gives %d notes', (fall, notes) => {
   const windows = Array.from({ length: 100 }, (_, i) => ({ count: 1, sum: 1e6 - fall * i - 60 * (i % 2) }));
   const result = { series: [{ group: 'db', key: 'burst-credits', windows }] };
-  expect(creditNotes({ duration: 30e9 } as never, result as never)).toHaveLength(notes);
+  expect(creditWarnings({ duration: 30e9 } as never, result as never)).toHaveLength(notes);
 });
 
 const bulk = (model: string, operation: string, size: number) => `duration: 3s

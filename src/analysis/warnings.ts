@@ -1,0 +1,313 @@
+/**
+ * The catalogue of warnings. A warning is a kind with values, and never changes a verdict. It points to a mistake in the
+ * file, to a pass that may be luck, or to something that the runs leave out.
+ *
+ * The types, the wording and docs/reference/warnings.md all come from the entries below.
+ */
+import { groupedBy } from '../kernel/collect.js';
+import { firstFew, listed } from '../kernel/text.js';
+import { SECOND } from '../kernel/time.js';
+import { printMemory } from '../language/pod-quantity.js';
+import { durationNotation } from '../language/quantity-format.js';
+import { formatCount, formatDuration, formatNumber, formatRatio } from './format.js';
+import { leakText } from './pod-text.js';
+import type { ReadonlyDeep } from './results/definition.js';
+
+type Catalogue = typeof WARNINGS;
+
+/** A warning of any kind. docs/reference/warnings.md lists the kinds and their values. */
+export type Warning = {
+  [K in keyof Catalogue]: { readonly kind: K } & ReadonlyDeep<Catalogue[K]['example']>;
+}[keyof Catalogue];
+
+/** Puts a warning into words, without a final full stop. */
+export const warningText = (warning: Warning): string => WARNINGS[warning.kind].text(warning as never);
+
+/** `about` says what the warning means and what to do. The example determines the type of the values. */
+const entry = <Values>(about: string, example: Values, text: (values: Values) => string) => ({
+  about,
+  example,
+  text,
+});
+
+const time = (seconds: number) => formatDuration(Math.round(seconds * SECOND));
+const setting = (seconds: number) => durationNotation(Math.round(seconds * SECOND));
+const someRuns = (count: number, runs: number) =>
+  runs === 1 ? 'the run' : `${formatCount(count)} of ${formatCount(runs, 'run')}`;
+
+const HUNT = 'To try other times and nodes, run foretell hunt';
+
+export const WARNINGS = {
+  // Mistakes in the file.
+  'unmeasured clients': entry(
+    'The metrics say nothing about these clients. Shorten `warmUp`, or lengthen `duration`.',
+    { clients: ['sockets'] },
+    ({ clients }) =>
+      `No operation of ${clients.join(', ')} was measured, because none began between the end of the warm-up and the end of the run`,
+  ),
+  'unreceived operation': entry(
+    'A store has a service time for an operation that reaches it under another name. Use that name.',
+    { group: 'db', param: 'service', operations: ['export'] },
+    ({ group, param, operations }) =>
+      `The ${param} of ${group} has no effect for ${operations.join(' and ')}, which ${group} never receives: ${renamedHint(group)}`,
+  ),
+  'unchecked memory': entry(
+    'No node can exceed its memory limit. State `runtime.memory`.',
+    { groups: ['api'] },
+    ({ groups }) =>
+      `The memory limit of ${listed(groups, 3)} is not checked, because runtime.memory does not state the use`,
+  ),
+  'short grace period': entry(
+    'Nodes are killed before they have drained. Lengthen the grace period, or shorten the drain.',
+    { group: 'gateways', drain_s: 60, left_s: 30 },
+    ({ group, drain_s, left_s }) =>
+      `The drain of ${group} takes ${time(drain_s)}, but lifecycle.gracePeriod leaves it ${time(left_s)}. The remaining sessions are then closed at once`,
+  ),
+  'failing health check': entry(
+    'No server can pass the health check of its load balancer.',
+    { balancer: 'lb', group: 'api', operation: 'health' },
+    ({ balancer, group, operation }) =>
+      `Every health check of ${balancer} fails at ${group}, which has no operation ${operation}. Add that operation, or name another in checkOperation`,
+  ),
+  'unused cache': entry(
+    'A cache recognised no operation as a read.',
+    { group: 'redis' },
+    ({ group }) =>
+      `The cache ${group} received no reads. If your reads have another name, declare it, as in operations: { view: read }`,
+  ),
+  'fixed hit ratio': entry(
+    'A cache with `hitRatio` has no contents that a crash could lose.',
+    { group: 'redis' },
+    ({ group }) =>
+      `A crash does not empty ${group}, because its hit ratio is fixed. To see the load after a cold restart, replace hitRatio with capacity`,
+  ),
+  'zero metric': entry(
+    'An autoscaler tracks a metric that never moved. Check that it names the group at which the work waits.',
+    { group: 'scaler', metrics: ['queue(api)'] },
+    ({ group, metrics }) =>
+      `The autoscaler ${group} read zero for ${metrics.join(' and ') || 'its default metric'} at every decision, so its target had no effect`,
+  ),
+  'short lease': entry(
+    'A standby can take over from an active leader. Lengthen the lease.',
+    { group: 'locks', lease_s: 11, needs_s: 12 },
+    ({ group, lease_s, needs_s }) =>
+      `The lease of ${group} (${lease_s}s) is shorter than renewDeadline + retryPeriod (${needs_s}s). A leader that cannot reach ${group} keeps leading for that long, so there can be two leaders without any pause`,
+  ),
+  'no fencing token': entry(
+    'A store checks fencing tokens, but receives none. `locks` is the lock service that issues none, or null.',
+    { group: 'db', param: 'fencing', locks: null as string | null },
+    ({ group, param, locks }) =>
+      locks === null
+        ? `${group} has ${param}: true, but no fencing token reaches it. Call ${group} inside "with lock" or "if leader"`
+        : `${group} has ${param}: true, but ${locks} issues no fencing tokens, so its holders are not fenced. Tokens need replication: raft`,
+  ),
+  'batch outside transaction': entry(
+    'An abort does not withdraw these records. Publish them outside the `batch` step.',
+    { group: 'billing' },
+    ({ group }) => `The records that ${group} publishes in a batch step are not part of its transactions`,
+  ),
+  'unstarted migration': entry(
+    'A database has a `migration`, but no fault starts it.',
+    { group: 'db' },
+    ({ group }) => `The migration of ${group} never starts. Add the fault { at: 10s, migrate: ${group} }`,
+  ),
+  'rounded stages': entry(
+    'A canary gets another share of the traffic than the file states. Change the stages or the number of nodes.',
+    { rollout: 'deploy', group: 'api', count: 4, stages: [{ share: 0.4, nodes: 1 }] },
+    ({ rollout, group, count, stages }) =>
+      `The stages of ${rollout} are rounded down to whole nodes, of which ${group} has ${count}: ${stages.map(({ share, nodes }) => `${formatRatio(share, 2)} becomes ${formatCount(nodes, 'node')}, or ${formatRatio(nodes / count, 2)}`).join('; ')}`,
+  ),
+  'uncopied keys': entry(
+    'A move between stores leaves keys behind. `keys` is null for clients with `keys: own`.',
+    { group: 'move', clients: 'users', rows: 100, keys: 1000 as number | null },
+    ({ group, clients, rows, keys }) =>
+      keys === null
+        ? `The backfill of ${group} does not copy the keys of ${clients}, which has keys: own`
+        : `The backfill of ${group} copies only ${rows} of the ${keys} keys of ${clients}. Use --set nodes.${group}.params.backfillRows=${keys}`,
+  ),
+
+  // Passes that may be luck.
+  'lucky fault': entry(
+    'In every run, a fault missed the work that it could have harmed.',
+    { fault: 'crash billing', missed: 'open transaction', share: 0.33 },
+    ({ fault, missed, share }) =>
+      `The fault "${fault}" may pass by luck. It met no ${missed}, although its group had one ${formatRatio(share)} of the time. ${HUNT}`,
+  ),
+  'lucky job': entry(
+    'In every run, a job missed the work for which it would have had to wait.',
+    { fault: 'migrate db', missed: 'long query', share: 0.2, longest_s: 4, sweep: 'faults.0.at=10s..13s:5' },
+    ({ fault, missed, share, longest_s, sweep }) =>
+      `The job "${fault}" may pass by luck. It met no ${missed}, although one was active ${formatRatio(share)} of the time, for up to ${time(longest_s)}. To vary its start, run foretell sweep with --set ${sweep}`,
+  ),
+  'unprovoked check': entry(
+    'No run reached the situation in which an expectation could fail. The explanation is that of the checker.',
+    { expectation: 'exactly-once(billing)', explanation: 'no message was delivered again' },
+    ({ expectation, explanation }) => `${expectation} may pass by luck, because ${explanation}. ${HUNT}`,
+  ),
+  'lucky placement': entry(
+    'Few, long-lived connections can load the nodes unevenly in other runs.',
+    { runs: 3, runsNeeded: 20 },
+    ({ runs, runsNeeded }) =>
+      `Chance decides where connections go, and ${formatCount(runs, 'run')} can miss a bad placement. Use --runs ${runsNeeded}`,
+  ),
+
+  // Results that depend on where the run begins or ends.
+  'growth during job': entry(
+    'A bounded metric rises for as long as a job works. Run the job at its real size. A duration rises in seconds.',
+    {
+      expectation: 'p99(users) < 1s',
+      fault: 'migrate db',
+      rise_per_s: 0.02,
+      isDuration: true,
+      isUnfinished: false,
+    },
+    ({ expectation, fault, rise_per_s, isDuration, isUnfinished }) => {
+      const end = isUnfinished ? 'run' : 'job';
+      return `${expectation} passes only because the ${end} ends. The metric grows steadily during "${fault}", by ${(isDuration ? time : formatNumber)(rise_per_s)} each second, so a longer ${end} can fail`;
+    },
+  ),
+  'few periods': entry(
+    'A scheduled operation has too large or too small a share of the measured time.',
+    { job: 'cron.report', period_s: 60, warmUpNeeded_s: 60, durationNeeded_s: 180 },
+    ({ job, period_s, warmUpNeeded_s, durationNeeded_s }) =>
+      `The results may misstate the work of ${job}, which starts every ${time(period_s)}, because the runs cover few of its periods, and some only in part. Use --set warmUp=${warmUpNeeded_s}s --set duration=${durationNeeded_s}s`,
+  ),
+  'slow leak': entry(
+    'A leak has no effect within the runs. Compare the time until it has with the time between restarts.',
+    { node: 'api/1', bytes_per_s: 1024, exhausted_s: 360_000 } as Parameters<typeof leakText>[0],
+    leakText,
+  ),
+  'falling credits': entry(
+    'The latencies hold only while burst credits remain. Provision the sustained `iops` for this load.',
+    { group: 'db', exhausted_s: 9000 },
+    ({ group, exhausted_s }) =>
+      `At this load, the disks of ${group} use up their burst credits after ${time(exhausted_s)}`,
+  ),
+  'inexact warm start': entry(
+    'The steady state of a cache could not be computed, or only approximately.',
+    { group: 'redis', isWarm: false, explanation: 'the keys of users have no fixed popularity' },
+    ({ group, isWarm, explanation }) =>
+      isWarm
+        ? `The warm start of ${group} is approximate, because ${explanation}. Check the hit ratio with a longer warmUp`
+        : `The cache ${group} could not start warm, because ${explanation}. Use a warmUp in which the cache can fill, and set start: cold to remove this warning`,
+  ),
+  'unsettled hit ratio': entry(
+    'A cache has not reached its steady state by the end of the warm-up.',
+    { group: 'redis', first: 0.25, last: 0.6, continues: true, from_s: 2, to_s: 12, canStartWarm: true },
+    ({ group, first, last, continues, from_s, to_s, canStartWarm }) =>
+      `The hit ratio of ${group} ${continues ? `is still ${last > first ? 'rising' : 'falling'}` : `${last > first ? 'rises' : 'falls'} after the warm-up`}: ${formatRatio(first)} in the first third of the time from ${setting(from_s)} to ${setting(to_s)}, and ${formatRatio(last)} in the last. The results ${last > first ? 'overstate' : 'understate'} the steady-state load behind the cache. ${canStartWarm ? `Set start: warm on ${group}, or increase warmUp` : 'Increase warmUp and duration'}`,
+  ),
+  'short log': entry(
+    'A run starts with an empty log, so a delayed replica has too little to replay. Drop the table later.',
+    { group: 'db', log_s: 3000 },
+    ({ group, log_s }) =>
+      `The results understate the recovery of ${group}, because its delayed replica would have ${setting(log_s)} of log to replay, and the table is dropped before the run has written that much`,
+  ),
+  'unfilled alert window': entry(
+    'The window of an alert holds too few successful requests, so the same errors give a higher error rate.',
+    { alert: 'fast-burn', window_s: 3600, at_s: 60 },
+    ({ alert, window_s, at_s }) =>
+      `The first fault or release begins at ${setting(at_s)}, before the ${setting(window_s)} window of the alert ${alert} has filled. With so little history, the alert fires sooner than it would for an established service. Begin at ${setting(window_s)} or later`,
+  ),
+  'unfinished migration': entry(
+    'The metrics cover only a part of a schema migration. Lengthen `duration`.',
+    { group: 'db', duration_s: 30 },
+    ({ group, duration_s }) => `The migration of ${group} was not complete after ${time(duration_s)}`,
+  ),
+  'unfinished move': entry(
+    'The metrics cover only the first stages of a move between stores. `needs_s` is null if the move was delayed.',
+    { group: 'move', stage: 'during the backfill', needs_s: 90 as number | null },
+    ({ group, stage, needs_s }) =>
+      `The run ended ${stage}, so ${group} did not retire the old store. ${needs_s === null ? 'Increase duration' : `Use --set duration=${needs_s}s`}`,
+  ),
+  'unfinished release': entry(
+    'A release was neither completed nor stopped. Lengthen `duration`.',
+    { version: 'v2', count: 2, runs: 3 },
+    ({ version, count, runs }) =>
+      `The release of ${version} is still in progress at the end of ${someRuns(count, runs)}. Its measures are incomplete until the duration is longer`,
+  ),
+  'lasting defect': entry(
+    'Work failed, and a version with a defect stays in service. Bound rates instead of totals, or add a gate that stops it.',
+    { group: 'api', version: 'v2', count: 2, runs: 3 },
+    ({ group, version, count, runs }) =>
+      `The defective ${version} is on all nodes of ${group} at the end of ${someRuns(count, runs)}. Nothing rolls it back, so failed requests, the budget spent and pages can depend on the length of the run`,
+  ),
+
+  // What the answer leaves out.
+  'lost work': entry(
+    'Work for which no client waits was lost. Add an expectation about it.',
+    { losses: [{ of: 'cron.report', share: 0.25, items: 'scheduled runs', fate: 'failed' }] },
+    ({ losses }) =>
+      `No client or expectation sees that ${firstFew(
+        losses.map(({ of, share, items, fate }) => `${formatRatio(share)} of the ${items} of ${of} ${fate}`),
+        3,
+      )}`,
+  ),
+  'large heap': entry(
+    'The costs of garbage collection were measured with a much smaller heap.',
+    { group: 'api', heap_bytes: 8_589_934_592, measured_bytes: 268_435_456 },
+    ({ group, heap_bytes, measured_bytes }) =>
+      `The heap of ${group} is ${printMemory(heap_bytes)}, but only small heaps (${printMemory(measured_bytes)}) were measured. Its pauses and the CPU time of its collections are extrapolated; compare them with a GC log`,
+  ),
+  guesses: entry(
+    'Settings under `unknown` still have their guessed values. Correct them, or remove their entries.',
+    { guesses: [{ setting: 'nodes.api.count', reason: 'The traces do not name the instances' }] },
+    ({ guesses }) => guessesText(guesses),
+  ),
+  'unknown settings': entry(
+    'Settings under `unknown` have no value yet.',
+    { paths: ['nodes.api.params.cores'] },
+    ({ paths }) =>
+      `This answer ignores ${paths.join(', ')}, whose ${paths.length === 1 ? 'value is unknown; set it' : 'values are unknown; set them'} in the file or with --set`,
+  ),
+  'exact inputs': entry(
+    'The intervals leave out the sampling error of inputs that come from measurements.',
+    {},
+    () =>
+      'This answer treats the measured inputs as exact; foretell run includes their sampling error in its intervals',
+  ),
+  plugin: entry(
+    'A warning of a family that is not built in. See the documentation of that family.',
+    { message: 'The lease of locks is never renewed' },
+    ({ message }) => message,
+  ),
+};
+
+export const renamedHint = (group: string): string =>
+  `a step such as call ${group}.read sends the name read, whereas call ${group} passes on the name of its own operation`;
+
+/** The number of reasons for guesses that an answer quotes. It only names the settings of the others. */
+const REASONS_MAX = 5;
+
+/** Nearly every caller has these settings, so an answer names only the keys that are guessed. */
+const policyKeyOf = ({ setting }: { readonly setting: string }): string | undefined =>
+  /^(?:clients|nodes\.[^.]+\.calls)\.[^.]+\.(timeout|balance|keys)$/.exec(setting)?.[1];
+
+/** All guesses share one warning, so that they do not push other warnings off the screen. */
+function guessesText(open: readonly { setting: string; reason: string }[]): string {
+  // The other guesses concern the question, which the reader knows better than the system.
+  const isOfSystem = ({ setting }: { setting: string }) => Number(setting.startsWith('nodes.'));
+  const all = [
+    ...groupedBy(
+      open
+        .filter((each) => policyKeyOf(each) === undefined)
+        .toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),
+      ({ reason }) => reason,
+    ),
+  ];
+  const settingsOf = (some: typeof all) =>
+    listed(
+      some.flatMap(([, own]) => own.map(({ setting }) => setting)),
+      3,
+    );
+  const unquoted = [
+    ...(all.length > REASONS_MAX ? [settingsOf(all.slice(REASONS_MAX))] : []),
+    ...new Set(open.flatMap((each) => policyKeyOf(each) ?? [])),
+  ];
+  const sentences = [
+    `This answer depends on ${open.length === 1 ? 'a guess' : `${open.length} guesses`}`,
+    ...all.slice(0, REASONS_MAX).map((each) => `${each[0].replace(/\.$/, '')} (${settingsOf([each])})`),
+    ...(unquoted.length > 0 ? [`For ${listed(unquoted)}, see unknown in the file`] : []),
+  ];
+  return sentences.join('. ');
+}

@@ -1,0 +1,41 @@
+/** Collects the warnings about the runs of a scenario. */
+import type { Row } from '../../analysis/results/result.js';
+import type { Warning } from '../../analysis/warnings.js';
+import { gcWarnings } from '../../scenario/gc-notes.js';
+import { unreceivedWarnings } from '../../scenario/received.js';
+import type { RunFindings, Scenario } from '../../scenario/scenario.js';
+import { drainWarnings, placementWarnings } from './connections.js';
+import type { Evaluator } from './evaluator.js';
+import { jobWarnings } from './jobs.js';
+import { lostWorkWarnings } from './lost-work.js';
+import { luckyFaultWarnings } from './luck.js';
+import { memoryWarnings } from './pods.js';
+import { fewPeriodsWarnings } from './schedules.js';
+import { unmeasuredWarnings } from './unmeasured.js';
+
+export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: readonly Row[] = []): Warning[] {
+  const { runs, merged } = evaluator;
+  const isComplete = runs.length > 0 && runs.every(({ aborted }) => aborted === undefined);
+  return [
+    ...modelWarnings(scenario, { runs, rows }),
+    ...(isComplete
+      ? [
+          ...unmeasuredWarnings(scenario, merged),
+          ...lostWorkWarnings(scenario, runs),
+          ...fewPeriodsWarnings(scenario, evaluator),
+          ...jobWarnings(scenario, evaluator),
+          ...luckyFaultWarnings(evaluator),
+        ]
+      : []),
+    ...memoryWarnings(scenario, runs),
+    ...drainWarnings(scenario),
+    ...placementWarnings(scenario, evaluator),
+  ];
+}
+
+/** The warnings about models and their settings. A remedy must not add to them. */
+export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
+  ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
+  ...gcWarnings(scenario),
+  ...unreceivedWarnings(scenario),
+];

@@ -1,0 +1,87 @@
+/** The reference page of warnings, from their catalogue and from the definition of a result. */
+import { WARNINGS, warningText } from '../../dist/src/analysis/warnings.js';
+import { code, plain, sentence, table } from './markdown.mjs';
+import { schema } from './schema.mjs';
+
+const LONGER = 'Use the `duration` that the output suggests.';
+const CAPACITY = 'Add capacity at the named resource, or reduce the load.';
+
+/** What to do about each kind or field that the result defines. Null means that it is never printed as a warning. */
+const ACTIONS = {
+  expectation: null,
+  steady: null,
+  changing: null,
+  violation: 'Replay the seed, and read the counterexample.',
+  'growing backlog': CAPACITY,
+  growing: CAPACITY,
+  exempt: 'Add an expectation for that key class if its delay matters.',
+  'unclear backlog': LONGER,
+  'too short': LONGER,
+  leak: LONGER,
+  'crash loop': LONGER,
+  resizing: LONGER,
+  'dormant defect': LONGER,
+  'moving sessions': LONGER,
+  'never due': LONGER,
+  slowing: LONGER,
+  'no receiver': 'Check the keys of both client groups.',
+  'blocked job': 'Increase `duration`, or let the job wait longer at each attempt.',
+  pending: 'Add machines, or lower the requests of the nodes.',
+  overcommitted: 'Raise the memory requests to what the nodes use.',
+  'no success': 'Check the error, the names of the operations and the timeout.',
+  'idle fault': 'Move the fault to a time and a node with work.',
+  'warm-up': 'Increase `duration`, or state `warmUp` as a time.',
+  aborted: 'Correct the error that the output names.',
+  stopped: 'Raise the limit that the output names, or shorten the run.',
+  lost: 'Report the error with the scenario and the seed.',
+  'inputs incomplete': 'Repeat the command, and let it finish.',
+  interrupted: 'Repeat the command, and let it finish.',
+  shortened: 'Repeat the command, and let it finish.',
+  dilution: 'Add `in every` to the bound.',
+  earlierBacklog: 'Bound the measure `end-to-end`.',
+  sqlErrors: 'Correct the statement or the schema, unless the program expects the error.',
+  uncontrolled: 'Remove the named source of nondeterminism.',
+  notRepeated: 'Find the first difference with `foretell determinism`.',
+};
+
+export function warningsPage() {
+  const result = schema.$defs.result.properties;
+  const { dilution, earlierBacklog } = result.expectations.items.properties;
+  const { reasons, steadiness, sqlErrors, uncontrolled, notRepeated } = result;
+  const exempt = formsOf(steadiness)[0].properties.exempt.items;
+  return [
+    '# Warnings',
+    'This page lists everything that `foretell run` can print as a warning. Scripts should read the kinds and values in the [JSON result](results.md), because the wording may change.',
+    '## Warnings that do not affect the verdict',
+    'Each element of `warnings` has a `kind`, a `text` and the values below. A name that ends in `_s` is in seconds.',
+    table(
+      ['Kind', 'Meaning', 'Example', 'Values'],
+      Object.entries(WARNINGS).map(([kind, { about, example }]) => [
+        code(kind),
+        plain(about),
+        plain(`${warningText({ kind, ...example })}.`),
+        Object.keys(example).map(code).join(', '),
+      ]),
+    ),
+    '## Reasons for the verdict',
+    'Each element of `reasons` prevents a pass. Those that the headline does not state are printed as warnings.',
+    actionTable('Kind', kindsOf(reasons.items)),
+    '## Steady state',
+    'These are the kinds of `steadiness` and of `steadiness.exempt`.',
+    actionTable('Kind', [steadiness, exempt].flatMap(kindsOf)),
+    '## Other fields',
+    'The first two fields belong to an expectation, and the others to the result.',
+    actionTable('Field', Object.entries({ dilution, earlierBacklog, sqlErrors, uncontrolled, notRepeated })),
+  ];
+}
+
+const formsOf = (type) => type.anyOf ?? type.oneOf ?? [type];
+const kindsOf = (type) => formsOf(type).map((form) => [form.properties.kind.const, form]);
+
+function actionTable(title, entries) {
+  const rows = entries.flatMap(([name, { description }]) => {
+    if (!(name in ACTIONS)) throw new Error(`State what to do about "${name}" in test/reference/warnings.mjs`);
+    return ACTIONS[name] === null ? [] : [[code(name), sentence(description), ACTIONS[name]]];
+  });
+  return table([title, 'Meaning', 'What to do'], rows);
+}
