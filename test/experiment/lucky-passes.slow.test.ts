@@ -1,13 +1,15 @@
 /** A misnamed operation or a lucky crash must not pass silently, and an accident is neither a cause nor a remedy. */
 import { describe, expect, test } from 'vitest';
+import { warningText } from '../../src/analysis/warnings.js';
 import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
 import { advised, sourceOfText } from '../support/advice.js';
 import { parsed } from '../support/evaluated.js';
+import { eventsNamed } from '../support/findings.js';
 import { textOf } from '../support/small-scenario.js';
 
 async function notesOf(text: string, settings: Record<string, string> = {}) {
-  const { verdict, notes = [] } = (await advised(text, settings, { advice: false, runs: 1 })).result;
-  return { verdict, notes: notes.map((each) => each.text).join('\n') };
+  const { verdict, warnings = [] } = (await advised(text, settings, { advice: false, runs: 1 })).result;
+  return { verdict, notes: warnings.map(warningText).join('\n') };
 }
 
 describe('an ALTER during an export of 2 s', () => {
@@ -45,11 +47,17 @@ faults: [ { at: 2s, migrate: db } ]`;
     expect((await notesOf(alter())).notes).not.toContain('has no effect');
   });
 
-  test('the summary states the wait of 1 s on a replica, but only if the export runs there', async () => {
-    expect((await notesOf(alter(), { 'clients.analyst.balance': 'read-replicas' })).notes).toMatch(
-      /where lockTimeout does not apply, the ALTER waited up to (1\.0\d s|99\d ms)/,
-    );
-    expect((await notesOf(alter(), { 'nodes.db.count': '1' })).notes).toMatch(/of db takes [\d.]+ s$/m);
+  test('the events show the wait of 1 s on a replica, but only if the export runs there', async () => {
+    const onReplica = async (settings: Record<string, string>) => {
+      const { result } = await advised(alter(), settings, { advice: false, runs: 1 });
+      const events = eventsNamed(result, 'migration');
+      const primary = events.find(({ value }) => value === 'complete')!.of;
+      return events.filter(({ of }) => of !== primary);
+    };
+    const [waits, next] = await onReplica({ 'clients.analyst.balance': 'read-replicas' });
+    expect(waits!.value).toBe('awaits table lock');
+    expect(next!.time_s - waits!.time_s).toBeCloseTo(1, 1);
+    expect(await onReplica({ 'nodes.db.count': '1' })).toEqual([]);
   });
 
   test('a recovery method is a candidate only if a table is dropped', async () => {

@@ -2,13 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { steadinessText } from '../../reports/steadiness-text.js';
 import { imbalanceOf } from '../../src/analysis/metrics/station.js';
-import { throttlingNotes } from '../../src/experiment/evaluate/throttling.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { createBench } from '../../src/experiment/explain/interventions/bench.js';
 import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
 import { changeOf } from '../../src/experiment/run/constant-load.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { THROTTLED } from '../../src/sim/pods/resources.js';
 import { sourceOfText } from '../support/advice.js';
 import { evaluated } from '../support/evaluated.js';
 import { runnerOf } from '../support/runner.js';
@@ -100,13 +98,6 @@ describe('a bound on the utilisation of a deployment', () => {
       saysMean({ ...growing, 'nodes.web.resources': '{ requests: { cpu: 500m }, limits: { cpu: 500m } }' }),
     ).toEqual([true, true]);
     expect(saysMean(CRASH)).toEqual([false, false]);
-  });
-
-  test('agrees with the note on throttling', () => {
-    const rows = [{ measured: THROTTLED, of: 'web', value: 0.5 }] as never;
-    const noteOf = (settings: Settings) => throttlingNotes(rows, run(settings).metrics)[0]!.text;
-    expect(noteOf({})).toContain('on its busiest node');
-    expect(noteOf(EVEN)).toContain('on average');
   });
 });
 

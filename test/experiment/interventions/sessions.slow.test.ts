@@ -1,7 +1,7 @@
 /** A change that meets a bound by leaving sessions disconnected is no remedy. */
 import { expect, test } from 'vitest';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
-import { trackFamilyNotes } from '../../../src/experiment/evaluate/family-notes.js';
+import { modelWarnings } from '../../../src/experiment/evaluate/warnings.js';
 import { observationOf } from '../../../src/experiment/explain/interventions/observation.js';
 import { scorerOf } from '../../../src/experiment/explain/interventions/score.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -30,8 +30,8 @@ function observed(settings: Settings) {
   const { scenario } = evaluated(CASCADE, settings);
   const evaluator = createEvaluator(scenario, { confidence: 0.95, tolerance: 0.05 });
   evaluator.add(runOne(scenario, models, '1'));
-  const notes = trackFamilyNotes(scenario).notes();
-  return { ...observationOf(scenario, evaluator, notes), notes: notes.map(({ text }) => text) };
+  const warnings = modelWarnings(scenario, { runs: evaluator.runs, rows: [] });
+  return { ...observationOf(scenario, evaluator), warnings };
 }
 
 const ROOMY = { 'nodes.gateways.resources.limits.memory': '1GB' };
@@ -45,11 +45,13 @@ test('a health check that no server can pass is harmful, although it ends a casc
 });
 
 test('such a check gets a warning, unless the servers have its operation', () => {
-  const notes = (settings: Settings) => observed({ ...BY_REQUEST, ...settings }).notes;
-  expect(notes({})).toEqual([expect.stringContaining('fails at gateways, which has no operation health')]);
-  expect(notes({ 'nodes.gateways.params.operations.health': '[ compute 1ms ]' })).toEqual([]);
-  expect(notes({ 'nodes.gateways.params.operations.other': '[ compute 1ms ]' })).toEqual([]);
-  expect(notes({ 'nodes.lb.params.checkOperation': 'connect' })).toEqual([]);
+  const warnings = (settings: Settings) => observed({ ...BY_REQUEST, ...settings }).warnings;
+  expect(warnings({})).toEqual([
+    { kind: 'failing health check', balancer: 'lb', group: 'gateways', operation: 'health' },
+  ]);
+  expect(warnings({ 'nodes.gateways.params.operations.health': '[ compute 1ms ]' })).toEqual([]);
+  expect(warnings({ 'nodes.gateways.params.operations.other': '[ compute 1ms ]' })).toEqual([]);
+  expect(warnings({ 'nodes.lb.params.checkOperation': 'connect' })).toEqual([]);
 });
 
 test('a change that leaves more sessions disconnected is harmful, even if they send no operations', () => {

@@ -1,9 +1,10 @@
-/** Tests the notes on caches: the hit ratio, the warning about a trend, and the limits of a plain hit ratio. */
+/** Tests the warnings about caches: a trend of the hit ratio, and the limits of a plain hit ratio. */
 import { expect, test } from 'vitest';
-import { warningsIn } from '../../../src/analysis/results/notes.js';
+import { warningText } from '../../../src/analysis/warnings.js';
 import { createAggregate } from '../../../src/experiment/explain/aggregate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { parsed } from '../../support/evaluated.js';
+import { meanIn, warningKinds } from '../../support/findings.js';
 import { models } from '../../support/small-scenario.js';
 
 interface Parts {
@@ -12,7 +13,7 @@ interface Parts {
   readonly [key: string]: unknown;
 }
 
-function notesOf({ params, users, ...rest }: Parts, seed = '1') {
+function resultOf({ params, users, ...rest }: Parts, seed = '1') {
   const read = parsed(
     JSON.stringify({
       duration: '12s',
@@ -40,10 +41,10 @@ function notesOf({ params, users, ...rest }: Parts, seed = '1') {
   const outcome = runOne(read.scenario, models, seed);
   const aggregate = createAggregate(read.scenario, 'test');
   aggregate.add(outcome.summary);
-  return aggregate.result().notes ?? [];
+  return aggregate.result();
 }
 
-const warnings = (parts: Parts, seed?: string) => warningsIn(notesOf(parts, seed));
+const warnings = (parts: Parts, seed?: string) => (resultOf(parts, seed).warnings ?? []).map(warningText);
 
 const FILLING = { keys: 'uniform(3000)' };
 const RAMP = 'profile(0s: 50/s, 12s: 600/s)';
@@ -82,9 +83,9 @@ test.each<[string, Parts]>([
   expect(seeds.flatMap((seed) => warnings(parts, seed))).toEqual([]);
 });
 
-test('a plain hit ratio is marked as fixed, and a crash of that cache gets a warning', () => {
+test('a plain hit ratio is measured, and a crash of that cache gets a warning', () => {
   const params = { hitRatio: '100%' };
-  expect(notesOf({ params })).toEqual([{ label: 'Hit ratio', text: '100 % at redis (fixed)' }]);
+  expect(meanIn(resultOf({ params }), 'hit')).toBe(1);
   expect(warnings({ params, faults: [CRASH] })).toEqual([
     expect.stringContaining('A crash does not empty redis'),
   ]);
@@ -97,23 +98,22 @@ test('a cache that recognises no operation as a read gets a warning', () => {
   expect(warnings({ users, operations: { view: 'read' } })).toEqual([]);
 });
 
-test('a warm start is marked, and raises no alarm', () => {
-  expect(notesOf({ params: { start: 'auto' }, users: FILLING })).toEqual([
-    { label: 'Hit ratio', text: expect.stringMatching(/^9\d\.\d % at redis \(warm start\)$/) },
-  ]);
+test('a warm start has a high hit ratio, and raises no alarm', () => {
+  const result = resultOf({ params: { start: 'auto' }, users: FILLING });
+  expect(meanIn(result, 'hit')).toBeGreaterThan(0.9);
+  expect(warningKinds(result)).toEqual([]);
 });
 
 test('a cache whose entries expire at once gets no warning about its start', () => {
   expect(warnings({ params: { start: 'warm', ttl: '0s' }, users: { keys: 'scan(1500)' } })).toEqual([]);
 });
 
-test('a cache that cannot start warm gets one warning, which does not suggest a warm start', () => {
+test('a cache that cannot start warm is not advised to start warm', () => {
   const params = { start: 'warm' };
-  const [rising, ...others] = warnings({ params, users: { keys: 'scan(1500)' } });
-  expect(rising).toMatch(
-    /redis could not start warm, because .* no fixed popularity\. The hit ratio .* Increase warmUp/,
-  );
-  expect(others).toEqual([]);
+  expect(resultOf({ params, users: { keys: 'scan(1500)' } }).warnings).toMatchObject([
+    { kind: 'inexact warm start', isWarm: false },
+    { kind: 'unsettled hit ratio', canStartWarm: false },
+  ]);
   expect(warnings({ params, users: { operations: { view: '100%' } } })).toEqual([
     expect.stringContaining('received no reads'),
   ]);
