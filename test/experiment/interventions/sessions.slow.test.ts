@@ -31,7 +31,7 @@ function observed(settings: Settings) {
   const evaluator = createEvaluator(scenario, { confidence: 0.95, tolerance: 0.05 });
   evaluator.add(runOne(scenario, models, '1'));
   const warnings = modelWarnings(scenario, { runs: evaluator.runs, rows: [] });
-  return { ...observationOf(scenario, evaluator), warnings };
+  return { ...observationOf(scenario, evaluator), found: warnings };
 }
 
 const ROOMY = { 'nodes.gateways.resources.limits.memory': '1GB' };
@@ -45,7 +45,7 @@ test('a health check that no server can pass is harmful, although it ends a casc
 });
 
 test('such a check gets a warning, unless the servers have its operation', () => {
-  const warnings = (settings: Settings) => observed({ ...BY_REQUEST, ...settings }).warnings;
+  const warnings = (settings: Settings) => observed({ ...BY_REQUEST, ...settings }).found;
   expect(warnings({})).toEqual([
     { kind: 'failing health check', balancer: 'lb', group: 'gateways', operation: 'health' },
   ]);

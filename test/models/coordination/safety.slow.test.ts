@@ -1,6 +1,7 @@
 /** The expectations `mutual-exclusion` and `fenced` with a real lock service, and the hunts that test them. */
 import { expect, test } from 'vitest';
 import { unfencedWarnings } from '../../../models/coordination/plugin/unfenced.js';
+import { warningText } from '../../../src/analysis/warnings.js';
 import type { RunFindings } from '../../../src/scenario/scenario.js';
 import { evaluated } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
@@ -48,7 +49,7 @@ test('a token passes through concurrent branches and through another service', (
 test('fencing that no token can reach is reported', () => {
   const warningsOf = (settings: Settings) =>
     unfencedWarnings(scenarioOf(FILE, { ...FENCING, ...settings }), {} as RunFindings).map(
-      ({ text }) => text,
+      warningText,
     );
   expect(warningsOf({})).toEqual([]);
   expect(warningsOf({ 'nodes.locks.params.replication': 'independent' }).join()).toContain(
