@@ -1,7 +1,6 @@
 /** Verdicts and findings of runs whose load or faults change, and of backlogs that a model explains. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { answerOf } from '../../reports/pages/run-answer.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { changedSettings } from '../../src/experiment/hunt/changed-settings.js';
 import { runOne } from '../../src/experiment/run-one.js';
@@ -53,12 +52,16 @@ test('a queue that follows a load ramp is not a growing backlog, and is exhauste
   );
 });
 
-test('spent burst credits are the answer, in place of the backlog that stands for them', () => {
+test('a load that spends burst credits fails, and a warning says when they end', () => {
   const result = resultOf(scenarioOf('storage/burst-credits', { duration: '15s' }), 1);
   expect(result.verdict).toBe('fail');
-  expect(answerOf({ result, detail: {} } as never).text).toMatch(
-    /^At this load, .* burst credits after 2\.\d+ h\.$/,
-  );
+  expect(result.warnings).toEqual([
+    {
+      kind: 'falling credits',
+      group: 'db',
+      exhausted_s: expect.toSatisfy((s: number) => s > 7200 && s < 10_800),
+    },
+  ]);
 });
 
 test('the parameters that shrinking changed are listed with both values', () => {

@@ -1,8 +1,8 @@
 /** Scheduled work: its cost, the verdicts that depend on its periods, its backlog, and failures that no client sees. */
 import { describe, expect, test } from 'vitest';
-import { warningsIn } from '../../src/analysis/results/notes.js';
 import { lostWorkOf } from '../../src/experiment/evaluate/lost-work.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
+import { warningKinds } from '../support/findings.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 
@@ -94,7 +94,7 @@ describe('a bound that scheduled work affects', () => {
   });
 
   test('gets a warning if the runs cover few periods', () => {
-    const warnings = (scenario: object) => warningsIn(run(scenario).notes).length;
+    const warnings = (scenario: object) => warningKinds(run(scenario)).length;
     expect([at('150s'), at('6min'), { ...at('3min'), warmUp: '1min' }].map(warnings)).toEqual([1, 0, 0]);
   });
 });
@@ -143,7 +143,7 @@ describe('work that fails without a client seeing it', () => {
   const dead = { nodes, clients, faults: [{ at: '0s', fail: 'w' }] };
 
   test('includes discarded messages, unless an expectation sees them', () => {
-    expect(warningsIn(run({ duration: '20s', ...dead }).notes)).toHaveLength(1);
+    expect(warningKinds(run({ duration: '20s', ...dead }))).toHaveLength(1);
     expect(lost({ ...dead, expect: ['mean(q.wait) < 1s'] })).toEqual([['q', 1]]);
     expect(lost({ ...dead, expect: ['p50(q.done) < 1s'] })).toEqual([]);
     expect(lost({ nodes, clients: users })).toEqual([]);

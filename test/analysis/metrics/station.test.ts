@@ -1,3 +1,4 @@
+/** Metrics of stations: windows, warm-up, classes, reasons for drops, and merging. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, meanOf, minOf } from '../../../src/analysis/metrics/histogram.js';

@@ -5,6 +5,7 @@ import { createBench } from '../../../src/experiment/explain/interventions/bench
 import { candidatesOf } from '../../../src/experiment/explain/interventions/candidates.js';
 import { searchRemedies } from '../../../src/experiment/explain/interventions/remedies.js';
 import { advised, remedyPaths, sourceOfText } from '../../support/advice.js';
+import { eventsNamed, meanIn } from '../../support/findings.js';
 import { runnerOf } from '../../support/runner.js';
 
 const CONSUMERS = `
@@ -52,9 +53,8 @@ test('the heartbeat is the cause of the lag in the rebalances of a release', asy
   const { result } = await advised(CONSUMERS);
   expect(result.diagnosis!.tried[0]).toBe('the heartbeat of billing');
   expect(result.diagnosis!.causes[0]!.map(({ subject }) => subject)).toEqual(['the heartbeat of billing']);
-  expect(result.notes!.find(({ label }) => label === 'Rebalances')!.text).toContain(
-    'heartbeat (3s), and the assignor range stops all partitions',
-  );
+  expect(eventsNamed(result, 'consumer group').map(({ value }) => value)).toContain('rebalancing');
+  expect(meanIn(result, 'unassigned')).toBeGreaterThan(100);
 });
 
 test('static members that a release replaces are advised to leave the group', async () => {

@@ -5,13 +5,13 @@ import { rolloutData, usersPanels } from '../../../models/releases/plugin/rollou
 import { faultLabels } from '../../../reports/charts/fault-bands.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { summary } from '../../../reports/pages/run-page.js';
-import { warningsIn } from '../../../src/analysis/results/notes.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { layoutProblems } from '../../reports/charts/contract.js';
 import { chooseCharts } from '../../support/charts.js';
 import { parsed } from '../../support/evaluated.js';
+import { eventsNamed, meanIn } from '../../support/findings.js';
 import { models } from '../../support/small-scenario.js';
 import { apiOf, monitoringOf, rolloutOf, usersOf } from './released.js';
 
@@ -31,8 +31,10 @@ async function reportOf(
     report,
     result,
     text: summary(report, { width: 80, color: false }).replace(/\s+/g, ' '),
-    notes: (result.notes ?? []).map(({ text }) => text).join(' '),
-    warnings: warningsIn(result.notes),
+    events: eventsNamed(result, 'release')
+      .map(({ time_s, value }) => `${Math.round(time_s)} s ${value}`)
+      .join('; '),
+    warnings: result.warnings ?? [],
     charts: chooseCharts(report, undefined).drawn.map(({ name }) => name),
   };
 }
@@ -72,13 +74,13 @@ describe('the first chart', () => {
 
 describe('the measures', () => {
   test('the probability that a gate stops a version has the exact binomial interval', async () => {
-    const { result, notes } = await reportOf(canaryOf({ errors: '50%' }), 'mean(deploy.rolled-back) > 50%', {
+    const { result, events } = await reportOf(canaryOf({ errors: '50%' }), 'mean(deploy.rolled-back) > 50%', {
       runs: 6,
     });
     expect(result.rows.find(({ measured }) => measured === 'rolled-back')!.ciLow).toBeCloseTo(
       0.025 ** (1 / 6),
     );
-    expect(notes).toMatch(/stopped .*6 of 6 runs .*54\.1 % to 100 %.* 61 s/);
+    expect(events).toMatch(/71 s v2 fails the gate .* v2 is rolled back$/);
   });
 
   test('an unspent error budget is not treated as a few trials without a success', async () => {
@@ -88,16 +90,16 @@ describe('the measures', () => {
   });
 
   test('a release that passes has no time to detect', async () => {
-    const { result, notes } = await reportOf(canaryOf({}), 'max(deploy.time-to-detect) < 2min');
+    const { result, events } = await reportOf(canaryOf({}), 'max(deploy.time-to-detect) < 2min');
     expect(result.expectations).toMatchObject([
       { verdict: 'fail', observed: expect.stringContaining('not stopped'), metric: { value: null } },
     ]);
-    expect(notes).toMatch(/passed .*71 s \(error-rate 0 %/);
+    expect(events).toMatch(/71 s v2 passes the gate \(error-rate 0 %/);
   });
 
   test('a step that is rounded by more than a tenth gets a warning', async () => {
     expect((await reportOf(canaryOf({}, '40%'), AVAILABLE)).warnings).toEqual([
-      expect.stringContaining('40 % becomes 1 node, or 25 %'),
+      expect.objectContaining({ kind: 'rounded stages', stages: [{ share: 0.4, nodes: 1 }] }),
     ]);
     expect((await reportOf(canaryOf({}, '27%'), AVAILABLE)).warnings).toEqual([]);
   });
@@ -117,44 +119,49 @@ describe('a release that is still in progress', () => {
     const { result, text } = await short(expectation);
     expect(result.verdict).toBe(verdict);
     expect(text.includes('Next: Lengthen the run')).toBe(verdict === 'inconclusive');
-    expect(text).toMatch(/still in progress .*2 of 2 runs/);
-    expect(text).not.toContain('stopped it in 0');
+    expect(result.warnings).toEqual([{ kind: 'unfinished release', version: 'v2', count: 2, runs: 2 }]);
   });
 });
 
 describe('the damage', () => {
-  const LASTING = 'depend on the length of the run';
-
-  test('of a version that goes through is given separately, with a warning', async () => {
-    const { text } = await reportOf(canaryOf({ errors: '1%' }, '25%'), 'mean(deploy.rolled-back) > 80%', {
-      runs: 10,
-    });
-    expect(text).toContain(LASTING);
-    expect(text).toMatch(/per release that was stopped, and [\d.]+ so far per release that was not/);
-    const [, low, high] = /interval: (\S+ %) to (\S+ %)/.exec(text)!;
-    expect(text).toContain(`its 95 % interval (${low} to ${high}) contains the bound`);
+  test('of a defective version that goes through gets a warning', async () => {
+    const { result, warnings } = await reportOf(
+      canaryOf({ errors: '1%' }, '25%'),
+      'mean(deploy.rolled-back) > 80%',
+      { runs: 10 },
+    );
+    const count = Math.round(10 * (1 - meanIn(result, 'rolled-back')));
+    expect(warnings).toEqual([{ kind: 'lasting defect', group: 'api', version: 'v2', count, runs: 10 }]);
   });
 
   test('of a version that is stopped gets no warning', async () => {
-    expect((await reportOf(canaryOf({ errors: '50%' }), AVAILABLE)).text).not.toMatch(
-      /Warning|so far|at that rate/,
-    );
+    expect((await reportOf(canaryOf({ errors: '50%' }), AVAILABLE)).warnings).toEqual([]);
   });
 
-  test('is compared with the errors before the release', async () => {
-    const api = apiOf(4, { v1: { errors: '10%' }, v2: { errors: '10%' } });
-    const { notes } = await reportOf({ api, deploy: rolloutOf({ at: '50s' }) }, AVAILABLE);
-    const [, percent, expected] = /release, (\S+) % of the requests failed; at that rate, (\d+) would/.exec(
-      notes,
-    )!;
-    expect(Math.abs(Number(expected) - 5 * Number(percent))).toBeLessThan(4);
-    expect(notes).not.toContain(LASTING);
+  test('of the previous version gets no warning', async () => {
+    const api = apiOf(4, { v1: { errors: '10%' }, v2: {} }, { start: '10s' });
+    const { result, warnings } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
+    expect(meanIn(result, 'failed-requests')).toBeGreaterThan(0);
+    expect(warnings).toEqual([]);
   });
 
-  test('has a reason, if few requests fail', async () => {
+  test('has a reason, even if few requests fail', async () => {
     const nodes = { api: apiOf(4, { v2: { errors: '0.5%' } }), deploy: rolloutOf({}) };
-    expect((await reportOf(nodes, AVAILABLE)).text).toContain('Reason: internal error');
+    const { failures } = (await reportOf(nodes, AVAILABLE)).result.phases!;
+    expect(failures[0]!.reasons[0]!.reason).toContain('internal error');
   });
+});
+
+test.each([
+  ['50%', ['firing']],
+  ['0%', []],
+])('with %s errors, the events of an alert are %j', async (errors, values) => {
+  const prom = monitoringOf({ alerts: { failing: { when: 'error-rate(api) > 1%', window: '30s' } } });
+  const { result } = await reportOf(
+    { api: apiOf(4, { v2: { errors } }), deploy: rolloutOf({}), prom },
+    AVAILABLE,
+  );
+  expect(eventsNamed(result, 'alert failing').map(({ value }) => value)).toEqual(values);
 });
 
 test('no-pages says that none of the runs paged', async () => {
@@ -165,8 +172,8 @@ test('no-pages says that none of the runs paged', async () => {
 
 test.each([
   ['260ms', true],
-  ['480ms', false],
-])('the interpolation of a p99 of %s is mentioned: %s', async (time, isMentioned) => {
+  ['200ms', false],
+])('the gate names the bucket from 250 ms for a p99 of %s: %s', async (time, isMentioned) => {
   const deploy = rolloutOf({
     strategy: 'canary',
     stages: '50%',
@@ -174,11 +181,11 @@ test.each([
     monitoring: 'prom',
     gate: 'p99 < 1s',
   });
-  const { notes } = await reportOf(
+  const { events } = await reportOf(
     { api: apiOf(4, { v2: {} }, {}, `wait ${time}`), prom: monitoringOf(), deploy },
     AVAILABLE,
   );
-  expect(notes.includes('interpolated within the bucket from 250 ms to 500 ms')).toBe(isMentioned);
+  expect(events.includes('bucket 250 ms to 500 ms')).toBe(isMentioned);
 });
 
 test('with few requests, the chart shows a lower percentile, and no errors before the release', async () => {

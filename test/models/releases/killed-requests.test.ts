@@ -1,11 +1,11 @@
 /** A release counts the requests that it kills, and a client group without a measured operation is reported. */
 import { expect, test } from 'vitest';
-import { warningsIn } from '../../../src/analysis/results/notes.js';
 import { theoryOf } from '../../../src/experiment/predict/theory.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { createPointRuns } from '../../../src/experiment/search/sweep/point.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { parsed } from '../../support/evaluated.js';
+import { warningKinds } from '../../support/findings.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 
 /** Each of 100 sockets is one long request. The rollout kills every pod that holds one. */
@@ -43,9 +43,8 @@ const failedIn = ({ expectations }: ReturnType<typeof run>) => expectations!.at(
 test.each(['5s', '0s'])('a release counts the requests of the pods that it kills (warm-up %s)', (warmUp) => {
   const result = run({ warmUp }, ['max(deploy.failed-requests) < 1']);
   expect(failedIn(result)).toMatchObject({ verdict: 'fail', metric: { value: 100 } });
-  expect(result.notes!.map(({ text }) => text).join(' ')).toContain('100 requests failed');
   // The callers connect again at once, so the group has measured operations.
-  expect(warningsIn(result.notes)).toEqual([]);
+  expect(warningKinds(result)).toEqual([]);
 });
 
 /** The sockets open during the warm-up, and the grace period outlasts them. */
@@ -54,7 +53,7 @@ const SPARED = { 'nodes.gateway.lifecycle.gracePeriod': '5min' };
 test('a client group without a measured operation gets a warning', () => {
   const result = run(SPARED, ['max(deploy.failed-requests) < 1']);
   expect(failedIn(result)).toMatchObject({ verdict: 'pass', metric: { value: 0 } });
-  expect(warningsIn(result.notes)).toEqual([expect.stringContaining('No operation of sockets was measured')]);
+  expect(warningKinds(result)).toEqual(['unmeasured clients']);
 });
 
 test('no bound on such a group passes', () => {
@@ -73,7 +72,7 @@ test('no bound on such a group passes', () => {
   expect(expectations!.filter(({ verdict }) => verdict === 'pass')).toEqual([]);
 });
 
-test('a release reports the failures of requests and of records apart', () => {
+test('a release whose version fails only records gets a warning too', () => {
   const read = parsed(`
 duration: 40s
 nodes:
@@ -84,7 +83,5 @@ nodes:
 clients:
   users: { target: api, arrivals: constant(2/s) }`);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { notes } = resultOf(read.scenario);
-  expect(warningsIn(notes).join()).toContain(' 0 % of the requests and 100 % of the attempts');
-  expect(notes!.map(({ text }) => text).join(' ')).toMatch(/\b0 requests and [1-9]\d* attempts/);
+  expect(warningKinds(resultOf(read.scenario))).toContain('lasting defect');
 });

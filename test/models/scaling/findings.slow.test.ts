@@ -1,7 +1,6 @@
 /** What the report shows about a group that changes size. */
 import { describe, expect, test } from 'vitest';
 import { autoscaling, comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
-import { warningsIn } from '../../../src/analysis/results/notes.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -98,10 +97,14 @@ describe('the report', () => {
   };
 
   test('warns of a metric that is always zero', async () => {
-    expect(warningsIn((await reportOf(QUEUED)).result.notes).join()).toMatch(/read zero for queue\(api\)/);
-    const { notes, verdict } = (await reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }))
+    expect((await reportOf(QUEUED)).result.warnings).toContainEqual({
+      kind: 'zero metric',
+      group: 'scaler',
+      metrics: ['queue(api)'],
+    });
+    const { warnings, verdict } = (await reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }))
       .result;
-    expect({ notes, verdict }).toEqual({ notes: undefined, verdict: 'pass' });
+    expect({ warnings, verdict }).toEqual({ warnings: undefined, verdict: 'pass' });
   });
 
   test('explains a gap in the line of a percentile', async () => {

@@ -5,7 +5,6 @@ import {
   signedRange,
   undecidedDifferenceTexts,
 } from '../../../reports/charts/comparison-text.js';
-import { comparisonOverview } from '../../../reports/pages/decision-overviews.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 
 test('durations of a second or more are written in seconds', () => {
@@ -46,9 +45,8 @@ function compared(
     ciHigh: b - a + error,
     verdict: Math.abs(b - a) <= error ? 'no difference shown' : b > a ? 'higher' : 'lower',
   }));
-  const side = (i: 0 | 1, release: string) => ({
+  const side = (i: 0 | 1) => ({
     name: 'other',
-    notes: [{ label: 'Release', text: `v2 began at 5 s. ${release}. It took 3 s.` }],
     expectations: metrics.flatMap(([name, a, b, , verdicts], at) =>
       verdicts === undefined
         ? []
@@ -59,8 +57,8 @@ function compared(
           },
     ),
   });
-  const a = side(0, 'It was rolled back');
-  const b = side(1, 'It was completed');
+  const a = side(0);
+  const b = side(1);
   return { a, b, rows, seeds: ['1', '2'] } as unknown as ComparisonResult;
 }
 
@@ -87,11 +85,6 @@ test.each([
 ])('with a higher cost, the headline is about %s', (_, p50, verdicts, headline) => {
   const result = compared(['p99', 30, 31, 5, 'pp'], ['cost', 100, 300, 0, verdicts], ['p50', 12, p50, 1]);
   expect(comparisonFinding(result)).toMatch(headline);
-});
-
-test('the first finding is the sentence in which the notes of a family differ', () => {
-  const [first] = comparisonOverview(compared(['p50', 12, 20, 1])).findings;
-  expect(first).toEqual({ label: 'Release', text: 'A: It was rolled back; B: It was completed.' });
 });
 
 test.each([

@@ -1,9 +1,9 @@
 /** Garbage collection in a system: its pauses, its CPU, the live heap, faults, and its settings. */
 import { describe, expect, test } from 'vitest';
-import { trackFamilyNotes } from '../../../src/experiment/evaluate/family-notes.js';
 import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { assumptionsOf } from '../../../src/scenario/assumptions.js';
+import { gcWarnings } from '../../../src/scenario/gc-notes.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { MS } from '../../support/scenario.js';
@@ -194,8 +194,8 @@ describe('the settings', () => {
   test('get a warning for a heap far above the measured one, and always an assumption', () => {
     const scenarioWith = (heap: string) =>
       evaluated(SERVICE, { duration: '1s', [`${GC}.heap`]: heap }).scenario;
-    expect(trackFamilyNotes(scenarioWith('8Gi')).notes()).toHaveLength(1);
-    expect(trackFamilyNotes(scenarioWith('512Mi')).notes()).toEqual([]);
+    expect(gcWarnings(scenarioWith('8Gi'))).toHaveLength(1);
+    expect(gcWarnings(scenarioWith('512Mi'))).toEqual([]);
     expect(assumptionsOf({ scenario: scenarioWith('512Mi'), models }).at(-1)).toMatchObject({
       topic: 'jvm-serial@17',
       isOmission: true,

@@ -121,7 +121,7 @@ export function strainsOfPass([design]: readonly Simulated[]): readonly number[]
   const { scenario, models, runs } = design!;
   const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
   for (const run of runs) evaluator.add(run);
-  const { expectations, pressures, unfinished } = observationOf(scenario, evaluator, []);
+  const { expectations, pressures, unfinished } = observationOf(scenario, evaluator);
   const used = expectations.map((each) =>
     each.metric?.missing === 'too few' || each.reason?.kind === 'too few'
       ? Number.NaN

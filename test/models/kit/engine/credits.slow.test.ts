@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createExperiment } from '../../../../src/experiment/experiment.js';
 import { runOne } from '../../../../src/experiment/run-one.js';
 import { scenarioWith } from '../../../sim/spans/followed.js';
+import { eventsNamed } from '../../../support/findings.js';
 import { models } from '../../../support/small-scenario.js';
 
 /** A peak of 12 s needs 1,200 credits. */
@@ -18,21 +19,23 @@ function afterPeak(rate: number, settings: object = {}) {
     seeds: ['1'],
     version: '0',
     file: 'a.yaml',
-    follow: 'spans',
   });
-  experiment.add(runOne(scenario, models, '1'));
-  const { verdict, notes, system } = experiment.conclude().result;
+  const outcome = runOne(scenario, models, '1');
+  experiment.add(outcome);
+  const { result } = experiment.conclude();
   return {
-    verdict,
-    note: notes!.find(({ label }) => label === 'Burst credits')?.text,
-    hasBacklog: system!.timeline.some(({ resource }) => resource === 'disk'),
+    verdict: result.verdict,
+    balances: outcome.summary.measures.find(({ key }) => key === 'burst-credits')!.values,
+    isUsedUp: eventsNamed(result, 'burst credits').length > 0,
   };
 }
 
-test('a peak that credits cover passes, and reports the credits spent and their rate of return', () => {
-  const { note, ...rest } = afterPeak(0);
-  expect(rest).toEqual({ verdict: 'pass', hasBacklog: false });
-  expect(note).toMatch(/1,[12]\d0 .* 3,000 .* 30\.0\/s/);
+test('a peak that credits cover passes, and the balance shows the credits spent and their return', () => {
+  const { balances, ...rest } = afterPeak(0);
+  expect(rest).toEqual({ verdict: 'pass', isUsedUp: false });
+  const least = Math.min(...balances);
+  expect(Math.abs(3000 - least - 1200)).toBeLessThan(100);
+  expect(balances.at(-1)! - least).toBeGreaterThan(80);
 });
 
 test('a load that keeps spending credits does not pass', () => {
@@ -40,10 +43,10 @@ test('a load that keeps spending credits does not pass', () => {
 });
 
 test.each([{ burstCredits: 300 }, { burstIops: 60 }])(
-  'work that credits cannot cover is a backlog (%o)',
+  'work that credits cannot cover does not pass (%o)',
   (disk) => {
-    const { verdict, hasBacklog } = afterPeak(10, disk);
-    expect(hasBacklog).toBe(true);
+    const { verdict, isUsedUp } = afterPeak(10, disk);
+    expect(isUsedUp).toBe('burstCredits' in disk);
     expect(verdict).not.toBe('pass');
   },
 );
