@@ -9,6 +9,6 @@ import { products } from './plugin/products.js';
 export const traffic = defineFamily({
   name: 'traffic',
   models: [loadBalancer, gateway, limiterStore],
-  notes: [failingChecks],
+  warnings: [failingChecks],
   products,
 });

@@ -1,6 +1,6 @@
 /** A pass must not hide that a job was too short, started at a lucky time, or never began. */
 import { describe, expect, test } from 'vitest';
-import { warningsIn } from '../../src/analysis/results/notes.js';
+import { warningText } from '../../src/analysis/warnings.js';
 import { boundSeriesOf } from '../../src/experiment/evaluate/statistics/bound-series.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
@@ -13,8 +13,8 @@ function resultOf(text: string, settings: Settings = {}) {
   const seeds = ['1', '2', '3'];
   const experiment = createExperiment(read.scenario, models, { seeds, version: 'test', file: 'test.yaml' });
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
-  const { verdict, reasons, notes, resources } = experiment.result();
-  return { verdict, reasons, resources, warnings: warningsIn(notes).join('\n') };
+  const { verdict, reasons, warnings = [], resources } = experiment.result();
+  return { verdict, reasons, resources, warnings: warnings.map(warningText).join('\n') };
 }
 
 describe('a backfill whose batches take 100 ms on the primary and 200 ms on the replica', () => {

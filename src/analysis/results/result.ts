@@ -10,6 +10,7 @@ import type { BoundSeries } from './bound-series.js';
 import { cause } from './cause.js';
 import type { Chain } from './chain.js';
 import type { CollapseCourse } from './collapse-course.js';
+import type { Dashboard } from './dashboard.js';
 import type { DataTable } from './data-table.js';
 import {
   count,
@@ -30,7 +31,6 @@ import {
 import type { MessageRow, OperationRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { expectation, type metric, opensWith } from './expectation.js';
-import { familyNotes } from './notes.js';
 import { phases } from './phases.js';
 import { podFields } from './pods.js';
 import { type Reason, reasons } from './reason.js';
@@ -43,6 +43,7 @@ import { steadiness } from './steadiness.js';
 import { system } from './system.js';
 import { uncertainty } from './uncertainty.js';
 import { notRepeated, uncontrolled } from './uncontrolled.js';
+import { warnings } from './warning.js';
 import type { WindowSeries } from './worst-window.js';
 import { yearly } from './yearly.js';
 
@@ -105,7 +106,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   rows: list('Measurements.', row),
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
-  notes: familyNotes,
+  warnings,
   assumed,
 
   traffic: text(
@@ -159,6 +160,8 @@ export interface ReportData {
   readonly detail: RunDetail;
   /** The system diagram of the run in `detail`. */
   readonly diagram?: Diagram;
+  /** The series of the run in `result.phases`. Absent if no report was requested. */
+  readonly dashboard?: Dashboard;
   /** Latency over time, of all runs. */
   readonly latencyOverTime: readonly {
     readonly client: string;

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { service, users } from '../../sim/spans/followed.js';
+import { meanIn } from '../../support/findings.js';
 import { diagnose } from './diagnose.js';
 
 const worker = () => service(['wait 100ms'], {}, { threads: 1 });
@@ -40,15 +41,15 @@ test.each([
   expect(report.result.rows.find(({ measured }) => measured === 'hit')!.value).toBeLessThan(0.4);
 });
 
-test('false failovers are explained by the elections, in the findings and in the first chart', async () => {
+test('false failovers are explained by the elections, in a counter and in the first chart', async () => {
   const nodes = {
     a: service([{ 'if leader(etcd)': ['compute 5ms'] }], { count: 2 }),
     etcd: { model: 'coordination/locks', count: 3, params: { like: 'etcd@3.4', lease: '2s' } },
   };
   const faults = [{ at: '5s', degrade: 'random(follower(etcd))', to: 'etcd', loss: '100%', flapping: '3s' }];
   const rest = { duration: '2min', faults, expect: ['mean(a.false-failovers) < 1'] };
-  const { lines, report } = await diagnose(['1'], nodes, { arrivals: 'constant(1/s)' }, rest);
-  expect(lines.Elections).toMatch(/etcd elect a leader \d+ times/);
+  const { report } = await diagnose(['1'], nodes, { arrivals: 'constant(1/s)' }, rest);
+  expect(meanIn(report.result, 'elections-won')).toBeGreaterThan(2);
   expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('leadership');
 });
 
