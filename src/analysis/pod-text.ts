@@ -1,4 +1,4 @@
-/** Describes kills and leaks. The timeline, the overview and the chart use the same sentences. */
+/** Describes kills and leaks. */
 import { SECOND } from '../kernel/time.js';
 import { formatBytes, formatCount, formatDuration, trimZeros } from './format.js';
 import type { Kill, PodUse } from './results/pods.js';

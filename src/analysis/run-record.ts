@@ -182,15 +182,11 @@ export interface Outages {
   readonly operation: string | undefined;
   /**
    * The outages sorted by time, or `undefined` if there were no operations. If no history was recorded, only the
-   * longest outages are kept.
+   * longest is kept.
    */
   readonly outages: readonly Outage[] | undefined;
   /** If no history was recorded, the outages before the first success. They count only after a fault. */
   readonly startUp?: readonly Outage[];
-  /** The number of successes. */
-  readonly responses: number;
-  /** The start and end of the first successes, in the order of completion. They define the usual latency and gap. */
-  readonly sample: readonly Outage[];
 }
 
 /** The maximum number of operations in a report. */

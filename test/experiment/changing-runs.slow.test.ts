@@ -1,10 +1,12 @@
 /** Verdicts and findings of runs whose load or faults change, and of backlogs that a model explains. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { changedSettings } from '../../src/experiment/hunt/changed-settings.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
+import { resourceAt } from '../sim/spans/followed.js';
 import { models, resultOf, results } from './queues.js';
 
 function scenarioOf(name: string, set: Record<string, string> = {}) {
@@ -19,7 +21,7 @@ function scenarioOf(name: string, set: Record<string, string> = {}) {
   return read.scenario;
 }
 
-/** The result of one run, with the timeline of the system. */
+/** The result of one run. */
 function followed(scenario: ReturnType<typeof scenarioOf>) {
   const experiment = createExperiment(scenario, models, {
     seeds: ['1'],
@@ -43,12 +45,12 @@ test('failures that fill the end of a run with a load ramp fail the bound, and t
   expect(values.filter((value) => value !== null).length).toBeGreaterThan(values.length / 4);
 });
 
-test('a queue that follows a load ramp is not a growing backlog, and is exhausted only intermittently', () => {
+test('a queue that follows a load ramp is not a growing backlog', () => {
   const scenario = scenarioOf('outages/slack-2021', { 'nodes.autoscaler.params.min': '8' });
   const result = followed(scenario);
   expect(result).toMatchObject({ verdict: 'pass', steadiness: { kind: 'changing' } });
-  expect(result.system!.timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
-    /exhausted [1-4]?\d(\.\d)? % of the time/,
+  expect(result.system!.nodes.some(({ resources }) => resources.some(({ queueMax }) => queueMax > 0))).toBe(
+    true,
   );
 });
 
@@ -74,8 +76,5 @@ test('the parameters that shrinking changed are listed with both values', () => 
 
 test('the time for which a node is down does not count as time with spare capacity', () => {
   const scenario = scenarioOf('outages/canva-2024', {});
-  const { timeline } = followed(scenario).system!;
-  const { text, usage } = timeline.find(({ at, resource }) => at === 'gateway' && resource === 'cores')!;
-  expect(text).toContain('while the node is up');
-  expect(usage!.utilisation).toBeGreaterThan(0.5);
+  expect(resourceAt(followed(scenario).system!, 'gateway', 'cores').utilisation).toBeGreaterThan(0.5);
 });

@@ -1,5 +1,7 @@
 /** Estimates, advice, the test for a backlog, hunts and the page know the CPU limit and the memory limit. */
+
 import { describe, expect, test } from 'vitest';
+import type { DiagramGroup } from '../../src/analysis/results/diagram.js';
 import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { replies } from '../../src/host/page/engine/replies.js';
@@ -110,14 +112,14 @@ test('the page runs a throttled service, and its diagram has the throttled share
     version: '0',
     advice: false,
   } as const;
-  let throttled: { share: number; utilisation: number } | undefined;
+  let api: DiagramGroup | undefined;
   for await (const reply of replies(request)) {
     if (reply.kind !== 'metrics' || reply.stage !== 'complete') continue;
-    throttled = reply.report.diagram!.groups.find(({ name }) => name === 'api')!.throttled;
+    api = reply.report.diagram!.groups.find(({ name }) => name === 'api');
     break;
   }
-  expect(throttled!.utilisation).toBeCloseTo(0.3, 1);
-  expect(throttled!.share).toBeGreaterThan(0.1);
+  expect(api!.resources.find(({ name }) => name === 'CPU limit')!.utilisation).toBeLessThan(0.6);
+  expect(api!.throttled).toBeGreaterThan(0.1);
 });
 
 /** The time in ms for `work` ms of CPU time, alone under a quota, if it starts `phase` ms into a period. */

@@ -1,12 +1,13 @@
 /** What runs, estimates and searches report about pushed messages that do not arrive, and about those of scheduled jobs. */
+
 import { describe, expect, test } from 'vitest';
 import { stepText } from '../../reports/charts/step-text.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
-import { simulateAndFollow } from '../../src/experiment/run/follow.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { createSizeEvaluator } from '../../src/experiment/search/size/evaluate.js';
 import { estimated } from '../generator/estimated.js';
 import { measured } from '../sim/sessions/measured.js';
+import { follow, recorded } from '../sim/spans/followed.js';
 import { evaluated } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
@@ -135,24 +136,11 @@ describe('work that does not reach its push', () => {
   ])('does not matter if %s', (_, settings) => expect(verdictsOf(settings)).toEqual(['pass', 'pass']));
 });
 
-describe('the timeline', () => {
-  const timelineOf = (settings: Settings) =>
-    simulateAndFollow(evaluated(TICKER, settings).scenario, models, { seed: '1' }, 'spans')
-      .system!.timeline.map(({ text }) => text)
-      .join(' ');
-
-  test('counts disconnected sessions and missed messages as effects on clients', () => {
-    const crashed = timelineOf(fault('crash: gateways/1'));
-    expect(crashed).toContain('of the sessions of viewers are disconnected');
-    expect(crashed).not.toContain('The clients are not affected');
-    expect(timelineOf(fault('crash: redis'))).toContain('100 % of the messages to viewers are missed');
-    expect(timelineOf(fault('crash: ticker'))).not.toContain('viewers');
-  });
-
-  test('does not call refused attempts to connect requests', () =>
-    expect(timelineOf({ 'nodes.gateways.connections.max': '20' })).toContain(
-      'of the attempts to connect are rejected',
-    ));
+test('the record shows missed messages and refused attempts to connect', () => {
+  const run = (settings: Settings) => follow(evaluated(TICKER, settings).scenario);
+  const missed = (action: string) => recorded(run(fault(action)), 'viewers missed mean', 11, 20);
+  expect([missed('crash: redis'), missed('crash: ticker')]).toEqual([1, undefined]);
+  expect(run({ 'nodes.gateways.connections.max': '20' }).edges[0]!.attemptsFailed).toBeGreaterThan(0);
 });
 
 test('with a lifecycle, a balancer stops sending sessions to a crashed node', () => {

@@ -40,8 +40,8 @@ clients:
   users: { target: api, arrivals: poisson(80/s), operations: { view: 70%, buy: 30% }, history: false }`;
 
 test('a busy system is recovered without its waiting', () => {
-  const { traces, record } = simulateAndFollow(evaluated(ORIGINAL).scenario, models, { seed: '1' }, 'spans');
-  const { tree, stepsOf } = imported(otlpJson(traces!, record.digest, '0'));
+  const { traced, record } = simulateAndFollow(evaluated(ORIGINAL).scenario, models, { seed: '1' }, 'spans');
+  const { tree, stepsOf } = imported(otlpJson(traced!.exported!, record.digest, '0'));
   const { view, buy } = stepsOf('api');
   const isNear = (value: number, truth: number, standardError: number) =>
     expect(Math.abs(value - truth)).toBeLessThan(3 * standardError);

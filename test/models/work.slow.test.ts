@@ -239,8 +239,10 @@ describe.each(Object.entries(KINDS))('%s', (_, kind) => {
 
   test('traces show the work', () => {
     const { scenario } = evaluated(textOf(kind, {}));
-    const { traces } = simulateAndFollow(scenario, models, { seed: '1' }, 'spans');
-    const spans = traces!.flatMap((trace) => trace.spans).filter(({ name }) => name === 'work at work');
+    const { traced } = simulateAndFollow(scenario, models, { seed: '1' }, 'spans');
+    const spans = traced!
+      .exported!.flatMap((trace) => trace.spans)
+      .filter(({ name }) => name === 'work at work');
     const seconds = spans.reduce((sum, { duration_ms }) => sum + duration_ms / 1000, 0);
     expect(seconds / ((scenario.duration - scenario.warmUp) / S)).toBeCloseTo(0.1, 2);
   });

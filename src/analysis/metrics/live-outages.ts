@@ -4,14 +4,7 @@
  * Operations must begin at their intended times. Only those that can still determine an outage stay in memory.
  */
 import type { Instant } from '../../kernel/time.js';
-import {
-  longestOf,
-  NOTABLE_MAX,
-  type Outage,
-  type Outages,
-  outagesIn,
-  SAMPLED_RESPONSES,
-} from './outages.js';
+import { type Outage, type Outages, outagesIn } from './outages.js';
 
 /** An operation in a list that is sorted by start time. `to` is `Infinity` while it is in progress. */
 export interface Tracked {
@@ -28,13 +21,11 @@ export class LiveOutages {
   /** The latest start of a successful operation. Operations that started earlier are ignored. */
   private overtaken = -1;
   private outages: Outage[] = [];
-  /** An outage must be longer than this value to be among the longest outages. */
+  /** The length of the longest outage so far, which is the only one that is kept. */
   private floor = 0;
   /** The number of operations that began within the duration and did not end during the warm-up. */
   private measured = 0;
-  private responses = 0;
   private startUp: readonly Outage[] = [];
-  private readonly sample: Outage[] = [];
 
   constructor(private readonly period: { readonly warmUp: Instant; readonly duration: Instant }) {}
 
@@ -55,14 +46,12 @@ export class LiveOutages {
     else this.startUp = this.outagesSince(this.head!, now);
     this.last = now;
     this.overtaken = Math.max(this.overtaken, operation.from);
-    if (this.responses++ < SAMPLED_RESPONSES) this.sample.push({ from: operation.from, to: now });
   }
 
-  finish(endedAt: Instant): Pick<Outages, 'outages' | 'startUp' | 'responses' | 'sample'> {
+  finish(endedAt: Instant): Pick<Outages, 'outages' | 'startUp'> {
     this.endOutage(endedAt);
     const hasOperations = this.measured > 0 && endedAt > this.period.warmUp;
-    const { startUp, responses, sample } = this;
-    return { outages: hasOperations ? longestOf(this.outages) : undefined, startUp, responses, sample };
+    return { outages: hasOperations ? this.outages : undefined, startUp: this.startUp };
   }
 
   private endOutage(now: Instant): void {
@@ -74,9 +63,11 @@ export class LiveOutages {
     }
     this.head = head;
     if (head === undefined || now - Math.max(head.from, this.last, this.period.warmUp) <= this.floor) return;
-    if (this.outages.push(...this.outagesSince(head, now)) < 2 * NOTABLE_MAX) return;
-    this.outages = longestOf(this.outages);
-    this.floor = Math.min(...this.outages.map((each) => each.to - each.from));
+    for (const each of this.outagesSince(head, now)) {
+      if (each.to - each.from <= this.floor) continue;
+      this.outages = [each];
+      this.floor = each.to - each.from;
+    }
   }
 
   private outagesSince(first: Tracked, now: Instant): readonly Outage[] {

@@ -16,7 +16,7 @@
  *   outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
  */
-import { groupedBy, median } from '../../kernel/collect.js';
+import { groupedBy } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { type Classifier, classifier, type KeyClass } from '../../language/keys/classes.js';
 import { hasResponse, type Operation } from '../history/history.js';
@@ -40,17 +40,6 @@ interface Classified {
 /** Reports show outages only if there are faults, so other runs do not spend time on those of each class of keys. */
 export const outageClassifier = ({ keyClasses = [], faults = [] }: Classified): Classifier =>
   classifier(faults.length > 0 ? keyClasses : []);
-
-/** Maximum number of notable outages per client and operation in a run. */
-export const NOTABLE_MAX = 20;
-export const SAMPLED_RESPONSES = 3000;
-/** A notable outage is at least this many median latencies long. */
-const MEDIAN_LATENCIES = 10;
-/**
- * A margin that keeps random gaps between responses from counting as outages. In a Poisson process, a gap exceeds m times
- * the median with probability 2^-m. The longest of n gaps thus exceeds log2(n) + 7 medians in only one run out of 128.
- */
-const RARE_DOUBLINGS = 7;
 
 /**
  * The outages of each client group in a run: first for all operations together, then for each operation name in order
@@ -76,16 +65,10 @@ export function outagesOf(
     return [[undefined, operations] as const, ...byName, ...byClass].map(([operation, own]): Outages => {
       const hasOperations = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
       const outages = findGaps(own, endedAt, firstFaultAt).flatMap((gap) => outagesIn(gap, warmUp, duration));
-      const responses = own.filter(hasResponse).sort((a, b) => endOf(a, 0) - endOf(b, 0));
-      const sample = responses
-        .slice(0, SAMPLED_RESPONSES)
-        .map((each) => ({ from: startOf(each), to: endOf(each, 0) }));
       return {
         client,
         operation,
         outages: hasOperations ? outages : undefined,
-        responses: responses.length,
-        sample,
       };
     });
   });
@@ -163,31 +146,3 @@ const endOf = (operation: Operation, endedAt: Instant): Instant =>
   Math.max(operation.completedAt ?? endedAt, startOf(operation));
 
 const lengthOf = ({ from, to }: Outage): Duration => to - from;
-
-/**
- * The outages that are much longer than the usual latency and the usual gap between responses, sorted by time. If there
- * are too many, only the longest are kept.
- */
-export function notableOutages({ outages = [], responses, sample }: Outages): readonly Outage[] {
-  const gaps = sample.slice(1).map(({ to }, i) => to - sample[i]!.to);
-  const usual = Math.max(
-    (RARE_DOUBLINGS + doublings(responses - 1)) * median(gaps),
-    MEDIAN_LATENCIES * median(sample.map(lengthOf)),
-  );
-  return longestOf(outages.filter((each) => lengthOf(each) > usual));
-}
-
-/** The `NOTABLE_MAX` longest outages, sorted by time. */
-export function longestOf(outages: readonly Outage[]): Outage[] {
-  return outages
-    .toSorted((a, b) => lengthOf(b) - lengthOf(a) || a.from - b.from)
-    .slice(0, NOTABLE_MAX)
-    .sort((a, b) => a.from - b.from);
-}
-
-/** The base-2 logarithm, rounded up; 0 for 0. */
-function doublings(count: number): number {
-  let bits = 0;
-  for (let reach = 1; reach < count; reach *= 2) bits++;
-  return bits;
-}

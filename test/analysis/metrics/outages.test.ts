@@ -5,7 +5,6 @@ import type { Operation } from '../../../src/analysis/history/history.js';
 import {
   findGaps,
   longestOutage,
-  notableOutages,
   type Outages,
   outagesIn,
   outagesOf,
@@ -22,7 +21,6 @@ const found = (...briefs: Brief[]) =>
 const summaryOf = (outages: Outages) => ({
   operation: outages.operation,
   longest: longestOutage(outages),
-  notable: notableOutages(outages),
 });
 const all = (briefs: readonly Brief[], warmUp = 0) =>
   summaryOf(
@@ -122,36 +120,15 @@ describe('an outage', () => {
 });
 
 describe('the outages of a run', () => {
-  test('the longest is reported, and outliers are listed', () => {
+  test('the longest is reported', () => {
     // Operations 200 to 251 start every 2 ms from 400 ms on, and all complete at 503 ms.
     const outages = all(steady(500, (i) => (i >= 200 && i <= 251 ? { took: 503 - 2 * i } : {})));
     expect(outages.longest).toBe(103 * MS);
-    expect(outages.notable).toEqual([{ from: 400 * MS, to: 503 * MS }]);
   });
 
-  test('negative control: a healthy run has no outliers', () => {
+  test('negative control: a healthy run has only the latency of one operation', () => {
     const outages = all(steady(500));
     expect(outages.longest).toBe(1 * MS);
-    expect(outages.notable).toEqual([]);
-  });
-
-  test('Poisson gaps give no outliers in at least 95 of 100 runs', () => {
-    // A run has an outlier with probability below 1/128, so 6 or more such runs in 100 have probability below 1/3,000.
-    // The generator is Park-Miller with a fixed seed.
-    let state = 20_231;
-    const exponential = () => {
-      state = (state * 48_271) % 2_147_483_647;
-      return -Math.log(state / 2_147_483_647);
-    };
-    const runs = Array.from({ length: 100 }, () => {
-      let at = 0;
-      const briefs: Brief[] = Array.from({ length: 500 }, () => {
-        at += exponential();
-        return { at, took: exponential() * 0.5 };
-      });
-      return all(briefs).notable.length;
-    });
-    expect(runs.filter((count) => count > 0).length).toBeLessThan(6);
   });
 
   test('exclude the warm-up, and are unknown if no request follows it', () => {
@@ -184,9 +161,9 @@ describe('the outages of a run', () => {
       { clients: [client], endedAt: END, faults: [] },
       { warmUp: 0, duration: END },
     ).map(summaryOf);
-    expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS, notable: [] });
-    expect(read).toMatchObject({ operation: 'read', longest: MS, notable: [] });
-    expect(write!.notable).toEqual([{ from: 301 * MS, to: 702 * MS }]);
+    expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS });
+    expect(read).toMatchObject({ operation: 'read', longest: MS });
+    expect(write!.longest).toBe(401 * MS);
   });
 
   test('ten thousand failures in a row cost no more than ten thousand steps', () => {

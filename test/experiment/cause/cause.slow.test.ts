@@ -46,15 +46,15 @@ describe('the cause', () => {
     const plain = await run(rest);
     const { cause } = await run(rest, 'system');
     expect(cause).toMatchObject({ faults: CAUSE, symptom: 'availability(users) > 95%', complete: true });
-    expect([plain.cause, plain.system]).toEqual([cause, undefined]);
+    expect(plain.cause).toEqual(cause);
   });
 
-  test('is not claimed by a passing run, whose timeline is the same as that of a failing run', async () => {
+  test('is not claimed by a passing run, whose failures are the same as those of a failing run', async () => {
     const passing = await run({ faults, expect: ['availability(users) > 5%'] }, 'system');
     const failing = await run({ faults, expect: ['availability(users) > 95%'] }, 'system');
     expect([passing.verdict, passing.cause]).toEqual(['pass', undefined]);
-    expect(passing.system!.timeline).toContainEqual(expect.objectContaining({ kind: 'failed' }));
-    expect(passing.system!.timeline).toEqual(failing.system!.timeline);
+    expect(passing.system!.edges[0]!.failed).toBeGreaterThan(0.05);
+    expect(passing.system).toEqual(failing.system);
   });
 
   test('is an empty set of faults if the expectation also fails without faults', async () => {

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { isBottleneck } from '../../../reports/advice-text.js';
 import { chooseCharts } from '../../../reports/charts/index.js';
-import { titleOf } from '../../../reports/charts/system/title.js';
 import { runOverview } from '../../../reports/pages/run-overview.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
@@ -88,8 +87,7 @@ test('the overview and the diagram name the same cause, and none without a searc
     runOverview(data, { charts: [], missing: [] }).findings.map(({ label }) => label);
   const report = await twoTiers();
   expect(labelsOf(report)).toContain('Bottleneck');
-  for (const { subject } of report.result.diagnosis!.causes[0]!)
-    expect(titleOf(report.diagram!)).toContain(subject);
+  expect(report.diagram!.failure!.cause).toEqual(report.result.diagnosis!.causes[0]);
   const [lead] = chooseCharts(report, undefined, []).drawn;
   expect(JSON.stringify(lead!.spec(report))).toContain('the cores of db');
   const plain = await advised(TWO_TIERS, {}, { advice: false, follow: 'system' });

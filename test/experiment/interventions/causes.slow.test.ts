@@ -1,6 +1,6 @@
 /** Pairs of systems that look alike by their utilisation, but have different causes. */
 import { expect, test } from 'vitest';
-import { service, users } from '../../sim/spans/followed.js';
+import { resourceAt, service, users } from '../../sim/spans/followed.js';
 import { advised, remedyPaths } from '../../support/advice.js';
 
 type System = readonly [nodes: object, client?: object, rest?: object];
@@ -165,7 +165,7 @@ test('threads that fill up while their store is cut off are not the bottleneck',
     { arrivals: 'constant(20/s)' },
     { faults: [{ at: '3s', for: '6s', partition: 'isolate(db)' }] },
   ]);
-  expect(result.system!.timeline).toContainEqual(expect.objectContaining({ kind: 'full', at: 'a' }));
+  expect(resourceAt(result.system!, 'a', 'threads').queueMax).toBeGreaterThan(0);
   expect([result.cause!.faults.length, result.diagnosis!.causes, result.advice]).toEqual([1, [], []]);
 });
 

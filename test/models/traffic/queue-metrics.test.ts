@@ -35,12 +35,12 @@ test.each([
       { params: exampleStation.params, resources: () => ({ [name]: resource }) },
     );
     const scenario = scenarioWith({ a: { model: 'examples/station' } });
-    const { system } = simulateAndFollow(
+    const { traced } = simulateAndFollow(
       scenario,
       new Map([['examples/station', holding]]),
       { seed: '1' },
       'spans',
     );
-    expect(hopsOf(system!)).toMatchObject({ [hop]: 5 });
+    expect(hopsOf(traced!)).toMatchObject({ [hop]: 5 });
   },
 );

@@ -1,7 +1,9 @@
 /** The geometry of the system diagram, on random graphs with cycles, long names and up to 25 groups. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Box, Point } from '../../../reports/charts/system/geometry.js';
+import { graphSpec } from '../../../reports/charts/system/graph.js';
 import { type Scene, type SceneText, sceneOf } from '../../../reports/charts/system/scene.js';
 import { textWidth } from '../../../reports/charts/theme.js';
 import type { Diagram } from '../../../src/analysis/results/diagram.js';
@@ -12,6 +14,7 @@ const KINDS = ['service', 'cache', 'store', 'queue', 'balancer'] as const;
 function diagramOf(names: readonly string[], pairs: readonly (readonly [number, number])[]): Diagram {
   const load = { utilisation: 0.5, queue: 0, utilisations: [0.001, 1, 0.4], queues: [0, 123_456, 2] };
   return {
+    phase: { kind: 'whole run', from_s: 0, to_s: 3 },
     step_s: 1,
     groups: names.map((name, i) => ({
       name,
@@ -241,4 +244,16 @@ test('the checks detect each kind of defect', () => {
   expect(problemsOf(scene)).toEqual([]);
   for (const [problem, defective] of Object.entries(defects))
     expect(problemsOf(defective)).toContain(problem);
+});
+
+test('the chart of a wide diagram is scaled down', () => {
+  const names = numbered(40).map((name) => name.repeat(4));
+  const diagram = diagramOf(
+    names,
+    names.slice(1).map((_, i) => [0, i + 1]),
+  );
+  expect(sceneOf(diagram).width).toBeGreaterThan(1100);
+  expect(graphSpec({ scenario: 'test', version: '0', seeds: ['1'] }, diagram, '').width).toBeLessThanOrEqual(
+    1100,
+  );
 });

@@ -33,7 +33,7 @@ test('a node shows its replicas and busiest resource, and an edge its rate and l
   expect(textsOf(scene, 'a')).toEqual(['a', 'service × 2']);
   expect(textsOf(scene, 'b')).toEqual(['b', 'service', 'servers', '50 %']);
   expect(textsOf(scene, 'a → b')).toEqual(['100/s', 'p99 7 ms']);
-  expect(scene.title).toBe('At 100 requests/s, b is busiest, with 50 % utilisation of its servers');
+  expect(scene.title).toBe('The highest utilisation is 50 %, at b (servers)');
 });
 
 test('a region frames its groups, a lost zone is named, and a controller is linked to its group', async () => {
@@ -77,7 +77,7 @@ test('red marks the cause only if an expectation fails, and only from its beginn
   );
   expect(hasRed).toEqual([false, true]);
   expect([red(sceneOf(failing!)), red(sceneOf(failing!, { at_s: 1 }))]).toEqual([['b'], []]);
-  expect(sceneOf(failing!).title).toMatch(/^p90\(users\) < 50ms fails: b is 3× slower from 4 s$/);
+  expect(sceneOf(failing!).title).toBe('The highest utilisation from 4 to 6 s is 100 %, at b (servers)');
 });
 
 async function sceneWithCause(nodes: object, bound: string) {
@@ -112,9 +112,42 @@ test('messages to a consumer have a rate at every moment, and meters have a bar'
 
 test('a lone cluster has a diagram in its report, although it is not traced', async () => {
   const report = await reportOf({ a: { model: 'consensus/raft', count: 3 } }, {}, { warmUp: '2s' });
-  expect(report.result.system).toBeUndefined();
+  expect(report.result.system!.paths).toEqual([]);
   expect(textsOf(sceneOf(report.diagram!), 'users → a')[0]).toBe('10/s');
   const { files } = await renderReport(report);
   expect(files.get('charts/system-graph.svg')).toContain('store × 3');
   expect(files.get('report.md')).toContain('charts/system-graph.svg');
+});
+
+const three = { a: service(['call b']), b: station({ service: '10ms' }, { count: 3 }) };
+const load = { arrivals: 'constant(150/s)' };
+
+test('the diagram has the values of the fault’s column, and shows a slow node instead of the mean', async () => {
+  const { diagram, result } = await reportOf(three, load, {
+    faults: [{ at: '4s', for: '2s', slow: 'b/2', by: 3 }],
+  });
+  const { columns, rows } = result.phases!;
+  const { value, idlest } = rows.find(({ of, statistic }) => of === 'b' && statistic === 'busiest')!
+    .values[1]!;
+  expect(diagram!.phase).toEqual(columns[1]);
+  expect(sceneOf(diagram!).nodes[2]!.bar!.utilisation).toBe(value);
+  expect([value, idlest]).toEqual([expect.closeTo(1, 1), expect.closeTo(0.5, 1)]);
+});
+
+test('a zone outage is shown with the error rate during the outage', async () => {
+  const faults = [{ at: '4s', for: '2s', outage: 'zone(us-b)' }];
+  const { diagram, result } = await reportOf(
+    three,
+    { ...load, timeout: '50ms' },
+    { regions: { us: {} }, faults },
+  );
+  expect(sceneOf(diagram!).title).toMatch(/^33.* of the calls of users to a fail from 4 to 6 s$/);
+  expect(result.system!.edges[0]!.failed).toBeLessThan(0.1);
+});
+
+test.each([
+  ['1ms', 'worst window'],
+  ['1s', 'whole run'],
+])('without a fault, the bound %s shows the %s', async (bound, kind) => {
+  expect((await reportOf(three, load, { expect: [`p50(users) < ${bound}`] })).diagram!.phase.kind).toBe(kind);
 });

@@ -1,11 +1,11 @@
 /** The line under the name of a group in the system diagram. */
 import { expect, test } from 'vitest';
-import type { ShownGroup } from '../../../reports/charts/system/focused.js';
 import { groupLine } from '../../../reports/charts/system/labels.js';
+import type { DiagramGroup } from '../../../src/analysis/results/diagram.js';
 import { models } from '../../support/small-scenario.js';
 
 test('a queue length is added to the kind of a group, unless the line would not fit', () => {
-  const group = { kind: 'store', count: 2, resources: [{ queue: 3, queues: [] }] } as unknown as ShownGroup;
+  const group = { kind: 'store', count: 2, resources: [{ queue: 3, queues: [] }] } as unknown as DiagramGroup;
   expect(groupLine(group, undefined, () => true)).toBe('store × 2 · 3 queued');
   expect(groupLine(group, undefined, () => false)).toBe('× 2 · 3 queued');
 });

@@ -43,7 +43,6 @@ export function smallRun(): ReportData {
         })),
       ],
       nodesTracked: 2,
-      outages: detail.outages.slice(0, 1).map(shift),
       window: {
         ...window,
         ...shift(late),

@@ -276,14 +276,6 @@ export function rowsOf(percentiles: ReportData['latencyPercentiles'], runs: numb
   ];
 }
 
-/** The outages, by the client group that saw them. */
-export const OUTAGES: RunDetail['outages'] = [
-  { client: 'app', operation: 'all', from_s: 9.985, to_s: 10.314 },
-  { client: 'app', operation: 'write', from_s: 9.98, to_s: 10.315 },
-  { client: 'app', operation: 'all', from_s: 35, to_s: 35.283 },
-  { client: 'app', operation: 'cas', from_s: 41.2, to_s: 42.1 },
-];
-
 /** Two groups: how long their elections took, evenly spread, and how often a vote was split. */
 export const MEASURES: readonly MeasureRow[] = ['db', 'log'].flatMap((of, group): MeasureRow[] => {
   const row = (

@@ -3,17 +3,7 @@
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
 import { unmet } from '../../support/reasons.js';
 import { coldCacheDatasets } from './fixture-cache.js';
-import {
-  FAULTS,
-  history,
-  MEASURES,
-  messages,
-  NODES,
-  OUTAGES,
-  rowsOf,
-  series,
-  summaries,
-} from './fixture-parts.js';
+import { FAULTS, history, MEASURES, messages, NODES, rowsOf, series, summaries } from './fixture-parts.js';
 import { stationWindows } from './fixture-station-parts.js';
 
 export interface RunOptions {
@@ -41,9 +31,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     faults: FAULTS,
     operations: operations.slice(0, sample),
     sampled: operations.length > sample,
-    outages: OUTAGES,
     series: series(duration_s),
-    timeline: [],
     nodesTracked: NODES.length,
     window: {
       from_s: 9.9,
@@ -251,9 +239,7 @@ export function emptyRun(): ReportData {
       faults: [],
       operations: [],
       sampled: false,
-      outages: [],
       series: [],
-      timeline: [],
       nodesTracked: 0,
       window: undefined,
       failure: undefined,

@@ -1,102 +1,54 @@
 /** The timeline of a report is in order, invents nothing, and keeps the most important events if there are too many. */
+
 import { expect, test } from 'vitest';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { summaryTables } from '../../../reports/pages/summary.js';
 import { formatTimeline } from '../../../reports/pages/timeline.js';
-import type { ReportData, Row, RunDetail } from '../../../src/analysis/results/result.js';
-import { severalClients } from './fixture-edges.js';
+import type { RunEvent } from '../../../src/analysis/results/phases.js';
+import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
-const texts = (data: ReportData): string[] => formatTimeline(data).lines.map((line) => line.text);
+function timelineWith(...events: RunEvent[]) {
+  const data = staleRead();
+  const phases = { seed: '1', columns: [], rows: [], failures: [], events };
+  return formatTimeline({ ...data, result: { ...data.result, phases } });
+}
+
+const FAULT = {
+  time_s: 10,
+  until_s: 20,
+  kind: 'fault',
+  of: 'db/1',
+  name: 'pause',
+  value: 'pause leader(db)',
+} as const;
+const FAILOVER = { time_s: 10.3, kind: 'failover', of: 'db/4', name: 'role', value: 'leader' } as const;
 
 test('the timeline of the stale read is in chronological order', () => {
-  const { lines, dropped } = formatTimeline(staleRead({ sample: 20_000 }));
+  const { lines, dropped } = timelineWith(FAULT, FAILOVER);
   expect(dropped).toBe(0);
   expect(lines.map((line) => `${line.tone}: ${line.text}`)).toEqual([
-    'plain: db/1 becomes leader.',
     'failing: app#2: write 3 := 471, until 9.9447 s, served by db/1. This operation is part of the failure.',
-    'plain: No operation succeeds for 329 ms (9.985 s to 10.314 s): no write for 335 ms.',
-    'fault: Fault: partition: isolate(leader(db)), 10–20 s. It hit db/1. Messages dropped: 1,604.',
-    'plain: db/4 becomes leader, while db/1 still believes that it is leader until 20.02 s.',
+    'fault: Fault: pause leader(db). It hit db/1.',
+    'plain: db/4 becomes leader.',
     'failing: app#5: write 3 := 502, until 10.3574 s, served by db/4. This operation is part of the failure.',
     'failing: app#7: read 3 → 471, until 10.4131 s, served by db/1. This operation is part of the failure.',
-    'fault: End of fault: partition: isolate(leader(db)).',
-    'fault: Fault: crash: random(db), 35–37 s. It hit db/4. Nodes crashed: 1.',
-    'plain: No operation succeeds for 283 ms (35 s to 35.283 s).',
-    'plain: db/2 becomes leader.',
-    'fault: End of fault: crash: random(db).',
-    'plain: No cas succeeds for 900 ms (41.2 s to 42.1 s).',
+    'fault: End of fault: pause leader(db).',
   ]);
-  const times = lines.map((line) => line.time_s);
-  expect([...times].sort((a, b) => a - b)).toEqual(times);
-});
-
-test('outages name their client group, and the longest are kept', () => {
-  const outage = (client: string, operation: string, from_s: number, to_s: number) => ({
-    client,
-    operation,
-    from_s,
-    to_s,
-  });
-  const linesFor = (outages: RunDetail['outages']) => {
-    const empty = emptyRun();
-    return texts({ ...empty, detail: { ...empty.detail, outages } });
-  };
-  expect(linesFor([outage('app', 'all', 1, 2), outage('web', 'read', 1.5, 2)])).toEqual([
-    'No operation of app succeeds for 1,000 ms (1 s to 2 s).',
-    'No read of web succeeds for 500 ms (1.5 s to 2 s).',
-  ]);
-  const many = Array.from({ length: 30 }, (_, i) => outage('app', 'all', i, i + 0.01 * (i + 1)));
-  const kept = linesFor(many);
-  expect(kept).toHaveLength(10);
-  expect(kept[0]).toBe('No operation succeeds for 210 ms (20 s to 20.21 s).');
-  expect(linesFor([])).toEqual([]);
 });
 
 test('a fault that affects thousands of nodes names only the first few', () => {
-  const data = healthyRun();
-  const nodes = Array.from({ length: 5000 }, (_, i) => `peer/${i + 1}`);
-  const faults = [{ ...data.detail.faults[0]!, nodes }];
-  expect(texts({ ...data, detail: { ...data.detail, faults } }).join(' ')).toContain(
-    'It hit peer/1, peer/2, peer/3, peer/4, peer/5, peer/6 and 4,994 more.',
-  );
+  const of = Array.from({ length: 5000 }, (_, i) => `peer/${i + 1}`).join(', ');
+  expect(timelineWith({ ...FAULT, of }).lines[1]!.text).toContain('peer/5, peer/6 and 4,994 more.');
 });
 
-test('leaders of different groups are not reported as rivals', () => {
-  const empty = emptyRun();
-  const leads = (node: string, from_s: number) => ({
-    node,
-    series: 'role',
-    value: 'leader',
-    from_s,
-    to_s: 9,
+test('the failing operations and the faults are kept when the timeline is truncated', () => {
+  const { lines, dropped } = timelineWith(...Array(50).fill({ ...FAILOVER, time_s: 1 }), FAULT, {
+    ...FAILOVER,
+    omitted: 7,
   });
-  const linesFor = (...nodes: string[]) =>
-    texts({ ...empty, detail: { ...empty.detail, series: nodes.map((node, i) => leads(node, i)) } });
-  expect(linesFor('a/1', 'b/1')[1]).toBe('b/1 becomes leader.');
-  expect(linesFor('a/1', 'a/2')[1]).toBe(
-    'a/2 becomes leader, while a/1 still believes that it is leader until 9 s.',
-  );
-});
-
-test('a fault that affected nothing is marked', () => {
-  const data = healthyRun();
-  const faults = [{ ...data.detail.faults[0]!, affected: 0, nodes: [] }];
-  expect(texts({ ...data, detail: { ...data.detail, faults } })).toContain(
-    'Fault: partition: isolate(leader(db)), 10–20 s. It affected nothing.',
-  );
-});
-
-test('the failing operations are kept when the timeline is truncated', () => {
-  const crowded = severalClients();
-  const failing = staleRead().detail.operations.filter((row) => row.failing);
-  const { lines, dropped } = formatTimeline({
-    ...crowded,
-    detail: { ...crowded.detail, operations: failing },
-  });
-  expect(dropped).toBeGreaterThan(0);
-  expect(lines.length).toBeLessThanOrEqual(40);
-  expect(lines.filter((line) => line.tone === 'failing')).toHaveLength(3);
+  expect([lines.length, dropped]).toEqual([40, 16 + 7]);
+  expect(lines.filter(({ tone }) => tone !== 'plain')).toHaveLength(5);
 });
 
 test('the timeline of an empty run is empty', () => {

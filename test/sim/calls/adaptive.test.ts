@@ -1,10 +1,11 @@
 /** Adaptive limits, checked against samples computed by hand from concurrency-limits, and client-side throttling. */
+
 import { expect, test } from 'vitest';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import type { AdaptiveLimit } from '../../../src/model/policy.js';
 import { createAdapt } from '../../../src/sim/calls/limit/adaptive.js';
 import { POLICY } from '../../../src/sim/calls/policy.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
+import { edgeTo, follow, resourceAt } from '../spans/followed.js';
 import { run, server } from './running.js';
 
 /** Returns the limit after each sample. The sample `10/5!` means a latency of 10 ms, 5 in flight, and a drop. */
@@ -34,7 +35,7 @@ test('the gradient compares a latency with the average', () => {
   expect(limits('gradient', '10/20 10/20 10/20')).toEqual([20, 21, 22]);
 });
 
-test('the observer reports the current size of an adaptive limit', () => {
+test('the record has the use and the rejections of an adaptive limit', () => {
   const scenario = scenarioOf('overload/remedies.yaml', {
     'nodes.web.calls.api.limit': 'aimd(50, min=8, slow=1ms)',
     'clients.users.arrivals': 'poisson(800/s)',
@@ -42,18 +43,10 @@ test('the observer reports the current size of an adaptive limit', () => {
     warmUp: '1s',
     observe: '[]',
   });
-  const { edges, timeline } = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!;
-  const { pool } = edges.find(({ to }) => to === 'api')!;
-  expect(pool).toMatchObject({ name: 'adaptive limit', size: 8, queueMax: 0 });
-  // Only 200 of 800 requests per second are admitted, so by PASTA the limit is saturated 75 % of the time.
-  expect(pool!.saturation).toBeCloseTo(0.75, 1);
-  expect(timeline).toContainEqual(
-    expect.objectContaining({
-      kind: 'full',
-      at: 'web → api',
-      text: expect.stringContaining('adaptive limit'),
-    }),
-  );
+  const seen = follow(scenario, 'system');
+  expect(resourceAt(seen, 'web', 'concurrency limit to api').utilisation).toBeGreaterThan(0.9);
+  // Only 200 of 800 requests per second are admitted.
+  expect(edgeTo(seen, 'api').attemptsFailed).toBeCloseTo(0.75, 1);
 });
 
 test.each([2, 1.5])(

@@ -211,7 +211,7 @@ test('throttling is reported as waiting, and the utilisation of the limit as CPU
     faults: '[{ at: 1s, for: 1ms, pause: api }]',
   });
   const { system, record } = simulateAndFollow(scenario, models, { seed: '1' }, 'spans');
-  const hops = system!.paths[0]!.hops.map(({ hop, mean_ms }) => [hop, Math.round(mean_ms)]);
+  const hops = traced!.paths[0]!.hops.map(({ hop, mean_ms }) => [hop, Math.round(mean_ms)]);
   expect(hops.slice(0, 2)).toEqual([
     ['CPU throttling at api', 160],
     ['work at api', 50],

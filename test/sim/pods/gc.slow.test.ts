@@ -34,13 +34,13 @@ const pausesOf = (run: Run) => valuesOf(run, 'gc-pause').map((ns) => ns / MS);
 const mean = (values: readonly number[]) => values.reduce((sum, each) => sum + each, 0) / values.length;
 
 function hopsOf(settings: Settings) {
-  const { system } = simulateAndFollow(
+  const { traced } = simulateAndFollow(
     evaluated(SERVICE, settings).scenario,
     models,
     { seed: '1' },
     'system',
   );
-  return Object.fromEntries(system!.paths[0]!.hops.map(({ hop, mean_ms }) => [hop, mean_ms]));
+  return Object.fromEntries(traced!.paths[0]!.hops.map(({ hop, mean_ms }) => [hop, mean_ms]));
 }
 
 describe('a pause', () => {

@@ -230,16 +230,15 @@ describe('the scenario', () => {
   test('out-of-memory kills a pod when 156 payments wait, and a timeout prevents it', () => {
     const settings = { duration: '40s', 'clients.users.arrivals': 'constant(200/s)' };
     const scenario = scenarioOf('services/out-of-memory.yaml', settings);
-    const { record, system } = simulateAndFollow(scenario, models, { seed: '1' }, 'system');
+    const { record } = simulateAndFollow(scenario, models, { seed: '1' }, 'system');
     const first = record.pods![0]!.kills.slice(0, 4);
     const mean = first.reduce((sum, { time_s }) => sum + time_s, 0) / 4;
     // Half of the requests are payments, at random: the mean of four times has a standard deviation of 0.18 s.
     expect(Math.abs(mean - (20 + 156 / 25))).toBeLessThan(0.6);
     expect(first.map(({ requests }) => requests)).toEqual([157, 157, 157, 157]);
-    expect(system!.timeline.find(({ kind }) => kind === 'killed')).toMatchObject({
-      at: 'api',
-      time_s: first[0]!.time_s,
-    });
+    expect(record.timeSeries.events.find(({ kind }) => kind === 'kill')!.at / 1e9).toBeCloseTo(
+      first[0]!.time_s,
+    );
     const timeout = scenarioOf('services/out-of-memory.yaml', {
       ...settings,
       'nodes.api.calls.payments.timeout': '1s',

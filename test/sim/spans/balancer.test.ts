@@ -27,7 +27,7 @@ test('three requests for one slot wait 0, 102 and 204 ms', () => {
     'network a → b': 2,
     'network users → a': 2,
   });
-  expect(seen.nodes[0]!.resources).toMatchObject([{ name: 'queue', queueMax: 2 }]);
+  expect(seen.nodes[0]!.resources).toContainEqual(expect.objectContaining({ queueMax: 2 }));
 });
 
 test.each(['close', 'open'])(
@@ -36,7 +36,7 @@ test.each(['close', 'open'])(
     const nodes = balanced({ like: 'haproxy', connections });
     const down = { faults: [{ at: '0s', for: '1.5s', crash: 'b' }] };
     expect(hopsOf(followed(nodes, { ...LONG_TIMEOUT, maxOperations: 1 }, down))['backoff a → b']).toBe(2000);
-    expect(followed(nodes, { timeout: '500ms' }, down).nodes[0]).toMatchObject({
+    expect(followed(nodes, { timeout: '500ms' }, down).nodes[0]!.times).toMatchObject({
       working_ms: 0,
       abandoned: 0,
     });
@@ -45,9 +45,6 @@ test.each(['close', 'open'])(
 
 test('handshakes do not lower the share of retries', () => {
   const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2, check: 'none' }, 2);
-  const { timeline } = followed(nodes, LONG_TIMEOUT, { faults: [{ at: '0s', crash: 'b/1' }] });
-  expect(timeline.find(({ kind }) => kind === 'retries')).toMatchObject({
-    at: 'a → b',
-    text: expect.stringMatching(/^50 % /),
-  });
+  const seen = followed(nodes, LONG_TIMEOUT, { faults: [{ at: '0s', crash: 'b/1' }] });
+  expect(edgeTo(seen, 'b')).toMatchObject({ retriesPerCall: 1, attemptsFailed: 0.5 });
 });

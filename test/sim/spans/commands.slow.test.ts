@@ -7,7 +7,7 @@ import { systemCharts } from '../../../reports/charts/system.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { verboseForetellIn } from '../../support/foretell.js';
 import { htmlText } from '../../support/report-text.js';
-import { followed, service, station, users } from './followed.js';
+import { followed, recorded, resourceAt, service, station, users } from './followed.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-spans-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -20,33 +20,31 @@ writeFileSync(
   JSON.stringify({ duration: '3s', nodes, clients: { users: users() }, report: ['throughput'] }),
 );
 
-test('run shows the system with its report, or with --spans', () => {
+test('run shows the system in its report, and exports it with --spans', () => {
   expect(foretell('run', 'two.yaml').stdout).toMatch(/a → b/);
   expect(read('out/two/latest/report.md')).toContain('(charts/system-graph.svg)');
-  expect(read('out/two/latest/report.html')).toContain('The system is overloaded');
+  expect(read('out/two/latest/report.html')).toContain('The highest utilisation');
   const plain = json('run', '--no-report');
   const spans = json('run', '--no-report', '--spans');
-  expect([plain.system, plain.digest]).toEqual([undefined, spans.digest]);
+  expect([plain.system, plain.digest]).toEqual([spans.system, spans.digest]);
   expect(JSON.parse(read(spans.files.otlp)).resourceSpans).toHaveLength(3);
   expect(read(spans.files.perfetto)).toContain('read at b/1');
 });
 
-test('the timeline shows when health checks remove and restore a server', () => {
+test('the record shows when health checks remove and restore a server', () => {
   const params = { upstream: 'b', check: 'connect', checkInterval: '100ms' };
   const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
   const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
-  const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
-  writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
-  foretell('run', 'checks.yaml');
-  expect(
-    htmlText(read('out/checks/latest/report.html')).match(/(?<=in rotation at a\/1 changed ).*/g),
-  ).toEqual(['from 2 to 1.', 'from 1 to 2.']);
+  const seen = followed(group, {}, { duration: '3s', faults });
+  expect([0.5, 1.5, 2.5].map((at) => recorded(seen, 'a servers in rotation mean', at, at + 0.5))).toEqual([
+    2, 1, 2,
+  ]);
 });
 
 test('sweep and compare show each variant, independently of the thread that ran it', () => {
   const swept = json('sweep', '--set', 'nodes.b.params.servers=1,3', '--jobs', '2');
   const { a, b } = json('compare', '--set', 'nodes.b.params.servers=3', '--jobs', '1', '--runs', '1');
-  expect([a.system.timeline.length, b.system.timeline.length]).toEqual([1, 0]);
+  expect([a, b].map(({ system }) => resourceAt(system, 'b', 'servers').queueMax > 0)).toEqual([true, false]);
   expect([swept.points[0].system, swept.points[1].system]).toEqual([a.system, b.system]);
   expect(read(swept.files.report)).toContain('<figure id="system-graph-2">');
   expect(htmlText(read(swept.files.report))).toMatch(/1 of 2 points: .*servers 1\. .*backlog of b grows/);

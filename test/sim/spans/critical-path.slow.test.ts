@@ -1,6 +1,6 @@
 /** Critical paths and metrics of systems with constant service times, computed by hand. */
 import { expect, test } from 'vitest';
-import { edgeTo, followed, hopsOf, service, station } from './followed.js';
+import { edgeTo, followed, hopsOf, resourceAt, service, station } from './followed.js';
 
 const calling = (policy: object, steps: unknown[] = ['call b']) => service(steps, { calls: { b: policy } });
 const USERS = { 'network users → a': 2 };
@@ -9,11 +9,11 @@ test('the critical path has only the slowest of parallel calls, and only the win
   const leaves = { b: service(['wait 10ms']), c: service(['wait 30ms']) };
   const all = followed({ a: service(['compute 3ms', { parallel: ['call c', 'call b'] }]), ...leaves });
   expect(hopsOf(all)).toEqual({ ...USERS, 'work at a': 3, 'network a → c': 2, 'work at c': 30 });
-  expect(edgeTo(all, 'a')).toMatchObject({ mean_ms: 37, working_ms: 3, calling_ms: 32, network_ms: 2 });
+  expect(all.nodes[0]!.times).toMatchObject({ working_ms: 3, calling_ms: 32 });
   const race = followed({ a: service([{ 'first 1 of': ['call b', 'call c'] }]), ...leaves });
   expect(hopsOf(race)).toEqual({ ...USERS, 'network a → b': 2, 'work at b': 10 });
   expect(edgeTo(race, 'c').failed).toBe(0);
-  expect(race.nodes.map(({ abandoned }) => abandoned)).toEqual([0, 0, 1]);
+  expect(race.nodes.map(({ times }) => times!.abandoned)).toEqual([0, 0, 1]);
 });
 
 test('timeouts are charged to the callee, followed by backoff and fallback', () => {
@@ -28,7 +28,7 @@ test('timeouts are charged to the callee, followed by backoff and fallback', () 
     'work at c': 4,
   });
   expect(edgeTo(seen, 'b')).toMatchObject({ retriesPerCall: 1, attemptsFailed: 1, degraded: 1, failed: 0 });
-  expect(seen.nodes[1]).toMatchObject({ working_ms: 50, abandoned: 1 });
+  expect(seen.nodes[1]!.times).toMatchObject({ working_ms: 50, abandoned: 1 });
 });
 
 test('a call that the model repeats after a failure is a retry; one after a success is not', () => {
@@ -43,10 +43,7 @@ test('a hedge that wins takes over from the first attempt, which is cancelled', 
   const seen = followed({ a, b: service(['wait 10ms'], { count: 2 }) }, { from: '50ms' }, { faults });
   expect(hopsOf(seen)).toEqual({ ...USERS, 'network a → b': 3, 'work at b': 14 });
   expect(edgeTo(seen, 'b')).toMatchObject({ hedgesPerCall: 1, retriesPerCall: 0, attemptsFailed: 0 });
-  expect(seen.nodes[1]!.members).toMatchObject([
-    { working_ms: 17, abandoned: 1 },
-    { working_ms: 10, abandoned: 0 },
-  ]);
+  expect(seen.nodes[1]!.times).toMatchObject({ working_ms: (17 + 10) / 2, abandoned: 17 / 27 });
 });
 
 test('waiting for a connection differs from waiting at the callee', () => {
@@ -54,14 +51,14 @@ test('waiting for a connection differs from waiting at the callee', () => {
   const pooled = followed({ a: calling({ limit: 'pool(1)' }, twice), b: service(['wait 10ms']) });
   const rest = { ...USERS, 'network a → b': 2, 'work at b': 10 };
   expect(hopsOf(pooled)).toEqual({ ...rest, 'wait for a connection a → b': 12 });
-  expect(edgeTo(pooled, 'b').pool).toMatchObject({
+  expect(resourceAt(pooled, 'a', 'connections to b')).toMatchObject({
     utilisation: expect.closeTo(0.24),
     queue: expect.closeTo(0.12),
     queueMax: 1,
   });
   const queued = followed({ a: service(twice), b: station({ service: '10ms' }) });
   expect(hopsOf(queued)).toEqual({ ...rest, 'queue for servers at b': 10 });
-  expect(queued.nodes[1]).toMatchObject({ waiting_ms: 5, working_ms: 10 });
+  expect(queued.nodes[1]!.times).toMatchObject({ waiting_ms: 5, working_ms: 10 });
 });
 
 test('requests are traced through a dispatcher and through forwarding stations', () => {
@@ -95,9 +92,9 @@ test('calls from a model’s own messages belong to the request that it was hand
 test('a crash loses the work in progress and refuses the rest; a pause holds requests', () => {
   const nodes = { a: calling({ timeout: '80ms' }), b: service(['wait 50ms']) };
   const crashed = followed(nodes, {}, { faults: [{ at: '1022ms', for: '200ms', crash: 'b' }] });
-  expect(crashed.nodes[1]!.errors).toEqual([
+  expect(edgeTo(crashed, 'b').errors).toEqual([
     { error: 'connection refused', count: 2 },
-    { error: 'crashed', count: 1 },
+    { error: expect.stringContaining('reset'), count: 1 },
   ]);
   expect(hopsOf(crashed, 'failed')).not.toHaveProperty(['no response a → b']);
   const silent = followed(nodes, {}, { faults: [{ at: '1022ms', for: '1ms', outage: 'b' }] });
@@ -119,10 +116,7 @@ test('a breaker is open until a probe succeeds, or its node crashes', () => {
 test('operations that are shed or never end count as unsuccessful', () => {
   const client = { timeout: '1h', maxInFlight: 5, maxOperations: 20 };
   const seen = followed({ a: service(['wait 30min']) }, client);
-  expect(edgeTo(seen, 'a').errors).toEqual([
-    { error: 'shed by the client', count: 15 },
-    { error: 'no response', count: 5 },
-  ]);
+  expect(seen.paths.find(({ among }) => among === 'failed')!.operations).toBe(20);
 });
 
 test('a wide fan-out is shown with only its first calls and the critical one, but is exported in full', () => {

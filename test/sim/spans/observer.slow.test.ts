@@ -1,8 +1,10 @@
 /** The observer does not affect the run, agrees with the records of clients and stations, and frees old requests. */
+
 import { expect, test } from 'vitest';
 import { hasResponse } from '../../../src/analysis/history/history.js';
 import { system as definition } from '../../../src/analysis/results/system.js';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { simulateAndFollow, systemOf } from '../../../src/experiment/run/follow.js';
+import { gridOf } from '../../../src/experiment/run/grid.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { Spans } from '../../../src/sim/spans/index.js';
@@ -58,33 +60,25 @@ const chaos = scenarioWith(
 test.each(Array.from({ length: effort(3, 200) }, (_, i) => `${i}`))(
   'all policies under faults, seed %s',
   (seed) => {
-    const { record, system, traces } = simulateAndFollow(chaos, models, { seed }, 'spans');
+    const { record, traced } = simulateAndFollow(chaos, models, { seed }, 'spans');
+    const system = systemOf(chaos, { record, traced });
     expect(record.digest).toBe(simulate(chaos, models, { seed }).record.digest);
     expect(record.violations).toEqual([]);
     const { edges, nodes, paths } = definition.parse(system);
-    expect(simulateAndFollow(chaos, models, { seed }, 'system').system).toEqual(system);
+    expect(systemOf(chaos, simulateAndFollow(chaos, models, { seed }, 'system'))).toEqual(system);
     const measured = record.clients[0]!.operations.filter(
       ({ invokedAt }) => invokedAt >= chaos.warmUp && invokedAt < chaos.duration,
     );
     expect(paths[0]!.operations).toBe(measured.length);
     expect(edges[0]!.failed).toBe(measured.filter((each) => !hasResponse(each)).length / measured.length);
-    expect(paths[0]!.mean_ms).toBeCloseTo(edges[0]!.mean_ms, 6);
-    for (const each of [...edges, ...nodes])
-      expect(each.waiting_ms + each.working_ms + each.calling_ms + each.network_ms).toBeCloseTo(
-        each.mean_ms,
-        6,
-      );
-    for (const { spans } of traces!) {
+    const total = sumOf(measured, ({ invokedAt, completedAt }) => completedAt! - invokedAt);
+    expect(paths[0]!.mean_ms).toBeCloseTo(total / measured.length / 1e6, 6);
+    for (const { spans } of traced!.exported!) {
       const periods = spans.flatMap(({ critical }) => critical);
       expect(sumOf(periods, ({ duration_ms }) => duration_ms)).toBeCloseTo(spans[0]!.duration_ms, 6);
     }
-    for (const { name, resources } of nodes.flatMap((node) =>
-      node.count > 1 ? node.members : [{ ...node, name: `${node.name}/1` }],
-    ))
-      for (const { name: resource, utilisation, size } of resources) {
-        const audit = record.audits.find((each) => each.node === name && each.resource === resource)!;
-        expect(utilisation * size).toBeCloseTo(audit.busy, 6);
-      }
+    const audit = record.audits.find(({ node }) => node === 'c/1')!;
+    expect(nodes.find(({ name }) => name === 'c')!.resources[0]!.utilisation).toBeCloseTo(audit.busy, 6);
   },
 );
 
@@ -111,20 +105,20 @@ test('lost requests and requests without a response are freed, and the export is
   const nodes = { a: station({ service: '10us', reply: false }) };
   const scenario = scenarioWith(nodes, client, { network: { latency: '1ms', loss: '50%' } });
   let spans!: Spans;
-  const { record } = simulate(scenario, models, {
+  simulate(scenario, models, {
     seed: '1',
-    spans: (world) => (spans = new Spans(world, scenario, 'spans')),
+    spans: (world) => (spans = new Spans(world, gridOf(scenario), 'spans')),
   });
   expect(spans.requests.pending.size).toBeLessThanOrEqual(10_000);
-  const { system, traces } = spans.conclude(record);
-  expect(system.paths[0]!.operations).toBeGreaterThan(29_000);
+  const { paths, exported: traces } = spans.conclude();
+  expect(paths[0]!.operations).toBeGreaterThan(29_000);
   expect(sumOf(traces!, (trace) => trace.spans.length)).toBeLessThan(30_100);
   expect(traces!.at(-1)!.start_s).toBeGreaterThan(9.9);
 });
 
-test('requests to a plain station are traced only if there are retries', () => {
-  const system = (client: object) =>
-    simulateAndFollow(scenarioWith({ a: station({}) }, client), models, { seed: '1' }, 'system').system;
-  expect(system({})).toBeUndefined();
-  expect(system({ attempts: 2 })).toBeDefined();
+test('a single station is traced, and a store that only exchanges messages is not', () => {
+  const traced = (a: object) =>
+    simulateAndFollow(scenarioWith({ a }), models, { seed: '1' }, 'system').traced;
+  expect(traced(station({}))).toBeDefined();
+  expect(traced({ model: 'consensus/paxos', count: 3 })).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Every saturated resource has an episode, under the name that the results use. */
+/** Every resource is listed, under the name that the results use. */
 import { expect, test } from 'vitest';
 import { followed, service } from './followed.js';
 
@@ -12,10 +12,10 @@ test.each([
   ['connections to b', calling({ limit: 'pool(1)' })],
   ['limit per key to b', calling({ keyLimit: 'pool(1)' })],
 ])('both the threads and the resource that they wait for are listed: %s', (name, nodes) => {
-  const saturatedAt = (rate: number) =>
-    followed(nodes, { arrivals: `constant(${rate}/s)`, keys: 'uniform(1)' }).timeline.flatMap(
-      ({ resource }) => resource ?? [],
+  const queuesAt = (rate: number) =>
+    followed(nodes, { arrivals: `constant(${rate}/s)`, keys: 'uniform(1)' }).nodes[0]!.resources.flatMap(
+      (each) => (each.queueMax > 0 ? each.name : []),
     );
-  expect(saturatedAt(10).sort()).toEqual([name, 'threads']);
-  expect(saturatedAt(3)).toEqual([]);
+  expect(queuesAt(10).sort()).toEqual([name, 'threads']);
+  expect(queuesAt(3)).toEqual([]);
 });

@@ -113,7 +113,7 @@ test('the latency breakdown of every member includes the wait, the work and the 
   const db = 'model: service, params: { operations: [ wait 2ms ] }';
   const { scenario } = evaluated(system('batch(size=4, wait=1s): [ wait 1ms, call db ]', { db }));
   const followed = simulateAndFollow(scenario, models, { seed: '1' }, 'system');
-  const { hops } = followed.system!.paths.find(({ among }) => among === 'all')!;
+  const { hops } = followed.traced!.paths.find(({ among }) => among === 'all')!;
   expect(hops.map(({ at, part, mean_ms }) => `${part} ${at} ${mean_ms.toFixed(1)}`)).toEqual([
     'work db 2.0',
     'queue api 1.5',

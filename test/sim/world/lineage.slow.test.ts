@@ -74,15 +74,15 @@ test('the measure is absent unless it is bounded, and does not change the run', 
 
 test('the latency breakdown follows the same path, and adds up to the measure', () => {
   const { scenario, evaluations } = evaluated(PIPELINE);
-  const { system } = simulateAndFollow(scenario, models, { seed: '1' }, 'system');
-  const path = system!.paths.find(({ isEndToEnd, among }) => isEndToEnd && among === 'all')!;
+  const { traced } = simulateAndFollow(scenario, models, { seed: '1' }, 'system');
+  const path = traced!.paths.find(({ isEndToEnd, among }) => isEndToEnd && among === 'all')!;
   const at = (group: string, part: string) =>
     path.hops.find((hop) => hop.at === group && hop.part === part)!.mean_ms;
   expect(path.mean_ms).toBeCloseTo(evaluations[0]!.value! / MS, -1);
   expect([at('api', 'work'), at('db', 'queue'), at('indexer', 'work')].map(Math.round)).toEqual([
     100, 200, 30,
   ]);
-  const nodes = new Set(system!.traces[0]!.spans.map(({ node }) => node.split('/')[0]));
+  const nodes = new Set(traced!.traces[0]!.spans.map(({ node }) => node.split('/')[0]));
   expect([...nodes]).toEqual(['users', 'api', 'db', 'log', 'indexer']);
 });
 
