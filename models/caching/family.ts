@@ -3,7 +3,7 @@ import { defineFamily } from '../../src/plugin.js';
 import { cache } from './cache.js';
 import { httpOrigin } from './http-origin.js';
 import { httpProxy } from './http-proxy.js';
-import { cacheByVariant, cacheOverTime } from './plugin/cache-over-time.js';
+import { cacheByVariant } from './plugin/cache-by-variant.js';
 import { hitRatio } from './plugin/hit-ratio.js';
 import { products } from './plugin/products.js';
 import { respond } from './plugin/respond.js';
@@ -21,7 +21,6 @@ export const caching = defineFamily({
   faults: [respond],
   explanations: [staleReads],
   warnings: [cacheWarnings],
-  charts: [cacheOverTime],
   sweepCharts: [stampedes, hitRatio, cacheByVariant],
   products,
 });

@@ -2,7 +2,6 @@
 import { defineFamily } from '../../src/plugin.js';
 import { database } from './database.js';
 import { creditWarnings } from './plugin/credits.js';
-import { burstCredits } from './plugin/credits-chart.js';
 import { gentlerMigration, migrate, migrationWarnings } from './plugin/migrate.js';
 import { noRows } from './plugin/no-rows.js';
 import { products } from './plugin/products.js';
@@ -19,7 +18,6 @@ export const databases = defineFamily({
   faults: [migrate],
   observers: [queryResults],
   products,
-  charts: [burstCredits],
   proposals: [localPrimary, recoverTable, gentlerMigration],
   doubts: [youngCopy],
   warnings: [shortLogWarnings, creditWarnings, migrationWarnings],

@@ -1,6 +1,5 @@
 /** The family `messaging`: queues and topics, outboxes and read models. */
 import { defineFamily } from '../../src/plugin.js';
-import { backlog } from './plugin/backlog-chart.js';
 import { deliveriesChart } from './plugin/deliveries-chart.js';
 import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
@@ -18,6 +17,6 @@ export const messaging = defineFamily({
   expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
   safeguards: [deliveryGuarantees],
-  charts: [backlog, deliveriesChart],
+  charts: [deliveriesChart],
   products,
 });

@@ -1,4 +1,4 @@
-/** The events that rollouts and monitoring report, for expectations and charts. */
+/** The events that rollouts and monitoring report. */
 import { defineChannel } from '../../src/model/index.js';
 
 export interface ReleaseEvent {
@@ -26,13 +26,6 @@ export const WORK_KINDS = ['clients', 'unawaited'] as const;
 
 export type OutcomesByKind = Readonly<Record<(typeof WORK_KINDS)[number], Outcomes>>;
 
-/** The outcomes before a release. They are reported when its measures end. */
-export interface ReleaseTotals {
-  readonly before: OutcomesByKind;
-}
-
-export const releaseTotals = defineChannel<ReleaseTotals>('releases/totals');
-
 export const releaseEvents = defineChannel<ReleaseEvent>('releases/events');
 
 /** The numbers of instances by version, whenever they change. Terminating instances are not counted. */
@@ -44,8 +37,3 @@ export const versionCounts = defineChannel<{
 export const alertEvents = defineChannel<{ readonly alert: string; readonly isFiring: boolean }>(
   'releases/alerts',
 );
-
-/** What a dashboard shows for a group at one evaluation. A panel without data is `undefined`. `p99` is in ns. */
-export const dashboard = defineChannel<
-  { readonly of: string } & Readonly<Record<'rate' | 'errors' | 'p99', number | undefined>>
->('releases/dashboard');

@@ -2,13 +2,11 @@
 import { defineFamily } from '../../src/plugin.js';
 import { migration } from './migration.js';
 import { monitoring } from './monitoring.js';
-import { dashboardChart } from './plugin/dashboard-chart.js';
 import { noPages, pages } from './plugin/expectations.js';
 import { gentlerBackfill } from './plugin/gentler-backfill.js';
 import { overwrittenRows } from './plugin/overwrites.js';
 import { products } from './plugin/products.js';
 import { gatedCanary, gateOnLag, oneNodeAtATime, soundVersions } from './plugin/proposals.js';
-import { rolloutChart } from './plugin/rollout-chart.js';
 import { moveWarnings, unfinishedMove } from './plugin/unfinished-move.js';
 import { warnings } from './plugin/warnings.js';
 import { rollout } from './rollout.js';
@@ -21,6 +19,5 @@ export const releases = defineFamily({
   doubts: [unfinishedMove],
   warnings: [moveWarnings, warnings],
   proposals: [soundVersions, gatedCanary, gateOnLag, oneNodeAtATime, gentlerBackfill],
-  charts: [rolloutChart],
   products,
 });

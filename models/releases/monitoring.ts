@@ -1,6 +1,13 @@
 /** Monitoring that scrapes counters and histograms, evaluates alerts and answers queries. See docs/how-to/alerts.md. */
-import type { Context, Instant, Model, Request } from '../../src/model/index.js';
-import { alertEvents, dashboard } from './channels.js';
+import {
+  type Context,
+  duration,
+  type Instant,
+  type Model,
+  type Request,
+  share,
+} from '../../src/model/index.js';
+import { alertEvents } from './channels.js';
 import { type Alert, bucketsOf, checkParams, MONITORING, params } from './monitoring/params.js';
 import type { Query } from './monitoring/query.js';
 import { Scraper } from './monitoring/scraper.js';
@@ -14,7 +21,14 @@ interface State {
   evaluateAt: Instant;
 }
 
+/** What a dashboard would show at each evaluation, for the worst target. */
+const measures = {
+  'scraped-errors': { ...share('scraped error rate'), isAmount: true as const },
+  'scraped-p99': duration('scraped p99 latency'),
+};
+
 interface Monitoring {
+  measures: keyof typeof measures;
   params: typeof params;
   state: State;
   messages: Request | { readonly kind: 'wake' };
@@ -40,6 +54,7 @@ export const monitoring: Model<Monitoring> = {
   countMax: 1,
   params,
   checkParams,
+  measures,
   callees: [],
   init(_durable, ctx) {
     const { targets, buckets, initialised, scrapeInterval, evaluationInterval, evaluationOffset } =
@@ -111,13 +126,12 @@ function evaluate({ scrapers, active, firing }: State, alert: Alert, now: Instan
 
 function showDashboard({ scrapers }: State, now: Instant, ctx: Ctx): void {
   const window = DASHBOARD_SCRAPES * ctx.params.scrapeInterval;
-  for (const [of, scraper] of scrapers) {
-    const panel = (metric: Query['metric']) => scraper.query({ metric, version: null, window }, now);
-    ctx.emit(dashboard, {
-      of,
-      rate: panel('rate'),
-      errors: panel('error-rate'),
-      p99: panel({ quantile: 0.99 }),
-    });
-  }
+  const show = (measure: keyof typeof measures, metric: Query['metric']) => {
+    const values = [...scrapers.values()].flatMap(
+      (each) => each.query({ metric, version: null, window }, now) ?? [],
+    );
+    if (values.length > 0) ctx.measure(measure, Math.max(...values));
+  };
+  show('scraped-errors', 'error-rate');
+  show('scraped-p99', { quantile: 0.99 });
 }

@@ -99,6 +99,8 @@ function reportCounts(state: State, ctx: Ctx): void {
     counts[version].all++;
     if (phase === 'ready') counts[version].ready++;
   }
+  for (const version of [FIRST_VERSION, ...(ctx.params.version ?? [])])
+    ctx.track(`ready ${version} nodes`, counts[version]?.ready ?? 0);
   const reported = JSON.stringify(counts);
   if (reported !== state.reported) ctx.emit(versionCounts, { of: state.group, counts });
   state.reported = reported;

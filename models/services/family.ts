@@ -1,6 +1,5 @@
 /** The family `services`: services that are described by their steps. */
 import { defineFamily } from '../../src/plugin.js';
-import { connectionsChart } from './plugin/connections-chart.js';
 import { atLeastOncePerPeriod, atMostOncePerPeriod } from './plugin/per-period.js';
 import { products } from './plugin/products.js';
 import { admissionControl } from './plugin/proposals.js';
@@ -16,6 +15,6 @@ export const services = defineFamily({
   observers: [scheduledRuns],
   proposals: [admissionControl],
   safeguards: [scheduleGuarantees],
-  charts: [scheduledRunsChart, connectionsChart],
+  charts: [scheduledRunsChart],
   products,
 });

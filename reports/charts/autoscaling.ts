@@ -1,55 +1,26 @@
-/** Charts load, desired and ready nodes, and the service level over one time axis, for one design or for two. */
+/** Charts load, desired and ready nodes, and the service level over one time axis, for two designs. */
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
-import type { ReportData } from '../../src/analysis/results/result.js';
 import type { GroupSize, SizeCourse } from '../../src/analysis/results/sizes.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { greatest, joined, sumOf } from '../../src/kernel/collect.js';
 import { highest, tidy, timeScale } from './axes.js';
-import { frame, notDrawn, runFrame } from './frame.js';
-import { unansweredLayers } from './latency-over-time.js';
+import { frame } from './frame.js';
 import { group } from './marks.js';
 import { brief, counted, number, seconds, short } from './text.js';
-import { FAILING, INK, OKABE_ITO } from './theme.js';
-import { boundsOf, verdictTitle } from './verdicts.js';
+import { FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 import { lineOf, type Panel, windowPanels } from './windows.js';
 
 const GROUPS_MAX = 3;
 const GAP_LABEL_WIDTH = 56;
 
-const COMMON = {
+export const comparedAutoscaling: Chart<ComparisonResult> = {
   name: 'autoscaling',
   title: 'Autoscaling',
   question: 'Did the number of nodes keep up with the load?',
   howToRead: () =>
     'Each point is a mean over one time window and over the runs. The gap between the desired and the ready nodes is capacity that has not arrived yet. Red shading marks the windows in which a metric was above its dashed bound.',
   needs: 'groups that change size',
-};
-
-export const autoscaling: Chart = {
-  ...COMMON,
-  applies: ({ sizeCourse }) => sizeCourse !== undefined,
-  spec(data) {
-    const { sizeCourse: course, result } = data;
-    const span: Span = [0, course!.duration_s];
-    const [lead] = boundsOf(data);
-    const sizes = result.sizes!.map(sizeText);
-    const isAboutLead = lead !== undefined && (lead.verdict === 'fail' || isDrawnIn(data, lead.text));
-    return runFrame(
-      data,
-      {
-        title: isAboutLead ? verdictTitle(lead) : sizes[0]!,
-        subtitle: [missedText(course!), ...sizes.slice(isAboutLead ? 0 : 1).map((text) => `${text}.`)],
-        notes: [notDrawn(course!.groups.length - GROUPS_MAX, 'more group')],
-        span,
-      },
-      windowPanels(data, span, [...loadIfAny([course!]), ...panelsOf(course!, [course!], '', 110)]),
-    );
-  },
-};
-
-export const comparedAutoscaling: Chart<ComparisonResult> = {
-  ...COMMON,
   applies: ({ a, b }) => a.sizeCourse !== undefined && b.sizeCourse !== undefined,
   spec(result) {
     const both = [result.a.sizeCourse!, result.b.sizeCourse!];
@@ -73,14 +44,10 @@ export const comparedAutoscaling: Chart<ComparisonResult> = {
           : 'Load and number of nodes in A and in B',
         subtitle: [sizes.join(' ')],
       },
-      windowPanels({ result, detail: { faults: [] } }, span, panels),
+      windowPanels(span, panels),
     );
   },
 };
-
-/** Whether the chart draws the bound of this expectation. */
-export const isDrawnIn = ({ sizeCourse }: ReportData, text: string | undefined): boolean =>
-  sizeCourse?.metrics.some(({ expectation }) => expectation !== undefined && expectation === text) === true;
 
 /** For example `api has 2 to 12 ready nodes, and 7.4 on average`. */
 export function sizeText({ group: name, min, mean, peak, oscillation }: GroupSize): string {
@@ -93,14 +60,6 @@ export function sizeText({ group: name, min, mean, peak, oscillation }: GroupSiz
 }
 
 const missedTime = ({ missed }: SizeCourse): number => sumOf(missed, ({ from_s, to_s }) => to_s - from_s);
-
-function missedText(course: SizeCourse): string | false {
-  const [first, second] = course.missed;
-  if (first === undefined) return false;
-  return second === undefined
-    ? `The SLO is missed in the shaded period, from ${seconds(first.from_s)} to ${seconds(first.to_s)}.`
-    : `The SLO is missed in the shaded periods, for ${seconds(missedTime(course))} in total.`;
-}
 
 /** Labels the longest period in which a latency has no value, although requests were sent and answered. */
 function gapLayers(
@@ -134,7 +93,7 @@ const shading = ({ missed, duration_s }: SizeCourse): Spec[] =>
 const loadIfAny = (all: readonly SizeCourse[]): Panel[] =>
   all.some(({ load }) => load.some(Boolean)) ? [loadPanel(all)] : [];
 
-export function loadPanel(all: readonly SizeCourse[]): Panel {
+function loadPanel(all: readonly SizeCourse[]): Panel {
   const isSame = all.every(({ load }) => load.join() === all[0]!.load.join());
   const lines = (isSame ? all.slice(0, 1) : all).map(({ step_s, load }, i) =>
     lineOf('AB'[i]!, i === 0 ? INK.soft : OKABE_ITO.sky, step_s, load),
@@ -144,17 +103,11 @@ export function loadPanel(all: readonly SizeCourse[]): Panel {
     unit: '1/s',
     height: 70,
     lines,
-    behind: () => (all.length > 1 ? [] : shading(all[0]!)),
   };
 }
 
 /** The panels of one design. They have the same scales as those of the other designs in `all`. */
-export function panelsOf(
-  course: SizeCourse,
-  all: readonly SizeCourse[],
-  prefix: string,
-  height: number,
-): Panel[] {
+function panelsOf(course: SizeCourse, all: readonly SizeCourse[], prefix: string, height: number): Panel[] {
   const upTo = (values: readonly (number | null | undefined)[], most = Infinity): Span => [
     0,
     Math.min(most, tidy(1.15 * highest(values.map((each) => each ?? 0)), 3) || 1),
@@ -162,7 +115,7 @@ export function panelsOf(
   const sizes = course.groups.slice(0, GROUPS_MAX).map(({ name, desired, ready }, i): Panel => {
     const alike = all.flatMap(({ groups }) => groups.filter((each) => each.name === name));
     return {
-      title: prefix || i > 0 ? `${prefix}${short(name, 10)}` : `nodes of ${short(name, 9)}`,
+      title: `${prefix}${short(name, 10)}`,
       unit: 'count',
       height: i === 0 ? height : 60,
       lines: [
@@ -180,7 +133,7 @@ export function panelsOf(
     const failed = unanswered.map((i) => tidy(i * step_s, 12));
     const span: Span = [0, course.duration_s];
     return {
-      title: `${prefix}${isErrors ? 'errors' : prefix ? name.replace(/\(.*| of .*/, '') : short(name, 18)}`,
+      title: `${prefix}${isErrors ? 'errors' : name.replace(/\(.*| of .*/, '')}`,
       unit,
       height: isErrors ? 60 : height,
       lines: [
@@ -191,16 +144,7 @@ export function panelsOf(
         alike.flatMap((each) => [...each.values, 1.2 * (each.bound ?? 0)]),
         isErrors ? 1 : Infinity,
       ),
-      bounds:
-        bound === undefined
-          ? []
-          : [
-              {
-                metric: { bound, unit, better: 'lower' },
-                series: { span, during: 'always' },
-                label: `SLO ${brief(tidy(bound), unit)}`,
-              },
-            ],
+      bounds: bound === undefined ? [] : [{ value: bound, label: `SLO ${brief(tidy(bound), unit)}` }],
       behind: (width) => [
         ...shading(course),
         ...unansweredLayers(failed, step_s, span, width),
@@ -209,4 +153,23 @@ export function panelsOf(
     };
   });
   return [...sizes, ...metrics];
+}
+
+/** Marks the windows without a latency by a red bar along the top of the panel, and labels the longest stretch. */
+function unansweredLayers(times: readonly number[], step: number, span: Span, width: number): Spec[] {
+  const windows = times
+    .toSorted((a, b) => a - b)
+    .map((from) => ({ from, to: tidy(Math.min(span[1], from + step), 12) }));
+  const rows = joined(windows).map(({ from, to }) => ({ from_s: from, to_s: to, label: 'requests fail' }));
+  const longest = rows.toSorted((a, b) => b.to_s - b.from_s - (a.to_s - a.from_s)).slice(0, 1);
+  const x = timeScale(span, 'from_s');
+  const room = (width * (span[1] - (longest[0]?.from_s ?? 0))) / (span[1] - span[0]);
+  const dx = Math.min(3, Math.floor(room - textWidth('requests fail', LABEL_SIZE)));
+  const text = { type: 'text', align: 'left', baseline: 'top', y: 8, dx };
+  return [
+    ...group(rows, { x, x2: { field: 'to_s' } }, [
+      { mark: { type: 'rect', color: FAILING, stroke: null, y: 0, y2: 5 } },
+    ]),
+    ...group(longest, { x, text: { field: 'label' } }, [{ mark: { ...text, color: FAILING } }]),
+  ];
 }

@@ -79,7 +79,7 @@ function labelOf({ kind, of, name, value }: RunEvent): string {
   const [group] = of.split('/');
   if (kind === 'failover') return `${of} becomes ${value}`;
   if (kind === 'kill') return `a node of ${group} is killed`;
-  return kind === 'scaling' ? `${group} is resized` : `${name}: ${value}`;
+  return kind === 'scaling' ? `${group} is resized` : `${name}: ${value.replace(/ \(.*/, '')}`;
 }
 
 function body(shown: Dashboard, span: Span, axisTitle: string): Spec {
@@ -90,7 +90,7 @@ function body(shown: Dashboard, span: Span, axisTitle: string): Spec {
   const drawings = panels.map((panel, i) => {
     const top = height + HEADING;
     height = top + (i === 0 || panels.length <= 3 ? HEIGHT.first : HEIGHT.other);
-    return drawPanel(panel, { top, bottom: height, borders_s, warmUp_s, faults, xOf });
+    return drawPanel(panel, { top, bottom: height, borders_s, faults, xOf });
   });
   const all = (part: keyof Drawing) => drawings.flatMap((each) => each[part]);
   const marks = events

@@ -44,15 +44,14 @@ interface Label extends Spec {
 }
 
 /** The data about the runs that a time-series panel needs. */
-export interface Timed {
-  readonly marks?: readonly Mark[];
+interface Timed {
   readonly detail: Pick<RunDetail, 'faults'>;
   readonly result: Pick<ReportData['result'], 'seeds'>;
 }
 
 /** A panel over time, with the fault bands drawn behind `layers`. The first panel also shows the faults' labels. */
 export function timePanel(
-  { detail, result, marks = [] }: Timed,
+  { detail, result }: Timed,
   span: Span,
   height: number,
   first: boolean,
@@ -62,7 +61,7 @@ export function timePanel(
   return {
     width,
     height,
-    layer: [...faultBands(detail.faults, span, first, { width, oneRun, marks }), ...layers],
+    layer: [...faultBands(detail.faults, span, first, { width, oneRun }), ...layers],
   };
 }
 

@@ -30,7 +30,7 @@ export const limit: Chart<LimitResult> = {
     sentences(
       sizing.howToRead(result),
       shownTrials(result).length > 0 &&
-        'Around a trigger, which is shaded, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound. The red line is the rate of failed operations. The time to recover also covers backlogs, which are not drawn.',
+        'Around a trigger, which is shaded, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded, counted when they ended. The red line is the rate of failed operations. The time to recover also covers backlogs, which are not drawn.',
     ),
   needs: sizing.needs,
   applies: sizing.applies,

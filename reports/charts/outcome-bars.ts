@@ -1,7 +1,7 @@
 /** Draws the operations that ended per second as bars, stacked by outcome. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import type { ReportData } from '../../src/analysis/results/result.js';
+import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import { highest, tidy } from './axes.js';
 import { byName } from './frame.js';
 import { OUTCOMES } from './theme.js';
@@ -10,7 +10,7 @@ import { OUTCOMES } from './theme.js';
 const REPORTED = { ok: 'succeeded', fail: 'rejected or failed', info: 'outcome unknown' } as const;
 const KINDS = ['ok', 'fail', 'info'] as const;
 
-type Window = ReportData['throughputOverTime'][number];
+type Window = NonNullable<SweepPoint['throughputOverTime']>[number];
 
 /** Returns the highest total rate in any time window, or 1 if no operation ended. */
 export function highestRate(rows: readonly Window[]): number {

@@ -1,6 +1,5 @@
 /** Building blocks for the charts of model families, published as `foretell/plugin/charts`. Unstable. */
 
-export { loadPanel, panelsOf } from './autoscaling.js';
 export { highest, inTimeUnit, metricsUpTo, tidy, timeAxis } from './axes.js';
 export { boundLine } from './bound.js';
 export { type Counterexample, counterexampleChart } from './counterexample.js';
@@ -14,5 +13,4 @@ export { boundOn, measuredText } from './sweep-values.js';
 export { variantsOf } from './sweep-variants.js';
 export { counted, number, percent, quantity, seconds, wrap } from './text.js';
 export { FAILING, INK, OKABE_ITO, SERIES, WIDTH } from './theme.js';
-export { boundsOf, verdictTitle } from './verdicts.js';
-export { type Line, type Panel, windowPanels, windowStep } from './windows.js';
+export { windowStep } from './windows.js';

@@ -1,6 +1,6 @@
 /** Ranks the expectations of a run that set a bound, and states each verdict as the title of a chart. */
 
-import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
+import type { BoundSubject } from '../../src/analysis/results/bound-subject.js';
 import type {
   ExpectationResult,
   MetricResult,
@@ -13,13 +13,13 @@ import { brief, briefValue, capital, counted, quantileName, range } from './text
 export interface Bounded extends ExpectationResult {
   readonly metric: MetricResult;
   /** Present if the metric belongs to a client group or a resource. */
-  readonly series: BoundSeries | undefined;
+  readonly series: BoundSubject | undefined;
 }
 
-export type BoundedSeries = Bounded & { readonly series: BoundSeries };
+export type BoundedSeries = Bounded & { readonly series: BoundSubject };
 
 const RANK = { fail: 0, inconclusive: 1, pass: 2 };
-const NAMES: Readonly<Partial<Record<BoundSeries['statistic']['kind'], string>>> = {
+const NAMES: Readonly<Partial<Record<BoundSubject['statistic']['kind'], string>>> = {
   availability: 'Availability',
   errors: 'Error rate',
   throughput: 'Throughput',
@@ -46,18 +46,18 @@ export function boundsOf({ result, detail, bounds = [] }: ReportData): Bounded[]
 }
 
 /** The bounds whose metric `matches`, in the same order. */
-export const boundsOn = (data: ReportData, matches: (series: BoundSeries) => boolean): BoundedSeries[] =>
+export const boundsOn = (data: ReportData, matches: (series: BoundSubject) => boolean): BoundedSeries[] =>
   boundsOf(data).flatMap(({ series, ...rest }) => (series && matches(series) ? [{ ...rest, series }] : []));
 
 /** Names the operations of a series, such as `shoppers` or `shoppers.browse`. */
-export const populationOf = ({ of, operation }: Pick<BoundSeries, 'of' | 'operation'>): string =>
+export const populationOf = ({ of, operation }: Pick<BoundSubject, 'of' | 'operation'>): string =>
   operation === 'all' ? of : `${of}.${operation}`;
 
 /** The name of a latency statistic, such as `p99` or `mean`. */
-export const statisticName = ({ statistic }: BoundSeries): string =>
+export const statisticName = ({ statistic }: BoundSubject): string =>
   statistic.kind === 'quantile' ? quantileName(statistic.quantile) : statistic.kind;
 
-export const isLatency = ({ statistic }: BoundSeries): boolean =>
+export const isLatency = ({ statistic }: BoundSubject): boolean =>
   ['quantile', 'mean', 'max'].includes(statistic.kind);
 
 /** Whether a value is on the wrong side of the bound. */

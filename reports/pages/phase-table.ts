@@ -23,7 +23,7 @@ const LISTED_MAX = 3;
 const EVENT_LINES_MAX = 4;
 
 /** Rows of the same subject stand together. A screen that lacks room omits them by their rank. */
-export function phaseTable({ seed, columns, rows }: Phases): Overview['numbers'] {
+export function phaseTable({ seed, trial, columns, rows }: Phases): Overview['numbers'] {
   if (rows.length === 0) return undefined;
   const sorted = [...groupedBy(rows, ({ of }) => of).values()].flat();
   const titles = columns.map(({ kind, from_s, to_s }) =>
@@ -31,7 +31,7 @@ export function phaseTable({ seed, columns, rows }: Phases): Overview['numbers']
   );
   return {
     table: table(
-      [`Seed ${seed}`, left('', 10), ...titles],
+      [trial === undefined ? `Seed ${seed}` : 'Failed trial', left('', 10), ...titles],
       sorted.map((row) => [row.of, row.label, ...row.values.map((each) => valueText(row, each))]),
     ),
     noun: 'row',

@@ -36,7 +36,7 @@ faults:
 observe:
   - availability(users) > 90%
   - recovers(users) within 10s
-report: [ cache-over-time, cache-by-variant ]
+report: [ dashboard, cache-by-variant ]
 sweep:
   design:
     no protection: {}

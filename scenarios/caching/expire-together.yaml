@@ -23,7 +23,7 @@ expect:
   - availability(users) > 99%
 observe:
   - p99(orders) < 100ms
-report: [ cache-over-time, cache-by-variant, stampedes ]
+report: [ dashboard, cache-by-variant, stampedes ]
 sweep:
   protection:
     same TTL: {}

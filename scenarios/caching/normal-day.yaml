@@ -29,6 +29,6 @@ clients:
 observe:
   - p99(users) < 100ms
   - availability(users) > 99.9%
-report: [ cache-by-variant, cache-over-time, sizing ]
+report: [ cache-by-variant, dashboard, sizing ]
 sweep:
   nodes.cache.params.capacity: [ 250, 500, 1000, 2000 ]

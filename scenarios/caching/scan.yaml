@@ -20,7 +20,7 @@ clients:
   export: { target: cache, arrivals: poisson(4000/s), keys: scan(10000), from: 20s, until: 21s }
 observe:
   - p90(users) < 5ms
-report: [ cache-by-variant, cache-over-time ]
+report: [ cache-by-variant, dashboard ]
 sweep:
   policy:
     lru: {}

@@ -33,4 +33,4 @@ clients:
 expect:
   - p99(users) < 60ms
   - availability(users) > 99.5%
-report: [ latency-percentiles, latency-distribution, stations-over-time ]
+report: [ latency-percentiles, latency-distribution, dashboard ]

@@ -26,4 +26,4 @@ expect:
   - p99(users) < 100ms
   - p99(users) > 80ms
   - utilisation(api) < 84%
-report: [ sizing, heat-map, latency-percentiles, latency-distribution, stations-over-time ]
+report: [ sizing, heat-map, latency-percentiles, latency-distribution, dashboard ]

@@ -35,4 +35,4 @@ expect:
   - p99(members) < 200ms
   - p99(members) > 120ms
   - utilisation(gateway) < 65%
-report: [ sizing, latency-percentiles, latency-distribution, stations-over-time ]
+report: [ sizing, latency-percentiles, latency-distribution, dashboard ]

@@ -24,7 +24,7 @@ faults:
   - { at: 20s, for: 20s, respond: origin, status: 503 }
 expect:
   - availability(users) > 99%
-report: [ cache-over-time, cache-by-variant ]
+report: [ dashboard, cache-by-variant ]
 sweep:
   proxy:
     RFC 5861: { nodes.cdn.params.like: none }

@@ -27,4 +27,4 @@ expect:
   - invariant(db)
   - p99(app.write) < 50ms outside faults
   - availability(app) > 90%
-report: [latency-over-time, latency-percentiles, operations, leadership]
+report: [dashboard, latency-percentiles, operations, leadership]

@@ -19,4 +19,4 @@ faults:
 expect:
   - at-least-once(orders)
   - lag(billing) < 5s within 5min
-report: [ backlog ]
+report: [ dashboard ]

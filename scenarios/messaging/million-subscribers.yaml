@@ -25,4 +25,4 @@ expect:
   - at-least-once(senders) from posts
   - no-duplicates(senders)
   - lag(senders) < 25s from posts
-report: [ backlog ]
+report: [ dashboard ]

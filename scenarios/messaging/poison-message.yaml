@@ -27,7 +27,7 @@ clients:
 expect:
   - at-least-once(orders)
   - lag(billing) < 8s unless dropped
-report: [backlog, deliveries]
+report: [dashboard, deliveries]
 sweep:
   design:
     3 deliveries, then parked: {}

@@ -20,7 +20,7 @@ clients:
   app: { target: jobs, arrivals: 'constant(10/s, batch=100)', maxOperations: 100, operations: { publish: 100% } }
 expect:
   - lag(jobs) < 1s
-report: [deliveries, backlog]
+report: [deliveries, dashboard]
 sweep:
   prefetch:
     one: {}

@@ -22,4 +22,4 @@ clients:
 expect:
   - linearizable(first)
   - invariant(router)
-report: [ leadership, latency-over-time, stations-over-time ]
+report: [ leadership, dashboard ]

@@ -43,4 +43,4 @@ sweep:
     shard cache: { nodes.shard.params.cacheKeys: 20 }
 expect:
   - availability(app) > 50%
-report: [ latency-by-variant, measures-by-value, latency-over-time, measures ]
+report: [ latency-by-variant, measures-by-value, dashboard, measures ]

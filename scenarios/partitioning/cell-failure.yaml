@@ -23,4 +23,4 @@ sweep:
   nodes.router.params.sharding: [ cells, shuffle ]
 expect:
   - availability(tenants) > 70%
-report: [ measures-by-value, measures, latency-over-time ]
+report: [ measures-by-value, measures, dashboard ]

@@ -22,4 +22,4 @@ expect:
   - availability(rush) > 60%
   - p50(calm) < 20ms
   - invariant(router)
-report: [ leadership, latency-over-time, throughput, stations-over-time ]
+report: [ leadership, dashboard ]

@@ -58,4 +58,4 @@ expect:
   - availability(app) > 99%
   - max(store.ownerless) < 2s
   - max(store.under-replicated) < 10s
-report: [latency-over-time, leadership, measures, operations]
+report: [dashboard, leadership, measures, operations]

@@ -56,4 +56,4 @@ observe:
   - max(store.change) < 3s
 sweep:
   nodes.store.params.partitioner: [modulo, ring, jump, maglev, rendezvous]
-report: [moves, latency-by-variant, latency-over-time, leadership, measures]
+report: [moves, latency-by-variant, dashboard, leadership, measures]

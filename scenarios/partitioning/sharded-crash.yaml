@@ -42,4 +42,4 @@ expect:
   - invariant(store)
   - availability(app) > 90%
   - progress(app) within 2s
-report: [latency-over-time, leadership, measures, operations]
+report: [dashboard, leadership, measures, operations]

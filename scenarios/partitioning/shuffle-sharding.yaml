@@ -27,4 +27,4 @@ sweep:
 expect:
   - throughput(tenants) > 10/s
   - error-rate(poison) >= 100%
-report: [ measures-by-value, measures, latency-over-time ]
+report: [ measures-by-value, measures, dashboard ]

@@ -29,4 +29,4 @@ sweep:
 expect:
   - availability(sensors) > 30%
   - invariant(router)
-report: [ measures-by-value, latency-by-variant, measures, latency-over-time ]
+report: [ measures-by-value, latency-by-variant, measures, dashboard ]

@@ -32,4 +32,4 @@ expect:
   - mean(agents.wait) < 4.4s
   - p90(agents.wait) < 15s
   - utilisation(agents) < 94%
-report: [ sizing, latency-against-load, latency-percentiles, stations-over-time ]
+report: [ sizing, latency-against-load, latency-percentiles, dashboard ]

@@ -28,4 +28,4 @@ sweep:
 expect:
   - mean(server.wait.person) < 16ms
   - p99(people) < 110ms
-report: [ latency-against-load, latency-percentiles, stations-over-time ]
+report: [ latency-against-load, latency-percentiles, dashboard ]

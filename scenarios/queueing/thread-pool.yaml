@@ -26,4 +26,4 @@ sweep:
 # Cores are never the limit, for any number of threads.
 expect:
   - utilisation(pool.cores) < 78%
-report: [ latency-against-load, latency-percentiles, stations-over-time ]
+report: [ latency-against-load, latency-percentiles, dashboard ]

@@ -32,4 +32,4 @@ expect:
   - linearizable(app)
   - invariant(db)
   - availability(app) > 90%
-report: [latency-over-time, operations, measures]
+report: [dashboard, operations, measures]

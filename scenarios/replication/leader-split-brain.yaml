@@ -30,4 +30,4 @@ faults:
   - { at: 5s, for: 4s, partition: 'halves(db)' }
 expect:
   - linearizable(app)
-report: [latency-over-time, operations, measures]
+report: [dashboard, operations, measures]

@@ -24,6 +24,6 @@ faults:
 expect:
   - at-least-once(billing)
   - lag(billing) < 5s within 1min unless dropped
-report: [ backlog ]
+report: [ dashboard ]
 sweep:
   nodes.kafka.params.retention: [ 20s, 30s, 45s, 60s ]

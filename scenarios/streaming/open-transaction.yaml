@@ -37,4 +37,4 @@ faults:
 expect:
   - lag(ledger) < 15s
   - no-duplicates(ledger)
-report: [ backlog ]
+report: [ dashboard ]

@@ -40,4 +40,4 @@ sweep:
     while it logs the commit: {}
     before it tells the commit: { faults: [{ at: 2s, for: 3s, crash: committing(db) }] }
     with three replicas: { nodes.db.count: 6, nodes.db.params.replicas: 3 }
-report: [throughput, measures, throughput-by-variant, measures-by-value]
+report: [dashboard, measures, throughput-by-variant, measures-by-value]

@@ -15,6 +15,7 @@ import { isCorrectness } from '../scenario/expectations/bounded.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
+import { withSteadyLoad } from './collapse/trial.js';
 import { cutShort } from './evaluate/interrupted.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate, type Shown } from './explain/aggregate.js';
@@ -48,7 +49,7 @@ export interface ExperimentOptions extends RunOptions {
   /** Settings from the command line, for commands that reproduce a failure. */
   readonly settings?: readonly string[];
   /** If it is `false`, the dashboard is not computed. */
-  readonly report?: boolean | undefined;
+  readonly report?: boolean;
   /** The modules of the user's models, if causes are tested in other threads. */
   readonly modelFiles?: ModelFiles;
   /** Which spans to trace in the run that the report shows. */
@@ -62,6 +63,8 @@ export interface Experiment {
   readonly report: ReportData;
   /** The run shown in the report, with its history. */
   readonly record: RunRecord;
+  /** The record that `result.phases` describes: that of this run, or of the trial that failed. */
+  readonly timeSeries: RunRecord['timeSeries'];
   readonly traces?: Followed['traces'];
 }
 
@@ -306,10 +309,11 @@ function experimentOf(
   const { file, shuffleTies = false, settings = [] } = options;
   const { again, shown, journal, aggregated, why, summary, subject, notRepeated } = replayed;
   const { record, traces, system } = again;
+  const { phases, timeSeries, dashboard } = viewsOf(scenario, replayed);
   const result = {
     ...aggregated,
     ...(explained && { cause: explained.cause }),
-    phases: phasesOf(scenario, record, aggregated.expectations),
+    phases,
     ...(system && { system }),
     ...(notRepeated && { notRepeated }),
   };
@@ -344,8 +348,24 @@ function experimentOf(
     causes: result.cause?.faults,
     isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
   });
-  const dashboard = options.report !== false && dashboardOf(scenario, record.timeSeries, result.phases);
-  return { result, report: { ...report, diagram, ...(dashboard && { dashboard }) }, record, traces };
+  return {
+    result,
+    report: { ...report, diagram, ...(options.report !== false && { dashboard: dashboard() }) },
+    record,
+    timeSeries,
+    traces,
+  };
+}
+
+/** If only a trial failed, the scenario's own run is healthy, so the table and the dashboard show the trial. */
+function viewsOf(scenario: Scenario, { again, summary, aggregated: { expectations } }: Replayed) {
+  const failed = summary.evaluations.filter((_, i) => expectations[i]!.verdict === 'fail');
+  const trial = failed.length === 1 ? failed[0]!.trial : undefined;
+  const run = trial ?? again.record;
+  const { timeSeries } = run;
+  const shown = trial ? withSteadyLoad(scenario, timeSeries.end) : scenario;
+  const phases = { ...phasesOf(shown, run, expectations), ...(trial && { trial: trial.trigger }) };
+  return { phases, timeSeries, dashboard: () => dashboardOf(shown, timeSeries, phases) };
 }
 
 /**

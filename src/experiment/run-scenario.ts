@@ -22,7 +22,7 @@ import { type Collector, runVariant } from './run/variants.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
 
-export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
+export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
   readonly settings?: readonly Setting[];
   readonly sensitivity?: boolean;
   /** Whether to search for the causes and remedies of a failure. */
@@ -204,6 +204,7 @@ function collectRuns(
     settings: settings.map(settingText),
     version,
     follow,
+    report: request.report !== false,
     tracesFailure: request.advice === true,
   };
   const experiment = createExperiment(scenario, models, options);

@@ -362,19 +362,39 @@ function readSeed(context: ScenarioContext, node: Node | undefined): string {
   return '1';
 }
 
+/** Charts of earlier versions. */
+const NOW_PANELS = [
+  'latency-over-time',
+  'throughput',
+  'worst-window',
+  'stations-over-time',
+  'memory',
+  'throttling',
+  'cache-over-time',
+  'connections-over-time',
+  'burst-credits',
+  'backlog',
+  'rollout',
+];
+
+const chartHint = (name: string, charts: readonly string[]) =>
+  NOW_PANELS.includes(name)
+    ? 'write dashboard, which shows the series of a run over time'
+    : didYouMean(name, charts);
+
 function readReport(
   context: ScenarioContext,
   node: Node | undefined,
   charts: readonly string[] | undefined,
 ): readonly string[] {
-  return itemsOf(context, node, 'report', '[ latency-over-time, operations ]').flatMap((item, index) => {
+  return itemsOf(context, node, 'report', '[ dashboard, operations ]').flatMap((item, index) => {
     const chart = plain(item);
     if (typeof chart === 'string' && (charts === undefined || charts.includes(chart))) return [chart];
     context.report(item, join('report', index), {
       expected:
         charts === undefined ? 'the name of a chart' : `a chart: ${someOf(charts, 'run foretell schema')}`,
       received: received(item),
-      hint: typeof chart === 'string' ? didYouMean(chart, charts ?? []) : undefined,
+      hint: typeof chart === 'string' ? chartHint(chart, charts ?? []) : undefined,
     });
     return [];
   });

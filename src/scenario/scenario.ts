@@ -139,8 +139,6 @@ export interface Dataset<Data = unknown, OfRun = unknown> {
   readonly name: string;
   /** The recordings that the dataset reads. A run makes them only if a chart under `report` or an expectation needs them. */
   readonly needs?: readonly Recording[];
-  /** Scenarios that use one of these models always make the recordings in `needs`, so the chart is drawn by default. */
-  readonly models?: readonly string[];
   /** Reduces a run to a small summary, in that run's thread. Returns `undefined` if the run has no relevant data. */
   collect?(run: DatasetRun & { readonly metrics: Metrics }): OfRun | undefined;
   /** Combines the data of the runs, in the order of seeds. `metrics` are merged over all runs. */

@@ -129,14 +129,16 @@ export const lag: ExpectationKeyword<Lag> = {
   misuse: (options, group, groups) => ofStore(group) ?? misuse(options, group, groups),
   evaluate: (options, { record, scenario }) =>
     evaluateLag(options, ofKeyClass(options, record, scenario), scenario.warmUp),
-  metric: ({ text, limit, inclusive, namesKey }) => ({
+  metric: ({ text, limit, inclusive, namesKey, keyClass, source, outsideFaults, within }) => ({
     name: withoutBound(text),
     unit: 'duration',
     comparison: inclusive ? '<=' : '<',
     bound: limit,
     isMaximum: true,
     ...(namesKey && { namesKey }),
-    chart: 'backlog',
+    ...((keyClass ?? source) === undefined && {
+      series: { name: 'done', statistic: 'max', outsideFaults, within },
+    }),
   }),
   summary: 'the longest',
   isOfStage: ({ source }) => source === undefined,

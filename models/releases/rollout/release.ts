@@ -6,7 +6,6 @@ import {
   type OutcomesByKind,
   type ReleaseEvent,
   releaseEvents,
-  releaseTotals,
   WORK_KINDS,
 } from '../channels.js';
 import { decide, queriesOf, type Seen } from './gate.js';
@@ -181,7 +180,6 @@ export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
     ctx.measure(key, (to ?? (isUndecided ? now : Infinity)) - from, { isUndecided });
   const isAborted = abortedAt !== undefined;
   const isInProgress = isLast && !isAborted && endedAt === undefined;
-  ctx.emit(releaseTotals, { before });
   const canAbort = gate !== undefined || like !== KUBERNETES;
   ctx.measure('rolled-back', isAborted, { isUndecided: isInProgress && canAbort });
   ctx.measure('stalled', hasStalled, { isUndecided: isInProgress && !hasStalled });

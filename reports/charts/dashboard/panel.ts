@@ -14,7 +14,7 @@ export const PANEL_WIDTH = 596;
 /** The space above a panel, which holds its heading. */
 export const HEADING = 28;
 
-interface Place extends Pick<Dashboard, 'borders_s' | 'warmUp_s'> {
+interface Place extends Pick<Dashboard, 'borders_s'> {
   readonly top: number;
   readonly bottom: number;
   readonly faults: readonly Fault[];
@@ -42,7 +42,7 @@ export function valueText(each: SeriesValue, unit: string): string {
 }
 
 export function drawPanel(panel: Panel, place: Place): Drawing {
-  const { top, bottom, borders_s, warmUp_s, faults, xOf } = place;
+  const { top, bottom, borders_s, faults, xOf } = place;
   const { of, unit } = panel.series[0]!;
   const lines = linesOf(panel);
   const values = [...lines.flatMap((line) => line.values), ...panel.bounds].map(({ value }) => value ?? 0);
@@ -85,12 +85,14 @@ export function drawPanel(panel: Panel, place: Place): Drawing {
     ),
     failures,
     lowerBounds,
-    bounds: panel.bounds.flatMap(({ value, during }) =>
-      periodsOf(during, faults, [warmUp_s, borders_s.at(-1)!]).map(([from, to]) => ({
-        x: xOf(from),
-        x2: xOf(to),
-        y: yOf(value),
-      })),
+    bounds: panel.bounds.flatMap(({ value, during, from_s }) =>
+      periodsOf(during, faults, [Math.min(from_s, borders_s.at(-1)!), borders_s.at(-1)!]).map(
+        ([from, to]) => ({
+          x: xOf(from),
+          x2: xOf(to),
+          y: yOf(value),
+        }),
+      ),
     ),
     boundLabels: dodged(labels, bottom - 8),
   };

@@ -7,7 +7,7 @@
 
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
-import type { CollapseCourse } from '../results/collapse-course.js';
+import type { TimeSeries } from '../record/time-series.js';
 import type { WorstWindow } from '../results/worst-window.js';
 import type { Verdict } from '../verdict.js';
 
@@ -56,7 +56,7 @@ export interface Evaluation {
   /** For a bound that applies to every time window, the window that `value` belongs to. */
   readonly worst?: WorstWindow;
   /** For an expectation that makes its own trials, the one that failed. */
-  readonly collapse?: CollapseCourse;
+  readonly trial?: { readonly trigger: string; readonly seed: string; readonly timeSeries: TimeSeries };
   /** An error in the expectation that shows only in a run. The command ends with this message, and without a verdict. */
   readonly mistake?: string;
   /** Rules that were never tested. */

@@ -5,7 +5,7 @@
  */
 
 import type { Json } from '../../kernel/json.js';
-import type { ExpectationResult, ReportData } from './result.js';
+import type { ReportData } from './result.js';
 
 /** A Vega-Lite specification, or a part of one. */
 export type Spec = { readonly [key: string]: Json };
@@ -33,11 +33,6 @@ export interface Chart<Data = ReportData> {
    * run fail, the chart comes first.
    */
   readonly proves?: (data: Data) => string | undefined;
-  /**
-   * Whether the chart should come first, because it shows this bound better than the standard charts do. `bound` is
-   * `undefined` if the problem is a growing backlog.
-   */
-  readonly leads?: (data: Data, bound: ExpectationResult | undefined) => boolean;
   /** Builds the Vega-Lite specification. Called only if the chart is applicable. */
   readonly spec: (data: Data) => Spec;
 }

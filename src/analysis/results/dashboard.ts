@@ -22,5 +22,7 @@ export interface PanelBound {
   readonly text: string;
   /** In the unit of the panel. */
   readonly value: number;
+  /** When it applies. */
+  readonly from_s: number;
   readonly during: 'always' | 'outside faults' | 'during faults';
 }

@@ -79,7 +79,6 @@ const memory = record('Present if the scenario states how much memory the nodes 
   peak_bytes: number('The most memory that one node used after the warm-up.'),
   step_s: number('Length of a window. The first window starts at time 0.'),
   peaks: values('The most memory that one node used in each window.'),
-  means: values('The mean over the running nodes in each window.'),
   leak: record(
     'The leak that ends first, among the nodes that are running at the end and have never been killed. If there is none, a leak that a crash has interrupted.',
     leakFields,

@@ -6,10 +6,9 @@
 
 import { adviceFields } from './advice.js';
 import { assumed } from './assumed.js';
-import type { BoundSeries } from './bound-series.js';
+import type { BoundSubject } from './bound-subject.js';
 import { cause } from './cause.js';
 import type { Chain } from './chain.js';
-import type { CollapseCourse } from './collapse-course.js';
 import type { Dashboard } from './dashboard.js';
 import type { DataTable } from './data-table.js';
 import {
@@ -36,7 +35,7 @@ import { podFields } from './pods.js';
 import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
 import { headroom } from './sensitivity.js';
-import { type SizeCourse, sizeFields } from './sizes.js';
+import { sizeFields } from './sizes.js';
 import { sqlErrors } from './sql-errors.js';
 import { circumstances, statistic } from './statistic.js';
 import { steadiness } from './steadiness.js';
@@ -44,7 +43,6 @@ import { system } from './system.js';
 import { uncertainty } from './uncertainty.js';
 import { notRepeated, uncontrolled } from './uncontrolled.js';
 import { warnings } from './warning.js';
-import type { WindowSeries } from './worst-window.js';
 import { yearly } from './yearly.js';
 
 export const row = record('One measurement. Its keys are the columns of rows.csv.', {
@@ -162,56 +160,11 @@ export interface ReportData {
   readonly diagram?: Diagram;
   /** The series of the run in `result.phases`. Absent if no report was requested. */
   readonly dashboard?: Dashboard;
-  /** Latency over time, of all runs. */
-  readonly latencyOverTime: readonly {
-    readonly client: string;
-    readonly operation: string;
-    /** Start of the time window. */
-    readonly time_s: number;
-    readonly quantile: number;
-    /** The latency, or a lower bound on it if `missing` is set. */
-    readonly latency_ms: number;
-    readonly missing?: NoResponse;
-    readonly operations: number;
-  }[];
-  /** Operation outcomes over time, as rates per second averaged over all runs. */
-  readonly throughputOverTime: readonly {
-    readonly client: string;
-    readonly time_s: number;
-    readonly outcome: 'ok' | 'fail' | 'info';
-    readonly rate_per_s: number;
-  }[];
   /** The expectations that bound a metric of a client group or of a resource. */
-  readonly bounds?: readonly BoundSeries[];
-  /** The expectations that bound a metric in every time window. */
-  readonly windows?: readonly WindowSeries[];
-  /** The trial that made an expectation fail, with the text of that expectation. */
-  readonly collapse?: CollapseCourse & { readonly text: string };
-  readonly sizeCourse?: SizeCourse;
+  readonly bounds?: readonly BoundSubject[];
   /** Tables contributed by model families. */
   readonly tables: readonly DataTable[];
   readonly measures: readonly MeasureRow[];
-  /** Queue lengths and busy servers over time, summed over the nodes of a group and averaged over all runs. */
-  readonly stationsOverTime: readonly {
-    /** The group's name, such as `api`. For a group's further resources, the resource is added: `api cores`. */
-    readonly station: string;
-    /** Start of the time window. */
-    readonly time_s: number;
-    /** Number of busy servers. */
-    readonly busy: number;
-    /** The share of servers that are busy, from 0 to 1, or `null` if the number of servers is unlimited. */
-    readonly utilisation: number | null;
-    readonly waiting: number;
-    readonly inSystem: number;
-  }[];
-  /** The busiest node of each resource, if it differs markedly from the mean of its group. */
-  readonly busiestNodes?: readonly {
-    readonly station: string;
-    /** `null` if the busiest node differs between runs. */
-    readonly node: string | null;
-    /** The share of the node's servers that are busy after the warm-up (0..1), or `null` if unlimited. */
-    readonly utilisation: number | null;
-  }[];
   /** The closed-form theory that applies to each resource. */
   readonly theories: readonly {
     readonly of: string;

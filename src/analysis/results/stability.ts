@@ -40,14 +40,12 @@ const trial = record('One trigger, and what followed it.', {
   replay,
   from_s: number('The start of the trigger.'),
   windows: list(
-    'Operation rates of all clients in time windows. An operation belongs to the window in which it started.',
+    'Operation rates of all clients in time windows.',
     record('A time window.', {
       time_s: number('Start time of the window.'),
-      offered_per_s: number('Rate of all operations, regardless of outcome.'),
-      good_per_s: number(
-        'Rate of operations that succeeded within the latency bound of the SLO, if it has one.',
-      ),
-      failed_per_s: number('Rate of operations that did not succeed.'),
+      offered_per_s: number('Rate of the operations that started in the window.'),
+      good_per_s: number('Rate of the operations that succeeded in the window, whenever they started.'),
+      failed_per_s: number('Rate of the operations that started in the window and did not succeed.'),
     }),
   ),
 });

@@ -3,10 +3,10 @@
 import { aftermathText, evaluateAftermath } from '../../analysis/check/collapse.js';
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
-import { type Metrics, requestsOf, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
-import { wholeWindows } from '../../analysis/metrics/windows.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { TimeSeries } from '../../analysis/record/time-series.js';
 import { triggerText } from '../../analysis/results/stability.js';
-import { greatest, put, sumOf } from '../../kernel/collect.js';
+import { greatest, put } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { loadOf } from '../run/load.js';
@@ -22,6 +22,9 @@ interface Tested {
   /** The events of all trials. */
   readonly events: number;
 }
+
+/** The record of each trial. */
+type Records = WeakMap<Scenario, TimeSeries>;
 
 /** The trials choose their own seeds, so all runs of a scenario share them, and their number does not change the verdict. */
 const remembered = new WeakMap<Scenario, Map<number, Tested>>();
@@ -41,7 +44,8 @@ export function runTrials(
 }
 
 function simulateAll(design: Design, options: SimulateOptions): Tested {
-  const examination = examineAll(design);
+  const records: Records = new WeakMap();
+  const examination = examineAll(design, records);
   const outer = clockListener();
   const { duration } = design.scenario;
   let step = examination.next();
@@ -54,13 +58,14 @@ function simulateAll(design: Design, options: SimulateOptions): Tested {
       () => simulate(trial, design.models, { ...options, seed: trial.seed, isShown: false }),
     );
     events += record.events;
+    records.set(trial, record.timeSeries);
     step = examination.next({ ...record, metrics: metricsOfRun(trial, record) });
   }
   return { evaluation: step.value, events };
 }
 
 /** Examines every trigger, until one ends in a collapse. */
-function* examineAll(design: Design): Examination<Evaluation> {
+function* examineAll(design: Design, records: Records): Examination<Evaluation> {
   const all: Examined[] = [];
   const nameOf = ({ trial }: Examined) => triggerText({ ...trial.trigger, size_s: trial.size / SECOND });
   for (const trial of allTrialsOf(design)) {
@@ -68,7 +73,11 @@ function* examineAll(design: Design): Examination<Evaluation> {
     if (found.outcome === 'collapses')
       return {
         ...evaluateAftermath(found, `the system stays down after ${nameOf(found)}; ${aftermathText(found)}`),
-        ...courseOf(design, found, nameOf(found)),
+        trial: {
+          trigger: nameOf(found),
+          seed: found.scenario.seed,
+          timeSeries: withSpike(records.get(found.scenario)!, design, found),
+        },
       };
     all.push(found);
   }
@@ -83,26 +92,10 @@ function* examineAll(design: Design): Examination<Evaluation> {
   );
 }
 
-/** Clients see a collapse if they end with less than this share of their first throughput. */
-const THROUGHPUT_KEPT = 0.8;
-
-/** The throughput of a trial, unless it hides the collapse, as it does if only a backlog behind a queue grows. */
-function courseOf(
-  design: Design,
-  { trial, scenario, metrics }: Examined,
-  trigger: string,
-): Pick<Evaluation, 'collapse'> {
-  const { began } = periodOf(design.scenario, trial);
-  const step_s = metrics.step / SECOND;
-  const byClient = scenario.clients.map(({ name }) =>
-    wholeWindows(metrics, windowsOf(metrics, name, undefined)),
-  );
-  const first = Math.ceil(metrics.warmUp / metrics.step);
-  const windows = (byClient[0] ?? []).map((_, i) => ({
-    time_s: (first + i) * step_s,
-    ended: sumOf(byClient, (each) => requestsOf(each[i]!)) / step_s,
-    succeeded: sumOf(byClient, (each) => succeededOf(each[i]!)) / step_s,
-  }));
-  const isSeen = windows.length > 0 && windows.at(-1)!.succeeded < THROUGHPUT_KEPT * windows[0]!.succeeded;
-  return isSeen ? { collapse: { trigger, from_s: began / SECOND, step_s, windows } } : {};
+/** Adds the event of a spike. The other triggers are faults, which the run has recorded. */
+function withSpike(record: TimeSeries, { scenario }: Design, { trial }: Examined): TimeSeries {
+  if (trial.trigger.kind !== 'spike') return record;
+  const { began: at, over: until } = periodOf(scenario, trial);
+  const spike = { at, until, kind: 'fault', of: '', name: 'spike', value: 'load spike' } as const;
+  return { ...record, events: [spike, ...record.events].sort((a, b) => a.at - b.at) };
 }

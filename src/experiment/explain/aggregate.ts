@@ -19,23 +19,17 @@ import type {
 } from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isOvershadowed } from '../../analysis/results/subject.js';
-import type { WindowSeries } from '../../analysis/results/worst-window.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { pushTo } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
 import { SECOND } from '../../kernel/time.js';
-import { boundedBy } from '../../scenario/expectations/bounded.js';
 import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
-import { withoutBound } from '../../scenario/expectations/keyword.js';
-import { UNITS, unitOf } from '../../scenario/expectations/units.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { dailyIn, varies } from '../../scenario/time-of-day.js';
 import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
-import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
-import { typicalRun } from '../evaluate/bounds/per-run.js';
-import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
+import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { jobPeriodOf } from '../evaluate/jobs.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
@@ -86,7 +80,7 @@ export interface Aggregate {
   /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
-  throughput(): ReportData['throughputOverTime'];
+  throughput(): ReturnType<typeof throughputOverTime>;
   /** Returns load, group sizes and service level over time. */
   sizeCourse(result: Pick<Result, 'expectations'>): SizeCourse;
   /** The merged data of the given datasets, by name. Datasets without data are omitted. */
@@ -131,14 +125,10 @@ export function createAggregate(
     lose: evaluator.add,
     result: (inputs) => resultOf(tracked, inputs),
     report(of, detail) {
-      const windows = windowSeriesOf(scenario, (i) => bySeedOf(runs, 'evaluations', i));
       return {
         result: of,
         detail,
-        ...collapseIn(scenario, runs),
         ...chartsOf(scenario, statistics.estimates(), merged, theory),
-        ...(windows.length > 0 && { windows }),
-        ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
         tables: [],
         measures: statistics.measured(),
         theories: theory.theories,
@@ -371,39 +361,4 @@ function resourceResults(
         ...(isMostlyBase(scenario, resource) && { isMostlyBase: true as const }),
       };
     });
-}
-
-function collapseIn({ expect }: Scenario, runs: readonly KeptRun[]): Pick<ReportData, 'collapse'> {
-  const [collapse] = runs.flatMap(({ evaluations }) =>
-    evaluations.flatMap((each, i) => (each.collapse ? { ...each.collapse, text: expect[i]!.text } : [])),
-  );
-  return collapse ? { collapse } : {};
-}
-
-/** For each per-window bound, the metric over time in a typical run. */
-function windowSeriesOf(
-  { expect, warmUp, duration, clients }: Scenario,
-  evaluationsOf: (index: number) => readonly SeedEvaluation[],
-): readonly WindowSeries[] {
-  const [daily] = dailyIn(clients);
-  return expect.flatMap((each, i) => {
-    const run = each.kind === 'in every' && typicalRun(boundedBy(each)!, evaluationsOf(i));
-    if (!run || run.evaluation.worst === undefined) return [];
-    const { from, to, course, lengthened } = run.evaluation.worst;
-    const { scale } = UNITS[unitOf(each.inner)];
-    return {
-      text: each.text,
-      name: withoutBound(each.inner.text),
-      seed: run.seed,
-      window_s: each.window / SECOND,
-      span: [warmUp / SECOND, duration / SECOND],
-      worst: [from / SECOND, to / SECOND],
-      ...(lengthened !== '' && run.evaluation.verdict !== 'fail' && { lengthened }),
-      points: course.map(({ at, value }) => ({
-        time_s: at / SECOND,
-        value: value === Infinity ? null : value / scale,
-      })),
-      ...(daily && { clock: { day_s: daily.day! / SECOND, start_h: daily.start! / SECOND / 3600 } }),
-    };
-  });
 }

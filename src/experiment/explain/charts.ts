@@ -1,48 +1,28 @@
-/**
- * Chart data of all runs: latency and outcomes over time, and latency by quantile.
- *
- * Rows have one value per column, with units in the column names. Computed from merged metrics.
- */
-
-import { countOf } from '../../analysis/metrics/histogram.js';
-import { type Measure, measureQuantile } from '../../analysis/metrics/measure.js';
+import type { Measure } from '../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
-import { UNEVEN } from '../../analysis/metrics/station.js';
+import { stationKey } from '../../analysis/metrics/station.js';
+import type { BoundSubject } from '../../analysis/results/bound-subject.js';
 import type { ReportData } from '../../analysis/results/result.js';
+import type { SweepPoint } from '../../analysis/results/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { keyClassesOf } from '../../sim/workload/key-classes.js';
-import { boundSeriesOf } from '../evaluate/statistics/bound-series.js';
-import { type Estimate, nameOfStation, partsOf } from '../evaluate/statistics/statistics.js';
+import { type Estimate, nameOfStation } from '../evaluate/statistics/statistics.js';
 import type { ScenarioTheory } from '../predict/theory.js';
 
-type Charts = Pick<
-  ReportData,
-  | 'latencyOverTime'
-  | 'throughputOverTime'
-  | 'latencyPercentiles'
-  | 'stationsOverTime'
-  | 'busiestNodes'
-  | 'bounds'
->;
+type Charts = Pick<ReportData, 'latencyPercentiles' | 'bounds'>;
 
-const OVER_TIME_QUANTILES = [0.5, 0.9, 0.99];
 const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
 const ALL = 'all';
 
-/** Builds the chart data. A quantile is omitted if its time window, or the whole run, has too few operations. */
+/** Builds the chart data. A quantile is omitted if the runs have too few operations. */
 export function chartsOf(
-  scenario: Pick<Scenario, 'clients' | 'expect' | 'keyClasses'>,
+  scenario: Pick<Scenario, 'clients' | 'expect'>,
   estimates: readonly Estimate[],
   merged: Metrics,
   { predict }: ScenarioTheory,
 ): Charts {
   return {
-    latencyOverTime: latencyOverTime(scenario, merged),
-    throughputOverTime: throughputOverTime(scenario, merged),
-    stationsOverTime: stationsOverTime(merged),
-    busiestNodes: busiestNodes(merged),
-    bounds: boundSeriesOf(scenario, merged),
+    bounds: boundsOf(scenario, merged),
     latencyPercentiles: estimates.flatMap((estimate) => pointOf(estimate, scenario, predict)),
   };
 }
@@ -83,45 +63,20 @@ const noResponse = ({
   missing: why,
 });
 
-function latencyOverTime(
-  { clients, keyClasses }: Pick<Scenario, 'clients' | 'keyClasses'>,
-  merged: Metrics,
-): Charts['latencyOverTime'] {
-  return clients.flatMap(({ name, ...group }) =>
-    [...partsOf(group), ...keyClassesOf(group, keyClasses)].flatMap((operation) =>
-      windowsOf(merged, name, operation).flatMap((window, i) =>
-        OVER_TIME_QUANTILES.flatMap((quantile) => {
-          const measured = measureQuantile(window, quantile, {
-            metric: { kind: 'quantile', quantile },
-            of: name,
-            operation,
-            during: 'always',
-            station: undefined,
-          });
-          if (measured.kind !== 'measured' && measured.kind !== 'no response') return [];
-          return [
-            {
-              client: name,
-              operation: operation ?? ALL,
-              time_s: (i * merged.step) / NS_PER_S,
-              quantile,
-              ...(measured.kind === 'measured'
-                ? { latency_ms: measured.value / NS_PER_MS }
-                : noResponse(measured)),
-              operations: countOf(window.latency),
-            },
-          ];
-        }),
-      ),
-    ),
-  );
-}
+const boundsOf = ({ expect }: Pick<Scenario, 'expect'>, { stations }: Metrics): BoundSubject[] =>
+  expect.flatMap((bound) => {
+    if (bound.kind !== 'bound') return [];
+    const { text, metric: statistic, of, operation = ALL, station, during } = bound;
+    const resource = station && stations.get(stationKey(of, station.resource));
+    const name = resource ? nameOfStation(resource, [...stations.values()]) : of;
+    return { text, statistic, operation, during, measuredAt: station?.statistic ?? 'client', of: name };
+  });
 
 /** Outcome rates over time. Windows with a rate of zero are included, but outcomes that never occurred are omitted. */
 export function throughputOverTime(
   { clients }: Pick<Scenario, 'clients'>,
   merged: Metrics,
-): Charts['throughputOverTime'] {
+): NonNullable<SweepPoint['throughputOverTime']> {
   return clients.flatMap(({ name }) => {
     const windows = windowsOf(merged, name, undefined);
     return (['ok', 'fail', 'info'] as const).flatMap((outcome) => {
@@ -136,41 +91,6 @@ export function throughputOverTime(
       );
     });
   });
-}
-
-/** Computes each station's load per time window, summed over the nodes of its group and averaged over the runs. */
-function stationsOverTime({ stations, step, duration, runs }: Metrics): Charts['stationsOverTime'] {
-  const all = [...stations.values()];
-  return all.flatMap((station) => {
-    const { windows, servers } = station;
-    return windows.map(({ waiting, busy, present, capacity }, i) => {
-      const time = (Math.min((i + 1) * step, duration) - i * step) * runs;
-      return {
-        station: nameOfStation(station, all),
-        time_s: (i * step) / NS_PER_S,
-        busy: busy / time,
-        utilisation:
-          servers === Infinity ? null : capacity === undefined ? busy / time / servers : busy / capacity || 0,
-        waiting: waiting / time,
-        inSystem: present / time,
-      };
-    });
-  });
-}
-
-function busiestNodes({ stations }: Metrics): NonNullable<Charts['busiestNodes']> {
-  const all = [...stations.values()];
-  return all
-    .filter(({ busiest, nodes, areas }) => busiest * nodes > UNEVEN * areas.present)
-    .map((station) => {
-      const { servers, nodes, time, busiestBusy } = station;
-      const names = [...station.busiestNodes.keys()];
-      return {
-        station: nameOfStation(station, all),
-        node: names.length === 1 ? names[0]! : null,
-        utilisation: servers === Infinity ? null : busiestBusy / time / (servers / nodes),
-      };
-    });
 }
 
 /** Returns an outcome's rate per second in a time window, or an empty list if the window lies within the warm-up. */

@@ -1,8 +1,8 @@
 /**
  * Chooses the panels of the dashboard, and reads them from the record of one run.
  *
- * The first panels are the first rows of the table of phases. The levels that changed follow, such as node counts and
- * backlogs, and then the remaining rows.
+ * The first panels are the first rows of the table of phases. Further series follow if they changed: levels such as node
+ * counts, the table's measures, its remaining rows, and other measures. A series with a single value has no panel.
  */
 
 import type { Period } from '../../analysis/record/grid.js';
@@ -39,15 +39,21 @@ export function dashboardOf(scenario: Scenario, record: TimeSeries, phases: Phas
     all.filter((each) => isSamePopulation(each, row) && each.statistic === row.statistic),
   );
   const measured = steps.filter(({ to }) => to > record.grid.warmUp);
-  const changed = all.filter(
-    (each) =>
-      isLevel(each) && new Set(measured.map((step) => each.valueIn(step)?.value.toPrecision(2))).size > 1,
-  );
-  const bounds = boundsOf(scenario, all);
+  const first = rows.slice(0, ROWS_FIRST);
+  const bounds = boundsOf(scenario, record, all);
   const taken = new Set<Series>();
   const panels: Panel[] = [];
-  for (const main of [...rows.slice(0, ROWS_FIRST), ...changed, ...rows.slice(ROWS_FIRST)]) {
+  const measures = [...rows, ...all].filter(({ signal }) => signal === 'measure');
+  const further = [
+    ...all.filter(isLevel),
+    ...rows.filter((each) => measures.includes(each)),
+    ...rows,
+    ...measures,
+  ];
+  for (const [rank, main] of [...first, ...further].entries()) {
     if (taken.has(main) || panels.length === PANELS_MAX) continue;
+    const values = measured.flatMap((step) => main.valueIn(step)?.value.toPrecision(2) ?? []);
+    if ((rank < first.length ? values.length : new Set(values).size) < 2) continue;
     const companions = all.filter((each) => each !== main && !taken.has(each) && accompanies(each, main));
     const own = [main, ...companions].slice(0, SERIES_MAX);
     for (const each of own) taken.add(each);
@@ -84,7 +90,7 @@ function stepsOf({ grid: { borders, step }, end, events }: TimeSeries): Period[]
 const isSamePopulation = (a: SeriesIdentity, b: SeriesIdentity): boolean =>
   a.source === b.source && a.of === b.of && a.name === b.name;
 
-const isLevel = ({ source, signal }: Series): boolean => source === 'resource' && signal === 'measure';
+const isLevel = ({ source, signal }: Series): boolean => source === 'resource' && signal === 'level';
 
 /** Levels of a group share a panel if they count the same thing, as `desired nodes` and `ready nodes` do. */
 function accompanies(other: Series, main: Series): boolean {
@@ -95,7 +101,7 @@ function accompanies(other: Series, main: Series): boolean {
   return isSamePopulation(other, main) && statistics.includes(other.statistic);
 }
 
-const boundsOf = ({ expect }: Scenario, all: readonly Series[]) =>
+const boundsOf = ({ expect, warmUp }: Scenario, { events }: TimeSeries, all: readonly Series[]) =>
   expect.flatMap((expectation): [Series, PanelBound][] => {
     const inner = withoutWindow(expectation);
     const series = boundedSeries(inner, all);
@@ -104,5 +110,8 @@ const boundsOf = ({ expect }: Scenario, all: readonly Series[]) =>
     const bound = metric.bound / UNITS[metric.unit].scale;
     // Availability is drawn as the share that failed.
     const value = inner.kind === 'bound' && inner.metric.kind === 'availability' ? 1 - bound : bound;
-    return [[series, { text: expectation.text, value, during: 'during' in inner ? inner.during : 'always' }]];
+    const { outsideFaults, within } = metric.series ?? {};
+    const during = outsideFaults ? 'outside faults' : 'during' in inner ? inner.during : 'always';
+    const from = within === undefined ? 0 : within + Math.max(0, ...events.map(({ until = 0 }) => until));
+    return [[series, { text: expectation.text, value, during, from_s: Math.max(warmUp, from) / SECOND }]];
   });

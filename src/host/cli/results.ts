@@ -11,6 +11,7 @@ import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Advised } from '../../analysis/results/advice.js';
 import type { Experiment } from '../../experiment/experiment.js';
+import { eventsCsv, seriesCsv } from '../../experiment/explain/series-csv.js';
 import { settingText } from '../../experiment/search/sweep.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
@@ -157,7 +158,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
  */
 export async function contentsOf(
   { scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>,
-  { report: data, record, traces }: Experiment,
+  { report: data, record, timeSeries, traces }: Experiment,
   options: OutputOptions & Pick<ReportOptions, 'more' | 'origin'> & Pick<RunnerOptions, 'history'>,
 ): Promise<Contents> {
   const { clients, families, report: charts } = scenario;
@@ -177,6 +178,11 @@ export async function contentsOf(
   if (traces !== undefined) {
     contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
     contents.set('spans.perfetto.json', traceEventsJson(traces));
+  }
+  if (options.report) {
+    const phases = data.result.phases!;
+    contents.set('series.csv', seriesCsv(scenario, timeSeries, phases.seed));
+    contents.set('events.csv', eventsCsv(phases));
   }
   const chosen = { ...options, families, ...(charts.length > 0 && { charts }) };
   return withReport(contents, options, ({ renderReport }) =>

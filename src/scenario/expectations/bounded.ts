@@ -1,9 +1,7 @@
 /** A common interface for all expectations that put a bound on a number, whichever keyword defines them. */
 
-import type { Bound } from './bound.js';
 import { type Expectation, isMetric, keywordAndDataOf } from './index.js';
 import { type BoundedMetric, withoutBound } from './keyword.js';
-import { metricKeyword } from './metrics.js';
 import { unitOf } from './units.js';
 
 /** The metric that an expectation bounds; `undefined` if the expectation has no numeric value. */
@@ -14,7 +12,7 @@ export function boundedBy(expectation: Expectation): BoundedMetric | undefined {
   }
   const { text, comparison, bound, metric } = expectation;
   const common = { name: withoutBound(text), comparison, bound, isMaximum: metric.kind === 'max' };
-  const chart = expectation.kind === 'measured' ? expectation.chart : chartOf(expectation);
+  const chart = expectation.kind === 'measured' ? expectation.chart : undefined;
   return {
     ...common,
     unit: expectation.kind === 'measured' ? expectation.unit : unitOf(expectation),
@@ -25,13 +23,6 @@ export function boundedBy(expectation: Expectation): BoundedMetric | undefined {
 export const isBounded = (expectation: Expectation): boolean => boundedBy(expectation) !== undefined;
 
 export const isLowerBetter = ({ comparison }: BoundedMetric): boolean => comparison.startsWith('<');
-
-function chartOf({ metric, station }: Bound): string | undefined {
-  if (station !== undefined)
-    return metric.kind === 'utilisation' || metric.kind === 'queue' ? 'stations-over-time' : undefined;
-  if (metricKeyword(metric).unit === 'duration') return 'latency-over-time';
-  return ['availability', 'errors', 'throughput'].includes(metric.kind) ? 'throughput' : undefined;
-}
 
 /** Whether an expectation is about correctness, not performance. */
 export const isCorrectness = (expectation: Expectation): boolean =>

@@ -120,7 +120,15 @@ export interface BoundedMetric extends Compared {
   readonly isRecovery?: true;
   /** Whether each run names the key that has the value. The result of several runs then quotes a typical run. */
   readonly namesKey?: boolean;
-  /** The chart that shows this metric. The report of `run` puts it first if the expectation fails. */
+  /** The series of the group that shows this metric over time, in the table of phases and in the dashboard. */
+  readonly series?: {
+    readonly name: string;
+    readonly statistic: string;
+    readonly outsideFaults?: boolean | undefined;
+    /** The time after the last fault from which the bound applies, in ns. */
+    readonly within?: number | undefined;
+  };
+  /** A chart that shows this metric better than the dashboard. The report of `run` puts it first if the expectation fails. */
   readonly chart?: string;
 }
 

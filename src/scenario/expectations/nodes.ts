@@ -60,7 +60,7 @@ export const nodeCount: ExpectationKeyword<NodeCount> = {
     comparison,
     bound,
     isMaximum: true,
-    chart: 'autoscaling',
+    series: { name: 'ready nodes', statistic: 'mean' },
   }),
   summary: 'the longest',
   needs: [],

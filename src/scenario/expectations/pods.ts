@@ -70,7 +70,7 @@ export const peakMemory: ExpectationKeyword<PodBound<'memory'>> = {
     comparison,
     bound,
     isMaximum: true,
-    chart: 'memory',
+    series: { name: 'memory', statistic: 'max' },
   }),
 };
 
@@ -105,6 +105,5 @@ export const restarts: ExpectationKeyword<PodBound<'restarts'>> = {
     comparison,
     bound,
     isMaximum: true,
-    chart: 'memory',
   }),
 };

@@ -22,9 +22,6 @@ import { unlessOverdue } from './measured.js';
 import { UNITS, unitOf } from './units.js';
 import { statisticOf, WINDOW_EXAMPLE, type Windowed } from './windowed.js';
 
-/** The maximum number of points in the metric's time series. */
-const POINTS_MAX = 300;
-
 export const inEvery: ExpectationKeyword<Windowed> = {
   name: 'in every',
   about:
@@ -40,7 +37,6 @@ export const inEvery: ExpectationKeyword<Windowed> = {
     comparison: inner.comparison,
     bound: inner.bound,
     isMaximum: true,
-    chart: 'worst-window',
   }),
   summary: 'one run',
   needs: [],
@@ -94,7 +90,6 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
     to,
     when: isUniform ? 'in every window' : whenText(worst, scenario.clients, scenario.duration),
     lengthened: lengthenedText(windows, formatCount(needed, noun)),
-    course: courseOf(windows, severity),
   };
   const observed =
     value === Infinity
@@ -158,12 +153,4 @@ function lengthenedText(windows: readonly Window[], needed: string): string {
     ),
   );
   return `${formatShare(lengths.length / windows.length)} of the windows had fewer than ${needed} and were lengthened, to at most ${longest}`;
-}
-
-function courseOf(windows: readonly Window[], severity: (window: Window) => number): WorstWindow['course'] {
-  const size = Math.ceil(windows.length / POINTS_MAX);
-  return Array.from({ length: Math.ceil(windows.length / size) }, (_, i) => {
-    const { at, value } = greatest(windows.slice(i * size, (i + 1) * size), severity)!;
-    return { at, value };
-  });
 }

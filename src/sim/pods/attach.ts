@@ -19,7 +19,11 @@ export function attachPods(world: World, group: Group, spec: PodSpec, sharesCore
     (hasCpu ? group.model!.resources?.(first.ctx.params)[CORES]?.servers : undefined) ?? Infinity;
   const heap = heapSpecOf(spec, servers);
   const limits = { cpu: limit, memory: spec.resources?.limits.memory ?? Infinity };
-  const heaps = heap && new GroupHeaps(heap, limits, measures.timing!);
+  const heaps =
+    heap &&
+    new GroupHeaps(heap, limits, measures.timing!, (node) =>
+      world.recorder.gauge({ group: group.name, name: 'live heap', kind: 'memory' }, node, heap.limit),
+    );
   attachMemory(world, group, spec, heaps);
   if (!hasCpu) return;
   const event = kernel.handler((id) => (nodes[id]!.cpu as Cpu).onTimer());

@@ -94,7 +94,7 @@ class Gc implements NodeGc {
     if (node.mode === 'down') return;
     const live = node.memory!.live();
     this.heap ??= this.firstHeap(live);
-    this.heaps.holds(live);
+    this.heaps.holds(this.node.name, live);
     // A kill in the warm-up would not count, and the next process could outlast the run.
     if (this.isOutgrowing && this.world.kernel.now >= this.world.measures.timing!.warmUp)
       this.touch(this.room() + 1);

@@ -1,7 +1,9 @@
 /** What the heaps of one group share: their steady state, and the record of their live data and their pauses. */
 import { windowCount, windowOf } from '../../analysis/metrics/windows.js';
+import type { Gauge } from '../../analysis/record/gauge.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { GcPause } from '../../analysis/run-record.js';
+import { put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Timing } from '../world/meters.js';
 import { type HeapSpec, isExhausted } from './heap.js';
@@ -15,6 +17,7 @@ export class GroupHeaps {
   readonly pauses: GcPause[] = [];
   private cycle: HeapCycle | undefined = undefined;
   private readonly peaks: number[];
+  private readonly gauges = new Map<string, Gauge>();
   private readonly working = new Set<string>();
   private count = 0;
   /** The sum of the live bytes at the end of each piece of work. */
@@ -25,6 +28,7 @@ export class GroupHeaps {
     readonly spec: HeapSpec,
     readonly limits: { readonly cpu: number; readonly memory: number },
     private readonly timing: Timing,
+    private readonly gaugeOf: (node: string) => Gauge,
   ) {
     this.peaks = Array.from({ length: windowCount(timing) }, () => 0);
   }
@@ -39,7 +43,8 @@ export class GroupHeaps {
     this.working.add(node);
   }
 
-  holds(live: number): void {
+  holds(node: string, live: number): void {
+    (this.gauges.get(node) ?? put(this.gauges, node, this.gaugeOf(node))).set(live);
     const window = windowOf(this.timing, this.timing.clock.now);
     if (live > this.peaks[window]!) this.peaks[window] = live;
   }

@@ -42,7 +42,6 @@ export class MemoryUsage {
       peak_bytes: Math.ceil(measured.peak),
       step_s: timing.step / SECOND,
       peaks: windows.map(({ peak, time }) => (time === 0 ? null : Math.ceil(peak))),
-      means: windows.map(({ area, time }) => (time === 0 ? null : Math.round(area / time))),
     };
   }
 

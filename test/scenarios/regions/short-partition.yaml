@@ -36,4 +36,4 @@ expect:
   - rpo(db) < 1s
   - rto(app) < 5s
   - invariant(db)
-report: [latency-over-time, leadership, measures]
+report: [dashboard, leadership, measures]

@@ -12,7 +12,7 @@ import { type Expectation, withoutWindow } from '../../../scenario/expectations/
 import { withoutBound } from '../../../scenario/expectations/keyword.js';
 import { UNITS, unitOf } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { boundSeriesOf } from '../statistics/bound-series.js';
+import { boundSeriesOf } from './bound-series.js';
 
 type Panel = SizeCourse['metrics'][number];
 /** A bound on a client group. `stated` is the text of its expectation, if the bound applies at all times. */
@@ -140,7 +140,7 @@ function byWindow(
 }
 
 function latencyPanel(shown: Shown, merged: Metrics): Panel {
-  const { step_s, windows } = boundSeriesOf({ expect: [shown] }, merged)[0]!;
+  const { step_s, windows } = boundSeriesOf(shown, merged);
   return {
     name: withoutBound(shown.text),
     unit: 'ms',
@@ -179,7 +179,7 @@ function errorPanels(
 }
 
 function errorPanel(shown: Shown, merged: Metrics): Panel {
-  const { errors } = boundSeriesOf({ expect: [shown] }, merged)[0]!;
+  const { errors } = boundSeriesOf(shown, merged);
   const step_s = merged.step / SECOND;
   const bound = shown.metric.kind === 'errors' ? shown.bound : 1 - shown.bound;
   return {

@@ -70,7 +70,13 @@ export function boundedSeries(bound: Expectation, all: readonly Series[]): Serie
   const find = (of: string, name: string, statistic: string | undefined) =>
     all.find((each) => each.of === of && each.name === name && each.statistic === statistic);
   if (bound.kind === 'measured') return find(bound.group, bound.measure, statisticOf(bound.metric));
-  if (bound.kind !== 'bound') return undefined;
+  if (bound.kind !== 'bound') {
+    const { name, statistic } = boundedBy(bound)?.series ?? {};
+    const named = all.filter((each) => each.name === name && each.statistic === statistic);
+    // A measure may be taken elsewhere, as a broker measures the lag of its consumers.
+    const isUnique = named.length === 1 && named[0]!.source === 'measure';
+    return named.find(({ of }) => isUnique || of === groupOf(bound));
+  }
   const { of, operation, station, metric } = bound;
   if (station !== undefined)
     return station.among === undefined ? find(of, station.resource, OF_RESOURCES[metric.kind]) : undefined;

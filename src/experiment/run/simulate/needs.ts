@@ -125,12 +125,9 @@ const derived = cached(
     const all = [...expect, ...observe];
     const sharing = clients.filter(({ keys }) => !isOwnKeys(keys));
     const ownKeysOnly = all.every((expectation) => targetsOf(expectation, 'orders', sharing).length === 0);
-    const ofModels = datasetsOf(families).filter(({ models }) =>
-      nodes.some(({ model }) => models?.includes(model)),
-    );
     const recordings = recordingsOf(families, all, {
       charts: [
-        ...[...datasetsOf(families, report), ...ofModels].flatMap(({ needs = [] }) => needs),
+        ...datasetsOf(families, report).flatMap(({ needs = [] }) => needs),
         ...measuredBy(nodes.flatMap(stepsOf)).map(({ by }) => by),
       ],
       explanations: orders.size > 0 ? explainersOf({ families }).flatMap(({ needs = [] }) => needs) : [],

@@ -1,10 +1,10 @@
 /** Tests whether a design is vulnerable to a metastable failure at a load, and how far the load must fall to end one. */
 
+import { succeededOf, windowsOf } from '../../../analysis/metrics/metrics.js';
 import type { Advised } from '../../../analysis/results/advice.js';
 import type { Stability, TrialResult } from '../../../analysis/results/stability.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
 import {
   type Examination,
   type Examined,
@@ -67,7 +67,7 @@ export async function stabilityOf(
   const loop = trial && (await request.loopOf?.(lab, trial));
   return {
     load: lab.load,
-    trials: tested.map((each) => resultOf(each, design.scenario.expect, lab)),
+    trials: tested.map((each) => resultOf(each, lab)),
     untested: triggers.length - (first?.thresholds ?? tested).length,
     ...(shed && { shed }),
     ...loop,
@@ -133,13 +133,14 @@ function lowerLoads(lab: Laboratory, shed: number): readonly number[] {
   return [...new Set([...distinct, lab.stated])].filter((load) => load < lab.load).sort((a, b) => b - a);
 }
 
-function resultOf(found: Examined, slo: readonly Expectation[], lab: Laboratory): TrialResult {
+function resultOf(found: Examined, lab: Laboratory): TrialResult {
   const { trial, outcome, within, why = null, metrics, scenario, runs = 1 } = found;
   const stepS = metrics.step / SECOND;
-  const windows = goodputOf(metrics, slo).map(({ offered, succeeded, good }, i) => ({
+  const ended = scenario.clients.map(({ name }) => windowsOf(metrics, name, undefined));
+  const windows = goodputOf(metrics, []).map(({ offered, succeeded }, i) => ({
     time_s: i * stepS,
     offered_per_s: offered / stepS,
-    good_per_s: good / stepS,
+    good_per_s: sumOf(ended, (each) => (each[i] ? succeededOf(each[i]) : 0)) / stepS,
     failed_per_s: (offered - succeeded) / stepS,
   }));
   return {

@@ -26,7 +26,7 @@ import {
 import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
-export interface RunOptions extends ScenarioRequest, OutputOptions, RunnerOptions {
+export interface RunOptions extends Omit<ScenarioRequest, 'report'>, OutputOptions, RunnerOptions {
   readonly set?: readonly string[];
   readonly spans?: boolean;
   readonly open?: boolean;

@@ -42,9 +42,6 @@ const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData
   ...rest,
   result,
   detail: { ...detail, operations: [], series: [], window: undefined },
-  latencyOverTime: [],
-  throughputOverTime: [],
-  stationsOverTime: [],
   latencyPercentiles: [],
 });
 

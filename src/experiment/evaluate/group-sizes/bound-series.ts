@@ -1,4 +1,4 @@
-/** For each client metric that has a bound, measures the metric in time windows so that a chart can show both. */
+/** Measures a bounded client metric in time windows, for the comparison of designs whose groups change size. */
 import { countOf, finiteCountOf } from '../../../analysis/metrics/histogram.js';
 import {
   measureQuantile,
@@ -13,13 +13,9 @@ import {
   type OperationStats,
   windowsOf,
 } from '../../../analysis/metrics/metrics.js';
-import { stationKey } from '../../../analysis/metrics/station.js';
-import type { BoundSeries } from '../../../analysis/results/bound-series.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { nameOfStation } from './statistics.js';
 
 const NS_PER_S = 1e9;
 /** How many adjacent windows to merge, in the order tried. As a last resort, only `WINDOWS_MIN` windows remain. */
@@ -28,32 +24,28 @@ const MERGED = [2, 5, 10, 20];
 const KNOWN_MIN = 0.8;
 const WINDOWS_MIN = 5;
 
-type Series = Pick<BoundSeries, 'step_s' | 'windows'>;
-
-export function boundSeriesOf({ expect }: Pick<Scenario, 'expect'>, merged: Metrics): readonly BoundSeries[] {
-  return expect.flatMap((bound): BoundSeries[] => {
-    if (bound.kind !== 'bound') return [];
-    const { text, metric, of, operation = 'all', station, during } = bound;
-    const resource = station && merged.stations.get(stationKey(of, station.resource));
-    return [
-      {
-        text,
-        statistic: metric,
-        operation,
-        during,
-        measuredAt: station?.statistic ?? 'client',
-        of: resource ? nameOfStation(resource, [...merged.stations.values()]) : of,
-        span: [merged.warmUp / NS_PER_S, merged.duration / NS_PER_S],
-        ...(station === undefined
-          ? seriesOf(bound, merged)
-          : { step_s: merged.step / NS_PER_S, windows: [], errors: [] }),
-      },
-    ];
-  });
+interface BoundSeries {
+  /** Length of a window. Windows are longer than in other charts if the metric needs more operations. */
+  readonly step_s: number;
+  /**
+   * The metric in each time window, over all runs. Operations belong to the window in which they started.
+   */
+  readonly windows: readonly {
+    /** Start of the window. */
+    readonly time_s: number;
+    /** The metric in the unit of the result, or `null` if too few operations succeeded to measure it. */
+    readonly value: number | null;
+    /** Whether a percentile falls on a failed operation, or a maximum on one that timed out. */
+    readonly isUnanswered: boolean;
+  }[];
+  /** The share of the operations that failed or timed out, by the window in which they started. These windows are never merged. */
+  readonly errors: readonly { readonly time_s: number; readonly value: number }[];
 }
 
+type Series = Omit<BoundSeries, 'errors'>;
+
 /** Uses the shortest windows that have enough operations for the metric. */
-function seriesOf(bound: Bound, merged: Metrics): Series & Pick<BoundSeries, 'errors'> {
+export function boundSeriesOf(bound: Bound, merged: Metrics): BoundSeries {
   const all = windowsOf(merged, bound.of, bound.operation);
   let series = measuredIn(all, 1, bound, merged);
   const sizeMax = Math.floor(all.length / WINDOWS_MIN);
