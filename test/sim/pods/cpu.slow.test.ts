@@ -210,7 +210,7 @@ test('throttling is reported as waiting, and the utilisation of the limit as CPU
     'clients.users.arrivals': 'constant(1/s)',
     faults: '[{ at: 1s, for: 1ms, pause: api }]',
   });
-  const { system, record } = simulateAndFollow(scenario, models, { seed: '1' }, 'spans');
+  const { traced, record } = simulateAndFollow(scenario, models, { seed: '1' }, 'spans');
   const hops = traced!.paths[0]!.hops.map(({ hop, mean_ms }) => [hop, Math.round(mean_ms)]);
   expect(hops.slice(0, 2)).toEqual([
     ['CPU throttling at api', 160],

@@ -14,7 +14,7 @@ import { follow, followed, scenarioWith, service, station } from './followed.js'
 const scenario = scenarioWith(
   {
     a: service(
-      ['compute 1ms', { 'by chance': { '50%': ['call b'], '50%': [] } }],
+      ['compute 1ms', { 'by chance': { '49%': ['call b'], '51%': [] } }],
       { count: 2 },
       { cores: 4 },
     ),
