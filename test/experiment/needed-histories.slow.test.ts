@@ -27,6 +27,9 @@ clients:
   rare: { target: api, operations: { get: 100% }, arrivals: poisson(5/s), until: 6s }
 `;
 
+const longestOutageMs = ({ result }: ReturnType<typeof experimentOf>) =>
+  result.rows.find(({ metric }) => metric === 'longest outage')!.value;
+
 const STORE = `
 duration: 5s
 warmUp: 0s
@@ -53,7 +56,7 @@ test.each([
   expect(all.record.clients[0]!.operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
   expect(needed.record.clients[0]!.operations).toHaveLength(OPERATIONS_SHOWN + 1);
   expect(needed.report).toEqual(all.report);
-  if (name === 'stalls') expect(all.report.detail.outages).not.toEqual([]);
+  if (name === 'stalls') expect(longestOutageMs(all)).toBeGreaterThan(100);
 });
 
 test.each(['expect: [ linearizable(app) ]', 'observe: [ progress(app) within 1s ]'])(
@@ -78,7 +81,7 @@ test.each([
   expect(needed.record.clients[0]!.operations.length).toBeLessThan(
     0.8 * all.record.clients[0]!.operations.length,
   );
-  expect(all.report.detail.outages).not.toEqual([]);
+  expect(longestOutageMs(all)).toBeGreaterThan(100);
   expect(needed.report).toEqual(all.report);
 });
 

@@ -101,7 +101,7 @@ export class Calls implements Engine {
     const edge = callee.carrying(request);
     const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
     (edge.flows?.get(to) ?? edge.flow).sentOneWay();
-    this.port.spans?.notifies(edge, request, this.nextId);
+    this.port.spans?.notifies(edge.caller, request, this.nextId);
     this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }
 

@@ -1,11 +1,11 @@
 /** The events that the call engine reports for tracing. An observer must not affect the run. See `src/sim/spans`. */
-import type { RequestSpec } from '../../model/message.js';
-import type { Attempt, Edge, Operation } from './edge.js';
+import type { NodeId, RequestSpec } from '../../model/message.js';
+import type { Attempt, Operation } from './edge.js';
 import type { Response } from './outgoing.js';
 
 export interface CallObserver {
-  /** A request with this id is about to be sent without waiting for a response. */
-  notifies(edge: Edge, request: RequestSpec, id: number): void;
+  /** A request with this id is sent without waiting for a response. */
+  notifies(caller: NodeId, request: RequestSpec, id: number): void;
   callBegan(operation: Operation): void;
   /** Reports that the next call to begin is the fallback of this operation. */
   fallsBack(operation: Operation): void;

@@ -1,6 +1,6 @@
 /** Traces calls and their attempts at the caller. */
 
-import type { RequestSpec } from '../../model/message.js';
+import type { NodeId, RequestSpec } from '../../model/message.js';
 import { isOfSessions } from '../calls/connection.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
 import type { CallObserver } from '../calls/observer.js';
@@ -40,7 +40,7 @@ export class CallSpans implements CallObserver {
     private readonly operations: Operations,
   ) {}
 
-  notifies({ caller }: Edge, { f, meta }: RequestSpec, id: number): void {
+  notifies(caller: NodeId, { f, meta }: RequestSpec, id: number): void {
     const choice = this.roots.choose(this.world.nodes[caller]!, f, meta?.operationSeed !== undefined);
     if (choice !== undefined) this.visits.expect(id, undefined, choice);
   }

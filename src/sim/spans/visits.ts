@@ -114,7 +114,7 @@ export class Visits implements RequestObserver {
 
   received(node: Node, request: Request): void {
     const { id } = request;
-    const choice = id < 0 ? this.roots.choose(node, request.f, true) : undefined;
+    const choice = id < 0 && request.from === node.id ? this.roots.choose(node, request.f, true) : undefined;
     const pending = this.pending.find(id) ?? (choice && this.expect(id, undefined, choice));
     if (pending === undefined) this.resumed(undefined);
     else this.begin(node, request.f, pending);

@@ -94,6 +94,8 @@ export class NodeContext implements ContextWithTimers {
 
   send(to: NodeId, message: Message): void {
     this.world.send(this.self, to, signed(message, this.self));
+    if (message.kind === 'request')
+      this.world.work.sent(this.node, this.world.nodes[to]!, message as Request);
   }
 
   broadcast(message: Message): void {

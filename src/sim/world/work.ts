@@ -44,7 +44,7 @@ export class Work {
   /** The uptime and the requests of each node, by its id. */
   private readonly gauges: (Gauge | undefined)[] = [];
   private readonly flows = new Map<string, FlowRecorder>();
-  private readonly forwards = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
+  private readonly edges = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
   /** The work that nodes have begun themselves and that is in progress. */
   private readonly jobs = new Map<
     Request,
@@ -59,14 +59,11 @@ export class Work {
     this.gauges[id].set(1);
   }
 
-  /** A request reaches a node. The call engine has recorded it on its edge, unless the sender merely passes it on. */
-  delivered(sender: Node | undefined, node: Node, request: Request): void {
-    const isForeign = sender?.group !== node.group;
-    this.arrived(node, request, Number(isForeign));
-    if (sender === undefined || sender.id === request.from || sender === node) return;
+  /** A model delivers or edges a request with `ctx.send`, so that the call engine does not see it. */
+  sent(sender: Node, node: Node, request: Request): void {
+    if (request.from === sender.id) this.world.spans?.calls.notifies(sender.id, request, request.id);
     const flows =
-      this.forwards.get(sender.group) ??
-      put(this.forwards, sender.group, new Map<Node['group'], FlowRecorder>());
+      this.edges.get(sender.group) ?? put(this.edges, sender.group, new Map<Node['group'], FlowRecorder>());
     const flow =
       flows.get(node.group) ??
       put(flows, node.group, this.world.recorder.flow('edge', sender.group.name, node.group.name));
@@ -74,7 +71,7 @@ export class Work {
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */
-  private arrived(node: Node, { f }: Request, count: number): void {
+  arrived(node: Node, { f }: Request, count: number): void {
     this.onArrival?.(node, count);
     const cell = f === CONNECT.f ? undefined : this.gauges[node.id]?.current();
     if (cell === undefined) return;

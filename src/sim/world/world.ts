@@ -272,7 +272,9 @@ export class World implements WorldCore {
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
-    if (message.kind === 'request') this.work.delivered(this.nodes[from], node, message as Request);
+    // A request that a node passes on within its group has been counted already.
+    if (message.kind === 'request')
+      this.work.arrived(node, message as Request, Number(this.nodes[from]?.group !== node.group));
     const isChecked = node.listener !== undefined && message.kind === 'request';
     if (isChecked && this.callers.handshakes.rejects(node, message as Request)) return;
     if (node.plain === true) this.handle(node, from, message);

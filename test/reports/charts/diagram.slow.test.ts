@@ -110,9 +110,8 @@ test('messages to a consumer have a rate at every moment, and meters have a bar'
   expect(scene.nodes[2]!.bar?.utilisation).toBeGreaterThan(0);
 });
 
-test('a lone cluster has a diagram in its report, although it is not traced', async () => {
+test('a lone cluster has a diagram in its report', async () => {
   const report = await reportOf({ a: { model: 'consensus/raft', count: 3 } }, {}, { warmUp: '2s' });
-  expect(report.result.system!.paths).toEqual([]);
   expect(textsOf(sceneOf(report.diagram!), 'users → a')[0]).toBe('10/s');
   const { files } = await renderReport(report);
   expect(files.get('charts/system-graph.svg')).toContain('store × 3');

@@ -115,10 +115,3 @@ test('lost requests and requests without a response are freed, and the export is
   expect(sumOf(traces!, (trace) => trace.spans.length)).toBeLessThan(30_100);
   expect(traces!.at(-1)!.start_s).toBeGreaterThan(9.9);
 });
-
-test('a single station is traced, and a store that only exchanges messages is not', () => {
-  const traced = (a: object) =>
-    simulateAndFollow(scenarioWith({ a }), models, { seed: '1' }, 'system').traced;
-  expect(traced(station({}))).toBeDefined();
-  expect(traced({ model: 'consensus/paxos', count: 3 })).toBeUndefined();
-});

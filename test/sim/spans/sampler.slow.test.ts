@@ -82,10 +82,14 @@ test.each([
   [
     'log',
     { model: 'streaming/log', params: { partitions: 16 } },
-    { model: 'streaming/consumer', count: 16, params: { source: 'q', operations: ['wait 5ms'] } },
+    { model: 'streaming/consumer', count: 16, params: { log: 'q', operations: ['wait 5ms'] } },
   ],
-])('a sampled action is followed through a %s to its end', (_, q, w) => {
-  const rest = { warmUp: '5s', duration: '15s', expect: ['p99(w.end-to-end) < 1s'] };
+])('a sampled action is followed through a %s to its end', (kind, q, w) => {
+  const rest = {
+    warmUp: '5s',
+    duration: '15s',
+    expect: [`p99(${kind === 'log' ? 'w' : 'q'}.end-to-end) < 1s`],
+  };
   const client = { arrivals: 'constant(1000/s)', operations: { write: '100%' }, keys: 'uniform(1000)' };
   const { sampled, paths } = follow(
     scenarioWith({ a: service(['publish q']), q, w }, client, rest),
