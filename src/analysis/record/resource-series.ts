@@ -33,7 +33,9 @@ export function nodeSeries(record: TimeSeries, { group, members }: Resource): Se
   const idle = (period: Period) => {
     const running = members.filter((each) => totalOf(record, [each], period, 'busy') > 0);
     const { length } = running.filter((each) => totalOf(record, [each], period, 'completed') === 0);
-    return length < running.length ? { value: length, population: running.length } : undefined;
+    return totalOf(record, members, period, 'completed') > 0
+      ? { value: length, population: running.length }
+      : undefined;
   };
   const running = (period: Period) => ({
     value: totalOf(record, members, period, 'busy') / lengthOf(record, period),

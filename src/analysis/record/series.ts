@@ -13,8 +13,6 @@ import { nodeSeries, resourceSeries } from './resource-series.js';
 import type { Durations, Flow, FlowCell, Measure, TimeSeries } from './time-series.js';
 
 const QUANTILES = [0.5, 0.99];
-/** A measure with a longer description is labelled with its name. */
-const LABEL_LENGTH_MAX = 52;
 
 /** Lists the series of a run. Durations have p50, p99 and any further `quantiles`. Values are computed on demand. */
 export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []): Series[] {
@@ -122,8 +120,7 @@ const durationsOf = (
   ]);
 
 function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly number[]): Series[] {
-  const { group, name, unit } = measure;
-  const description = measure.description.length <= LABEL_LENGTH_MAX ? measure.description : name;
+  const { group, name, description, unit } = measure;
   const series = seriesFor({ source: 'measure', of: group, group, name });
   const cellsOf = (period: Period) => cellsIn(record.grid, measure.cells, period);
   const total = (period: Period, field: 'count' | 'sum' | 'lost') =>

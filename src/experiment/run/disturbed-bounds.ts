@@ -127,8 +127,11 @@ export function recordedPeriod(
   };
 }
 
-/** The periods in which a client group sends clearly more than it usually does. */
-export function burstsOf({ clients, warmUp, duration }: Scenario): readonly DisturbedPeriod[] {
+/** The periods in which a client group sends clearly more than it usually does, or than it did at the instant `reference`. */
+export function burstsOf(
+  { clients, warmUp, duration }: Scenario,
+  reference?: Instant,
+): readonly DisturbedPeriod[] {
   return clients.flatMap((group) => {
     const { arrivals } = group;
     if (isListener(group)) return [];
@@ -140,14 +143,15 @@ export function burstsOf({ clients, warmUp, duration }: Scenario): readonly Dist
       rate ? group.from + Math.ceil((group.maxOperations / rate) * SECOND) : Infinity,
     );
     const isConstant = !['profile', 'daily', 'batches'].includes(arrivals.kind);
-    if (isConstant && 2 * (Math.min(until, duration) - Math.max(group.from, warmUp)) > duration - warmUp)
-      return [];
+    const isMostlyActive = 2 * (Math.min(until, duration) - Math.max(group.from, warmUp)) > duration - warmUp;
+    if (isConstant && isMostlyActive && group.from <= (reference ?? Infinity)) return [];
     const steps = numbersFrom(0, LOAD_STEPS).map(
       (i) => warmUp + Math.floor((i * (duration - warmUp)) / LOAD_STEPS),
     );
     const loadAt = (at: Instant) =>
       isActive(group, at) && at < until ? (rateOf(arrivals, at) ?? group.count) : 0;
-    const usual = steps.map(loadAt).sort((a, b) => a - b)[LOAD_STEPS / 2]!;
+    const median = steps.map(loadAt).sort((a, b) => a - b)[LOAD_STEPS / 2]!;
+    const usual = reference === undefined ? median : Math.min(median, loadAt(reference));
     const points = arrivals.kind === 'profile' ? arrivals.points.map(({ at }) => at) : [];
     const instants = [...new Set([...steps, group.from, until, ...points])]
       .filter((at) => at < duration)

@@ -7,10 +7,14 @@ import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { burstsOf } from './disturbed-bounds.js';
 
+/** The bursts of load, including a rise after the first tenth of the measured period that stays. */
+export const risesOf = (scenario: Scenario) =>
+  burstsOf(scenario, scenario.warmUp + Math.floor((scenario.duration - scenario.warmUp) / 10) - 1);
+
 export const gridOf = (scenario: Scenario): Grid =>
   createGrid(scenario, [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
-    ...burstsOf(scenario).flatMap(({ from, to }) => [from, to]),
+    ...risesOf(scenario).flatMap(({ from, to }) => [from, to]),
   ]);
 
 /** The faults that took place, as events. */

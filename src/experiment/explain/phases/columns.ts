@@ -11,7 +11,7 @@ import type { TimeSeries } from '../../../analysis/record/time-series.js';
 import type { Phase } from '../../../analysis/results/phases.js';
 import { joined } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { burstsOf } from '../../run/disturbed-bounds.js';
+import { risesOf } from '../../run/grid.js';
 import type { Subject } from './subjects.js';
 
 export interface Column extends Period {
@@ -37,7 +37,7 @@ export function columnsOf(scenario: Scenario, record: TimeSeries, subjects: read
   const faults = within(
     events.flatMap(({ at, until }) => (until === undefined ? [] : { from: at, to: until })),
   );
-  const all = joined([...faults, ...within(burstsOf(scenario))].sort((a, b) => a.from - b.from));
+  const all = joined([...faults, ...within(risesOf(scenario))].sort((a, b) => a.from - b.from));
   const worst = worstWindow(record, whole, subjects);
   const index = Math.max(
     0,
