@@ -188,8 +188,8 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
   const kept = new Map<string, Kept>();
   let following = options.follow;
   const common = { queue, shuffleTies, histories };
-  const follow = (seed: string, recording: Partial<SimulateOptions>, mode = following) =>
-    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, mode);
+  const follow = (seed: string, recording: Partial<SimulateOptions>) =>
+    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);
   const repeat = (seed: string): Repeated<FollowedRun> => {
     const { span, subject, isIncorrect } = kept.get(seed)!;
     const recording = { histories: isIncorrect ? 'all' : histories } as const;
@@ -208,9 +208,8 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
           .record;
       const at = firstFaultAt(scenario.faults);
       const trace = at !== undefined && { trace: aroundFault(at) };
-      // Tracing a sample now costs less than repeating the run if it fails.
       repeated = {
-        again: follow(seed, { watchesDisturbances: true, ...trace }, following ?? 'system'),
+        again: follow(seed, { watchesDisturbances: true, ...trace }),
         shown: undefined,
       };
       return repeated.again.record;
@@ -309,14 +308,12 @@ function experimentOf(
   const { file, shuffleTies = false, settings = [] } = options;
   const { again, shown, journal, aggregated, why, summary, subject, notRepeated } = replayed;
   const { record } = again;
-  // Whether any other run has been traced depends on the thread in which it ran.
-  const spans = options.follow !== undefined || aggregated.verdict === 'fail' ? again.traced : undefined;
   const { phases, timeSeries, dashboard } = viewsOf(scenario, replayed);
   const result = {
     ...aggregated,
     ...(explained && { cause: explained.cause }),
     phases,
-    system: systemOf(scenario, { record, traced: spans }),
+    system: systemOf(scenario, again),
     ...(notRepeated && { notRepeated }),
   };
   const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
@@ -353,7 +350,7 @@ function experimentOf(
     report: { ...report, diagram, ...(options.report !== false && { dashboard: dashboard() }) },
     record,
     timeSeries,
-    traces: spans?.exported,
+    traces: again.traced?.exported,
   };
 }
 

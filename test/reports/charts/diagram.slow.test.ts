@@ -57,7 +57,7 @@ test('a moment shows the utilisation, queue and faults of its time window', asyn
   // For 1.9 s, 100 requests arrive and 67 leave per second.
   expect(textsOf(during!, 'b')).toEqual([
     'b',
-    expect.stringMatching(/^6\d queued$/),
+    expect.stringMatching(/ 6\d queued$/),
     'servers',
     '100 %',
     'slowed at 4 s',

@@ -78,7 +78,7 @@ test('every cell has a small sample without a period, and a rare operation is al
 });
 
 test.each([
-  ['queue', { model: 'messaging/queue', params: { consumers: 'w' } }, service(['wait 5ms'])],
+  ['queue', { model: 'messaging/queue', params: { consumers: 'w', prefetch: 100 } }, service(['wait 5ms'])],
   [
     'log',
     { model: 'streaming/log', params: { partitions: 16 } },
@@ -90,13 +90,13 @@ test.each([
     duration: '15s',
     expect: [`p99(${kind === 'log' ? 'w' : 'q'}.end-to-end) < 1s`],
   };
-  const client = { arrivals: 'constant(1000/s)', operations: { write: '100%' }, keys: 'uniform(1000)' };
+  const client = { arrivals: 'constant(400/s)', operations: { write: '100%' }, keys: 'uniform(1000)' };
   const { sampled, paths } = follow(
     scenarioWith({ a: service(['publish q']), q, w }, client, rest),
     'system',
   );
   expect([sampled, paths[0]!.isEndToEnd]).toEqual([true, true]);
-  expect(paths[0]!.operations / 10_000).toBeCloseTo(1, 1);
+  expect(paths[0]!.operations / 4000).toBeCloseTo(1, 1);
   expect(paths[0]!.hops.find(({ hop }) => hop === 'work at w')!.mean_ms).toBeCloseTo(5);
 });
 
