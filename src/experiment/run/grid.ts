@@ -8,6 +8,10 @@ import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { burstsOf } from './disturbed-bounds.js';
 
+/** The bursts of load, including a rise after the first tenth of the measured period that stays. */
+export const risesOf = (scenario: Scenario) =>
+  burstsOf(scenario, scenario.warmUp + Math.floor((scenario.duration - scenario.warmUp) / 10) - 1);
+
 export function gridOf(scenario: Scenario): Grid {
   const { expect, observe, warmUp, duration } = scenario;
   const required = [...expect, ...observe]
@@ -15,7 +19,7 @@ export function gridOf(scenario: Scenario): Grid {
     .flatMap(({ from, to }) => [from, to]);
   return createGrid({ warmUp, duration, required }, [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
-    ...burstsOf(scenario).flatMap(({ from, to }) => [from, to]),
+    ...risesOf(scenario).flatMap(({ from, to }) => [from, to]),
   ]);
 }
 
