@@ -142,7 +142,7 @@ function familyWarnings({ a, b }: ComparisonResult): string[] {
   ];
 }
 
-/** Whether a metric belongs in a short table. These are the client metrics, the total cost and the utilisation. */
+/** Whether a metric belongs in a short table: a client metric, the total cost, a utilisation, or a share such as a hit ratio. */
 function isKey(row: ComparedRow, rows: readonly ComparedRow[], main: ComparedRow | undefined): boolean {
   const { metric, of, operation, quantile } = row;
   if (of === WHOLE_SYSTEM) return true;
@@ -152,7 +152,8 @@ function isKey(row: ComparedRow, rows: readonly ComparedRow[], main: ComparedRow
       ? quantile === 0.5 || quantile === 0.99
       : metric === 'availability' || metric === 'throughput';
   const wanted = main?.isKeyClass && main.of === of ? main.operation : 'all';
-  return operation === wanted && (isOfClients ? isSeen : isBusy(row));
+  const isShare = row.unit === 'ratio' && metric !== 'utilisation';
+  return operation === wanted && (isOfClients ? isSeen : isShare || isBusy(row));
 }
 
 /** For a utilisation, returns the row of the busiest resource of the same group. Other rows are returned unchanged. */

@@ -4,6 +4,7 @@ import { remedyText } from '../../../reports/advice-text.js';
 import { comparisonFinding, mainRow } from '../../../reports/charts/comparison-text.js';
 import { limitFinding } from '../../../reports/charts/limit-text.js';
 import { sizingFinding } from '../../../reports/charts/sizing.js';
+import { comparisonOverview } from '../../../reports/pages/decision-overviews.js';
 import { strainsOfPass, unfavourableEnd } from '../../../src/experiment/explain/uncertainty/ends.js';
 import { cheapestAtEnd } from '../../../src/experiment/search/cheapest/measured-inputs.js';
 import { findCheapest } from '../../../src/experiment/search/cheapest/run.js';
@@ -234,9 +235,7 @@ expect: [ p99(users) < 600ms ]`).load(),
   });
   const result = (await compareScenarios([await sideOf(3), await sideOf(2)], {}, runnerOf()))!;
   expect(result.rows.filter(({ of }) => of === 'api CPU limit')).toMatchObject([{ verdict: 'higher' }]);
-  expect(result.rows.filter(({ measured }) => measured === 'throttled')).toMatchObject([
-    { verdict: 'higher' },
-  ]);
+  expect(JSON.stringify(comparisonOverview(result).numbers).match(/throttled/g)).toHaveLength(1);
   expect(comparisonFinding(result)).toMatch(
     /^The runs are too short to compare .* Set duration to \d+s in the file$/,
   );

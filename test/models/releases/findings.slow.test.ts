@@ -247,7 +247,7 @@ describe('an outage of all targets', () => {
 
   test('pages nobody, leaves a gap in the dashboard, and is not named as the cause of the silence', async () => {
     const { report, text, charts } = await outage('70s');
-    expect(text).toContain('No alert fired');
+    expect(eventsNamed(report.result, 'alert failing')).toEqual([]);
     expect(text).not.toMatch(/Cause|window of the alert/);
     expect(charts[0]).toBe('dashboard');
     const { points } = dashboardData.in(report)!.targets[0]!.ratio;
@@ -255,6 +255,8 @@ describe('an outage of all targets', () => {
   });
 
   test('gets a warning if it begins before the window has filled', async () => {
-    expect((await outage('30s')).warnings).toEqual([expect.stringMatching(/window .* failing .*filled/)]);
+    expect((await outage('30s')).warnings).toMatchObject([
+      { kind: 'unfilled alert window', alert: 'failing' },
+    ]);
   });
 });
