@@ -46,7 +46,7 @@ const ACTIONS = {
 
 export function warningsPage() {
   const result = schema.$defs.result.properties;
-  const { dilution, earlierBacklog } = result.expectations.items.properties;
+  const { dilution, earlierBacklog } = resolved(result.expectations.items).properties;
   const { reasons, steadiness, sqlErrors, uncontrolled, notRepeated } = result;
   const exempt = formsOf(steadiness)[0].properties.exempt.items;
   return [
@@ -65,7 +65,7 @@ export function warningsPage() {
     ),
     '## Reasons for the verdict',
     'Each element of `reasons` prevents a pass. Those that the headline does not state are printed as warnings.',
-    actionTable('Kind', kindsOf(reasons.items)),
+    actionTable('Kind', kindsOf(resolved(reasons).items)),
     '## Steady state',
     'These are the kinds of `steadiness` and of `steadiness.exempt`.',
     actionTable('Kind', [steadiness, exempt].flatMap(kindsOf)),
@@ -75,12 +75,14 @@ export function warningsPage() {
   ];
 }
 
-const formsOf = (type) => type.anyOf ?? type.oneOf ?? [type];
+const resolved = (type) => schema.$defs[type.$ref?.replace('#/$defs/', '')] ?? type;
+const formsOf = (type) => resolved(type).anyOf ?? resolved(type).oneOf ?? [resolved(type)];
 const kindsOf = (type) => formsOf(type).map((form) => [form.properties.kind.const, form]);
 
 function actionTable(title, entries) {
   const rows = entries.flatMap(([name, { description }]) => {
-    if (!(name in ACTIONS)) throw new Error(`State what to do about "${name}" in test/reference/warnings.mjs`);
+    if (!(name in ACTIONS))
+      throw new Error(`State what to do about "${name}" in test/reference/warnings.mjs`);
     return ACTIONS[name] === null ? [] : [[code(name), sentence(description), ACTIONS[name]]];
   });
   return table([title, 'Meaning', 'What to do'], rows);

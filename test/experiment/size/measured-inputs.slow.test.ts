@@ -235,7 +235,7 @@ expect: [ p99(users) < 600ms ]`).load(),
   });
   const result = (await compareScenarios([await sideOf(3), await sideOf(2)], {}, runnerOf()))!;
   expect(result.rows.filter(({ of }) => of === 'api CPU limit')).toMatchObject([{ verdict: 'higher' }]);
-  expect(JSON.stringify(comparisonOverview(result).numbers).match(/throttled/g)).toHaveLength(1);
+  expect(JSON.stringify(comparisonOverview(result).numbers).match(/CPU limit was reached/g)).toHaveLength(1);
   expect(comparisonFinding(result)).toMatch(
     /^The runs are too short to compare .* Set duration to \d+s in the file$/,
   );
