@@ -40,5 +40,4 @@ export { measureWindows } from './metrics/measure-windows.js';
 export { type Metrics, type OperationStats, windowsOf } from './metrics/metrics.js';
 export { wholeWindows, windowStep } from './metrics/windows.js';
 export { list, number, numberOrNull, record, type TypeOf, text } from './results/definition.js';
-export { shareInterval } from './stats/share-interval.js';
 export { warningText } from './warnings.js';
