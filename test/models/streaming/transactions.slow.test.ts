@@ -3,8 +3,10 @@ import { expect, test } from 'vitest';
 import { ineffectiveTransactions, useTransactions } from '../../../models/streaming/plugin/transactions.js';
 import { expectationReasonText } from '../../../reports/expectation-reason.js';
 import { steadinessText } from '../../../reports/steadiness-text.js';
+import { warningText } from '../../../src/analysis/warnings.js';
 import { advised, remedyPaths } from '../../support/advice.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
+import { meanIn } from '../../support/findings.js';
 import { hunted } from '../../support/hunted.js';
 import { type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';
 
@@ -143,7 +145,7 @@ test.each<[Settings, RegExp]>([
   ],
 ])('the warnings for %j match %s', (settings, warning) => {
   const notes = ineffectiveTransactions(scenarioOf(EFFECT, settings), undefined as never);
-  expect(notes.map(({ text }) => text).join()).toMatch(warning);
+  expect(notes.map(warningText).join()).toMatch(warning);
 });
 
 test.each<Settings>([
@@ -166,9 +168,7 @@ clients:
   shop: { target: kafka, arrivals: constant(20/s), operations: { publish: 100% } }
 faults: [ { at: 1s, for: 2s, crash: billing } ]
 expect: [ lag(billing) < 4s ]`);
-  expect(report.result.notes![0]!.text).toMatch(
-    /transactions of billing aborted in a run, \d+ of them at transactionTimeout/,
-  );
+  expect(meanIn(report.result, 'transactions timed out')).toBeGreaterThan(1);
   expect(remedyPaths(report)[0]!.join()).toMatch(/transactionTimeout|maxPollRecords/);
 });
 
@@ -181,13 +181,14 @@ nodes:
   index: { model: service, params: { operations: [ wait 60ms ] } }
 clients:
   shop: { target: kafka, arrivals: constant(20/s), operations: { publish: 100% } }`;
-  const notes = async (timeout: string) =>
-    JSON.stringify(
-      (await advised(text, { 'nodes.billing.calls.index.timeout': timeout }, { advice: false })).result
-        .notes ?? [],
-    );
-  expect(await notes('50ms')).toMatch(/blocks a partition of billing .*timeout/);
-  expect(await notes('1s')).not.toMatch(/blocks a partition/);
+  const failures = async (timeout: string) =>
+    (
+      await advised(text, { 'nodes.billing.calls.index.timeout': timeout }, { advice: false })
+    ).result.phases!.failures.filter(({ of }) => of === 'billing');
+  expect(await failures('50ms')).toMatchObject([
+    { reasons: [{ reason: expect.stringContaining('timeout') }] },
+  ]);
+  expect(await failures('1s')).toEqual([]);
 });
 
 test('a hunt finds no invoice twice, but a card that is charged twice', () => {

@@ -44,10 +44,10 @@ test('an observation from one of several runs is labelled with its seed', async 
   expect(lines.Saturated).toMatch(/threads of c .*\(seed 1\)\.$/);
 });
 
-test('the hit ratio of a cache is a finding', async () => {
+test('the hit ratio of a cache is measured', async () => {
   const nodes = { a: service(['call c', { 'if failed': ['wait 1ms'] }]), c: { model: 'caching/cache' } };
-  const { lines } = await diagnose(['1'], nodes, load, crash('c'));
-  expect(lines).toHaveProperty('Hit ratio');
+  const { report } = await diagnose(['1'], nodes, load, crash('c'));
+  expect(report.result.rows.map(({ measured }) => measured)).toContain('hit');
 });
 
 test('a stale read is not said to happen during a fault that has ended', async () => {

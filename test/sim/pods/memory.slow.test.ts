@@ -184,8 +184,8 @@ describe('the result', () => {
 
   test('warns of a very slow leak and of a limit without a use, and of nothing else', () => {
     const warned = (settings: Settings) => {
-      const { verdict, notes = [] } = resultOf(SERVICE, settings);
-      return [verdict, notes.length];
+      const { verdict, warnings = [] } = resultOf(SERVICE, settings);
+      return [verdict, warnings.length];
     };
     expect(warned(bounded)).toEqual(['pass', 0]);
     expect(warned({ ...bounded, [LEAK]: '1Mi/d' })).toEqual(['pass', 1]);

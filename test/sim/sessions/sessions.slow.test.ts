@@ -254,8 +254,8 @@ describe('pushes', () => {
     expect(run.measure('delivery').quantile(1)).toBeCloseTo(3, 0);
   });
 
-  test('a warning reports the losses that no expectation bounds', () => {
-    const warningsOf = (settings: Settings) => {
+  test('the table of phases shows the losses that no expectation bounds', () => {
+    const lossesOf = (settings: Settings) => {
       const { scenario } = evaluated(CHAT, settings);
       const experiment = createExperiment(scenario, models, {
         seeds: ['1'],
@@ -263,12 +263,14 @@ describe('pushes', () => {
         file: 'test.yaml',
       });
       experiment.add(runOne(scenario, models, '1'));
-      return JSON.stringify(experiment.result());
+      return experiment
+        .conclude()
+        .result.phases!.rows.filter(
+          ({ name, values }) => name === 'missed' && values.some(({ value }) => value! > 0),
+        );
     };
-    expect(warningsOf(CRASH)).toContain('No expectation bounds that');
-    expect(warningsOf({})).not.toContain('No expectation bounds that');
-    const bounded = '["mean(users.connected) > 50%", "mean(users.missed) < 50%"]';
-    expect(warningsOf({ ...CRASH, expect: bounded })).not.toContain('No expectation bounds that');
+    expect(lossesOf(CRASH)).toHaveLength(1);
+    expect(lossesOf({})).toEqual([]);
   });
 });
 
