@@ -15,6 +15,7 @@ import {
   blocksOf,
   type ChartBlock,
   capped,
+  isOfPhases,
   leadingBlocks,
   type Page,
   type Section,
@@ -38,9 +39,9 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
   );
   const lead = chains.length > 0 ? undefined : charts[0];
   const others = charts.filter((each) => each !== lead);
-  const [numbers] = blocksOf(leading, 'table');
+  const numbers = blocksOf(leading, 'table').find((each) => !isOfPhases(each));
   const numbersTable = numbers ? `<div class="numbers">${writeBlocks(capped(numbers, ROWS_MAX))}</div>` : '';
-  // The table goes into the column that has more room.
+  // The summary has the table of phases. Any other table goes into the column that has more room.
   const isLeft = lead === undefined ? chains.length > 0 : aspectOf(lead) > TALL;
   const proof = writeBlocks(lead ? [lead] : chains) + (isLeft ? '' : numbersTable);
   const summary = writeSummary(title, leading, isLeft ? numbersTable : '');

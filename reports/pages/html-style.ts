@@ -32,6 +32,12 @@ th { font-weight: 600; color: var(--soft); white-space: nowrap; }
 td.right { white-space: nowrap; } th.right { white-space: normal; }
 small { color: var(--soft); font-size: .85em; }
 td.right small { display: block; }
+.phases table { width: 100%; font-size: .8rem; line-height: 1.3; border-bottom: 1px solid var(--line); }
+.phases :is(th, td) { min-width: 0; padding: .2rem 0 .2rem .6rem; } .phases tr > :first-child { padding-left: 0; font-weight: 600; }
+.phases th small { font-weight: 400; white-space: nowrap; }
+.phases td { border: 0; } .phases tr:has(td:first-child:not(:empty)) { border-top: 1px solid var(--line); }
+.phases tbody tr:hover { background: var(--shade); }
+.phases + details { margin-top: 0; font-size: .8rem; }
 code { font: .85rem/1.45 var(--mono); }
 pre { background: var(--shade); border-radius: .3rem; padding: .7rem .9rem; white-space: pre-wrap; }
 .timeline { list-style: none; margin: .5rem 0; padding: 0; border-left: 2px solid var(--line); }
@@ -41,10 +47,12 @@ pre { background: var(--shade); border-radius: .3rem; padding: .7rem .9rem; whit
 .timeline .failing { box-shadow: inset 4px 0 var(--fail); }
 figure { margin: 1.5rem 0; }
 .picture { border: 1px solid var(--line); border-radius: .4rem; }
-.picture :is(svg, img) { display: block; margin: 0 auto; max-width: max(100%, 34rem); height: auto; }
+.picture :is(svg, img) { display: block; margin: 0 auto; max-width: 100%; height: auto; }
+figure path[fill-opacity="0"]:hover { fill: #000; fill-opacity: .08; }
 details { margin: .75rem 0; font-size: .9rem; }
 figcaption details { margin: .3rem 0 0; font-size: inherit; }
 summary { cursor: pointer; }
+@media screen and (max-width: 40rem) { .picture :is(svg, img) { max-width: max(100%, 34rem); } }
 @media (max-width: 40rem) { .timeline li { grid-template-columns: 1fr; gap: 0; } .timeline time { text-align: left; } body { padding: 1rem .8rem 3rem; } }
 `;
 
@@ -74,7 +82,7 @@ figure { max-width: 46rem; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
 .diagram .picture { width: fit-content; max-width: 100%; }
-.overview .picture svg, .charts .picture svg { max-height: 50rem; }
+:is(.overview, .charts) figure:not(#dashboard) svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
 .section[open] { padding-bottom: 1rem; }
@@ -91,7 +99,6 @@ article td.left small { color: inherit; font-size: inherit; }
 }
 @media print {
   body { max-width: none; padding: 0; font-size: 14px; print-color-adjust: exact; }
-  .picture :is(svg, img) { max-width: 100%; }
   figure, .verdict, tr { break-inside: avoid; } h2, h3 { break-after: avoid; }
   details:not([open]), .details:not(:has([open])) { display: none; }
 }

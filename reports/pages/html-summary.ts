@@ -1,18 +1,29 @@
 /**
- * Writes the text of a report's first screen: question, answer, warnings, expectations, findings and next steps.
+ * Writes the text of a report's first screen: question, answer, warnings, expectations, phases, findings and next steps.
  *
- * Blocks are left out until the text fits on a screen of 1440 × 900.
+ * Blocks are left out until the text fits on a screen of 1440 × 900. The table of phases does not count,
+ * so that it displaces no finding.
  */
 import { formatCount } from '../../src/analysis/format.js';
 import { short } from '../charts/text.js';
 import { answerHtml, escapeHtml, remarkHtml, writeBlocks } from './html.js';
 import { checkText, distinctLabels, observedText, signOf, withUnitsJoined } from './overview.js';
-import { type Block, blocksOf, type Check, type Remark, remarksOf } from './page.js';
-import { fitted } from './priority.js';
+import {
+  answerText,
+  type Block,
+  blocksOf,
+  type Check,
+  isOfPhases,
+  type Remark,
+  remarksOf,
+  type Table,
+} from './page.js';
+import { fitted, priorityOf } from './priority.js';
 
 const TITLE_MAX = 100;
 const TEXT_MAX = 330;
 const HEIGHT_MAX = 830;
+const PHASE_ROWS_MAX = 12;
 
 /**
  * Also returns the blocks that are left out or shortened.
@@ -30,12 +41,13 @@ export function writeSummary(title: string, leading: readonly Block[], numbers: 
     ...blocksOf(shown, 'question').map(
       ({ text }) => `<p class="question">${escapeHtml(short(text, TEXT_MAX))}</p>`,
     ),
-    ...blocksOf(shown, 'answer').map(({ verdict, text }) => answerHtml(verdict, brief(text))),
+    ...blocksOf(shown, 'answer').map((each) => answerHtml(each.verdict, brief(answerText(each, shown)))),
     warnings.length === 0 ? '' : `<div class="warnings">${writeBlocks(warnings)}</div>`,
     checks.length === 0
       ? ''
       : `<ul class="checks" aria-label="Expectations">${checks.map(check).join('')}</ul>`,
     more > 0 ? `<p class="note">The details below list ${formatCount(more, 'more expectation')}.</p>` : '',
+    ...blocksOf(leading, 'table').filter(isOfPhases).map(phases),
     remarks.length === 0 ? '' : `<dl class="remarks">${remarks.map(remark).join('')}</dl>`,
     numbers,
     writeBlocks(blocksOf(shown, 'basis')),
@@ -46,9 +58,19 @@ export function writeSummary(title: string, leading: readonly Block[], numbers: 
   return { html, rest: leading.filter(isIncomplete) };
 }
 
+/** The rows of the highest ranks, and the others in a collapsed table. */
+function phases(whole: Table): string {
+  const rows = whole.rows.filter((_, i) => whole.rowPriorities![i]! < priorityOf('rows', PHASE_ROWS_MAX));
+  const rest = whole.rows.filter((row) => !rows.includes(row));
+  const summary = formatCount(rest.length, 'more row');
+  const more: Block = { kind: 'details', summary, blocks: [{ ...whole, rows: rest }] };
+  return writeBlocks([{ ...whole, rows }, ...(rest.length > 0 ? [more] : [])]);
+}
+
 function textsOf(block: Block): readonly string[] {
   if (block.kind === 'check') return [block.text, block.observed];
-  return block.kind === 'question' || block.kind === 'answer' || block.kind === 'remark' ? [block.text] : [];
+  if (block.kind === 'answer') return [block.brief ?? block.text];
+  return block.kind === 'question' || block.kind === 'remark' ? [block.text] : [];
 }
 
 /** Shortens a long text at the end of a sentence, if it has one. */
@@ -76,7 +98,7 @@ function heightOf(title: string, blocks: readonly Block[]): number {
     height([short(title, TITLE_MAX)], 34, 32, 8) +
     height(blocksOf(blocks, 'question').flatMap(textsOf), 60, 26, 8) +
     height(
-      blocksOf(blocks, 'answer').map(({ text }) => `INCONCLUSIVE ${text}`),
+      blocksOf(blocks, 'answer').map((each) => `INCONCLUSIVE ${answerText(each, blocks)}`),
       52,
       26,
       60,

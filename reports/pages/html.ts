@@ -9,8 +9,10 @@ import {
   type Cell,
   type ChartBlock,
   factTable,
+  isOfPhases,
   type Remark,
   shownOn,
+  shownRows,
   type Table,
   type TimelineLine,
 } from './page.js';
@@ -90,10 +92,10 @@ function table(item: Table): string {
         `<th scope="col" class="${column.align}">${escapeHtml(column.title)}${column.subtitle ? `<br><small>${escapeHtml(column.subtitle)}</small>` : ''}</th>`,
     )
     .join('');
-  const rows = item.rows.map(
+  const rows = shownRows(item).map(
     (row) => `<tr>${row.map((it, i) => tableCell(it, item.columns[i]?.align ?? 'left')).join('')}</tr>`,
   );
-  return `<div class="scroll table"><table><thead><tr>${head}</tr></thead><tbody>${rows.join('\n')}</tbody></table></div>`;
+  return `<div class="scroll ${isOfPhases(item) ? 'phases' : 'table'}"><table><thead><tr>${head}</tr></thead><tbody>${rows.join('\n')}</tbody></table></div>`;
 }
 
 function tableCell(it: Cell, align: string): string {

@@ -2,7 +2,16 @@
 import { seconds } from '../charts/text.js';
 import { chainBlocks } from './chain.js';
 import { withCheckTable } from './check-table.js';
-import { addressOf, type Block, type Cell, factTable, shownOn, type Table } from './page.js';
+import {
+  addressOf,
+  type Block,
+  type Cell,
+  factTable,
+  isOfPhases,
+  shownOn,
+  shownRows,
+  type Table,
+} from './page.js';
 import { printable } from './printable.js';
 
 /** A chart refers to its file in the folder `charts`. */
@@ -105,13 +114,12 @@ function fenced(text: string): string {
 
 function table(item: Table): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  const head = line(
-    item.columns.map((column) =>
-      escapeMarkdown(column.subtitle ? `${column.title}, ${column.subtitle}` : column.title),
-    ),
-  );
+  const head = line(item.columns.map(({ title }) => escapeMarkdown(title)));
+  // A header has only one line in Markdown, so the periods are the first row.
+  const periods = item.columns.map(({ subtitle }) => (subtitle ? `*${escapeMarkdown(subtitle)}*` : ''));
+  const rows = [...(isOfPhases(item) ? [periods] : []), ...shownRows(item).map((row) => row.map(tableCell))];
   const rule = line(item.columns.map((column) => (column.align === 'right' ? '---:' : '---')));
-  return [head, rule, ...item.rows.map((row) => line(row.map(tableCell)))].join('\n');
+  return [head, rule, ...rows.map(line)].join('\n');
 }
 
 function tableCell(it: Cell): string {

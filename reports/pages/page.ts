@@ -273,6 +273,21 @@ export const sectionsOf = (blocks: readonly Block[]) =>
     }))
     .filter((each) => each.blocks.length > 0);
 
+/** The answer for a medium that shows `blocks`. It does not restate the checks among them. */
+export const answerText = (
+  { text, brief = text }: Extract<Content, { kind: 'answer' }>,
+  blocks: readonly Block[],
+): string => (blocks.some(({ kind }) => kind === 'check') ? brief : text);
+
+/** Only the table of phases has periods below its titles. */
+export const isOfPhases = ({ columns }: Table): boolean => columns.some(({ subtitle }) => subtitle);
+
+/** The rows of a table. The table of phases names each subject only in its first row. */
+export const shownRows = (whole: Table): Table['rows'] =>
+  whole.rows.map((row, i, all) =>
+    isOfPhases(whole) && row[0]!.text === all[i - 1]?.[0]!.text ? row.with(0, { text: '' }) : row,
+  );
+
 /** Facts as a table. */
 export const factTable = ({ facts, files }: Extract<Content, { kind: 'facts' }>): Table =>
   table(['Name', 'Value'], [...facts, ...Object.entries(files)]);

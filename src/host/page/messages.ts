@@ -102,7 +102,7 @@ export interface Metrics {
    */
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
-  /** The result without its charts. A preview has no blocks. */
+  /** The result without its charts. A preview has only the table of phases. */
   readonly blocks: readonly Block[];
   readonly charts: readonly Picture[];
 }

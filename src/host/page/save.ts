@@ -11,10 +11,8 @@ export function save(name: string, content: BlobPart): void {
   setTimeout(() => URL.revokeObjectURL(href), KEPT_MS);
 }
 
-export const svgAddress = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
-
 export async function pngOf(svg: string): Promise<Blob> {
-  const image = html('img', { src: svgAddress(svg) });
+  const image = html('img', { src: `data:image/svg+xml,${encodeURIComponent(svg)}` });
   await image.decode();
   const canvas = new OffscreenCanvas(PNG_SCALE * image.width, PNG_SCALE * image.height);
   canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);

@@ -3,6 +3,7 @@ import { type Choice, choose, chooseCharts } from '../../../../reports/charts/in
 import { shownDiagram } from '../../../../reports/charts/system/focused.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
+import { phaseTable } from '../../../../reports/pages/phase-table.js';
 import { answerOf } from '../../../../reports/pages/run-answer.js';
 import { checksOf } from '../../../../reports/pages/run-overview.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
@@ -13,8 +14,9 @@ import type { Answer, Metrics, Picture } from '../messages.js';
 
 export function earlyAnswerOf(stage: Answer['stage'], result: Result): Answer {
   const data = { result, detail: {} };
+  const { text, brief } = answerOf(data);
   const blocks = [
-    { kind: 'answer', verdict: result.verdict, text: answerOf(data).text } as const,
+    { kind: 'answer', verdict: result.verdict, text, ...(brief && { brief }) } as const,
     ...checksOf(data).map((check) => ({ kind: 'check', ...check }) as const),
   ];
   return { kind: 'answer', stage, report: { result }, blocks };
@@ -22,7 +24,10 @@ export function earlyAnswerOf(stage: Answer['stage'], result: Result): Answer {
 
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
-  if (stage === 'preview') return { kind: 'metrics', stage, report: brief(report), blocks: [], charts: [] };
+  if (stage === 'preview') {
+    const table = result.phases && phaseTable(result.phases)?.table;
+    return { kind: 'metrics', stage, report: lightened(report), blocks: table ? [table] : [], charts: [] };
+  }
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -38,7 +43,12 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */
-const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData): ReportData => ({
+const lightened = ({
+  result: { system: _, ...result },
+  detail,
+  dashboard: _panels,
+  ...rest
+}: ReportData): ReportData => ({
   ...rest,
   result,
   detail: { ...detail, operations: [], series: [], window: undefined },

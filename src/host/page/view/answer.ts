@@ -1,6 +1,6 @@
 /** The question, the verdict with its sentence, and the expectations and findings. */
 import { checkText, distinctLabels, observedText, SIGNS } from '../../../../reports/pages/overview.js';
-import { blocksOf } from '../../../../reports/pages/page.js';
+import { answerText, blocksOf } from '../../../../reports/pages/page.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { Verdict } from '../../../analysis/verdict.js';
 import { byId, html, refill } from '../dom.js';
@@ -41,8 +41,9 @@ export function showAnswer(
       'Running',
       `There is no verdict after ${formatCount(seeds.length, 'run')}. More runs follow.`,
     );
-  else if (stage === 'partial') showLine(verdict, `${LABELS[verdict]} so far`, answer.text, true);
-  else showLine(verdict, LABELS[verdict], answer.text, false);
+  else if (stage === 'partial')
+    showLine(verdict, `${LABELS[verdict]} so far`, answerText(answer, blocks), true);
+  else showLine(verdict, LABELS[verdict], answerText(answer, blocks), false);
   const isDecided = shown(verdict) !== 'pending';
   refill(
     byId('checks'),

@@ -2,7 +2,9 @@
 import { printable } from '../../../../reports/pages/printable.js';
 import { button, byId, html, refill, workerAddress } from '../dom.js';
 import type { Painted, Picture } from '../messages.js';
-import { pngOf, save, svgAddress } from '../save.js';
+import { pngOf, save } from '../save.js';
+
+const TOOLTIP_GAP = 16;
 
 export function createCharts() {
   const lead = byId('lead');
@@ -33,6 +35,7 @@ export function createCharts() {
     worker.postMessage(chart);
   }
 
+  addEventListener('pointerover', showValues);
   new IntersectionObserver((entries) => {
     isInView = entries.at(-1)!.isIntersecting;
     drawNext();
@@ -55,11 +58,33 @@ export function createCharts() {
   };
 }
 
+/** The titles of marks become a tooltip of the page, because that of the browser appears only after a delay. */
+function imageOf(svg: string, label: string): HTMLElement {
+  const image = html('div', { class: 'chart', role: 'img', 'aria-label': label });
+  image.innerHTML = svg;
+  for (const title of image.querySelectorAll('title')) {
+    title.parentElement!.dataset.values = title.textContent;
+    title.remove();
+  }
+  return image;
+}
+
+function showValues({ target, clientX, clientY }: PointerEvent): void {
+  const tooltip = byId('tooltip');
+  tooltip.textContent = (target as SVGElement).dataset?.values ?? '';
+  tooltip.togglePopover(tooltip.textContent !== '');
+  // The tooltip is after the pointer if it fits there, and otherwise before it.
+  const place = (at: number, size: number, room: number) =>
+    `${at + size + 2 * TOOLTIP_GAP < room ? at + TOOLTIP_GAP : Math.max(0, at - size - TOOLTIP_GAP)}px`;
+  tooltip.style.left = place(clientX, tooltip.offsetWidth, innerWidth);
+  tooltip.style.top = place(clientY, tooltip.offsetHeight, innerHeight);
+}
+
 function contentOf(
   { name, title, question, finding, howToRead }: Picture,
   svg: string,
 ): readonly HTMLElement[] {
-  const image = () => html('img', { src: svgAddress(svg), alt: `${title}: ${finding}` });
+  const image = () => imageOf(svg, `${title}: ${finding}`);
   const dialog = byId<HTMLDialogElement>('enlarged');
   const caption = (...more: readonly HTMLElement[]) =>
     html(
@@ -80,5 +105,5 @@ function contentOf(
     ]);
     dialog.showModal();
   };
-  return [button(image(), enlarge, { class: 'enlarge', title: 'Enlarge or save the chart' }), caption()];
+  return [button(image(), enlarge, { class: 'enlarge' }), caption()];
 }

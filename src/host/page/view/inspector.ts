@@ -83,11 +83,11 @@ function partTiles(
   const known = entries.filter((entry) => entry !== false).map(([title, value]) => tile(title, value));
   // The rows of a client group also describe its edge, if the run did not trace calls.
   const client = edge ? [] : rows.filter(({ of }) => of === ends[0]);
-  if (client.some(({ metric }) => metric === 'availability')) return [...tiles(client, []), ...known];
+  if (client.some(({ metric }) => metric === 'availability')) return [...tiles(client), ...known];
   const own = rows.filter(
     ({ of, measured, value }) => of === name && (node === undefined || measured !== undefined) && value !== 0,
   );
-  return [...known, ...tiles(own, []).slice(0, ROWS_MAX)];
+  return [...known, ...tiles(own).slice(0, ROWS_MAX)];
 }
 
 const commonEntries = ({ rate_per_s, p50, p99, failed, degraded }: SystemMetrics): readonly Entry[] =>

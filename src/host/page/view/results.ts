@@ -1,38 +1,30 @@
-/** The main metrics, the charts, and the sections of the report. */
+/** The table of phases, the charts, and the sections of the report. */
 import { seconds } from '../../../../reports/charts/text.js';
 import { writeBlocks } from '../../../../reports/pages/html.js';
 import { sectionsOf } from '../../../../reports/pages/page.js';
 import { formatCount } from '../../../analysis/format.js';
-import type { Row } from '../../../analysis/results/result.js';
 import { byId, html, refill } from '../dom.js';
 import type { Metrics } from '../messages.js';
 import { createCharts } from './charts.js';
-import { tiles } from './tiles.js';
+import { createPhases } from './phases.js';
 
 export function createResults() {
   const figures = createCharts();
-  let rows: readonly Row[] = [];
+  const showPhases = createPhases();
   /** The verdict of the file's own runs, which further runs may change. */
   let ofFile = '';
-  let kept: readonly Row[] = [];
-  byId('keep').onclick = () => {
-    kept = kept.length === 0 ? rows : [];
-    byId('keep').ariaPressed = String(kept.length > 0);
-    refill(byId('tiles'), tiles(rows, kept));
-  };
   return {
     outdate: figures.outdate,
     show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s, 2);
-      rows = result.rows;
-      refill(byId('tiles'), tiles(rows, kept));
+      showPhases(blocks);
       if (stage === 'complete') ofFile = result.verdict;
       const differs = stage === 'refined' && result.verdict !== ofFile;
       byId('basis').textContent =
         stage === 'preview'
           ? `Preview of the first ${length}, warm-up included.`
-          : `${runs} of ${length}. Ranges are 95 % confidence intervals.${differs ? ` With only the file’s runs, the verdict is “${ofFile}”.` : ''}`;
+          : `${runs} of ${length}. The table shows one run. The ranges of expectations are 95 % confidence intervals.${differs ? ` With only the file’s runs, the verdict is “${ofFile}”.` : ''}`;
       if (stage !== 'refined')
         byId('as-written').textContent =
           stage === 'complete'

@@ -1,6 +1,7 @@
-/** The timeline: a slider that selects a moment of the run, drawn over a sketch of throughput and faults. */
+/** The timeline: a slider that selects a moment of the run, drawn over a sketch of the load and the faults. */
 import { timeTicks, timeUnitOf } from '../../../../reports/charts/axes.js';
 import { number, seconds } from '../../../../reports/charts/text.js';
+import type { Dashboard } from '../../../analysis/results/dashboard.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import { byId, html, refill, svg } from '../dom.js';
 
@@ -56,7 +57,11 @@ export function createTimeline(moved: (time_s: number | undefined) => void) {
     pointAt,
     show(report: ReportData): void {
       const { duration_s } = report.detail;
-      refill(byId('rates'), [sketch(report)]);
+      const { picture, legend } = report.dashboard
+        ? sketch(report.dashboard, duration_s)
+        : { picture: '', legend: [] };
+      refill(byId('rates'), [picture]);
+      refill(byId('legend'), legend);
       if (input.max === String(duration_s)) return;
       input.max = String(duration_s);
       refill(byId('ticks'), ticks(duration_s));
@@ -78,17 +83,19 @@ function ticks(duration_s: number): readonly HTMLElement[] {
   });
 }
 
-function sketch({ throughputOverTime, detail: { duration_s, faults } }: ReportData): SVGElement {
-  const windows = new Map<number, { ok: number; all: number }>();
-  for (const { time_s, outcome, rate_per_s } of throughputOverTime) {
-    const { ok, all } = windows.get(time_s) ?? { ok: 0, all: 0 };
-    windows.set(time_s, { ok: ok + (outcome === 'ok' ? rate_per_s : 0), all: all + rate_per_s });
-  }
-  const times = [...windows.keys()].sort((a, b) => a - b);
-  const top = 1.15 * Math.max(0, ...[...windows.values()].map(({ all }) => all)) || 1;
+/** Draws the first rate of clients on the dashboard with the share that failed, or else the first series. */
+function sketch({ panels, borders_s, events }: Dashboard, duration_s: number) {
+  const all = panels.flatMap(({ series }) => series);
+  const load = all.find(({ source, statistic }) => source === 'client' && statistic === 'rate');
+  const errors = all.find(({ of, statistic }) => of === load?.of && statistic === 'errors');
+  const shown = load ?? all[0];
+  const values = shown?.values.map(({ value }) => value ?? 0) ?? [];
+  const top = 1.15 * Math.max(0, ...values) || 1;
   const bar = (name: string, from: number, to: number, low: number, high: number) =>
-    svg('rect', { class: name, x: from, width: Math.max(0, to - from), y: top - high, height: high - low });
-  return svg(
+    high > low
+      ? [svg('rect', { class: name, x: from, width: to - from, y: top - high, height: high - low })]
+      : [];
+  const picture = svg(
     'svg',
     {
       viewBox: `0 0 ${duration_s} ${top}`,
@@ -96,13 +103,18 @@ function sketch({ throughputOverTime, detail: { duration_s, faults } }: ReportDa
       'shape-rendering': 'crispEdges',
       'aria-hidden': 'true',
     },
-    ...faults.map(({ from_s, to_s }) =>
-      bar('band', from_s, Math.max(to_s, from_s + BAND_MIN * duration_s), 0, top),
+    ...events.flatMap(({ kind, time_s, until_s = time_s }) =>
+      kind === 'fault' ? bar('band', time_s, Math.max(until_s, time_s + BAND_MIN * duration_s), 0, top) : [],
     ),
-    ...times.flatMap((from, i) => {
-      const { ok, all } = windows.get(from)!;
-      const to = times[i + 1] ?? duration_s;
-      return [bar('answered', from, to, 0, ok), bar('unanswered', from, to, ok, all)];
+    ...values.flatMap((value, i) => {
+      const [from, to] = [borders_s[i]!, borders_s[i + 1]!];
+      const rest = value * (1 - (errors?.values[i]!.value ?? 0));
+      return [...bar('answered', from, to, 0, rest), ...bar('unanswered', from, to, rest, value)];
     }),
   );
+  const labels = { answered: `${shown?.of}: ${shown?.label}`, unanswered: 'failed', band: 'fault' };
+  const legend = Object.entries(labels).flatMap(([name, label]) =>
+    picture.querySelector(`.${name}`) ? [html('i', { class: name }), label] : [],
+  );
+  return { picture, legend };
 }

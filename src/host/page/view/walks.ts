@@ -40,12 +40,10 @@ const step = (time_s: number, text: string, at: readonly string[], failing = fal
 
 function timeline(report: ReportData): Walk {
   const { result, detail } = report;
-  const placesAt = (time_s: number) => [
-    ...(result.system?.timeline ?? []).filter((event) => event.time_s === time_s).map(({ at }) => at),
-    ...detail.faults
-      .filter(({ from_s, to_s }) => from_s === time_s || to_s === time_s)
-      .flatMap(({ nodes }) => nodes.map(groupOf)),
-  ];
+  const placesAt = (at_s: number) =>
+    (result.phases?.events ?? [])
+      .filter(({ time_s, until_s }) => time_s === at_s || until_s === at_s)
+      .flatMap(({ of }) => of.split(', ').map(groupOf));
   return {
     title: `The ${detail.failure ? 'failing ' : ''}run, event by event`,
     steps: formatTimeline(report).lines.map(({ time_s, text, tone }) =>
