@@ -27,13 +27,13 @@ a, summary { color: var(--link); }
 table { border-collapse: collapse; font-size: .875rem; margin: .5rem 0; overflow-wrap: normal; }
 th, td { padding: .4rem .9rem .4rem 0; border-bottom: 1px solid var(--line); vertical-align: top; min-width: 3.5rem; max-width: 40rem; }
 td { overflow-wrap: break-word; }
-th { font-weight: 600; color: var(--soft); white-space: nowrap; }
+th { font-weight: 600; color: var(--soft); }
 .left { text-align: left; } .right { text-align: right; font-variant-numeric: tabular-nums; }
-td.right { white-space: nowrap; } th.right { white-space: normal; }
+td.right { white-space: nowrap; }
 small { color: var(--soft); font-size: .85em; }
 td.right small { display: block; }
 .phases table { width: 100%; font-size: .8rem; line-height: 1.3; border-bottom: 1px solid var(--line); }
-.phases :is(th, td) { min-width: 0; padding: .2rem 0 .2rem .6rem; } .phases tr > :first-child { padding-left: 0; font-weight: 600; }
+.phases :is(th, td) { min-width: 0; padding: .2rem 0 .2rem .8rem; } .phases tr > :first-child { padding-left: 0; font-weight: 600; }
 .phases th small { font-weight: 400; white-space: nowrap; }
 .phases td { border: 0; } .phases tr:has(td:first-child:not(:empty)) { border-top: 1px solid var(--line); }
 .phases tbody tr:hover { background: var(--shade); }
@@ -48,7 +48,7 @@ pre { background: var(--shade); border-radius: .3rem; padding: .7rem .9rem; whit
 figure { margin: 1.5rem 0; }
 .picture { border: 1px solid var(--line); border-radius: .4rem; }
 .picture :is(svg, img) { display: block; margin: 0 auto; max-width: 100%; height: auto; }
-figure path[fill-opacity="0"]:hover { fill: #000; fill-opacity: .08; }
+.mark-rect [fill-opacity="0"]:hover { fill: #0b5cad; fill-opacity: .15; }
 details { margin: .75rem 0; font-size: .9rem; }
 figcaption details { margin: .3rem 0 0; font-size: inherit; }
 summary { cursor: pointer; }
@@ -82,7 +82,7 @@ figure { max-width: 46rem; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
 .diagram .picture { width: fit-content; max-width: 100%; }
-:is(.overview, .charts) figure:not(#dashboard) svg { max-height: 50rem; }
+.overview .picture svg, .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
 .section[open] { padding-bottom: 1rem; }

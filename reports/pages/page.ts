@@ -285,7 +285,7 @@ export const isOfPhases = ({ columns }: Table): boolean => columns.some(({ subti
 /** The rows of a table. The table of phases names each subject only in its first row. */
 export const shownRows = (whole: Table): Table['rows'] =>
   whole.rows.map((row, i, all) =>
-    isOfPhases(whole) && row[0]!.text === all[i - 1]?.[0]!.text ? row.with(0, { text: '' }) : row,
+    isOfPhases(whole) && row[0]!.text === all[i - 1]?.[0]?.text ? row.with(0, { text: '' }) : row,
   );
 
 /** Facts as a table. */

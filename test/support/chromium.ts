@@ -25,3 +25,8 @@ function findChromium(): string | undefined {
 
 export const executablePath = findChromium();
 if (executablePath === undefined) console.warn('browser test skipped: no Chromium found, set CHROMIUM_PATH');
+
+/** An expression for the first words of each visible picture or table that is cut off at its right edge. */
+export const SCROLLING = `[...document.querySelectorAll('.scroll')]
+  .filter((e) => e.checkVisibility() && e.scrollWidth > e.clientWidth + 1)
+  .map((e) => e.textContent.slice(0, 60))`;

@@ -101,7 +101,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       resultOfCommand('shop.yaml', '--set', 'clients.users.arrivals=poisson(55/s)'),
     );
     expect(await saved('Save YAML')).toBe(SHOP.replace('50/s', '55/s'));
-    await waitForText('.tile', 'kept: ');
+    await waitForText('#kept', 'availability(users)');
+    await waitForText('#phases td small', /\/s$/);
   });
 
   test('the inspector shows metrics, and its controls edit the text, also for default values', async () => {
@@ -161,6 +162,38 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     expect(shown).toBe(resultOfCommand('saved.yaml'));
     expect(shown).toMatch(/^FAIL/);
     await page.locator('#notice').getByRole('button', { name: 'Close' }).click();
+  });
+
+  test('the table of phases is that of the report', async () => {
+    // Further runs may change the run that is shown.
+    await page.evaluate(`keep.click(); new Promise((done) => {
+      new MutationObserver((_, observer) => {
+        if (document.body.dataset.stage !== 'complete') return;
+        observer.disconnect();
+        done(run.click());
+      }).observe(document.body, { attributes: true });
+      run.click();
+    })`);
+    const { files } = JSON.parse(foretell('run', 'saved.yaml', '--json', '--jobs', '1').stdout);
+    const rows = await page.evaluate<string[]>(
+      "[...phases.querySelectorAll('tbody tr')].map(({ cells }) => [...cells].map((e) => e.innerHTML).join(' | '))",
+    );
+    expect(rows.length).toBeGreaterThan(3);
+    expect(readFileSync(join(folder, files.markdown), 'utf8')).toContain(
+      `* |\n| ${rows.join(' |\n| ')} |\n\n`,
+    );
+  });
+
+  test('the dashboard shows the values of the time under the pointer', async () => {
+    const steps = page.locator('#chart-dashboard:not(.outdated) [data-values*="users:"]');
+    await steps.and(page.locator('[data-values*="crash"]')).hover();
+    expect(await page.innerText('#tooltip')).toMatch(/^1–.*users: failed 100\s%/s);
+    expect(await page.isVisible('#tooltip')).toBe(true);
+    await steps.nth(3).hover();
+    expect(await page.innerText('#tooltip')).toMatch(/users: failed 0\s%/);
+    await page.hover('#question');
+    expect(await page.isVisible('#tooltip')).toBe(false);
+    expect(await page.textContent('#legend')).toMatch(/users: operations.*failed.*fault/);
   });
 
   test('the diagram shows the load and the faults of the selected moment', async () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ARGUMENTS, executablePath } from '../../support/chromium.js';
+import { ARGUMENTS, executablePath, SCROLLING } from '../../support/chromium.js';
 import { foretellIn } from '../../support/foretell.js';
 
 const range = (length: number) => Array.from({ length }, (_, i) => i);
@@ -39,7 +39,9 @@ const SCENARIOS = {
     'faults: [ { at: 1s, for: 2s, slow: backend-2-1, by: 500 } ]\nexpect: [ p90(users) < 100ms ]',
   ),
 };
-const FIRST_SCREEN = ['#question', '#verdict', '#graph', '#lead img', '#load input', '#time', '#panel'];
+const FIRST_SCREEN = ['#question', '#verdict', '#graph', '#load input', '#time', '[role=tablist]'];
+/** The height of the main chart's title and first panel. */
+const CHART_HEAD = 170;
 
 interface Box {
   readonly name: string;
@@ -105,9 +107,11 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       ...(await boxes('#graph .part'))
         .filter((part) => !isInside(part, scrolled!))
         .map(({ name }) => `${name} is outside the diagram`),
-      ...(await boxes('#answer, #lead, #panel'))
-        .filter((other) => isWide && areaOf(other) >= areaOf(graph!))
-        .map(({ name }) => `${name} is larger than the diagram`),
+      ...(await boxes('#lead svg')).flatMap(({ top }) =>
+        top + CHART_HEAD > screen.bottom ? 'the chart is off the screen' : [],
+      ),
+      ...(isWide && graph!.bottom - graph!.top < height / 3 ? ['the diagram is too low'] : []),
+      ...(isWide ? await page.evaluate<string[]>(SCROLLING) : []).map((text) => `${text} scrolls sideways`),
       ...overlapping(texts),
       ...overlapping(main),
       ...overlapping(await boxes('#ticks small')),
@@ -123,8 +127,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.goto(pathToFileURL(join(folder, 'page.html')).href);
     await page.waitForSelector('[data-stage=complete], [data-stage=refined]');
     await page.evaluate("run.textContent === 'Stop' && run.click()");
-    await page.waitForSelector('#lead img');
+    await page.waitForSelector('#lead svg');
     expect(await problemsAt(390, 800)).toEqual([]);
+    expect(await problemsAt(1200, 900)).toEqual([]);
     expect(await problemsAt(1440, 900)).toEqual([]);
     // The browser reports positions in single precision.
     const heights = (await boxes('#graph text')).map(({ top, bottom }) => Number((bottom - top).toFixed(3)));
@@ -144,7 +149,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     ['#answer { height: 900px }', /#time is off the screen/],
     ['#graph .part { scale: 2 }', /is outside the diagram/],
     ['#graph text { font-size: 30px }', /overlaps/],
-    ['#graph { max-height: 100px !important }', /lead is larger than the diagram/],
+    ['#graph { max-height: 100px !important }', /diagram is too low/],
+    ['#lead { margin-top: 200px }', /chart is off the screen/],
+    ['#results { display: block } #phases table { width: 900px }', /scrolls sideways/],
     ['#report { width: 2000px }', /too wide/],
   ])('control: the style %s is detected', async (content, problem) => {
     const style = await page.addStyleTag({ content });

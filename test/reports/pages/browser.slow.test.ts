@@ -15,7 +15,7 @@ import { type Report, renderComparison, renderHunt, renderSizing } from '../../.
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
-import { ARGUMENTS, executablePath } from '../../support/chromium.js';
+import { ARGUMENTS, executablePath, SCROLLING } from '../../support/chromium.js';
 import { effort } from '../../support/effort.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 import { comparison, sizing } from './fixture-decisions.js';
@@ -25,6 +25,7 @@ import { grid, hockeyStick, manyVariants } from './fixture-sweeps.js';
 import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
 const SCREEN = { width: 1440, height: 900 };
+const LAPTOP = { width: 1200, height: 900 };
 const SCREENS_MAX = 6;
 const hostile = `<script>alert(1)</script>${'long'.repeat(60)}`;
 
@@ -76,6 +77,8 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
       expect(await screens(page)).toBeLessThanOrEqual(SCREENS_MAX);
       expect(await page.locator('a:visible').count()).toBe(0);
       await page.evaluate(EXPAND);
+      await page.setViewportSize(LAPTOP);
+      expect(await page.evaluate(SCROLLING)).toEqual([]);
       for (const width of [1440, 390]) {
         await page.setViewportSize({ width, height: 900 });
         expect(complaints).toEqual([]);
@@ -104,8 +107,17 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
       expect.arrayContaining(['Cause', 'Replay']),
     );
     const figures = await page.evaluate("[...document.querySelectorAll('figure')].map((e) => e.id)");
-    expect((figures as string[]).slice(0, 2)).toEqual(['latency-over-time', 'system-graph']);
+    expect((figures as string[]).slice(0, 2)).toEqual(['dashboard', 'system-graph']);
     expect(await screens(page)).toBeLessThanOrEqual(SCREENS_MAX);
+
+    expect(await page.locator('.checks + .phases th small').count()).toBeGreaterThan(1);
+    expect(await page.textContent('.verdict')).toMatch(/^fail \d of \d expectations? fails?\.$/);
+    const { x, y, width, height } = (await page.locator('#dashboard svg').boundingBox())!;
+    expect(
+      await page.evaluate(
+        `document.elementFromPoint(${x + width / 2}, ${y + height / 2}).firstChild.outerHTML`,
+      ),
+    ).toMatch(/^<title>.*shoppers: /s);
 
     const colours = async (media: 'screen' | 'print', colorScheme: 'light' | 'dark') => {
       await page.emulateMedia({ media, colorScheme });
@@ -119,7 +131,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     });
     expect(await colours('print', 'dark')).toEqual(light);
     await page.setViewportSize({ width: 680, height: 1000 }); // the printable width of A4
-    expect(await page.evaluate(SCROLLING)).toBe(0);
+    expect(await page.evaluate(SCROLLING)).toEqual([]);
     expect(await colours('screen', 'light')).toEqual(light);
 
     // Negative control: expanded sections make the report longer, and a tall heading pushes the chart down.
@@ -128,6 +140,12 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     expect(await screens(page)).toBeGreaterThan(SCREENS_MAX);
     await page.evaluate("document.querySelector('main').style.paddingTop = '600px'");
     expect(await page.evaluate(BELOW_THE_FIRST_SCREEN)).toContain('svg');
+
+    await page.setViewportSize(LAPTOP);
+    expect(await page.evaluate(SCROLLING)).toEqual([]);
+    // Negative control: a chart and a table that are wider than their columns.
+    await page.addStyleTag({ content: '#dashboard svg, .summary > .phases table { min-width: 700px }' });
+    expect(await page.evaluate(SCROLLING)).toHaveLength(2);
   });
 
   test('control: a page that runs scripts, fetches or overflows is detected', async () => {
@@ -201,13 +219,10 @@ const screens = async (page: Page): Promise<number> =>
 
 const EXPAND = "document.querySelectorAll('details').forEach((e) => { e.open = true; })";
 
-/** The parts of the overview that do not end on the first screen. */
-const BELOW_THE_FIRST_SCREEN = `[...document.querySelectorAll('.overview :is(.question, .verdict, .warnings, .checks, .remarks, svg)')]
+/** The parts of the overview that do not end on the first screen. Below a table of phases, the findings need only begin there. */
+const BELOW_THE_FIRST_SCREEN = `[...document.querySelectorAll('.overview :is(.question, .verdict, .warnings, .checks, .summary > .phases, .remarks:not(.phases ~ *), .remarks dt:first-child, svg)')]
   .filter((e) => e.getBoundingClientRect().bottom > innerHeight)
   .map((e) => e.tagName === 'svg' ? 'svg' : e.className)`;
-
-/** The number of visible pictures and tables that are cut off at their right edge. */
-const SCROLLING = `[...document.querySelectorAll('.scroll')].filter((e) => e.checkVisibility() && e.scrollWidth > e.clientWidth + 1).length`;
 
 const COLOURS = `(() => {
   const isDark = (colour) => colour.match(/\\d+/g).slice(0, 3).every((value) => value < 80);

@@ -65,7 +65,7 @@ test('a failing report gives the cause, operations, faults and the command to re
 
 test('a passing report shows no failure', () => {
   const page = reportText(healthy);
-  expect(page).toMatch(/\*\*PASS\*\* All \d expectations pass: .*\d/);
+  expect(page).toMatch(/\*\*PASS\*\* (\d) of \1 expectations pass\./);
   expect(page).not.toMatch(/## Failure|\*\*FAIL\*\*|failing|outlined in red/i);
 });
 

@@ -72,6 +72,8 @@ function imageOf(svg: string, label: string): HTMLElement {
 function showValues({ target, clientX, clientY }: PointerEvent): void {
   const tooltip = byId('tooltip');
   tooltip.textContent = (target as SVGElement).dataset?.values ?? '';
+  // Opening it again puts it above a dialog.
+  tooltip.togglePopover(false);
   tooltip.togglePopover(tooltip.textContent !== '');
   // The tooltip is after the pointer if it fits there, and otherwise before it.
   const place = (at: number, size: number, room: number) =>

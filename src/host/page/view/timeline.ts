@@ -108,7 +108,7 @@ function sketch({ panels, borders_s, events }: Dashboard, duration_s: number) {
     ),
     ...values.flatMap((value, i) => {
       const [from, to] = [borders_s[i]!, borders_s[i + 1]!];
-      const rest = value * (1 - (errors?.values[i]!.value ?? 0));
+      const rest = value * (1 - (errors?.values[i]?.value ?? 0));
       return [...bar('answered', from, to, 0, rest), ...bar('unanswered', from, to, rest, value)];
     }),
   );
