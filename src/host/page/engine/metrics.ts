@@ -52,9 +52,6 @@ const lightened = ({
   ...rest,
   result,
   detail: { ...detail, operations: [], series: [], window: undefined },
-  latencyOverTime: [],
-  throughputOverTime: [],
-  stationsOverTime: [],
   latencyPercentiles: [],
 });
 
