@@ -11,12 +11,12 @@ import type { RunEvent } from '../../src/analysis/results/phases.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { median } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
-import { type Drawing, drawPanel, HEADING, PANEL_WIDTH, valueText } from './dashboard/panel.js';
+import { type Drawing, drawPanel, HEADING, labelIn, PANEL_WIDTH, valueText } from './dashboard/panel.js';
 import { leadBound } from './expectation.js';
 import { faultBands, faultNotes, period } from './fault-bands.js';
 import { frame } from './frame.js';
 import { atPixels, outlinedTextsAt, textsAt } from './pixels.js';
-import { brief, short } from './text.js';
+import { brief, MAXIMUM_REPORTED, short } from './text.js';
 import { FAILING, INK } from './theme.js';
 import { intervalText, verdictTitle } from './verdicts.js';
 
@@ -28,7 +28,7 @@ export const dashboard: Chart = {
   title: 'Dashboard',
   question: 'What was measured over time?',
   howToRead: () =>
-    'Each step is the value in its own period, and a gap means that there was nothing to measure. Latency and failures belong to the time at which the work was due, and goodput to the time at which it ended. A bound applies to its whole period or window, so a single step may exceed it. Point at a time to see its values, or read series.csv.',
+    'Each step is the value in its own period, and a gap means that there was nothing to measure. Latency and failures belong to the time at which the work was due, and goodput to the time at which it ended. The step before a fault therefore includes the work that the fault interrupted. A bound applies to its whole period or window, so a single step may exceed it. Point at a time to see its values, or read series.csv.',
   needs: 'series that were measured',
   applies: (data) => (data.dashboard?.panels.length ?? 0) > 0,
   spec,
@@ -50,21 +50,27 @@ function spec(data: ReportData): Spec {
     {
       title: lead ? verdictTitle(lead) : `${rangeText(shown)} (${seed})`,
       subtitle: [`The panels show ${run}${among}, in steps of ${brief(1000 * step, 'ms')}.`],
-      notes: [lead !== undefined && intervalText(lead.metric, result), ...faultNotes(faultsIn(events), span)],
+      notes: [
+        lead?.metric.maximum === true && result.seeds.length > 1 && MAXIMUM_REPORTED,
+        lead !== undefined && intervalText(lead.metric, result),
+        ...faultNotes(faultsIn(events), span),
+      ],
     },
     body(shown, span, `${seed}, elapsed time`),
   );
 }
 
-/** For example `users, p99: between 24 ms and 430 ms`. */
+/** For example `users, p99: 24 ms to 430 ms, and 31 ms at the end`. */
 function rangeText({ panels, borders_s, warmUp_s }: Dashboard): string {
   const { of, label, unit, values } = panels[0]!.series[0]!;
-  const sorted = values
+  const measured = values
     .filter(({ population, value }, i) => borders_s[i + 1]! > warmUp_s && (population > 0 || value !== null))
-    .sort((a, b) => (a.value ?? Number.MAX_VALUE) - (b.value ?? Number.MAX_VALUE))
-    .map(({ idlest: _, ...value }) => valueText(value, unit));
-  const [low = 'not measured', high = low] = [sorted[0], sorted.at(-1)];
-  return `${of}, ${label}: ${low === high ? low : `between ${low} and ${high}`}`;
+    .map(({ idlest: _, ...value }) => value);
+  const sorted = measured.toSorted((a, b) => (a.value ?? Number.MAX_VALUE) - (b.value ?? Number.MAX_VALUE));
+  const [low, high, last] = [sorted[0], sorted.at(-1), measured.at(-1)].map((each) =>
+    each ? valueText(each, unit) : 'not measured',
+  );
+  return `${of}, ${label}: ${low === high ? low : `${low} to ${high}, and ${last} at the end`}`;
 }
 
 const faultsIn = (events: readonly RunEvent[]) =>
@@ -143,7 +149,7 @@ function body(shown: Dashboard, span: Span, axisTitle: string): Spec {
 function hoverRow({ panels, borders_s, events }: Dashboard, i: number): Spec {
   const step = { from_s: borders_s[i]!, to_s: borders_s[i + 1]! };
   const values = panels.map(({ series }) => {
-    const texts = series.map(({ label, unit, values }) => `${label} ${valueText(values[i]!, unit)}`);
+    const texts = series.map(({ unit, values }, j) => `${labelIn(series, j)} ${valueText(values[i]!, unit)}`);
     return `${series[0]!.of}: ${texts.join(', ')}`;
   });
   const happened = events

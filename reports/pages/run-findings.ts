@@ -44,7 +44,7 @@ function timeRemarks(data: ReportData): Remark[] {
     [];
   const part = own.some((each) => each.operation === operation) ? operation : 'all';
   const [path] = own.filter((each) => each.operation === part).sort((a, b) => b.mean_ms - a.mean_ms);
-  if (path === undefined || path.hops.length === 0) return [];
+  if (path === undefined || path.hops.length === 0 || data.result.phases?.trial !== undefined) return [];
   const { client, among, isEndToEnd, mean_ms, hops } = path;
   const work = `${isEndToEnd ? 'messages' : 'operations'} of ${part === 'all' ? client : `${client}.${part}`}`;
   const shares = hops

@@ -1,11 +1,13 @@
 /** Verdicts and findings of runs whose load or faults change, and of backlogs that a model explains. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { changedSettings } from '../../src/experiment/hunt/changed-settings.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
-import { models, resultOf, results } from './queues.js';
+import { concluded, stepsOf } from '../support/charts.js';
+import { models, resultOf } from './queues.js';
 
 function scenarioOf(name: string, set: Record<string, string> = {}) {
   const file = `scenarios/${name}.yaml`;
@@ -36,10 +38,12 @@ test('failures that fill the end of a run with a load ramp fail the bound, and t
     duration: '5min',
     expect: '[ availability(peak) > 95% ]',
   });
-  const { result, sizeCourse } = results(scenario, 1);
+  const { result, report } = concluded(scenario);
   expect(result.steadiness).toMatchObject({ kind: 'too short', backlog: expect.any(Object) });
   expect(result.expectations[0]!.verdict).toBe('fail');
-  const { values } = sizeCourse!.metrics.find(({ unit }) => unit === 'ms')!;
+  const values = stepsOf(report, 'peak', 'p50')
+    .filter(({ population }) => population > 0)
+    .map(({ value }) => value);
   expect(values.filter((value) => value !== null).length).toBeGreaterThan(values.length / 4);
 });
 

@@ -1,7 +1,7 @@
 /** A pass must not hide that a job was too short, started at a lucky time, or never began. */
 import { describe, expect, test } from 'vitest';
 import { warningText } from '../../src/analysis/warnings.js';
-import { boundSeriesOf } from '../../src/experiment/evaluate/statistics/bound-series.js';
+import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { evaluated, parsed } from '../support/evaluated.js';
@@ -113,7 +113,7 @@ expect: [ max(users) < 500ms ]`;
         'nodes.db.params.service.report': '4s',
         ...settings,
       });
-      const { windows } = boundSeriesOf(scenario, metrics)[0]!;
+      const { windows } = boundSeriesOf(scenario.expect.find((each) => each.kind === 'bound')!, metrics);
       return windows.filter(({ time_s }) => time_s >= 5.5 && time_s < 6.5).map(({ value }) => value);
     };
     expect(during({}).map((value) => Math.round(value! / 500))).toEqual([5, 4]);

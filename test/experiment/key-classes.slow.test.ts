@@ -1,7 +1,7 @@
 /** Runs with classes of keys: steps, metrics by class, the worst key, and backlogs of other classes. */
 import { describe, expect, test } from 'vitest';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
-import { boundSeriesOf } from '../../src/experiment/evaluate/statistics/bound-series.js';
+import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
@@ -101,7 +101,11 @@ test('the windows of a chart are merged until they have enough requests for the 
     simulate(scenario, models, { seed: '1' }).record,
     linearizableObject,
   );
-  expect(boundSeriesOf(scenario, metrics)[0]!.windows.filter(({ value }) => value === null)).toEqual([]);
+  expect(
+    boundSeriesOf(scenario.expect.find((each) => each.kind === 'bound')!, metrics).windows.filter(
+      ({ value }) => value === null,
+    ),
+  ).toEqual([]);
 });
 
 describe('a growing backlog', () => {

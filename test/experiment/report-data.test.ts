@@ -40,38 +40,13 @@ const failingAt =
   (operations) => ({ verdict: 'fail', checked: operations.length, explanation: 'a stale read', window });
 
 describe('charts', () => {
-  test('latency over time has the quantiles that each window has enough samples for', () => {
-    const { latencyOverTime } = reported(
-      record(
-        '1',
-        many(900, (i) => ({ took: i < 450 ? 1 : 9 })),
-      ),
-    );
-    // Windows of 20 ms with 20 operations each: enough for p50, not for p90.
-    const all = latencyOverTime.filter(({ operation }) => operation === 'all');
-    expect(new Set(all.map(({ quantile }) => quantile))).toEqual(new Set([0.5]));
-    expect(all.length).toBe(45);
-    expect(all[0]).toEqual({
-      client: 'app',
-      operation: 'all',
-      time_s: 0,
-      quantile: 0.5,
-      latency_ms: 1,
-      operations: 20,
-    });
-    expect(all.at(-1)).toMatchObject({ time_s: 0.88, latency_ms: 9 });
-  });
-
-  test('a window without responses shows a lower bound on latency', () => {
-    const { latencyOverTime, latencyPercentiles } = reported(
+  test('a percentile that falls on failures has a lower bound on latency', () => {
+    const { latencyPercentiles } = reported(
       record(
         '1',
         many(900, (i) => (i >= 400 && i < 500 ? { outcome: 'fail', took: 1 } : { took: 4 })),
       ),
     );
-    const all = latencyOverTime.filter(({ operation }) => operation === 'all');
-    const refused = all.filter(({ missing }) => missing === 'failed');
-    expect([...new Set(refused.map(({ time_s }) => time_s))]).toEqual([0.4, 0.42, 0.44, 0.46, 0.48]);
     const known = latencyPercentiles.filter(({ operation, missing }) => operation === 'all' && !missing);
     expect(Math.max(...known.map(({ quantile }) => quantile))).toBe(0.8);
     expect(latencyPercentiles).toContainEqual(
@@ -80,12 +55,16 @@ describe('charts', () => {
   });
 
   test('throughput over time shows idle windows as zero, and only outcomes that occurred', () => {
-    const { throughputOverTime } = reported(
-      record(
-        '1',
-        many(900, (i) => (i > 440 && i < 460 ? { outcome: 'info', took: 50 } : {})),
-      ),
-    );
+    const throughputOverTime = aggregated(
+      scenario([]),
+      [
+        record(
+          '1',
+          many(900, (i) => (i > 440 && i < 460 ? { outcome: 'info', took: 50 } : {})),
+        ),
+      ],
+      content,
+    ).throughput();
     expect(new Set(throughputOverTime.map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'info']));
     const ok = throughputOverTime.filter(({ outcome }) => outcome === 'ok');
     expect(ok.length).toBe(50);

@@ -1,7 +1,7 @@
 /** The latency of an operation that timed out is unknown, so a bound on the maximum does not pass beside one. */
 import { expect, test } from 'vitest';
 import { answerOf } from '../../reports/pages/run-answer.js';
-import { boundSeriesOf } from '../../src/experiment/evaluate/statistics/bound-series.js';
+import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { evaluated } from '../support/evaluated.js';
 import { resultOf } from './result-of.js';
 
@@ -37,7 +37,7 @@ test.each([
 test('the chart has no maximum in the windows with a timeout', () => {
   const gapsAt = (timeout: string) => {
     const { scenario, metrics } = evaluated(stall(timeout));
-    const { windows } = boundSeriesOf(scenario, metrics)[0]!;
+    const { windows } = boundSeriesOf(scenario.expect.find((each) => each.kind === 'bound')!, metrics);
     return new Set(windows.flatMap(({ isUnanswered, time_s }) => (isUnanswered ? Math.floor(time_s) : [])));
   };
   expect([gapsAt('1s'), gapsAt('2s')]).toEqual([new Set([5]), new Set()]);

@@ -139,7 +139,7 @@ test('the evening peak meets its SLO over the day and misses it around 20:00, wh
   const report = reportOf(textOf('capacity/evening-peak.yaml'));
   expect(report.result.expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'fail']);
   expect(report.result.expectations[1]!.metric!.window!.text).toMatch(/^from (19|20):\d\d to 2[01]:\d\d$/);
-  expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('worst-window');
+  expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('dashboard');
 });
 
 test('the answer does not take a latency for a count of operations', () => {

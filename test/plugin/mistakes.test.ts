@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
-import { throughput } from '../../reports/charts/throughput.js';
+import { dashboard } from '../../reports/charts/dashboard.js';
 import { problemOfFamily } from '../../src/host/files/family-problems.js';
 import { loadScenario } from '../../src/host/files/scenario-file.js';
 import { UsageError } from '../../src/kernel/thrown.js';
@@ -21,7 +21,7 @@ test.each([
   [{ expectations: [converges] }, 'the expectation converges is defined twice'],
   [{ expectations: [{ ...converges, name: 'lag' }] }, 'the expectation lag is defined twice'],
   [{ steps: [compute] }, 'the step compute is defined twice'],
-  [{ charts: [throughput] }, 'the chart throughput is defined twice'],
+  [{ charts: [dashboard] }, 'the chart dashboard is defined twice'],
   [{ name: 'caching' }, 'the family caching is defined twice'],
   [{ expectations: [{ ...converges, name: 'mine', needs: undefined }] }, 'the expectation mine lacks needs'],
   [{ charts: [{ name: 'mine', title: '', question: '', needs: '' }] }, 'lacks howToRead, applies, spec'],
@@ -31,7 +31,7 @@ test.each([
 
 test('complete parts with new names are accepted', () => {
   expect(
-    problemOf({ expectations: [{ ...converges, name: 'mine' }], charts: [{ ...throughput, name: 'mine' }] }),
+    problemOf({ expectations: [{ ...converges, name: 'mine' }], charts: [{ ...dashboard, name: 'mine' }] }),
   ).toBeUndefined();
 });
 

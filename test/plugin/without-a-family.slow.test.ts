@@ -74,7 +74,7 @@ test('its models, steps, expectations and charts are unknown', () => {
   queue: { model: messaging/queue }
   api: { model: service, params: { operations: [publish queue] } }
 expect: [at-least-once(api)]
-report: [backlog]
+report: [deliveries]
 `,
   );
   const { status, output } = foretell('run gone.yaml');

@@ -14,7 +14,7 @@ const dataFiles: Readonly<Record<string, string>> = {
   'bad.txt': '# measured\n1ms\n\n7\n',
   'unsorted.txt': '1s\n3s\n2s\n',
 };
-const charts = ['latency-over-time', 'latency-percentiles', 'operations', 'leadership'];
+const charts = ['dashboard', 'latency-percentiles', 'operations', 'leadership'];
 const readFile = (path: string): string | undefined => dataFiles[path];
 
 const bomb = [

@@ -93,5 +93,5 @@ expect:
   - p99(app.write) < 50ms outside faults
   - availability(app) > 90%
 observe: [ read-your-writes(app) ]
-report: [ latency-over-time, latency-percentiles, operations, leadership ]
+report: [ dashboard, latency-percentiles, operations, leadership ]
 `;

@@ -127,7 +127,7 @@ test('the example parses to the expected scenario', () => {
       },
     ],
     observe: [{ kind: 'read-your-writes', text: 'read-your-writes(app)', client: 'app' }],
-    report: ['latency-over-time', 'latency-percentiles', 'operations', 'leadership'],
+    report: ['dashboard', 'latency-percentiles', 'operations', 'leadership'],
   });
 });
 

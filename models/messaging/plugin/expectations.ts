@@ -5,7 +5,6 @@ import {
   type Cursor,
   describe,
   didYouMean,
-  type Expectation,
   type ExpectationData,
   type ExpectationKeyword,
   fail,
@@ -21,7 +20,6 @@ import {
   readWithin,
   type Subject,
   withoutBound,
-  withoutWindow,
 } from '../../../src/plugin.js';
 import { brokerTrait, pullerTrait } from '../contract.js';
 import {
@@ -145,12 +143,6 @@ export const lag: ExpectationKeyword<Lag> = {
   countsFrom: ({ source }) => source,
   isPerformance: true,
 };
-
-/** Returns the bound and the clauses of a `lag` expectation, or `undefined` for any other expectation. */
-export function lagBoundOf(expectation: Expectation): Lag | undefined {
-  const stated = withoutWindow(expectation);
-  return stated.kind === 'own' && stated.keyword.name === lag.name ? (stated.of as Lag) : undefined;
-}
 
 function readLimit(rest: Cursor): Read<Pick<Lag, 'limit' | 'inclusive'>> {
   const sign = rest.next();

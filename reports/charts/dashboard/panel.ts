@@ -7,7 +7,7 @@ import { highest, logTicks, tidy, timeUnitOf } from '../axes.js';
 import { periodsOf } from '../bound.js';
 import type { Fault } from '../fault-bands.js';
 import { dodged } from '../pixels.js';
-import { brief, briefValue, number, short } from '../text.js';
+import { brief, briefValue, number, short, shortNames } from '../text.js';
 import { FAILING, INK, LABEL_SIZE, OKABE_ITO, SERIES, textWidth } from '../theme.js';
 
 export const PANEL_WIDTH = 596;
@@ -39,6 +39,12 @@ export function valueText(each: SeriesValue, unit: string): string {
   if (fallsOnFailure(each)) return 'no response';
   const range = [...(each.idlest === undefined ? [] : [brief(each.idlest, unit)]), briefValue(each, unit)];
   return [...new Set(range)].join(' to ');
+}
+
+/** A companion does not repeat the name of the main series: `replication lag, p99` is followed by `p50`. */
+export function labelIn(series: Panel['series'], i: number): string {
+  const { label, name } = series[i]!;
+  return i > 0 && name === series[0]!.name ? label.replace(/.*[,:] /, '') : label;
 }
 
 export function drawPanel(panel: Panel, place: Place): Drawing {
@@ -100,7 +106,7 @@ export function drawPanel(panel: Panel, place: Place): Drawing {
 
 /** One line for each series. If the nodes differ in the main series, the lowest of them has a line too. */
 function linesOf({ series }: Panel): Line[] {
-  const lines = series.map(({ label, values }, i) => ({ label, values, color: SERIES[i]! }));
+  const lines = series.map(({ values }, i) => ({ label: labelIn(series, i), values, color: SERIES[i]! }));
   const main = lines[0]!;
   if (main.values.every(({ value, idlest = value }) => idlest === value)) return lines;
   const values = main.values.map((each) => ({ ...each, value: each.idlest ?? each.value }));
@@ -121,7 +127,7 @@ function headingOf(
   let x = Math.ceil(textWidth(subject, LABEL_SIZE, 'bold'));
   const placed = keys.flatMap(({ symbol, label, color }) => {
     const left = x + 10;
-    const text = { x: left + (symbol ? 14 : 0), y, text: short(label, length), color: INK.text };
+    const text = { x: left + (symbol ? 14 : 0), y, text: shortNames([label], length)[0]!, color: INK.text };
     x = text.x + Math.ceil(textWidth(text.text, LABEL_SIZE));
     return symbol ? [{ x: left, y, text: symbol, color }, text] : [text];
   });

@@ -29,8 +29,6 @@ export interface WindowBound {
 }
 
 export interface Window {
-  /** The middle of the window before it was lengthened. */
-  readonly at: Instant;
   readonly from: Instant;
   readonly to: Instant;
   /** The statistic, or `Infinity` if it is unknown because too many values are failures. */
@@ -72,14 +70,13 @@ export function slidingWindows(slices: Slices, limit: WindowBound): readonly Win
     const end = first + perWindow;
     const count = counts[end]! - counts[first]!;
     if (count === 0 && needed > 0) continue;
-    const at = Math.round((slices.startOf(first) + slices.startOf(end)) / 2);
     const own = measure(first, end);
     // Keep a short window if its failures already prove a violation, because lengthening it would dilute them.
-    if (count >= needed || own.isSignificant) windows.push({ at, ...own.complete(), isLengthened: false });
+    if (count >= needed || own.isSignificant) windows.push({ ...own.complete(), isLengthened: false });
     else if (lastEnough >= 0) {
       const from = Math.min(first, lastEnough);
       while (counts[enoughAt]! - counts[from]! < needed) enoughAt++;
-      windows.push({ at, ...measure(from, Math.max(end, enoughAt)).complete(), isLengthened: true });
+      windows.push({ ...measure(from, Math.max(end, enoughAt)).complete(), isLengthened: true });
     }
   }
   return windows;

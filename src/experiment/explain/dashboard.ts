@@ -1,8 +1,9 @@
 /**
  * Chooses the panels of the dashboard, and reads them from the record of one run.
  *
- * The first panels are the first rows of the table of phases. Further series follow if they changed: levels such as node
- * counts, the table's measures, its remaining rows, and other measures. A series with a single value has no panel.
+ * The first panels are the first rows of the table of phases. Further series follow if they changed and repeat no
+ * panel: levels such as node counts, the table's measures, its remaining rows, and other measures. A series with a single
+ * value has no panel.
  */
 
 import type { Period } from '../../analysis/record/grid.js';
@@ -42,6 +43,7 @@ export function dashboardOf(scenario: Scenario, record: TimeSeries, phases: Phas
   const first = rows.slice(0, ROWS_FIRST);
   const bounds = boundsOf(scenario, record, all);
   const taken = new Set<Series>();
+  const drawn = new Set<string>();
   const panels: Panel[] = [];
   const measures = [...rows, ...all].filter(({ signal }) => signal === 'measure');
   const further = [
@@ -53,7 +55,9 @@ export function dashboardOf(scenario: Scenario, record: TimeSeries, phases: Phas
   for (const [rank, main] of [...first, ...further].entries()) {
     if (taken.has(main) || panels.length === PANELS_MAX) continue;
     const values = measured.flatMap((step) => main.valueIn(step)?.value.toPrecision(2) ?? []);
-    if ((rank < first.length ? values.length : new Set(values).size) < 2) continue;
+    const isNew = new Set(values).size > 1 && !drawn.has(values.join());
+    if (values.length < 2 || (rank >= first.length && !isNew)) continue;
+    drawn.add(values.join());
     const companions = all.filter((each) => each !== main && !taken.has(each) && accompanies(each, main));
     const own = [main, ...companions].slice(0, SERIES_MAX);
     for (const each of own) taken.add(each);

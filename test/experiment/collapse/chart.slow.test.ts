@@ -1,10 +1,12 @@
 /** The report of `stable` is about the trial that collapsed, and not about the healthy run of the file. */
+
 import { expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { leadOf } from '../../support/blocks.js';
+import { stepsOf } from '../../support/charts.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 import { RARE_COLLAPSE } from './designs.js';
@@ -22,15 +24,16 @@ async function reportOf(expectation: string) {
 
 test('if stable fails, the first chart shows the collapse, and there is no warning about latency', async () => {
   const { report, chart, lead } = await reportOf('stable');
-  const { windows } = report.collapse!;
-  expect(windows[0]!.succeeded).toBeGreaterThan(5);
-  expect(windows.at(-1)!.succeeded).toBeLessThan(2);
-  expect(chart).toContain('The system stays down after');
+  const goodput = stepsOf(report, 'c', 'goodput');
+  expect(goodput[1]!.value).toBeGreaterThan(5);
+  expect(goodput.at(-1)!.value).toBeLessThan(2);
+  expect(chart).toContain(`the trial with ${report.result.phases!.trial}`);
+  expect(report.result.phases!.rows[0]!.values.at(-1)!.value).toBeGreaterThan(0.5);
   expect(lead).not.toContain('steady-state latency');
 });
 
 test('a bound on the same design gets the chart of its own run, and the warning', async () => {
   const { chart, lead } = await reportOf('p50(c) < 10s');
-  expect(chart).not.toContain('stays down');
+  expect(chart).not.toContain('the trial');
   expect(lead).toContain('steady-state latency');
 });

@@ -1,2 +1,2 @@
 nodes: { db: { model: consensus/raft, count: 5 } }
-report: [latency-over-tme, 5]
+report: [dashbord, 5]

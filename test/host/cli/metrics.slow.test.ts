@@ -298,17 +298,17 @@ test.each([
   expect(page.split(`<figure id="${chart}"`)).toHaveLength(2);
 });
 
-test('the chart of the backlog shows the bound on the lag, and names it in the title only if it fails', () => {
+test('the dashboard shows the bound on the lag, and its title says whether the lag is above it', () => {
   const chartOf = (bound: string) => {
     report(queue(15, `lag(worker) < ${bound}`));
-    return readFileSync(join(dirname(write('')), 'out/design/latest/charts/backlog.svg'), 'utf8');
+    return readFileSync(join(dirname(write('')), 'out/design/latest/charts/dashboard.svg'), 'utf8');
   };
   const failing = chartOf('50ms');
   const holding = chartOf('150ms');
   expect(failing).toContain('>lag(worker) &lt; 50ms<');
-  expect(failing).toContain('lag(worker) &lt; 50ms fails');
+  expect(failing).toContain('above the bound');
   expect(holding).toContain('>lag(worker) &lt; 150ms<');
-  expect(holding).not.toContain('fails');
+  expect(holding).not.toContain('above the bound');
 });
 
 test('compare uses three seeds by default, and suggests --runs after a single one', () => {

@@ -44,7 +44,7 @@ test('run ranks the changes that improve the tightest bound, and its chart leads
     ['wait 5ms', 5],
   ]);
   expect(gains[0]!.seeds).not.toContain(report.detail.seed);
-  expect(chooseCharts(report, ['throughput'], []).drawn[0]!.name).toBe('sensitivity');
+  expect(chooseCharts(report, ['dashboard'], []).drawn[0]!.name).toBe('sensitivity');
 });
 
 test('a change that breaks another expectation is no gain', async () => {

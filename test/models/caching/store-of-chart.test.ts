@@ -1,6 +1,5 @@
 /** The store in the chart of a cache is the group that is called after a miss. */
 import { expect, test } from 'vitest';
-import { cacheOverTime } from '../../../models/caching/plugin/cache-over-time.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { scenarioWith, service } from '../../sim/spans/followed.js';
@@ -13,31 +12,8 @@ test.each([
   ['the cache', ['call cache', 'call busy'], { upstream: 'db' }],
 ])('the store is not the busiest group, but the one that %s calls after a miss', (_, steps, params) => {
   const nodes = { a: service(steps), cache: { model: 'caching/cache', params }, ...OTHERS };
-  const scenario = scenarioWith(nodes, {}, { duration: '2s', report: ['cache-over-time'] });
+  const scenario = scenarioWith(nodes, {}, { duration: '2s', report: ['cache-by-variant'] });
   const experiment = createExperiment(scenario, models, { seeds: ['1'], version: '0', file: 'a.yaml' });
   experiment.add(runOne(scenario, models, '1'));
   expect(experiment.conclude().report).toMatchObject({ cacheOverTime: { store: 'db' } });
-});
-
-test.each([
-  [[], /stays near 8\d %$/],
-  [[{ at: '10s', for: '2s', crash: 'cache' }], /falls from/],
-])('with the faults %j, the title tells a fall of the hit ratio from chance', (faults, title) => {
-  const steps = ['call cache', { 'if missing': ['call db', 'call cache.fill'] }];
-  const nodes = {
-    a: service(steps),
-    cache: { model: 'caching/cache', params: { ttl: '2s' } },
-    db: OTHERS.db,
-  };
-  const clients = { arrivals: 'poisson(100/s)', keys: 'uniform(40)', operations: { read: '100%' } };
-  const scenario = scenarioWith(nodes, clients, {
-    duration: '20s',
-    warmUp: '2s',
-    faults,
-    report: ['cache-over-time'],
-  });
-  const experiment = createExperiment(scenario, models, { seeds: ['1'], version: '0', file: 'a.yaml' });
-  experiment.add(runOne(scenario, models, '1'));
-  const spec = cacheOverTime.spec(experiment.conclude().report) as { title: { text: string[] } };
-  expect(spec.title.text.join(' ')).toMatch(title);
 });

@@ -1,7 +1,6 @@
 /** Delivery expectations in simulated runs, each with a case that violates it, and the values of the chart. */
 
-import { describe, expect, test } from 'vitest';
-import { backlogData } from '../../../models/messaging/plugin/backlog-data.js';
+import { expect, test } from 'vitest';
 import { flowsOfGroup } from '../../../models/messaging/plugin/check-delivery.js';
 import type { DeliveryExpectation, Lag } from '../../../models/messaging/plugin/expectations.js';
 import { flowEvents } from '../../../models/messaging/plugin/flow-history.js';
@@ -11,10 +10,10 @@ import { readJsonlHistory, writeJsonlHistory } from '../../../src/analysis/histo
 import { resultOf } from '../../../src/analysis/observed.js';
 import { worst } from '../../../src/analysis/verdict.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
-import { metricsOfRun } from '../../../src/experiment/run/summary.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import { keywordAndDataOf } from '../../../src/scenario/expectations/index.js';
+import { concluded, stepsOf } from '../../support/charts.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -164,49 +163,26 @@ test('messages are tracked only on demand, and tracking does not change the run'
   expect(followed.digest).toBe(plain.digest);
 });
 
-test('the chart leaves out the times at which a bound on the lag does not apply', () => {
-  const exemptTimes = (bound: string) => {
-    const faults = '[ { at: 1s, for: 2s, crash: billing } ]';
-    const scenario = scenarioOf(FILE, { ...SMALL, duration: '10s', faults, expect: `[ "${bound}" ]` });
-    const { record } = simulate(scenario, models, { seed: '1' });
-    const rows = backlogData.detail!({ scenario, record, metrics: metricsOfRun(scenario, record) })!;
-    const times = rows
-      .filter(({ exempt }) => exempt?.includes(bound))
-      .map(({ time_s }) => Math.round(time_s));
-    return [times[0], times.at(-1)];
-  };
-  expect(exemptTimes('lag(billing) < 5s outside faults')).toEqual([1, 3]);
-  expect(exemptTimes('lag(billing) < 5s within 4s')).toEqual([0, 7]);
-  expect(exemptTimes('lag(billing) < 5s')).toEqual([undefined, undefined]);
+test.each([
+  ['outside faults', { during: 'outside faults', from_s: 0 }],
+  ['within 4s', { during: 'always', from_s: 7 }],
+])('the dashboard draws a bound on the lag %s only where it applies', (clause, drawn) => {
+  const faults = '[ { at: 1s, for: 2s, crash: billing } ]';
+  const settings = { ...SMALL, duration: '10s', faults, expect: `[ "lag(billing) < 5s ${clause}" ]` };
+  expect(concluded(scenarioOf(FILE, settings)).report.dashboard!.panels[0]!.bounds).toMatchObject([
+    { ...drawn, value: 5000 },
+  ]);
 });
 
-describe('the fluid model', () => {
-  const rowsOf = (settings: Settings) => {
-    const faults = '[ { at: 1s, for: 5s, crash: billing } ]';
-    const scenario = scenarioOf(FILE, { ...SMALL, duration: '40s', faults, ...settings });
-    const { record } = simulate(scenario, models, { seed: '1' });
-    return backlogData.detail!({ scenario, record, metrics: metricsOfRun(scenario, record) })!;
-  };
-
-  test.each(['1', '2'])(
-    'differs from a run without randomness only by the messages in progress: prefetch %s',
-    (prefetch) => {
-      const rows = rowsOf({ [`${QUEUE}.prefetch`]: prefetch });
-      expect(Math.max(...rows.map(({ theory }) => theory!.messages))).toBeCloseTo(200);
-      // Tolerance: four messages are in service and four restart after the crash. The lag may differ by nine 25 ms intervals.
-      for (const { messages, lag_s, theory } of rows) {
-        expect(Math.abs(messages - theory!.messages)).toBeLessThanOrEqual(8);
-        expect(Math.abs(lag_s - theory!.lag_s)).toBeLessThanOrEqual(0.225);
-      }
-    },
+// Newell, Applications of Queueing Theory, 1982, ch. 2: the backlog grows by 40/s for 5 s, and then shrinks by 10/s.
+test('the backlog follows the fluid model, except for the messages in progress', () => {
+  const faults = '[ { at: 1s, for: 5s, crash: billing } ]';
+  const { report } = concluded(
+    scenarioOf(FILE, { ...SMALL, duration: '40s', faults, [`${QUEUE}.prefetch`]: '2' }),
   );
-
-  test.each<Settings>([{ [`${QUEUE}.ordering`]: 'key' }, { [`${QUEUE}.ttl`]: '1s' }, { faults: '[]' }])(
-    'is not drawn with %j',
-    (settings) => {
-      expect(rowsOf({ ...settings, duration: '8s' })[0]!.theory).toBeUndefined();
-    },
-  );
+  const fluid = (time: number) => Math.max(0, Math.min(40 * (time - 1), 200 - 10 * (time - 6)));
+  for (const { from_s, value } of stepsOf(report, 'orders', 'queue'))
+    expect(Math.abs(value! - Math.max(fluid(from_s), fluid(from_s + 1)))).toBeLessThanOrEqual(8);
 });
 
 const FEW = { 'clients.buyers.arrivals': 'constant(50/s)' };

@@ -1,7 +1,6 @@
 /** The first screen and the first chart say what a release did. */
+
 import { describe, expect, test } from 'vitest';
-import { dashboardData } from '../../../models/releases/plugin/dashboard-chart.js';
-import { rolloutData, usersPanels } from '../../../models/releases/plugin/rollout-chart.js';
 import { faultLabels } from '../../../reports/charts/fault-bands.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { summary } from '../../../reports/pages/run-page.js';
@@ -9,7 +8,7 @@ import { createExperiment } from '../../../src/experiment/experiment.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { layoutProblems } from '../../reports/charts/contract.js';
-import { chooseCharts } from '../../support/charts.js';
+import { chooseCharts, stepsOf } from '../../support/charts.js';
 import { parsed } from '../../support/evaluated.js';
 import { eventsNamed, meanIn } from '../../support/findings.js';
 import { models } from '../../support/small-scenario.js';
@@ -53,22 +52,23 @@ const canaryOf = (v2: object, stages = '50%') => ({
 });
 
 describe('the first chart', () => {
-  test('is the rollout if a version is defective', async () => {
+  test('shows the nodes of each version if a version is defective', async () => {
     const api = apiOf(4, { v2: { errors: '50%' } }, { start: '20s' });
-    const { result, text, charts } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
+    const { report, result, text, charts } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
     expect(result.verdict).toBe('fail');
-    expect(charts[0]).toBe('rollout');
-    expect(charts).not.toContain('autoscaling');
+    expect(charts[0]).toBe('dashboard');
+    const last = (version: string) => stepsOf(report, 'deploy', `ready ${version}`).at(-1)!.value;
+    expect([last('v1'), last('v2')]).toEqual([0, 4]);
     expect(text).not.toContain('Size:');
   });
 
-  test('is about the fault, if the defect of the version is too small to matter', async () => {
+  test('marks the fault, which is the cause if the defect of the version is too small to matter', async () => {
     const nodes = { api: apiOf(4, { v2: { slowdown: 2 } }), deploy: rolloutOf({}) };
-    const { result, charts } = await reportOf(nodes, AVAILABLE, {
+    const { result, report } = await reportOf(nodes, AVAILABLE, {
       faults: [{ at: '50s', for: '20s', fail: 'api' }],
     });
     expect(result.cause!.faults).toHaveLength(1);
-    expect(charts[0]).not.toBe('rollout');
+    expect(report.dashboard!.events).toContainEqual(expect.objectContaining({ time_s: 50, until_s: 70 }));
   });
 });
 
@@ -188,24 +188,6 @@ test.each([
   expect(events.includes('bucket 250 ms to 500 ms')).toBe(isMentioned);
 });
 
-test('with few requests, the chart shows a lower percentile, and no errors before the release', async () => {
-  const nodes = { api: apiOf(4, { v2: { errors: '5%', after: '40s' } }), deploy: rolloutOf({ at: '41s' }) };
-  const { level, releases } = rolloutData.in((await reportOf(nodes, AVAILABLE)).report)!;
-  const [latency, errors] = usersPanels(level, releases, 90);
-  expect(latency!.title).toBe('p90(users)');
-  expect(latency!.lines[0]!.points[0]!.value).toBeGreaterThan(1);
-  expect(errors!.lines[0]!.zeroUntil_s).toBe(41);
-});
-
-test('a percentile with a bound and too few requests is followed by a lower one without that bound', async () => {
-  const nodes = { api: apiOf(4, { v2: {} }), deploy: rolloutOf({}) };
-  const { level } = rolloutData.in((await reportOf(nodes, 'p99(users) < 1s')).report)!;
-  expect(level.metrics.map(({ name, bound }) => [name, bound])).toEqual([
-    ['p99(users)', 1000],
-    ['p90(users)', undefined],
-  ]);
-});
-
 test('the label of an event is not placed to the left of an earlier event', () => {
   const marks = [
     { from_s: 3660, label: 'v2 begins' },
@@ -217,15 +199,15 @@ test('the label of an event is not placed to the left of an earlier event', () =
   expect(complete!.left).toBeGreaterThanOrEqual(begins!.left);
 });
 
-test('both charts are legible, and are plain JSON', async () => {
+test('the dashboard is legible, and is plain JSON', async () => {
   const alerts = { failing: { when: 'error-rate(api) > 1%', window: '30s' } };
   const { report } = await reportOf(
     { ...canaryOf({ errors: '50%' }), prom: monitoringOf({ alerts }) },
     AVAILABLE,
   );
-  const { drawn } = chooseCharts(report, ['rollout', 'dashboard']);
-  const own = drawn.filter(({ name }) => name === 'rollout' || name === 'dashboard');
-  expect(own).toHaveLength(2);
+  const { drawn } = chooseCharts(report, ['dashboard']);
+  const own = drawn.filter(({ name }) => name === 'dashboard');
+  expect(own).toHaveLength(1);
   const renderer = await createRenderer();
   for (const { name, spec } of own) {
     const drawing = spec(report);
@@ -245,13 +227,13 @@ describe('an outage of all targets', () => {
       { duration: '200s', faults: [{ at, crash: 'api' }] },
     );
 
-  test('pages nobody, leaves a gap in the dashboard, and is not named as the cause of the silence', async () => {
+  test('pages nobody, is missing from the scraped errors, and is not named as the cause of the silence', async () => {
     const { report, text, charts } = await outage('70s');
     expect(eventsNamed(report.result, 'alert failing')).toEqual([]);
     expect(text).not.toMatch(/Cause|window of the alert/);
     expect(charts[0]).toBe('dashboard');
-    const { points } = dashboardData.in(report)!.targets[0]!.ratio;
-    expect([points[3]!.value, points.at(-1)!.value]).toEqual([0, null]);
+    const scraped = report.result.rows.find(({ measured }) => measured === 'scraped-errors')!;
+    expect([scraped.value, stepsOf(report, 'users', 'failed').at(-1)!.value]).toEqual([0, 1]);
   });
 
   test('gets a warning if it begins before the window has filled', async () => {

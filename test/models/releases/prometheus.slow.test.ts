@@ -223,7 +223,9 @@ test('a canary that is 73 % slower passes with the default buckets, and fails wi
       clients: { users: usersOf('constant(20/s)') },
     });
   const coarse = rolledBack({});
-  expect(coarse.panels.at(-1)!.p99! / MS).toBeCloseTo(248.5);
+  expect(coarse.record.measures.find(({ key }) => key === 'scraped-p99')!.values.at(-1)! / MS).toBeCloseTo(
+    248.5,
+  );
   expect(coarse.measured('rolled-back')).toBe(0);
   expect(rolledBack({ buckets: ['100ms', '125ms', '150ms', '200ms', '1s'] }).measured('rolled-back')).toBe(1);
 });

@@ -1,5 +1,5 @@
 /** Runs a scenario with a rollout, and records its events. */
-import { alertEvents, dashboard, releaseEvents, versionCounts } from '../../../models/releases/channels.js';
+import { alertEvents, releaseEvents, versionCounts } from '../../../models/releases/channels.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
@@ -14,7 +14,7 @@ const recording = defineFamily({
   charts: [
     {
       name: 'all',
-      dataset: { name: 'all', needs: [alertEvents, dashboard, releaseEvents, versionCounts] },
+      dataset: { name: 'all', needs: [alertEvents, releaseEvents, versionCounts] },
     } as unknown as FamilyChart,
   ],
 });
@@ -39,7 +39,6 @@ export function released(tree: object, seed = '1') {
     })),
     events: eventsOf(record, releaseEvents).map(({ at, event }) => ({ ...event, at: Math.round(at / S) })),
     alerts: eventsOf(record, alertEvents).map(({ at }) => at / S),
-    panels: eventsOf(record, dashboard).map(({ event }) => event),
     measured: (key: string, group = 'deploy') => {
       const { values, unfinished } = record.measures.find(
         (each) => each.group === group && each.key === key,

@@ -1,4 +1,5 @@
 /** What the report shows about a group that changes size. */
+
 import { describe, expect, test } from 'vitest';
 import { autoscaling, comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
@@ -6,7 +7,7 @@ import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { createComparison } from '../../../src/experiment/search/compare.js';
 import { vegaLite } from '../../reports/charts/contract.js';
-import { chooseCharts } from '../../support/charts.js';
+import { chooseCharts, stepsOf } from '../../support/charts.js';
 import { parsed } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 import { type Scaled, service, textOf } from './scaled.js';
@@ -47,17 +48,13 @@ describe('a step in load', () => {
   test('with a slow start, the first chart shows when the SLO was missed', async () => {
     const report = await reportOf(STEP, SLOW_START);
     // The queue fills in about a second, the metric covers 2 s, and a window of the report lasts 2 s.
-    const [missed] = report.sizeCourse!.missed;
-    expect(Math.abs(missed!.from_s - 40) + Math.abs(missed!.to_s - 72)).toBeLessThanOrEqual(6);
-    expect(chooseCharts(report, undefined).drawn[0]!.name).toBe('autoscaling');
-    expect(vegaLite.safeParse(autoscaling.spec(report)).error?.issues[0] ?? 'pass').toBe('pass');
-  });
-
-  test('the chart has no panel for the load if no client sends any', async () => {
-    const report = await reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] } });
-    const idle = { ...report.sizeCourse!, load: report.sizeCourse!.load.map(() => 0) };
-    expect(JSON.stringify(autoscaling.spec(report))).toContain('requests/s');
-    expect(JSON.stringify(autoscaling.spec({ ...report, sizeCourse: idle }))).not.toContain('requests/s');
+    const missed = stepsOf(report, 'users', 'failed').filter(({ value }) => value! > 0.03);
+    expect(Math.abs(missed[0]!.from_s - 40) + Math.abs(missed.at(-1)!.from_s + 2 - 72)).toBeLessThanOrEqual(
+      6,
+    );
+    expect(chooseCharts(report, undefined).drawn[0]!.name).toBe('dashboard');
+    const at60 = (label: string) => stepsOf(report, 'api', label).find(({ from_s }) => from_s === 60)!.value;
+    expect(at60('ready nodes')).toBeLessThan(at60('desired nodes')!);
   });
 
   test('a comparison charts both designs, also if one has a fixed size', () => {
@@ -154,8 +151,9 @@ describe('oscillation', () => {
     'is not found if the size follows the load %#',
     async (arrivals) => {
       const scaler = { metric: 'rate(users)', target: '3/s per node', window: '5s', scaleDownWindow: '10s' };
-      const { result, sizeCourse } = await reportOf({ duration: '300s', scaler, users: { arrivals } });
-      const { desired } = sizeCourse!.groups[0]!;
+      const report = await reportOf({ duration: '300s', scaler, users: { arrivals } });
+      const { result } = report;
+      const desired = stepsOf(report, 'api', 'desired nodes').map(({ value }) => value);
       const rises = desired.filter((size, i) => size! > 5 && desired[i - 1]! <= 5);
       expect(rises.length).toBeGreaterThanOrEqual(3);
       expect(result.sizes![0]!.oscillation).toBeUndefined();

@@ -6,7 +6,7 @@ import { runCharts } from '../../../reports/charts/index.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { charts as allCharts, chartNames, chooseCharts } from '../../support/charts.js';
-import { charts, withItsData } from '../pages/fixture-charts.js';
+import { charts } from '../pages/fixture-charts.js';
 import { severalClients, smallRun } from '../pages/fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from '../pages/fixtures.js';
 import { deepFreeze, layoutProblems, subtitleOf, texts, vegaLite } from './contract.js';
@@ -89,14 +89,18 @@ test('every chart names the scenario, seeds and version', () => {
 
 test('every chart over time shades the faults and names them', () => {
   const data = healthyRun();
-  const timed = runCharts([])
-    .map(withItsData)
-    .filter((chart) => chart.applies(data) && texts(chart.spec(data)).includes('time (s)'));
-  expect(timed.length).toBeGreaterThanOrEqual(6);
+  const timed = runCharts([]).filter(
+    (chart) => chart.applies(data) && texts(chart.spec(data)).some((text) => text.endsWith('time (s)')),
+  );
+  expect(timed.length).toBeGreaterThanOrEqual(3);
   for (const chart of timed) {
     const label = expect.stringMatching(/^db(\/1| leader) is partitioned$/);
     expect(texts(chart.spec(data)), chart.name).toContainEqual(label);
-    const calm = { ...data, detail: { ...data.detail, faults: [] } };
+    const calm = {
+      ...data,
+      detail: { ...data.detail, faults: [] },
+      dashboard: { ...data.dashboard!, events: [] },
+    };
     expect(texts(chart.spec(calm)), chart.name).not.toContainEqual(label);
   }
 });
@@ -111,8 +115,8 @@ test('a failure adds its charts and puts them first', () => {
   const names = (data: ReportData, requested?: readonly string[]) =>
     chooseCharts(data, requested).drawn.map((chart) => chart.name);
   const healthy = healthyRun();
-  expect(names(staleRead(), ['throughput'])).toEqual(['operations', 'space-time', 'throughput']);
-  expect(names(healthy, ['throughput'])).toEqual(['throughput']);
+  expect(names(staleRead(), ['dashboard'])).toEqual(['operations', 'space-time', 'dashboard']);
+  expect(names(healthy, ['dashboard'])).toEqual(['dashboard']);
   expect(names(healthy).slice(-2)).toEqual(['operations', 'space-time']);
   expect(chooseCharts(healthy, ['thruput']).unknown).toEqual(['thruput']);
 });

@@ -1,7 +1,10 @@
 /** The error panel of a chart of group sizes belongs to the clients whose expectation failed. */
+
 import { expect, test } from 'vitest';
-import { autoscaling } from '../../../reports/charts/autoscaling.js';
-import { advised } from '../../support/advice.js';
+import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { createAggregate } from '../../../src/experiment/explain/aggregate.js';
+import { summarise } from '../../../src/experiment/run/summary.js';
+import { evaluated } from '../../support/evaluated.js';
 
 const TWO_GROUPS = `
 duration: 10s
@@ -15,19 +18,20 @@ clients:
   drivers: { target: api, arrivals: constant(10/s) }
 expect: [ availability(drivers) > 50%, p50(sensors) < 500ms ]`;
 
-const panelsWith = async (set: Record<string, string>) => {
-  const report = await advised(TWO_GROUPS, set, { advice: false, runs: 2 });
-  return { report, errors: report.sizeCourse!.metrics.filter(({ unit }) => unit === 'ratio') };
+const panelsWith = (set: Record<string, string>) => {
+  const run = evaluated(TWO_GROUPS, set);
+  const aggregate = createAggregate(run.scenario, '0');
+  aggregate.add(summarise(run.scenario, run.record, linearizableObject));
+  return aggregate.sizeCourse(aggregate.result()).metrics.filter(({ unit }) => unit === 'ratio');
 };
 
-test('the panel shows and names the group of the failed bound, although only another group has a bound on errors', async () => {
-  const { report, errors } = await panelsWith({});
+test('the panel shows and names the group of the failed bound, although only another group has a bound on errors', () => {
+  const errors = panelsWith({});
   expect(errors.map(({ of, values }) => [of, values[0]])).toEqual([['sensors', 1]]);
-  expect(JSON.stringify(autoscaling.spec(report))).toContain('"sensors"');
 });
 
-test('another group keeps its panel if it misses its bound on errors', async () => {
-  const { errors } = await panelsWith({
+test('another group keeps its panel if it misses its bound on errors', () => {
+  const errors = panelsWith({
     'nodes.api.params.operations': '[ fail ]',
     expect: '[ p50(sensors) < 500ms, availability(drivers) > 50% ]',
   });

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { heatMap } from '../../../reports/charts/heat-map.js';
 import type { Chart } from '../../../reports/charts/index.js';
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
-import { failingTimes, latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
 import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
@@ -27,9 +26,6 @@ function outage(missing: 'timeout' | 'failed', latency_ms: number): ReportData {
   const open = { latency_ms, missing, ciLow_ms: null, ciHigh_ms: null };
   return {
     ...run,
-    latencyOverTime: run.latencyOverTime.map((row) =>
-      row.time_s === 2 ? { ...row, latency_ms, missing } : row,
-    ),
     latencyPercentiles: run.latencyPercentiles.map((row) =>
       row.quantile >= 0.9 ? { ...row, ...open } : row,
     ),
@@ -51,22 +47,6 @@ function overloaded(result: SweepResult, isOver: (at: readonly number[]) => bool
 }
 
 describe('charts of a run', () => {
-  test('over time: the line has a gap where requests fail, and the timeout is not drawn as a latency', () => {
-    const { title, spec } = drawn(latencyOverTime, outage('timeout', 1234));
-    expect(title).toContain('until requests fail at 2 s');
-    expect(JSON.stringify(spec)).toContain('"time_s":2,"value":null');
-    expect(JSON.stringify(spec)).not.toContain('1234');
-    expect(texts(spec)).toEqual(expect.arrayContaining(['requests fail', 'error rate']));
-  });
-
-  test('over time: the red bar covers only the part of a long window in which requests fail', () => {
-    const points = [0, 0, 0, 0.3, 0.1, 0, 0, 0, 0].map((value, time_s) => ({ time_s, value }));
-    const errors = { name: 'users', color: 'red', step: 1, points };
-    expect(failingTimes([3], 3, errors)).toEqual({ times: [3, 4], step: 1 });
-    // Requests that never end are not errors, so such a window keeps its whole bar.
-    expect(failingTimes([6], 3, errors).times).toEqual([6, 7, 8]);
-  });
-
   test('curves end before the first percentile that falls among failed operations', () => {
     const data = outage('timeout', 1234);
     const lower = data.latencyPercentiles.filter(({ quantile }) => quantile === 0.5);
@@ -79,7 +59,7 @@ describe('charts of a run', () => {
   });
 
   test('control: nothing is marked as failed if all percentiles were measured', () => {
-    for (const chart of [latencyOverTime, latencyPercentiles, latencyDistribution])
+    for (const chart of [latencyPercentiles, latencyDistribution])
       expect(texts(drawn(chart, smallRun()).spec).join(' ')).not.toContain('requests fail');
   });
 

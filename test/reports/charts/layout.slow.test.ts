@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { logTicks, valueScale } from '../../../reports/charts/axes.js';
 import { faultBands } from '../../../reports/charts/fault-bands.js';
-import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { categoryColors, leadership } from '../../../reports/charts/leadership.js';
 import { operationSpan, operations } from '../../../reports/charts/operations.js';
 import { spaceTime } from '../../../reports/charts/space-time.js';
@@ -53,15 +52,6 @@ test('0 is drawn at the lower edge of a logarithmic scale, and the axis says so'
   expect([scale(0), scale(100)]).toEqual([90, 0]);
   expect(metrics.axis).toMatchObject({ title: 'ms, log scale, zero drawn at the edge' });
   expect(valueScale([1, 100], 'ms').axis).toMatchObject({ title: 'ms, log scale' });
-});
-
-test('a line breaks where no operation succeeded', () => {
-  const data = smallRun();
-  const rows = data.latencyOverTime.filter((row) => row.time_s !== 2);
-  const spec = latencyOverTime.spec({ ...data, latencyOverTime: rows });
-  const whole = latencyOverTime.spec(data);
-  expect(JSON.stringify(spec)).toContain('"time_s":2.5,"value":null');
-  expect(JSON.stringify(whole)).not.toContain('"value":null');
 });
 
 test('the window step is the smallest distance', () => {

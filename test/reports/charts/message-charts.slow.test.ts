@@ -10,7 +10,7 @@ import { deepFreeze, subtitleOf, texts, vegaLite } from './contract.js';
 const report = once(() => {
   const file = 'messaging/backlog.yaml';
   const faults = '[ { at: 1s, for: 2s, crash: billing } ]';
-  const scenario = scenarioOf(file, { duration: '15s', faults, report: '[ backlog, deliveries ]' });
+  const scenario = scenarioOf(file, { duration: '15s', faults, report: '[ dashboard, deliveries ]' });
   const experiment = createExperiment(scenario, models, { seeds: ['1'], version: 'test', file });
   experiment.add(runOne(scenario, models, '1'));
   return deepFreeze(experiment.conclude().report);
@@ -18,16 +18,10 @@ const report = once(() => {
 
 const specOf = (name: string) => charts.find((each) => each.name === name)!.spec(report());
 
-test.each(['backlog', 'deliveries'])('%s is Vega-Lite and JSON, and names scenario and faults', (name) => {
+test.each(['dashboard', 'deliveries'])('%s is Vega-Lite and JSON, and names scenario and faults', (name) => {
   const spec = specOf(name);
   expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
   expect(texts(spec)).toContain('billing crashes');
   expect(subtitleOf(spec)).toContain('A backlog after an outage');
-});
-
-test('the backlog states the theory: 40/s for 2 s, worked off at 10/s', () => {
-  expect(subtitleOf(specOf('backlog'))).toMatch(
-    /In the fluid model, the backlog peaks at 80 messages, and is 98 % drained 7\.8\d s later/,
-  );
 });

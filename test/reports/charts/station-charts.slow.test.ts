@@ -1,19 +1,17 @@
-/** Charts of runs with stations: queues over time, distribution with theory. */
+/** Charts of runs with stations: distribution with theory. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
-import { stationsOverTime } from '../../../reports/charts/stations-over-time.js';
 import { createRenderer, type Renderer } from '../../../reports/pages/render.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
-import { fastRun, idleStations, manyStations, stationRun } from '../pages/fixture-stations.js';
+import { fastRun, stationRun } from '../pages/fixture-stations.js';
 import { healthyRun } from '../pages/fixtures.js';
-import { layoutProblems, subtitleOf, texts, titleOf, vegaLite } from './contract.js';
+import { layoutProblems, texts, titleOf, vegaLite } from './contract.js';
 
-const drawn = [latencyDistribution, latencyPercentiles, stationsOverTime];
+const drawn = [latencyDistribution, latencyPercentiles];
 const fixtures: readonly (readonly [string, ReportData])[] = [
   ['one station', stationRun()],
   ['a fast station without theory', fastRun()],
-  ['sixty stations with long names', manyStations()],
 ];
 
 describe('edge cases', () => {
@@ -77,65 +75,5 @@ describe('latency distribution', () => {
     expect(
       latencyDistribution.applies({ ...run, latencyPercentiles: run.latencyPercentiles.slice(0, 1) }),
     ).toBe(false);
-  });
-});
-
-describe('stations over time', () => {
-  test('says which station had the longest queue, and when; faults are shaded', () => {
-    const spec = stationsOverTime.spec(stationRun());
-    expect(titleOf(spec)).toMatch(
-      /^Utilisation of server is \d\d % on average, and the mean queue length reaches 301 at 30 s$/,
-    );
-    expect(texts(spec)).toContain('server is 3× slower');
-    expect(spec.vconcat).toHaveLength(2);
-  });
-
-  test('an unlimited station has no utilisation, so it is only in the panel of queues', () => {
-    const run = stationRun();
-    const unlimited = run.stationsOverTime.map((row) =>
-      row.station === 'front desk' ? { ...row, waiting: 2, utilisation: null } : row,
-    );
-    const { vconcat: panels } = stationsOverTime.spec({ ...run, stationsOverTime: unlimited }) as {
-      vconcat: unknown[];
-    };
-    expect(panels).toHaveLength(2);
-    const drawn = panels.map((panel) => JSON.stringify(panel).match(/"series":"[^"]+"/g)!);
-    expect(drawn.map((series) => [...new Set(series)])).toEqual([
-      ['"series":"server"'],
-      ['"series":"front desk"', '"series":"server"'],
-    ]);
-  });
-
-  test('an overloaded node does not disappear in the mean of its group', () => {
-    const title = (node: string | null) =>
-      titleOf(
-        stationsOverTime.spec({
-          ...stationRun(),
-          busiestNodes: [{ station: 'server', node, utilisation: 1 }],
-        }),
-      );
-    expect(title('server/1')).toMatch(
-      /^Utilisation of server is \d\d % on average \(server\/1: 100 %\), and the mean queue length reaches 301 at 30 s$/,
-    );
-    expect(title(null)).toContain('(its busiest node: 100 %)');
-  });
-
-  test('with many stations, those with the longest queues are drawn', () => {
-    const spec = stationsOverTime.spec(manyStations());
-    expect(subtitleOf(spec)).toContain('Not shown: 55 less busy resources.');
-    expect(JSON.stringify(spec)).toContain('…ame-2 threads');
-  });
-
-  test('the chart does not apply if all resources are idle', () => {
-    expect(stationsOverTime.applies(idleStations())).toBe(false);
-  });
-
-  test('a line breaks where a window is missing', () => {
-    const run = stationRun();
-    const gap = run.stationsOverTime.filter(({ time_s }) => time_s !== 12);
-    expect(JSON.stringify(stationsOverTime.spec({ ...run, stationsOverTime: gap }))).toContain(
-      '"time_s":12.5,"value":null',
-    );
-    expect(JSON.stringify(stationsOverTime.spec(run))).not.toContain('"value":null');
   });
 });

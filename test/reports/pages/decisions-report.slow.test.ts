@@ -75,7 +75,7 @@ test('two hundred points are collapsed, and all of them are in rows.csv', async 
 
 test('chart names of other commands are accepted, and unknown names are reported', async () => {
   const small = hockeyStick({ loads: [50, 90] });
-  const other = await renderSweep(small, { charts: ['throughput'] });
+  const other = await renderSweep(small, { charts: ['dashboard'] });
   expect(other.unknownCharts).toEqual([]);
   expect([...other.files.keys()]).toContain('charts/latency-against-load.svg');
   expect((await renderSweep(small, { charts: ['latency-agianst-load'] })).unknownCharts).toHaveLength(1);
@@ -132,7 +132,7 @@ test('a sizing without an answer does not make one up', async () => {
 });
 
 test('a run with stations shows their metrics with theory, and lists no station among the clients', async () => {
-  const report = await renderReport(stationRun(), { charts: ['stations-over-time'] });
+  const report = await renderReport(stationRun(), { charts: ['dashboard'] });
   const text = reportText(report);
   expect(text).toMatch(/\| server \| utilisation \| [\d.]+ % \(.*\) \| 80\.0 % \|/);
   expect(text).toMatch(/\| server \| response time p99 \| .* ms \(.*\) \| 230 ms \|/);
@@ -145,7 +145,7 @@ test('a run with stations shows their metrics with theory, and lists no station 
       : row,
   );
   const short = reportText(
-    await renderReport({ ...few, result: { ...few.result, rows } }, { charts: ['throughput'] }),
+    await renderReport({ ...few, result: { ...few.result, rows } }, { charts: ['dashboard'] }),
   );
   expect(short).toMatch(/\| server \| response time p99\.9 \| too few \|/);
 });
@@ -157,7 +157,7 @@ test('many stations are collapsed', async () => {
   ).flat();
   const { files } = await renderReport(
     { ...run, result: { ...run.result, rows } },
-    { charts: ['throughput'] },
+    { charts: ['dashboard'] },
   );
   expect(String(files.get('report.html'))).toContain('<details><summary>Metrics of 20 resources</summary>');
 });

@@ -119,7 +119,7 @@ expect: [ p50(a) < 1s ]`,
     notes: [],
   });
   const drawn = {
-    charts: [chart('expectation'), chart('throughput')],
+    charts: [chart('expectation'), chart('dashboard')],
     system: [chart('critical-path')],
     missing: [],
   };

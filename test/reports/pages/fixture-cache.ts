@@ -34,6 +34,3 @@ export const coldCache = (): CacheOverTime => ({
     },
   ],
 });
-
-/** The datasets of families are not part of the type `ReportData`. */
-export const coldCacheDatasets = () => ({ cacheOverTime: coldCache() });

@@ -1,9 +1,8 @@
 /** Extreme report data: a small readable run, an oversized run, and an almost empty one. */
 
 import type { OperationRow, ReportData } from '../../../src/analysis/results/result.js';
-import { coldCacheDatasets } from './fixture-cache.js';
+import { dashboardWith } from './fixture-dashboard.js';
 import { FAULTS, NODES, round } from './fixture-parts.js';
-import { stationWindows } from './fixture-station-parts.js';
 import { healthyRun, staleRead } from './fixtures.js';
 
 /** Four seconds, one failing read, one crash: small enough to read its charts' specifications. */
@@ -59,12 +58,9 @@ export function smallRun(): ReportData {
           .map((it) => ({ ...it, time_s: round(it.time_s - 8, 6) })),
       },
     },
-    latencyOverTime: failing.latencyOverTime.filter((row) => row.time_s < 4),
-    throughputOverTime: failing.throughputOverTime.filter((row) => row.time_s < 4),
     latencyPercentiles: failing.latencyPercentiles.filter((row) => row.operation === 'read'),
-    ...coldCacheDatasets(),
+    dashboard: dashboardWith(4, [{ ...FAULTS[0]!, from_s: 2, to_s: 3 }]),
     tables: [],
-    stationsOverTime: stationWindows(4, ['db disk', 'db network']),
     theories: [],
     measures: failing.measures.filter(
       (row) => row.quantile === null || row.quantile * 10 === Math.round(row.quantile * 10),
@@ -81,9 +77,7 @@ export function severalClients(): ReportData {
   const nodes = Array.from({ length: 60 }, (_, i) => `cache-of-the-billing-service/${i + 1}`);
   return {
     ...data,
-    latencyOverTime: copy(data.latencyOverTime),
-    stationsOverTime: stationWindows(60, nodes),
-    throughputOverTime: copy(data.throughputOverTime),
+    dashboard: dashboardWith(60, FAULTS, copies),
     latencyPercentiles: copy(data.latencyPercentiles),
     detail: {
       ...data.detail,
@@ -146,13 +140,7 @@ export function degenerateRun(): ReportData {
         marks: [{ node: 'other', time_s: 0, text: '' }],
       },
     },
-    latencyOverTime: [
-      { client: 'app', operation: 'all', time_s: 0, quantile: 0.5, latency_ms: 0, operations: 1 },
-    ],
-    throughputOverTime: [
-      { client: 'app', time_s: 0, outcome: 'ok', rate_per_s: 0 },
-      { client: 'app', time_s: 0, outcome: 'fail', rate_per_s: 1e-9 },
-    ],
+    dashboard: dashboardWith(1, [{ ...fault, from_s: 0.5, to_s: 0.5 }]),
     latencyPercentiles: [
       { client: 'app', operation: 'all', quantile: 0, latency_ms: 0, ciLow_ms: null, ciHigh_ms: null },
       { client: 'app', operation: 'all', quantile: 0.5, latency_ms: 0, ciLow_ms: 0, ciHigh_ms: 1e-9 },

@@ -99,44 +99,17 @@ function quantileOf(sorted: readonly number[], quantile: number): number {
 
 const OPERATIONS = ['read', 'write', 'cas'];
 
-/** The sorted latencies of successful operations, grouped by the `bucket` of their end time. */
-function latencies(
-  rows: readonly OperationRow[],
-  operation: string,
-  bucket: (time_s: number) => number,
-): Map<number, number[]> {
-  const out = new Map<number, number[]>();
-  for (const row of rows) {
-    if (row.operation !== operation || row.latency_ms === null || row.outcome !== 'ok') continue;
-    const key = bucket(row.to_s);
-    const list = out.get(key);
-    if (list === undefined) out.set(key, [row.latency_ms]);
-    else list.push(row.latency_ms);
-  }
-  for (const list of out.values()) list.sort((a, b) => a - b);
-  return out;
-}
+/** The sorted latencies of successful operations. */
+const latencies = (rows: readonly OperationRow[], operation: string): number[] =>
+  rows
+    .flatMap((row) => (row.operation === operation && row.outcome === 'ok' ? (row.latency_ms ?? []) : []))
+    .sort((a, b) => a - b);
 
-export function summaries(rows: readonly OperationRow[], duration_s: number, runs: number) {
-  const latencyOverTime: ReportData['latencyOverTime'][number][] = [];
+export function summaries(rows: readonly OperationRow[], runs: number) {
   const latencyPercentiles: ReportData['latencyPercentiles'][number][] = [];
   for (const operation of OPERATIONS) {
-    const windows = [...latencies(rows, operation, Math.floor)].sort((a, b) => a[0] - b[0]);
-    for (const [time_s, sorted] of windows) {
-      for (const quantile of [0.5, 0.99]) {
-        const latency_ms = quantileOf(sorted, quantile);
-        latencyOverTime.push({
-          client: 'app',
-          operation,
-          time_s,
-          quantile,
-          latency_ms,
-          operations: sorted.length,
-        });
-      }
-    }
-    const all = latencies(rows, operation, () => 0).get(0);
-    if (all === undefined) continue;
+    const all = latencies(rows, operation);
+    if (all.length === 0) continue;
     for (const quantile of [0.5, 0.75, 0.9, 0.95, 0.99, 0.999, 0.9999]) {
       const latency_ms = quantileOf(all, quantile);
       const spread = latency_ms * (quantile < 0.99 ? 0.06 : 0.25);
@@ -151,19 +124,7 @@ export function summaries(rows: readonly OperationRow[], duration_s: number, run
       });
     }
   }
-  return { latencyOverTime, throughputOverTime: throughputs(rows, duration_s), latencyPercentiles };
-}
-
-function throughputs(
-  rows: readonly OperationRow[],
-  duration_s: number,
-): ReportData['throughputOverTime'][number][] {
-  return (['ok', 'fail', 'info'] as const).flatMap((outcome) => {
-    const counts = Array.from({ length: duration_s * 2 }, () => 0);
-    for (const row of rows)
-      if (row.outcome === outcome && row.to_s < duration_s) counts[Math.floor(row.to_s * 2)]! += 1;
-    return counts.map((count, i) => ({ client: 'app', time_s: i / 2, outcome, rate_per_s: count * 2 }));
-  });
+  return { latencyPercentiles };
 }
 
 /** Roles and terms. db/1 leads until it is partitioned at 10 s, db/4 leads until it crashes at 35 s, and then db/2 leads. */

@@ -1,7 +1,6 @@
-/** Data of runs with stations: queues over time, and latencies with their theory. */
+/** Data of runs with stations: latencies with their theory. */
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { round } from './fixture-parts.js';
-import { stationWindows } from './fixture-station-parts.js';
 import { noise, sojournMs, stationRows } from './fixture-sweeps.js';
 import { emptyRun } from './fixtures.js';
 
@@ -52,7 +51,6 @@ export function stationRun(): ReportData {
         },
       ],
     },
-    stationsOverTime: stationWindows(60, ['front desk', 'server']),
     theories: [
       { of: 'server', name: 'M/M/1', exact: true, source: 'Kleinrock, Queueing Systems I (1975), §3.2' },
     ],
@@ -71,31 +69,4 @@ export function fastRun(): ReportData {
     ciHigh_ms: faster(row.ciHigh_ms!),
   }));
   return { ...run, result: { ...run.result, scenario: 'An ad within 60 ms' }, latencyPercentiles };
-}
-
-/** Sixty stations with long names. One has unlimited servers, and only one builds up a backlog. */
-export function manyStations(): ReportData {
-  const run = stationRun();
-  const names = Array.from({ length: 60 }, (_, i) => `a-station-with-quite-a-long-name-${i + 1} threads`);
-  const windows = stationWindows(40, names).map((row) =>
-    row.station === names[2] ? { ...row, utilisation: null } : row,
-  );
-  return { ...run, stationsOverTime: windows };
-}
-
-/** A single time window with no queueing and zero latency. */
-export function idleStations(): ReportData {
-  const run = stationRun();
-  return {
-    ...run,
-    stationsOverTime: [{ station: 'server', time_s: 0, busy: 0, utilisation: 0, waiting: 0, inSystem: 0 }],
-    latencyPercentiles: [0.5, 0.99].map((quantile) => ({
-      client: 'app',
-      operation: 'all',
-      quantile,
-      latency_ms: 0,
-      ciLow_ms: null,
-      ciHigh_ms: null,
-    })),
-  };
 }

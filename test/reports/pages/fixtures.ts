@@ -2,7 +2,7 @@
 
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
 import { unmet } from '../../support/reasons.js';
-import { coldCacheDatasets } from './fixture-cache.js';
+import { dashboardWith } from './fixture-dashboard.js';
 import {
   FAULTS,
   history,
@@ -14,7 +14,6 @@ import {
   series,
   summaries,
 } from './fixture-parts.js';
-import { stationWindows } from './fixture-station-parts.js';
 
 export interface RunOptions {
   readonly seed?: number;
@@ -31,7 +30,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
   const sample = options.sample ?? 3000;
   const duration_s = 60;
   const operations = history(duration_s, options.rate_per_s ?? 200, options.seed ?? 41);
-  const tables = summaries(operations, duration_s, runs);
+  const tables = summaries(operations, runs);
   const ok = operations.filter((row) => row.outcome === 'ok').length;
   const detail: RunDetail = {
     seed: '1',
@@ -104,9 +103,8 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     detail,
     ...tables,
     measures: MEASURES,
-    ...coldCacheDatasets(),
+    dashboard: dashboardWith(duration_s, FAULTS),
     tables: [],
-    stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],
   };
 }
@@ -258,12 +256,9 @@ export function emptyRun(): ReportData {
       window: undefined,
       failure: undefined,
     },
-    latencyOverTime: [],
-    throughputOverTime: [],
     latencyPercentiles: [],
     measures: [],
     tables: [],
-    stationsOverTime: [],
     theories: [],
   };
 }

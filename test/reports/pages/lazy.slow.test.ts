@@ -15,7 +15,7 @@ test('importing the report and writing one without charts does not load Vega', a
 });
 
 test('drawing a chart loads Vega', async () => {
-  await expect(renderReport(smallRun(), { charts: ['throughput'] })).rejects.toMatchObject({
+  await expect(renderReport(smallRun(), { charts: ['dashboard'] })).rejects.toMatchObject({
     cause: { message: expect.stringMatching(/^vega(-lite)? was loaded$/) },
   });
 });

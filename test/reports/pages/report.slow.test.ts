@@ -20,11 +20,11 @@ const text = (report: Report, file: string): string => {
 };
 
 test('the files of a report', async () => {
-  const { files } = await renderReport(smallRun(), { charts: ['throughput'], png: true });
+  const { files } = await renderReport(smallRun(), { charts: ['dashboard'], png: true });
   expect([...files.keys()].sort()).toEqual(
     [
       'blocks.json',
-      ...['operations', 'space-time', 'throughput'].flatMap((name) =>
+      ...['operations', 'space-time', 'dashboard'].flatMap((name) =>
         ['png', 'svg', 'vl.json'].map((end) => `charts/${name}.${end}`),
       ),
       'report.html',
@@ -32,7 +32,7 @@ test('the files of a report', async () => {
       'rows.csv',
     ].sort(),
   );
-  expect(files.get('charts/throughput.png')).toBeInstanceOf(Uint8Array);
+  expect(files.get('charts/dashboard.png')).toBeInstanceOf(Uint8Array);
 });
 
 test('the same data gives the same bytes', async () => {
@@ -82,7 +82,7 @@ test('report.md has the answer, at most three pictures, the assumptions and the 
 });
 
 test('the notes of a chart are in its collapsed help text', () => {
-  const { usermeta } = JSON.parse(text(healthy, 'charts/throughput.vl.json'));
+  const { usermeta } = JSON.parse(text(healthy, 'charts/dashboard.vl.json'));
   expect(usermeta.notes.length).toBeGreaterThan(0);
   for (const note of usermeta.notes) expect(reportText(healthy)).toContain(note);
 });
@@ -91,8 +91,8 @@ test('a report of an empty run says that it is empty', async () => {
   const page = reportText(await renderReport(emptyRun()));
   expect(page).toContain('**INCONCLUSIVE**');
   expect(page).not.toMatch(/omitted|How to read this chart/);
-  expect(reportText(await renderReport(emptyRun(), { charts: ['throughput'] }))).toContain(
-    'Throughput and error rate: omitted, because there are no operations that ended.',
+  expect(reportText(await renderReport(emptyRun(), { charts: ['dashboard'] }))).toContain(
+    'Dashboard: omitted, because there are no series that were measured.',
   );
   expect(page).toContain('No faults were injected.');
 });

@@ -1,7 +1,6 @@
 /** The findings and the charts of a run are about its expectations. */
 import { expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
-import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { service, users } from '../../sim/spans/followed.js';
 import { meanIn } from '../../support/findings.js';
 import { diagnose } from './diagnose.js';
@@ -53,7 +52,7 @@ test('false failovers are explained by the elections, in a counter and in the fi
   expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('leadership');
 });
 
-test('latency over time shows the clients whose bound fails, even if they are too few for a p99 per window', async () => {
+test('the dashboard begins with the clients whose bound fails', async () => {
   const clients = {
     users: users({ arrivals: 'constant(110/s)' }),
     others: users({ target: 'b', arrivals: 'constant(200/s)' }),
@@ -65,7 +64,5 @@ test('latency over time shows the clients whose bound fails, even if they are to
     {},
     rest,
   );
-  const spec = JSON.stringify(latencyOverTime.spec(report));
-  expect(spec).toContain('latency of users');
-  expect(spec).not.toContain('others');
+  expect(report.dashboard!.panels[0]!.series[0]).toMatchObject({ of: 'users', statistic: 'p99' });
 });

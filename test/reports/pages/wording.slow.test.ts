@@ -1,6 +1,6 @@
 /** The statements on one screen agree with each other, and say what their numbers are. */
 import { expect, test } from 'vitest';
-import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
+import { dashboard } from '../../../reports/charts/dashboard.js';
 import { measures } from '../../../reports/charts/measures.js';
 import { briefReason } from '../../../reports/charts/step-text.js';
 import { summary } from '../../../reports/pages/run-page.js';
@@ -54,7 +54,7 @@ test.each([
 test('the answer and the charts of a failed maximum name their statistic', async () => {
   const report = await reportOf({ expect: '[max(app) < 1ms, max(db.replication-lag) < 1us]' });
   expect(screenOf(report)).toMatch(/max\(app\) is \S+ ms in an average run, above/);
-  expect(JSON.stringify(latencyOverTime.spec(report))).toContain('mean of the maxima of 3 runs');
+  expect(JSON.stringify(dashboard.spec(report))).toContain('mean over the runs');
   expect(JSON.stringify(measures.spec(report).title)).toMatch(/^[^:]*:\[?"max\(db.replication-lag\) is/);
 });
 

@@ -244,9 +244,10 @@ describe('the scenario', () => {
       ...settings,
       'nodes.api.calls.payments.timeout': '1s',
     });
-    const { killCount, memory } = simulate(timeout, models, { seed: '1' }).record.pods![0]!;
-    expect(killCount).toBe(0);
-    expect(Math.abs(memory!.means.at(-1)! / MI - (200 + 2 * 25))).toBeLessThan(10);
+    const { pods, meters, timeSeries } = simulate(timeout, models, { seed: '1' }).record;
+    const { busy } = meters.find(({ name }) => name === 'memory')!.windows.at(-1)!;
+    expect(pods![0]!.killCount).toBe(0);
+    expect(Math.abs(busy / timeSeries.grid.step / MI - (200 + 2 * 25))).toBeLessThan(10);
   });
 
   const released = (settings: Settings) => {

@@ -17,7 +17,7 @@ const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 const nodes = { a: service(['call b']), b: station({ service: '120ms' }) };
 writeFileSync(
   join(folder, 'two.yaml'),
-  JSON.stringify({ duration: '3s', nodes, clients: { users: users() }, report: ['throughput'] }),
+  JSON.stringify({ duration: '3s', nodes, clients: { users: users() }, report: ['dashboard'] }),
 );
 
 test('run shows the system with its report, or with --spans', () => {
@@ -35,7 +35,7 @@ test('the timeline shows when health checks remove and restore a server', () => 
   const params = { upstream: 'b', check: 'connect', checkInterval: '100ms' };
   const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
   const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
-  const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
+  const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['dashboard'] };
   writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
   foretell('run', 'checks.yaml');
   expect(
