@@ -1,7 +1,7 @@
 /** What the report shows about a group that changes size. */
 
 import { describe, expect, test } from 'vitest';
-import { autoscaling, comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
+import { comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
