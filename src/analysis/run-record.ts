@@ -94,8 +94,6 @@ export interface RunRecord extends Observed {
   readonly schedules?: readonly ScheduleRecord[];
   /** The messages that ended or stalled before they could be pushed to sessions, if there are any. */
   readonly unpushed?: readonly UnpushedRecord[];
-  /** For each bound on one stage of a pipeline, its statistic from end to end, keyed by the text of the expectation. */
-  readonly endToEnd?: ReadonlyMap<string, Duration>;
   /** The time slices for each bound that applies to every window, keyed by the text of the expectation. */
   readonly slices?: ReadonlyMap<string, Slices>;
   /** The per-key values for each bound on the worst key, keyed by the text of the expectation. */
@@ -184,15 +182,11 @@ export interface Outages {
   readonly operation: string | undefined;
   /**
    * The outages sorted by time, or `undefined` if there were no operations. If no history was recorded, only the
-   * longest outages are kept.
+   * longest is kept.
    */
   readonly outages: readonly Outage[] | undefined;
-  /** If no history was recorded, the measured time before the first success. It is an outage only after a fault. */
-  readonly startUp?: Outage | undefined;
-  /** The number of successes. */
-  readonly responses: number;
-  /** The start and end of the first successes, in the order of completion. They define the usual latency and gap. */
-  readonly sample: readonly Outage[];
+  /** If no history was recorded, the outages before the first success. They count only after a fault. */
+  readonly startUp?: readonly Outage[];
 }
 
 /** The maximum number of operations in a report. */

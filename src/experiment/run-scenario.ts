@@ -205,7 +205,6 @@ function collectRuns(
     version,
     follow,
     report: request.report !== false,
-    tracesFailure: request.advice === true,
   };
   const experiment = createExperiment(scenario, models, options);
   const precision = request.untilCi

@@ -4,7 +4,7 @@
  * Operations must begin at their intended times. Only those that can still determine an outage stay in memory.
  */
 import type { Instant } from '../../kernel/time.js';
-import { longestOf, NOTABLE_MAX, type Outage, type Outages, SAMPLED_RESPONSES } from './outages.js';
+import { type Outage, type Outages, outagesIn } from './outages.js';
 
 /** An operation in a list that is sorted by start time. `to` is `Infinity` while it is in progress. */
 export interface Tracked {
@@ -21,13 +21,11 @@ export class LiveOutages {
   /** The latest start of a successful operation. Operations that started earlier are ignored. */
   private overtaken = -1;
   private outages: Outage[] = [];
-  /** An outage must be longer than this value to be among the longest outages. */
+  /** The length of the longest outage so far, which is the only one that is kept. */
   private floor = 0;
   /** The number of operations that began within the duration and did not end during the warm-up. */
   private measured = 0;
-  private responses = 0;
-  private startUp: Outage | undefined = undefined;
-  private readonly sample: Outage[] = [];
+  private startUp: readonly Outage[] = [];
 
   constructor(private readonly period: { readonly warmUp: Instant; readonly duration: Instant }) {}
 
@@ -45,21 +43,15 @@ export class LiveOutages {
     if (now <= this.period.warmUp) this.measured--;
     if (!isResponse) return;
     if (this.last >= 0) this.endOutage(now);
-    else
-      this.startUp = {
-        from: Math.max(this.head!.from, this.period.warmUp),
-        to: Math.min(now, this.period.duration),
-      };
+    else this.startUp = this.outagesSince(this.head!, now);
     this.last = now;
     this.overtaken = Math.max(this.overtaken, operation.from);
-    if (this.responses++ < SAMPLED_RESPONSES) this.sample.push({ from: operation.from, to: now });
   }
 
-  finish(endedAt: Instant): Pick<Outages, 'outages' | 'startUp' | 'responses' | 'sample'> {
+  finish(endedAt: Instant): Pick<Outages, 'outages' | 'startUp'> {
     this.endOutage(endedAt);
     const hasOperations = this.measured > 0 && endedAt > this.period.warmUp;
-    const { startUp, responses, sample } = this;
-    return { outages: hasOperations ? longestOf(this.outages) : undefined, startUp, responses, sample };
+    return { outages: hasOperations ? this.outages : undefined, startUp: this.startUp };
   }
 
   private endOutage(now: Instant): void {
@@ -70,11 +62,20 @@ export class LiveOutages {
       head = next;
     }
     this.head = head;
-    if (head === undefined) return;
-    const from = Math.max(head.from, this.last, this.period.warmUp);
-    const to = Math.min(now, this.period.duration);
-    if (to - from <= this.floor || this.outages.push({ from, to }) < 2 * NOTABLE_MAX) return;
-    this.outages = longestOf(this.outages);
-    this.floor = Math.min(...this.outages.map((each) => each.to - each.from));
+    if (head === undefined || now - Math.max(head.from, this.last, this.period.warmUp) <= this.floor) return;
+    for (const each of this.outagesSince(head, now)) {
+      if (each.to - each.from <= this.floor) continue;
+      this.outages = [each];
+      this.floor = each.to - each.from;
+    }
+  }
+
+  private outagesSince(first: Tracked, now: Instant): readonly Outage[] {
+    let pausedAt = first.from;
+    let pending: Tracked | undefined = first;
+    for (; pending !== undefined && pending.to < now; pending = pending.next)
+      pausedAt = Math.max(pausedAt, pending.to);
+    const gap = { from: Math.max(first.from, this.last), to: now, pausedAt, resumedAt: pending?.from ?? now };
+    return outagesIn(gap, this.period.warmUp, this.period.duration);
   }
 }

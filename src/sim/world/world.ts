@@ -46,6 +46,7 @@ import type { WorldOptions } from './options.js';
 import type { Pipes } from './pipes.js';
 import { Processes } from './processes.js';
 import type { ProgramHooks } from './program-hooks.js';
+import { Quorums } from './quorums.js';
 import type { JobCompletion } from './resource/job.js';
 import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';
@@ -75,6 +76,7 @@ export class World implements WorldCore {
   readonly stations: Stations;
   readonly callers: Callers;
   readonly work = new Work(this);
+  readonly quorums = new Quorums(this);
   lineage: Lineage | undefined = undefined;
   pipes: Pipes | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;

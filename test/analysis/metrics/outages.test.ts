@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import {
-  findOutages,
+  findGaps,
   longestOutage,
-  notableOutages,
   type Outages,
+  outagesIn,
   outagesOf,
 } from '../../../src/analysis/metrics/outages.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
@@ -14,12 +14,13 @@ import { fault } from '../../experiment/runs.js';
 import { type Brief, MS, operation, operations } from '../operations.js';
 
 const END = 1000 * MS;
+const findOutages = (list: readonly Operation[], endedAt: number) =>
+  findGaps(list, endedAt).flatMap((gap) => outagesIn(gap, 0, endedAt));
 const found = (...briefs: Brief[]) =>
   findOutages(briefs.map(operation), END).map(({ from, to }) => [from / MS, to / MS]);
 const summaryOf = (outages: Outages) => ({
   operation: outages.operation,
   longest: longestOutage(outages),
-  notable: notableOutages(outages),
 });
 const all = (briefs: readonly Brief[], warmUp = 0) =>
   summaryOf(
@@ -43,7 +44,7 @@ describe('an outage', () => {
   test('continues across failed attempts and timeouts of any client', () => {
     const attempts: Brief[] = [20, 60, 100].map((at) => ({ at, took: 5, outcome: 'fail' }));
     expect(
-      found({ at: 0 }, ...attempts, { at: 150, took: 20, outcome: 'info' }, { at: 299, took: 1 }),
+      found({ at: 0 }, ...attempts, { at: 150, took: 20, outcome: 'info' }, { at: 200, took: 100 }),
     ).toEqual([[20, 300]]);
   });
 
@@ -63,7 +64,15 @@ describe('an outage', () => {
 
   test('lasts to the end of the run if no response arrives', () => {
     expect(found({ at: 0 }, { at: 400, open: true })).toEqual([[400, 1000]]);
-    expect(found({ at: 0 }, { at: 400, took: 100, outcome: 'info' })).toEqual([[400, 1000]]);
+  });
+
+  test('ends at the last failure if no request follows for a while', () => {
+    const failure: Brief = { at: 400, took: 100, outcome: 'info' };
+    expect(found({ at: 0 }, failure)).toEqual([[400, 500]]);
+    expect(found({ at: 0 }, failure, { at: 900 })).toEqual([
+      [400, 500],
+      [900, 901],
+    ]);
   });
 
   test('starts at the intended start of an operation, not at its invocation', () => {
@@ -103,7 +112,7 @@ describe('an outage', () => {
             ({ intendedAt, completedAt }) => intendedAt! <= from && (completedAt ?? endedAt) >= from,
           );
           expect(isPending).toBe(true);
-          expect(to === endedAt || responses.includes(to)).toBe(true);
+          expect(to === endedAt || list.some(({ completedAt }) => completedAt === to)).toBe(true);
         });
       }),
     );
@@ -111,36 +120,15 @@ describe('an outage', () => {
 });
 
 describe('the outages of a run', () => {
-  test('the longest is reported, and outliers are listed', () => {
+  test('the longest is reported', () => {
     // Operations 200 to 251 start every 2 ms from 400 ms on, and all complete at 503 ms.
     const outages = all(steady(500, (i) => (i >= 200 && i <= 251 ? { took: 503 - 2 * i } : {})));
     expect(outages.longest).toBe(103 * MS);
-    expect(outages.notable).toEqual([{ from: 400 * MS, to: 503 * MS }]);
   });
 
-  test('negative control: a healthy run has no outliers', () => {
+  test('negative control: a healthy run has only the latency of one operation', () => {
     const outages = all(steady(500));
     expect(outages.longest).toBe(1 * MS);
-    expect(outages.notable).toEqual([]);
-  });
-
-  test('Poisson gaps give no outliers in at least 95 of 100 runs', () => {
-    // A run has an outlier with probability below 1/128, so 6 or more such runs in 100 have probability below 1/3,000.
-    // The generator is Park-Miller with a fixed seed.
-    let state = 20_231;
-    const exponential = () => {
-      state = (state * 48_271) % 2_147_483_647;
-      return -Math.log(state / 2_147_483_647);
-    };
-    const runs = Array.from({ length: 100 }, () => {
-      let at = 0;
-      const briefs: Brief[] = Array.from({ length: 500 }, () => {
-        at += exponential();
-        return { at, took: exponential() * 0.5 };
-      });
-      return all(briefs).notable.length;
-    });
-    expect(runs.filter((count) => count > 0).length).toBeLessThan(6);
   });
 
   test('exclude the warm-up, and are unknown if no request follows it', () => {
@@ -159,7 +147,7 @@ describe('the outages of a run', () => {
           { warmUp: 0, duration: END },
         )[0]!,
       )! / MS;
-    expect([0, 100, 700].map((at) => longest(fault(1, { from: at * MS })))).toEqual([601, 501, 1]);
+    expect([0, 100, 700].map((at) => longest(fault(1, { from: at * MS })))).toEqual([591, 491, 1]);
     expect([longest(), longest(fault(0, { from: 0 }))]).toEqual([1, 1]);
   });
 
@@ -173,9 +161,9 @@ describe('the outages of a run', () => {
       { clients: [client], endedAt: END, faults: [] },
       { warmUp: 0, duration: END },
     ).map(summaryOf);
-    expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS, notable: [] });
-    expect(read).toMatchObject({ operation: 'read', longest: MS, notable: [] });
-    expect(write!.notable).toEqual([{ from: 301 * MS, to: 702 * MS }]);
+    expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS });
+    expect(read).toMatchObject({ operation: 'read', longest: MS });
+    expect(write!.longest).toBe(401 * MS);
   });
 
   test('ten thousand failures in a row cost no more than ten thousand steps', () => {

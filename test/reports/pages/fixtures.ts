@@ -3,17 +3,7 @@
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
 import { unmet } from '../../support/reasons.js';
 import { dashboardWith } from './fixture-dashboard.js';
-import {
-  FAULTS,
-  history,
-  MEASURES,
-  messages,
-  NODES,
-  OUTAGES,
-  rowsOf,
-  series,
-  summaries,
-} from './fixture-parts.js';
+import { FAULTS, history, MEASURES, messages, NODES, rowsOf, series, summaries } from './fixture-parts.js';
 
 export interface RunOptions {
   readonly seed?: number;
@@ -40,9 +30,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     faults: FAULTS,
     operations: operations.slice(0, sample),
     sampled: operations.length > sample,
-    outages: OUTAGES,
     series: series(duration_s),
-    timeline: [],
     nodesTracked: NODES.length,
     window: {
       from_s: 9.9,
@@ -249,9 +237,7 @@ export function emptyRun(): ReportData {
       faults: [],
       operations: [],
       sampled: false,
-      outages: [],
       series: [],
-      timeline: [],
       nodesTracked: 0,
       window: undefined,
       failure: undefined,
