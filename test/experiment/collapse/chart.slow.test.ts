@@ -25,7 +25,8 @@ async function reportOf(expectation: string) {
 test('if stable fails, the first chart shows the collapse, and there is no warning about latency', async () => {
   const { report, chart, lead } = await reportOf('stable');
   const goodput = stepsOf(report, 'c', 'goodput');
-  expect(goodput[1]!.value).toBeGreaterThan(5);
+  const before = goodput.filter(({ from_s }) => from_s < report.dashboard!.events[0]!.time_s);
+  expect(before.reduce((sum, { value }) => sum + value!, 0) / before.length).toBeGreaterThan(5);
   expect(goodput.at(-1)!.value).toBeLessThan(2);
   expect(chart).toContain(`the trial with ${report.result.phases!.trial}`);
   expect(report.result.phases!.rows[0]!.values.at(-1)!.value).toBeGreaterThan(0.5);

@@ -287,16 +287,15 @@ test('--sensitivity ranks by the bound that fails', () => {
   expect(sensitivity!.gains[0]!.set).toEqual({ 'nodes.worker.params.operations.0': 'compute 50ms' });
 });
 
-test.each([
-  ['lag(worker) < 50ms', 'backlog'],
-  ['p90(jobs.done) < 50ms', 'expectation'],
-  ['availability(users) < 50%', 'throughput'],
-])('the first chart of a run that fails %s is %s', (bound, chart) => {
-  report(queue(15, 'p50(users) < 1s', bound));
-  const page = readFileSync(join(dirname(write('')), 'out/design/latest/report.html'), 'utf8');
-  expect(/<figure id="([\w-]+)"/.exec(page)![1]).toBe(chart);
-  expect(page.split(`<figure id="${chart}"`)).toHaveLength(2);
-});
+test.each(['lag(worker) < 50ms', 'p90(jobs.done) < 50ms', 'availability(users) < 50%'])(
+  'the first chart of a run that fails %s is the dashboard',
+  (bound) => {
+    report(queue(15, 'p50(users) < 1s', bound));
+    const page = readFileSync(join(dirname(write('')), 'out/design/latest/report.html'), 'utf8');
+    expect(/<figure id="([\w-]+)"/.exec(page)![1]).toBe('dashboard');
+    expect(page.split('<figure id="dashboard"')).toHaveLength(2);
+  },
+);
 
 test('the dashboard shows the bound on the lag, and its title says whether the lag is above it', () => {
   const chartOf = (bound: string) => {

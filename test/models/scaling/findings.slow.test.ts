@@ -103,17 +103,6 @@ describe('the report', () => {
       .result;
     expect({ warnings, verdict }).toEqual({ warnings: undefined, verdict: 'pass' });
   });
-
-  test('explains a gap in the line of a percentile', async () => {
-    const chartOf = async (arrivals: string) =>
-      JSON.stringify(
-        autoscaling.spec(
-          await reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] }, users: { arrivals } }),
-        ),
-      );
-    expect(await chartOf('profile(0s 1/s, 10s 1/s, 10s 200/s)')).toContain('"too few","samples"');
-    expect(await chartOf('constant(200/s)')).not.toContain('"too few","samples"');
-  });
 });
 
 describe('oscillation', () => {

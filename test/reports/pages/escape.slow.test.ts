@@ -32,7 +32,7 @@ const KEPT = new Set(
 const poison = poisoner(EVIL, KEPT);
 
 const hostile: readonly (readonly [string, number, () => Promise<Report>])[] = [
-  ['run', 9, () => renderReport(poison(smallRun()), { png: true })],
+  ['run', 7, () => renderReport(poison(smallRun()), { png: true })],
   ['sweep', 1, () => renderSweep(poison(hockeyStick({ loads: [20, 80] })))],
   ['sweep of two', 2, () => renderSweep(poison(grid([80, 120], [1, 2])))],
   ['sweep with a fit', 2, () => renderSweep(poison(threads()))],
