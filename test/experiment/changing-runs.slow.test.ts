@@ -7,7 +7,8 @@ import { changedSettings } from '../../src/experiment/hunt/changed-settings.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { resourceAt } from '../sim/spans/followed.js';
-import { models, resultOf, results } from './queues.js';
+import { concluded, stepsOf } from '../support/charts.js';
+import { models, resultOf } from './queues.js';
 
 function scenarioOf(name: string, set: Record<string, string> = {}) {
   const file = `scenarios/${name}.yaml`;
@@ -38,10 +39,12 @@ test('failures that fill the end of a run with a load ramp fail the bound, and t
     duration: '5min',
     expect: '[ availability(peak) > 95% ]',
   });
-  const { result, sizeCourse } = results(scenario, 1);
+  const { result, report } = concluded(scenario);
   expect(result.steadiness).toMatchObject({ kind: 'too short', backlog: expect.any(Object) });
   expect(result.expectations[0]!.verdict).toBe('fail');
-  const { values } = sizeCourse!.metrics.find(({ unit }) => unit === 'ms')!;
+  const values = stepsOf(report, 'peak', 'p50')
+    .filter(({ population }) => population > 0)
+    .map(({ value }) => value);
   expect(values.filter((value) => value !== null).length).toBeGreaterThan(values.length / 4);
 });
 

@@ -287,28 +287,27 @@ test('--sensitivity ranks by the bound that fails', () => {
   expect(sensitivity!.gains[0]!.set).toEqual({ 'nodes.worker.params.operations.0': 'compute 50ms' });
 });
 
-test.each([
-  ['lag(worker) < 50ms', 'backlog'],
-  ['p90(jobs.done) < 50ms', 'expectation'],
-  ['availability(users) < 50%', 'throughput'],
-])('the first chart of a run that fails %s is %s', (bound, chart) => {
-  report(queue(15, 'p50(users) < 1s', bound));
-  const page = readFileSync(join(dirname(write('')), 'out/design/latest/report.html'), 'utf8');
-  expect(/<figure id="([\w-]+)"/.exec(page)![1]).toBe(chart);
-  expect(page.split(`<figure id="${chart}"`)).toHaveLength(2);
-});
+test.each(['lag(worker) < 50ms', 'p90(jobs.done) < 50ms', 'availability(users) < 50%'])(
+  'the first chart of a run that fails %s is the dashboard',
+  (bound) => {
+    report(queue(15, 'p50(users) < 1s', bound));
+    const page = readFileSync(join(dirname(write('')), 'out/design/latest/report.html'), 'utf8');
+    expect(/<figure id="([\w-]+)"/.exec(page)![1]).toBe('dashboard');
+    expect(page.split('<figure id="dashboard"')).toHaveLength(2);
+  },
+);
 
-test('the chart of the backlog shows the bound on the lag, and names it in the title only if it fails', () => {
+test('the dashboard shows the bound on the lag, and its title says whether the lag is above it', () => {
   const chartOf = (bound: string) => {
     report(queue(15, `lag(worker) < ${bound}`));
-    return readFileSync(join(dirname(write('')), 'out/design/latest/charts/backlog.svg'), 'utf8');
+    return readFileSync(join(dirname(write('')), 'out/design/latest/charts/dashboard.svg'), 'utf8');
   };
   const failing = chartOf('50ms');
   const holding = chartOf('150ms');
   expect(failing).toContain('>lag(worker) &lt; 50ms<');
-  expect(failing).toContain('lag(worker) &lt; 50ms fails');
+  expect(failing).toContain('above the bound');
   expect(holding).toContain('>lag(worker) &lt; 150ms<');
-  expect(holding).not.toContain('fails');
+  expect(holding).not.toContain('above the bound');
 });
 
 test('compare uses three seeds by default, and suggests --runs after a single one', () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { AdaptiveLimit } from '../../../src/model/policy.js';
 import { createAdapt } from '../../../src/sim/calls/limit/adaptive.js';
 import { POLICY } from '../../../src/sim/calls/policy.js';
-import { models, scenarioOf } from '../../support/small-scenario.js';
+import { scenarioOf } from '../../support/small-scenario.js';
 import { edgeTo, follow, resourceAt } from '../spans/followed.js';
 import { run, server } from './running.js';
 

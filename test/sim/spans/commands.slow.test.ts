@@ -17,7 +17,7 @@ const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 const nodes = { a: service(['call b']), b: station({ service: '120ms' }) };
 writeFileSync(
   join(folder, 'two.yaml'),
-  JSON.stringify({ duration: '3s', nodes, clients: { users: users() }, report: ['throughput'] }),
+  JSON.stringify({ duration: '3s', nodes, clients: { users: users() }, report: ['dashboard'] }),
 );
 
 test('run shows the system in its report, and exports it with --spans', () => {

@@ -2,6 +2,7 @@
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
+import { phaseTable } from '../../../../reports/pages/phase-table.js';
 import { answerOf } from '../../../../reports/pages/run-answer.js';
 import { checksOf } from '../../../../reports/pages/run-overview.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
@@ -12,8 +13,9 @@ import type { Answer, Metrics, Picture } from '../messages.js';
 
 export function earlyAnswerOf(stage: Answer['stage'], result: Result): Answer {
   const data = { result, detail: {} };
+  const { text, brief } = answerOf(data);
   const blocks = [
-    { kind: 'answer', verdict: result.verdict, text: answerOf(data).text } as const,
+    { kind: 'answer', verdict: result.verdict, text, ...(brief && { brief }) } as const,
     ...checksOf(data).map((check) => ({ kind: 'check', ...check }) as const),
   ];
   return { kind: 'answer', stage, report: { result }, blocks };
@@ -21,7 +23,10 @@ export function earlyAnswerOf(stage: Answer['stage'], result: Result): Answer {
 
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
-  if (stage === 'preview') return { kind: 'metrics', stage, report: brief(report), blocks: [], charts: [] };
+  if (stage === 'preview') {
+    const table = result.phases && phaseTable(result.phases)?.table;
+    return { kind: 'metrics', stage, report: lightened(report), blocks: table ? [table] : [], charts: [] };
+  }
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -37,7 +42,12 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */
-const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData): ReportData => ({
+const lightened = ({
+  result: { system: _, ...result },
+  detail,
+  dashboard: _panels,
+  ...rest
+}: ReportData): ReportData => ({
   ...rest,
   result,
   detail: { ...detail, operations: [], series: [], window: undefined },
