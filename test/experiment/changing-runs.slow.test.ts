@@ -6,7 +6,7 @@ import { createExperiment } from '../../src/experiment/experiment.js';
 import { changedSettings } from '../../src/experiment/hunt/changed-settings.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
-import { resourceAt } from '../sim/spans/followed.js';
+import { resourceAt, scenarioWith, station } from '../sim/spans/followed.js';
 import { concluded, stepsOf } from '../support/charts.js';
 import { models, resultOf } from './queues.js';
 
@@ -78,6 +78,7 @@ test('the parameters that shrinking changed are listed with both values', () => 
 });
 
 test('the time for which a node is down does not count as time with spare capacity', () => {
-  const scenario = scenarioOf('outages/canva-2024', {});
-  expect(resourceAt(followed(scenario).system!, 'gateway', 'cores').utilisation).toBeGreaterThan(0.5);
+  const faults = [{ at: '3s', for: '5s', crash: 'a' }];
+  const scenario = scenarioWith({ a: station({ service: '80ms' }) }, {}, { faults });
+  expect(resourceAt(followed(scenario).system!, 'a', 'servers').utilisation).toBeCloseTo(0.8, 1);
 });

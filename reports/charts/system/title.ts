@@ -11,7 +11,7 @@ export function periodText({ phase: { from_s, to_s } }: Diagram): string {
   return `from ${joinedRange(seconds(from_s, digits), seconds(to_s, digits))}`;
 }
 
-/** States the highest share of failed calls of clients, or else the highest utilisation, or else the busiest edge. */
+/** States the highest share of failed attempts of clients, or else the highest utilisation, or else the busiest edge. */
 export function titleOf(diagram: Diagram): string {
   const { groups, edges, phase } = diagram;
   const when = phase.kind === 'whole run' ? '' : ` ${periodText(diagram)}`;
@@ -20,7 +20,7 @@ export function titleOf(diagram: Diagram): string {
   );
   const failing = greatest(entries, ({ failed }) => failed);
   if (failing?.failed)
-    return `${percent(failing.failed)} of the calls of ${failing.from} to ${failing.to} fail${when}`;
+    return `${percent(failing.failed)} of the attempts of ${failing.from} to call ${failing.to} fail${when}`;
   const bars = groups.flatMap((group) => {
     const bar = barOf(group, undefined);
     return bar ? { group: group.name, ...bar } : [];

@@ -74,12 +74,12 @@ const edge = record('The requests from one group to another.', {
   isOneWay: flag('Whether all requests are forwarded, or sent without waiting for a response.'),
   rate_per_s: number('Rate of requests, excluding retries.'),
   retries_per_s: number('Rate of retries.'),
-  failed: number('Share of the calls that failed, from 0 to 1.'),
+  failed: number('Share of the attempts that failed, from 0 to 1.'),
   p50_ms: numberOrNull('The median latency, if it was measured.'),
   p99_ms: numberOrNull('The 99th percentile of the latency, if it was measured.'),
   rates_per_s: windows('Rate of requests'),
   retryRates_per_s: windows('Rate of retries'),
-  failures: windows('Share of the calls that failed'),
+  failures: windows('Share of the attempts that failed'),
 });
 
 const fault = record('A fault that had an effect.', {

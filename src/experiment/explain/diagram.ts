@@ -173,12 +173,12 @@ function edgeOf({ series, period, windows }: Query, flow: Flow): DiagramEdge {
     isOneWay: flow.cells.every((cell) => cell?.oneWay === cell?.due),
     rate_per_s: rateOf(edge),
     retries_per_s: retriesOf(edge),
-    failed: edge.failed,
+    failed: edge.attemptsFailed,
     p50_ms: edge.p50.value_ms,
     p99_ms: edge.p99.value_ms,
     rates_per_s: rounded(values.map(rateOf)),
     retryRates_per_s: rounded(values.map(retriesOf)),
-    failures: rounded(values.map(({ failed }) => failed)),
+    failures: rounded(values.map(({ attemptsFailed }) => attemptsFailed)),
   };
 }
 

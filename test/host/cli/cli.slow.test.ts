@@ -61,6 +61,8 @@ test('a passing scenario exits with 0 and writes the files that it names', () =>
     'resources',
     'steadiness',
     'faults',
+    'phases',
+    'system',
     'files',
   ]);
   expect(result.verdict).toBe('pass');

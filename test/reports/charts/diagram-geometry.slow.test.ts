@@ -248,10 +248,7 @@ test('the checks detect each kind of defect', () => {
 
 test('the chart of a wide diagram is scaled down', () => {
   const names = numbered(40).map((name) => name.repeat(4));
-  const diagram = diagramOf(
-    names,
-    names.slice(1).map((_, i) => [0, i + 1]),
-  );
+  const diagram = diagramOf(names, names.slice(5).flatMap((_, i) => [[i, i + 5] as const, [i - (i % 5), i + 5] as const]));
   expect(sceneOf(diagram).width).toBeGreaterThan(1100);
   expect(graphSpec({ scenario: 'test', version: '0', seeds: ['1'] }, diagram, '').width).toBeLessThanOrEqual(
     1100,

@@ -140,7 +140,7 @@ test('a zone outage is shown with the error rate during the outage', async () =>
     { ...load, timeout: '50ms' },
     { regions: { us: {} }, faults },
   );
-  expect(sceneOf(diagram!).title).toMatch(/^33.* of the calls of users to a fail from 4 to 6 s$/);
+  expect(sceneOf(diagram!).title).toMatch(/^33.* of the attempts of users to call a fail from 4 to 6 s$/);
   expect(result.system!.edges[0]!.failed).toBeLessThan(0.1);
 });
 
