@@ -61,9 +61,9 @@ test('a passing scenario exits with 0 and writes the files that it names', () =>
     'resources',
     'steadiness',
     'faults',
+    'files',
     'phases',
     'system',
-    'files',
   ]);
   expect(result.verdict).toBe('pass');
   expect(result.expectations[0].checked).toBeGreaterThan(50);

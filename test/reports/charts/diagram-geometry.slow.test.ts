@@ -247,8 +247,11 @@ test('the checks detect each kind of defect', () => {
 });
 
 test('the chart of a wide diagram is scaled down', () => {
-  const names = numbered(40).map((name) => name.repeat(4));
-  const diagram = diagramOf(names, names.slice(5).flatMap((_, i) => [[i, i + 5] as const, [i - (i % 5), i + 5] as const]));
+  const names = numbered(17);
+  const diagram = diagramOf(
+    names,
+    names.flatMap((_, to) => names.slice(0, to).map((_, from) => [from, to] as const)),
+  );
   expect(sceneOf(diagram).width).toBeGreaterThan(1100);
   expect(graphSpec({ scenario: 'test', version: '0', seeds: ['1'] }, diagram, '').width).toBeLessThanOrEqual(
     1100,

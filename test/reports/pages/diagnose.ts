@@ -14,9 +14,8 @@ export async function diagnose(seeds: readonly string[], ...parts: Parameters<ty
     follow: 'system',
   });
   for (const seed of seeds) experiment.add(runOne(scenario, models, seed));
-  const { report } = await experiment.concludeWithCause();
+  const { report, record } = await experiment.concludeWithCause();
   const { findings, steps, numbers } = leadOf(composePage(report, { charts: [], missing: [] }));
   const lines = Object.fromEntries([...findings, ...steps].map(({ label, text }) => [label, text]));
-  const backlog = report.result.system?.timeline.find(({ kind }) => kind === 'backlog')?.text;
-  return { report, lines, backlog, table: JSON.stringify(numbers) };
+  return { report, record, lines, table: JSON.stringify(numbers) };
 }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { leadBound } from '../../../reports/charts/expectation.js';
 import { chooseCharts } from '../../../reports/charts/index.js';
-import { service } from '../../sim/spans/followed.js';
+import { resourceAt, service } from '../../sim/spans/followed.js';
 import { reasonTexts } from '../../support/reasons.js';
 import { diagnose } from './diagnose.js';
 
@@ -116,9 +116,7 @@ test('bursts from a schedule saturate their consumers, and need no steady state'
   const a = service([{ 'repeat 60': ['publish q'] }], {}, { schedule: { tick: '5s' } });
   const rest = { clients: undefined, duration: '24s', expect: ['mean(q.wait) < 100ms'] };
   const { report } = await diagnose(['1'], { ...workers, a }, {}, rest);
-  expect(report.result.system!.timeline).toContainEqual(
-    expect.objectContaining({ kind: 'full', at: 'w', resource: 'threads' }),
-  );
+  expect(resourceAt(report.result.system!, 'w', 'threads').utilisation).toBeGreaterThan(0.2);
   expect(report.result.steadiness.kind).toBe('changing');
 });
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { composePage } from '../../../reports/pages/run-page.js';
-import { service, station } from '../../sim/spans/followed.js';
+import { recorded, resourceAt, service, station } from '../../sim/spans/followed.js';
 import { leadOf } from '../../support/blocks.js';
 import { diagnose } from './diagnose.js';
 
@@ -29,11 +29,10 @@ describe('one consumer of six partitions, which get 60 records a second', () => 
     expect((await run('10ms')).report.result.verdict).toBe('pass');
   });
 
-  test('has its bottleneck at the partition with the largest backlog', async () => {
-    const { resources, system } = (await run('2ms', PAUSE)).report.result;
-    const [longest] = resources!.toSorted((a, b) => b.queue - a.queue);
-    const backlogs = system!.timeline.filter(({ kind }) => kind === 'backlog');
-    expect(backlogs).toMatchObject([{ text: expect.stringContaining(`at the ${longest!.resource} of w`) }]);
+  test('shows the backlog of its busiest partition', async () => {
+    const { system } = (await run('2ms', PAUSE)).report.result;
+    // The pause leaves 1,500 records in six partitions.
+    expect(resourceAt(system!, 'w', 'partitions').queueMax).toBeGreaterThan(1500 / 6);
   });
 
   test('misses a bound on lag because of a fault only if it keeps up without the fault', async () => {
@@ -79,10 +78,12 @@ describe('a queue whose consumer completes ten messages a second', () => {
       run(arrivals, { expect: ['availability(users) > 99%'] }, { queueLimit: 30 });
     const always = await limited('constant(20/s)');
     const once = await limited('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)');
-    expect(always.backlog).toContain('Until the end of the run, items arrive');
-    expect(always.lines.Impact).toMatch(/^From [\d.]+ s, /);
-    expect(once.backlog).toContain('Until 20 s, items arrive');
-    expect(once.lines.Impact).toMatch(/^From [\d.]+ s to (19\.\d|20(\.\d)?) s, /);
+    const isRejecting = (from: number) =>
+      [always, once].map((each) => recorded(each, 'users operations errors', from, from + 4)! > 0);
+    expect([isRejecting(15), isRejecting(24)]).toEqual([
+      [true, true],
+      [true, false],
+    ]);
   });
 });
 
