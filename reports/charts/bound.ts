@@ -11,29 +11,14 @@ export interface DrawnBound {
   readonly value: number;
   /** The text above the line, such as `bound 500 ms`. */
   readonly label?: string;
-  /** The periods in which the bound applies. The default is the whole span. */
-  readonly periods?: readonly Span[];
-  /** Whether the label stands below the line rather than above it. */
-  readonly isLabelBelow?: boolean;
 }
 
 /** The layers of a bound in a panel over `span`. `y` is the vertical axis of the panel. */
-export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, span: Span, y: Spec): Spec[] {
-  const rows = (periods ?? [span]).map(([from_s, to_s]) => ({ from_s, to_s, bound: value }));
+export function boundLine({ value, label }: DrawnBound, span: Span, y: Spec): Spec[] {
+  const rows = [{ from_s: span[0], to_s: span[1], bound: value }];
   const encoding = { x: timeScale(span, 'from_s'), y: { ...y, field: 'bound' } };
-  // Put the label at whichever end of the line is nearer to an edge of the panel.
-  const start = rows[0]?.from_s ?? 0;
-  const end = rows.at(-1)?.to_s ?? 0;
-  const isAtEnd = span[1] - end <= start - span[0] && end > (span[0] + span[1]) / 2;
-  const text = {
-    type: 'text',
-    ...(isAtEnd ? { align: 'right', dx: -4 } : { align: 'left', dx: 4 }),
-    ...(isLabelBelow ? { baseline: 'top', dy: 4 } : { baseline: 'bottom', dy: -3 }),
-  };
-  const labels =
-    label === undefined
-      ? []
-      : rows.slice(0, 1).map((row) => ({ ...row, from_s: isAtEnd ? end : start, label }));
+  const text = { type: 'text', align: 'right', dx: -4, baseline: 'bottom', dy: -3 };
+  const labels = label === undefined ? [] : rows.map((row) => ({ ...row, from_s: span[1], label }));
   return [
     ...group(rows, encoding, [
       { mark: { type: 'rule', style: 'bound' }, encoding: { x2: { field: 'to_s' } } },

@@ -7,16 +7,6 @@ type Leak = NonNullable<NonNullable<PodUse['memory']>['leak']>;
 
 export const secondsText = (seconds: number): string => trimZeros(formatDuration(seconds * SECOND));
 
-/** Describes the first kill of a group and sums up the others. The group must have a kill. */
-export function killsText({ kills, killCount }: PodUse): string {
-  const first = `${kills[0]!.node} ${killText(kills[0]!)}.`;
-  if (killCount === 1) return first;
-  const nodes = formatCount(new Set(kills.map(({ node }) => node)).size, 'node');
-  const longest = Math.max(...kills.map(({ backOff_s }) => backOff_s));
-  const backOff = longest === 0 ? '' : `, with a back-off of up to ${secondsText(longest)}`;
-  return `${first} In all, ${nodes} restart${kills.every(({ node }) => node === kills[0]!.node) ? 's' : ''} ${formatCount(killCount)} times${backOff}.`;
-}
-
 export function killText({ cause, requests, held_bytes, leaked_bytes, connections, runtime }: Kill): string {
   if (cause === 'defect') return 'crashes because of a defect of its version';
   const held = `holds ${formatCount(requests, 'request')} (${formatBytes(held_bytes)})`;

@@ -13,7 +13,7 @@ const HOUR = 3600e9;
  * The credit balance of a group's disks over time. The credits run out at `endsAt`, and `isEmpty` is true if that
  * happens within the run.
  */
-export interface Credits {
+interface Credits {
   readonly group: string;
   readonly points: readonly { readonly at: number; readonly balance: number }[];
   readonly endsAt: number;
@@ -47,7 +47,7 @@ const balancesOf = ({ key, windows = [] }: Series, step: number): Credits['point
     : [];
 
 /** The groups that use up their credits. */
-export const creditsOf = (series: readonly Series[], step: number): Credits[] =>
+const creditsOf = (series: readonly Series[], step: number): Credits[] =>
   series.flatMap((each): Credits | [] => {
     const points = balancesOf(each, step);
     const { group } = each;

@@ -1,6 +1,6 @@
 /** Finds the rollouts and the alerts of a scenario. */
 
-import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
+import type { Instant } from '../../../src/model/index.js';
 import type { NodeGroup, Scenario } from '../../../src/plugin.js';
 import { structuredIn } from '../../kit/structured.js';
 import { type Alert, MONITORING } from '../monitoring/params.js';
@@ -36,7 +36,3 @@ export const rolloutsOf = ({ nodes }: Scenario): readonly RolloutGroup[] =>
 
 export const alertsOf = ({ nodes }: Scenario): readonly Alert[] =>
   nodes.flatMap((group) => (group.model === MONITORING && structuredIn<Alert[]>(group, 'alerts')) || []);
-
-/** A time of the run or a duration, in whole seconds. */
-export const timeText = (time: Duration | Instant): string =>
-  time > 0 && time < SECOND ? formatDuration(Number(time)) : `${Math.round(time / SECOND)} s`;
