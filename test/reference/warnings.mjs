@@ -38,7 +38,6 @@ const ACTIONS = {
   interrupted: 'Repeat the command, and let it finish.',
   shortened: 'Repeat the command, and let it finish.',
   dilution: 'Add `in every` to the bound.',
-  earlierBacklog: 'Bound the measure `end-to-end`.',
   sqlErrors: 'Correct the statement or the schema, unless the program expects the error.',
   uncontrolled: 'Remove the named source of nondeterminism.',
   notRepeated: 'Find the first difference with `foretell determinism`.',
@@ -46,7 +45,7 @@ const ACTIONS = {
 
 export function warningsPage() {
   const result = schema.$defs.result.properties;
-  const { dilution, earlierBacklog } = resolved(result.expectations.items).properties;
+  const { dilution } = resolved(result.expectations.items).properties;
   const { reasons, steadiness, sqlErrors, uncontrolled, notRepeated } = result;
   const exempt = formsOf(steadiness)[0].properties.exempt.items;
   return [
@@ -70,8 +69,8 @@ export function warningsPage() {
     'These are the kinds of `steadiness` and of `steadiness.exempt`.',
     actionTable('Kind', [steadiness, exempt].flatMap(kindsOf)),
     '## Other fields',
-    'The first two fields belong to an expectation, and the others to the result.',
-    actionTable('Field', Object.entries({ dilution, earlierBacklog, sqlErrors, uncontrolled, notRepeated })),
+    'The first field belongs to an expectation, and the others to the result.',
+    actionTable('Field', Object.entries({ dilution, sqlErrors, uncontrolled, notRepeated })),
   ];
 }
 
