@@ -33,14 +33,23 @@ const COMPANIONS: Readonly<Record<string, readonly string[]>> = {
 };
 const PERCENTILES = ['p99', 'p50'];
 
-export function dashboardOf(scenario: Scenario, record: TimeSeries, phases: Phases): Dashboard {
+/** `backlog` is a queue whose growth alone fails the run. It takes the first panel. */
+export function dashboardOf(
+  scenario: Scenario,
+  record: TimeSeries,
+  phases: Phases,
+  backlog?: { readonly group: string; readonly resource: string },
+): Dashboard {
   const all = seriesOf(record, quantilesOf(scenario));
   const steps = stepsOf(record);
   const rows = phases.rows.flatMap((row) =>
     all.filter((each) => isSamePopulation(each, row) && each.statistic === row.statistic),
   );
   const measured = steps.filter(({ to }) => to > record.grid.warmUp);
-  const first = rows.slice(0, ROWS_FIRST);
+  const growing = all.filter(
+    ({ signal, of, name }) => signal === 'queue' && of === backlog?.group && name === backlog.resource,
+  );
+  const first = [...growing, ...rows.slice(0, ROWS_FIRST)];
   const bounds = boundsOf(scenario, record, all);
   const taken = new Set<Series>();
   const drawn = new Set<string>();

@@ -78,3 +78,11 @@ test('the name of a former chart gets a hint', () => {
   const read = parseScenario('report: [ latency-over-time ]', { file: 'a.yaml', models, charts: chartNames });
   expect(JSON.stringify(read)).toContain('write dashboard');
 });
+
+test.each([
+  ['constant(80/s)', 'queue-max'],
+  ['constant(20/s)', 'p99'],
+])('without a bound, the first panel at %s shows %s', (arrivals, statistic) => {
+  const { report } = concluded(scenarioWith({ a: service(['wait 20ms'], {}, { threads: 1 }) }, { arrivals }));
+  expect(report.dashboard!.panels[0]!.series[0]!.statistic).toBe(statistic);
+});
