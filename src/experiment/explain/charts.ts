@@ -1,3 +1,5 @@
+/** Chart data from the merged metrics of all runs: latency by quantile and, for sweeps, outcomes over time. */
+
 import type { Measure } from '../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
 import { stationKey } from '../../analysis/metrics/station.js';
