@@ -32,6 +32,8 @@ th { font-weight: 600; color: var(--soft); }
 td.right { white-space: nowrap; }
 small { color: var(--soft); font-size: .85em; }
 td.right small { display: block; }
+table:has(th:nth-child(8)) { font-size: .8rem; }
+@media (min-width: 40rem) { table:has(th:nth-child(8)) :is(th, td.right) { padding-right: .6rem; white-space: normal; } }
 .phases table { width: 100%; font-size: .8rem; line-height: 1.3; border-bottom: 1px solid var(--line); }
 .phases :is(th, td) { min-width: 0; padding: .2rem 0 .2rem .8rem; } .phases tr > :first-child { padding-left: 0; font-weight: 600; }
 .phases th small { font-weight: 400; white-space: nowrap; }

@@ -187,10 +187,10 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   test('the dashboard shows the values of the time under the pointer', async () => {
     const steps = page.locator('#chart-dashboard:not(.outdated) [data-values*="users:"]');
     await steps.and(page.locator('[data-values*="crash"]')).hover();
-    expect(await page.innerText('#tooltip')).toMatch(/^1–.*users: failed 100\s%/s);
+    expect(await page.textContent('#tooltip')).toMatch(/^1–.*users: failed 100\s%/s);
     expect(await page.isVisible('#tooltip')).toBe(true);
     await steps.nth(3).hover();
-    expect(await page.innerText('#tooltip')).toMatch(/users: failed 0\s%/);
+    expect(await page.textContent('#tooltip')).toMatch(/users: failed 0\s%/);
     await page.hover('#question');
     expect(await page.isVisible('#tooltip')).toBe(false);
     expect(await page.textContent('#legend')).toMatch(/users: operations.*failed.*fault/);
