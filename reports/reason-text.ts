@@ -6,12 +6,7 @@ import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reaso
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { warningText } from '../src/analysis/warnings.js';
 import { SECOND } from '../src/kernel/time.js';
-import {
-  causeText,
-  dilutionTexts,
-  earlierBacklogTexts,
-  expectationReasonText,
-} from './expectation-reason.js';
+import { causeText, dilutionTexts, expectationReasonText } from './expectation-reason.js';
 import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
 
 /** Runs need this multiple of the time in which a leak fills the memory, to show the kill and the recovery. */
@@ -167,7 +162,6 @@ export const warningTexts = ({
   expectations,
 }: Pick<SweepPoint, 'warnings' | 'steadiness' | 'expectations'>): string[] => [
   ...dilutionTexts(expectations),
-  ...earlierBacklogTexts(expectations),
   ...warnings.map(warningText),
   ...(steadiness?.exempt ?? []).map(exemptText),
 ];
