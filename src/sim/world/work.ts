@@ -44,6 +44,7 @@ export class Work {
   /** The uptime and the requests of each node, by its id. */
   private readonly gauges: (Gauge | undefined)[] = [];
   private readonly flows = new Map<string, FlowRecorder>();
+  private readonly edges = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
   /** The work that nodes have begun themselves and that is in progress. */
   private readonly jobs = new Map<
     Request,
@@ -56,6 +57,17 @@ export class Work {
     while (this.gauges.length <= id) this.gauges.push(undefined);
     this.gauges[id] ??= this.world.recorder.gauge({ group: group.name, name: 'nodes', kind: 'nodes' }, name);
     this.gauges[id].set(1);
+  }
+
+  /** A model delivers or edges a request with `ctx.send`, so that the call engine does not see it. */
+  sent(sender: Node, node: Node, request: Request): void {
+    if (request.from === sender.id) this.world.spans?.calls.notifies(sender.id, request, request.id);
+    const flows =
+      this.edges.get(sender.group) ?? put(this.edges, sender.group, new Map<Node['group'], FlowRecorder>());
+    const flow =
+      flows.get(node.group) ??
+      put(flows, node.group, this.world.recorder.flow('edge', sender.group.name, node.group.name));
+    flow.sentOneWay();
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */

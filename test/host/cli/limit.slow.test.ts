@@ -84,6 +84,18 @@ test('two servers without a queue reject 20 % at one erlang (Erlang B), even if 
   );
 });
 
+test('goodput stays within the capacity, although every request of a spike succeeds in the end', () => {
+  const { stability } = limit(
+    station('service: 10ms', 'arrivals: constant(50/s), timeout: 60s', '15s'),
+    '--slo',
+    'mean(users) < 50ms',
+  );
+  const { windows } = stability!.trials.find(({ kind }) => kind === 'spike')!;
+  const highest = (key: 'offered_per_s' | 'good_per_s') => Math.max(...windows.map((each) => each[key]));
+  expect(highest('offered_per_s')).toBeGreaterThan(130);
+  expect(highest('good_per_s')).toBeCloseTo(100, -1);
+});
+
 test('a closed loop sustains (R + Z) / S clients', () => {
   const found = limit(
     station('service: 10ms', 'count: 4, arrivals: closed(think=100ms)'),

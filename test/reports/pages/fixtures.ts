@@ -2,19 +2,8 @@
 
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
 import { unmet } from '../../support/reasons.js';
-import { coldCacheDatasets } from './fixture-cache.js';
-import {
-  FAULTS,
-  history,
-  MEASURES,
-  messages,
-  NODES,
-  OUTAGES,
-  rowsOf,
-  series,
-  summaries,
-} from './fixture-parts.js';
-import { stationWindows } from './fixture-station-parts.js';
+import { dashboardWith } from './fixture-dashboard.js';
+import { FAULTS, history, MEASURES, messages, NODES, rowsOf, series, summaries } from './fixture-parts.js';
 
 export interface RunOptions {
   readonly seed?: number;
@@ -31,7 +20,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
   const sample = options.sample ?? 3000;
   const duration_s = 60;
   const operations = history(duration_s, options.rate_per_s ?? 200, options.seed ?? 41);
-  const tables = summaries(operations, duration_s, runs);
+  const tables = summaries(operations, runs);
   const ok = operations.filter((row) => row.outcome === 'ok').length;
   const detail: RunDetail = {
     seed: '1',
@@ -41,9 +30,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     faults: FAULTS,
     operations: operations.slice(0, sample),
     sampled: operations.length > sample,
-    outages: OUTAGES,
     series: series(duration_s),
-    timeline: [],
     nodesTracked: NODES.length,
     window: {
       from_s: 9.9,
@@ -104,9 +91,8 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     detail,
     ...tables,
     measures: MEASURES,
-    ...coldCacheDatasets(),
+    dashboard: dashboardWith(duration_s, FAULTS),
     tables: [],
-    stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],
   };
 }
@@ -251,19 +237,14 @@ export function emptyRun(): ReportData {
       faults: [],
       operations: [],
       sampled: false,
-      outages: [],
       series: [],
-      timeline: [],
       nodesTracked: 0,
       window: undefined,
       failure: undefined,
     },
-    latencyOverTime: [],
-    throughputOverTime: [],
     latencyPercentiles: [],
     measures: [],
     tables: [],
-    stationsOverTime: [],
     theories: [],
   };
 }
