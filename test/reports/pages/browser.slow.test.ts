@@ -7,7 +7,7 @@
  */
 import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -17,6 +17,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
 import { ARGUMENTS, executablePath, SCROLLING } from '../../support/chromium.js';
 import { effort } from '../../support/effort.js';
+import { foretellIn } from '../../support/foretell.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
@@ -45,6 +46,22 @@ const reports: readonly (readonly [string, () => Promise<Report>, readonly strin
   ['hunt without a failure', () => renderHunt(cleanHunt()), ['pass']],
   ['hunt without a run', () => renderHunt(staleHunt()), ['fail']],
   ['crowded hunt', () => renderHunt({ ...crowdedHunt(), scenario: hostile }), ['fail']],
+];
+
+const SHOP = `duration: 4s
+runs: 2
+nodes:
+  api: { model: service, price: { node: $60/month }, params: { threads: 2, operations: [ wait exponential(20ms) ] } }
+clients:
+  users: { target: api, arrivals: poisson(40/s), operations: { read: 100% } }
+expect: [ p50(users) < 100ms ]`;
+/** The kinds of report that have no fixture. The last one joins the results before it. */
+const COMMANDS = [
+  'limit shop.yaml --jobs 1',
+  'size shop.yaml --vary nodes.api.count=1..2 --vary nodes.api.params.threads=1..2 --jobs 1',
+  'calibrate shop.yaml --measured rate=40/s,mean=25ms,p99=100ms --jobs 1',
+  'cache zipf(100,1) --eviction lru,fifo,sieve --sizes 10,50 --requests 2000',
+  'report out/shop',
 ];
 
 test.runIf(process.env.CI)('there is a Chromium under CI', () => {
@@ -97,6 +114,17 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
       }
     });
   }
+
+  test.each(COMMANDS)('nothing scrolls sideways in the report of %s', async (command) => {
+    writeFileSync(join(folder, 'shop.yaml'), SHOP);
+    const { stdout, stderr } = foretellIn(folder)(...command.split(' '));
+    const [path] = /\S+report\.html/.exec(stdout) ?? expect.fail(stdout + stderr);
+    await open(page, pathToFileURL(resolve(folder, path)).href);
+    await page.setViewportSize(LAPTOP);
+    await page.evaluate(EXPAND);
+    expect(await page.evaluate(SCROLLING)).toEqual([]);
+    expect(await overflowing(page)).toEqual([]);
+  });
 
   test('the diagram follows the first screen, and the report works in the dark and in print', async () => {
     const { files } = await renderReport(await reportOf('services/slow-payments.yaml'));
