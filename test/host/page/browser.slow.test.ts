@@ -206,8 +206,10 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       expect.stringContaining('crashed'),
       expect.stringContaining('100 % fail'),
     ]);
+    // The summary is that of the fault's phase.
+    await at('0.5');
     await named('Summary').click();
-    expect(await page.textContent('[data-name="api → db"]')).toMatch(/\D\d\d(\.\d)? % fail/);
+    expect(await page.textContent('[data-name="api → db"]')).toContain('100 % fail');
   });
 
   test('steps go forwards and backwards, through the run and through an operation', async () => {

@@ -47,7 +47,7 @@ test('other data gives other bytes', () => {
 test('a failing report gives the cause, operations, faults and the command to reproduce it', () => {
   const page = reportText(failing);
   for (const part of [
-    'linearizable(app) fails in 1 of 5 runs (seed 3)',
+    'linearizable(app): fails in 1 of 5 runs (seed 3)',
     'Stale read of key 3',
     'which had been cut off from the others since 10.000 s',
     'foretell run scenarios/consensus/raft-lease.yaml --seed 3',
