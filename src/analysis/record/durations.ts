@@ -3,25 +3,39 @@
 import { sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import {
-  BATCH,
   bucketAtRank,
   createHistogram,
   finiteCountOf,
+  type Histogram,
   maxOf,
   meanOf,
   mergeHistogram,
   recordEqualValues,
+  recordValue,
   recordValues,
 } from '../metrics/histogram.js';
 import type { Durations } from './time-series.js';
 
+/** A list of this many durations takes about as much memory as a histogram, and is cheaper to fill. */
+export const BATCH_MAX = 1024;
+
 /** Adds `count` equal durations, each a whole number of nanoseconds. */
 export function addDurations(cell: Durations, duration: Duration, count: number): void {
-  if (count === 1 && cell.batch.push(duration) < BATCH) return;
+  if (count === 1 && cell.batch.length < BATCH_MAX) cell.batch.push(duration);
+  else if (count === 1) recordValue(histogramOf(cell), duration);
+  else if (count > 1) recordEqualValues(histogramOf(cell), duration, count);
+}
+
+/** Adds the first `count` durations of a list. */
+export function addBatch(cell: Durations, durations: readonly number[], count: number): void {
+  if (cell.batch.length + count < BATCH_MAX && cell.histogram === undefined)
+    cell.batch = durations.slice(0, count).concat(cell.batch);
+  else recordValues(histogramOf(cell), durations, count);
+}
+
+function histogramOf(cell: Durations): Histogram {
   cell.histogram ??= createHistogram();
-  if (count > 1) recordEqualValues(cell.histogram, duration, count);
-  recordValues(cell.histogram, cell.batch, cell.batch.length);
-  cell.batch.length = 0;
+  return cell.histogram;
 }
 
 export const durationCount = ({ histogram, batch }: Durations): number =>

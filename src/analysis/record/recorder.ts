@@ -2,7 +2,7 @@
 
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { addDurations, durationCount } from './durations.js';
+import { addBatch, addDurations, BATCH_MAX, durationCount } from './durations.js';
 import { type Clock, Gauge } from './gauge.js';
 import { cellAt, emptyCells, type Grid } from './grid.js';
 import {
@@ -85,6 +85,7 @@ export class SeriesRecorder {
 
   /** Returns the record up to now. The periods of faults are known only after the run. */
   finish(faults: readonly RecordedEvent[] = []): TimeSeries {
+    for (const flow of this.flows.values()) flow.flush();
     const resources = Array.from(this.resources.values(), ({ group, name, kind, gauges }) => {
       for (const gauge of gauges) gauge.shift(0, 0, 0);
       return {
@@ -105,13 +106,17 @@ export class SeriesRecorder {
   }
 }
 
-/** Each method takes the instant at which the work was due. */
+/** Records one flow. `due` is the instant at which the work was due. */
 export class FlowRecorder {
   readonly cells: (FlowCell | undefined)[];
   /** The latest cell and its period. */
   private cell: FlowCell | undefined = undefined;
   private from: Instant = Number.NEGATIVE_INFINITY;
   private to: Instant = Number.NEGATIVE_INFINITY;
+  /** Most work begins and succeeds within the latest cell. For speed, it is counted here until {@link flush}. */
+  private started = 0;
+  private readonly latencies = [Number.NaN];
+  private size = 0;
 
   constructor(
     private readonly grid: Grid,
@@ -119,6 +124,34 @@ export class FlowRecorder {
     readonly identity: Omit<Flow, 'cells'>,
   ) {
     this.cells = emptyCells(grid);
+  }
+
+  /** Work is due now, and makes its first attempt. */
+  start(): void {
+    if (this.clock.now >= this.to) this.find(this.clock.now);
+    this.started++;
+  }
+
+  /** Like {@link succeeded}. It takes an object, because passing an instant would allocate memory. */
+  end({ dueAt }: { readonly dueAt: Instant }, isDegraded: boolean): void {
+    const { now } = this.clock;
+    if (isDegraded || dueAt < this.from || now >= this.to) this.succeeded(dueAt, isDegraded);
+    else {
+      this.latencies[this.size] = now - dueAt;
+      if (++this.size === BATCH_MAX) this.flush();
+    }
+  }
+
+  flush(): void {
+    const { cell, started, size } = this;
+    if (cell === undefined) return;
+    cell.due += started;
+    cell.attempts += started;
+    cell.attempted += started;
+    cell.completed += size;
+    if (size > 0) addBatch(cell, this.latencies, size);
+    this.started = 0;
+    this.size = 0;
   }
 
   began(due: Instant, count = 1): void {
@@ -130,15 +163,13 @@ export class FlowRecorder {
     this.at(at).attempted += count;
   }
 
-  count(due: Instant, what: 'hedges' | 'repeated' | 'oneWay'): void {
+  count(due: Instant, what: 'hedges' | 'repeated'): void {
     this.at(due)[what]++;
   }
 
   sentOneWay(): void {
-    const { now } = this.clock;
-    this.began(now);
-    this.attempted(now);
-    this.count(now, 'oneWay');
+    this.start();
+    this.cell!.oneWay++;
   }
 
   attemptFailed(due: Instant, reason: string): void {
@@ -168,6 +199,7 @@ export class FlowRecorder {
 
   /** Counts all work without an outcome as failed. It suits clients, for which the run waits as long as it can. */
   failRemaining(reason: string): void {
+    this.flush();
     for (const cell of this.cells) {
       const open = cell === undefined ? 0 : cell.due - cell.failed - durationCount(cell);
       if (open === 0) continue;
@@ -200,6 +232,7 @@ export class FlowRecorder {
       completed: 0,
     };
     if (instant >= this.to) {
+      this.flush();
       this.cell = cells[index];
       this.from = grid.borders[index]!;
       this.to = instant < grid.duration ? grid.borders[index + 1]! : Infinity;
@@ -216,6 +249,10 @@ function addReason(cell: FlowCell, reason: string, count: number): void {
 
 export class MeasureRecorder {
   readonly cells: (MeasureCell | undefined)[];
+  /** The cell of the last value, and its period. */
+  private cell: MeasureCell | undefined = undefined;
+  private from: Instant = Number.NEGATIVE_INFINITY;
+  private to: Instant = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly grid: Grid,
@@ -226,17 +263,7 @@ export class MeasureRecorder {
 
   /** Records `count` equal values. With `isUnfinished`, a duration is the time so far. */
   add(at: Instant, value: number, count = 1, isUnfinished = false): void {
-    const index = cellAt(this.grid, at);
-    this.cells[index] ??= {
-      histogram: undefined,
-      batch: [],
-      unfinished: 0,
-      count: 0,
-      sum: 0,
-      max: -Infinity,
-      lost: 0,
-    };
-    const cell = this.cells[index];
+    const cell = at >= this.from && at < this.to ? this.cell! : this.find(at);
     if (value === Infinity) {
       cell.lost += count;
       return;
@@ -248,5 +275,23 @@ export class MeasureRecorder {
     if (isUnfinished) cell.unfinished += count;
     // A model may report any number, such as a negative offset of a clock, but a histogram takes only safe integers from 0.
     addDurations(cell, value > 0 ? Math.min(Math.round(value), Number.MAX_SAFE_INTEGER) : 0, count);
+  }
+
+  private find(at: Instant): MeasureCell {
+    const { grid, cells } = this;
+    const index = cellAt(grid, at);
+    cells[index] ??= {
+      histogram: undefined,
+      batch: [],
+      unfinished: 0,
+      count: 0,
+      sum: 0,
+      max: -Infinity,
+      lost: 0,
+    };
+    this.cell = cells[index];
+    this.from = grid.borders[index]!;
+    this.to = at < grid.duration ? grid.borders[index + 1]! : Infinity;
+    return this.cell;
   }
 }

@@ -23,10 +23,10 @@ export interface TimeSeries {
 /** One entry for each cell of the grid. A cell in which nothing happened has none. */
 export type Cells<Cell> = readonly (Cell | undefined)[];
 
-/** Durations. The latest wait in `batch`, because most cells of a short run never need a histogram. */
+/** Durations. A cell with few of them keeps them in `batch`, and needs no histogram. */
 export interface Durations {
   histogram: Histogram | undefined;
-  readonly batch: number[];
+  batch: number[];
   /** How many of the durations are only the age of work that had not ended with the run. */
   unfinished: number;
 }

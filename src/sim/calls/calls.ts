@@ -73,7 +73,7 @@ export class Calls implements Engine {
         : Math.min(outgoing.until, this.inTime(edge, policy.deadline));
     const flow = outgoing.request.f === CONNECT.f ? undefined : edge.flow;
     const operation = new Operation(edge, policy, outgoing, until, onResponse, this.kernel.now, flow);
-    flow?.began(operation.beganAt);
+    flow?.start();
     this.repeated?.began(operation);
     this.ledger.began++;
     this.port.spans?.callBegan(operation);
@@ -90,7 +90,7 @@ export class Calls implements Engine {
   private sendFirst(operation: Operation): void {
     const attempt = new Attempt(operation, 0);
     operation.tries = 1;
-    operation.flow?.attempted(operation.beganAt);
+
     this.port.spans?.attemptBegan(attempt);
     operation.last = attempt;
     this.send(attempt);
@@ -177,7 +177,7 @@ export class Calls implements Engine {
 
   attempt(operation: Operation): void {
     operation.tries++;
-    operation.flow?.attempted(operation.beganAt);
+    if (operation.tries > 1) operation.flow?.attempted(operation.dueAt);
     if (operation.edge.hasGates) passGates(this, operation);
     else this.start(operation);
   }
@@ -391,7 +391,7 @@ export class Calls implements Engine {
 
   ended(operation: Operation, response: Response, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
-    operation.flow?.attemptFailed(operation.beganAt, String(response.error ?? cause));
+    operation.flow?.attemptFailed(operation.dueAt, String(response.error ?? cause));
     operation.tokens = joinTokens(operation.tokens, response.tokens);
     if (response.status === 'unknown') operation.unknownOutcome = response;
     if (!retryOrHedge(this, operation, response, cause)) this.giveUp(operation, response);
@@ -424,9 +424,9 @@ export class Calls implements Engine {
   private finish(operation: Operation, response: Response): void {
     this.ledger.finish(operation);
     if (response.status === 'ok' || response.status === 'no')
-      operation.flow?.succeeded(operation.beganAt, response.degraded === true);
+      operation.flow?.end(operation, response.degraded === true);
     else {
-      operation.flow?.failed(operation.beganAt);
+      operation.flow?.failed(operation.dueAt);
       this.repeated ??= new RepeatedCalls();
       this.repeated.failed(operation);
     }

@@ -322,7 +322,7 @@ export class Operation {
     readonly outgoing: OutgoingRequest,
     readonly until: Instant,
     readonly onResponse: (response: Response, operation: Operation) => void,
-    readonly beganAt: Instant,
+    readonly dueAt: Instant,
     /** Where the call is recorded. A probe of a connection is not. */
     public flow: FlowRecorder | undefined,
   ) {}

@@ -11,15 +11,15 @@ const FAILED_MAX = 4096;
  * one that it leaves for a retry.
  */
 export function moveTo(flow: FlowRecorder, { operation, before }: Attempt, now: Instant): void {
-  const { flow: old, beganAt, tries, hedges } = operation;
+  const { flow: old, dueAt, tries, hedges } = operation;
   if (old === undefined) return;
   const isFirst = tries + hedges === 1;
-  const at = isFirst ? beganAt : now;
-  old.attempted(beganAt, -1, at);
-  if (isFirst) old.began(beganAt, -1);
-  else if (before === undefined) old.failed(beganAt);
-  flow.began(beganAt);
-  flow.attempted(beganAt, 1, at);
+  const at = isFirst ? dueAt : now;
+  old.attempted(dueAt, -1, at);
+  if (isFirst) old.began(dueAt, -1);
+  else if (before === undefined) old.failed(dueAt);
+  flow.began(dueAt);
+  flow.attempted(dueAt, 1, at);
   operation.flow = flow;
 }
 
@@ -36,11 +36,11 @@ export class RepeatedCalls {
     this.parentMax = Math.max(this.parentMax, parent);
   }
 
-  began({ flow, beganAt, outgoing }: Operation): void {
+  began({ flow, dueAt, outgoing }: Operation): void {
     const { parent } = outgoing;
     const earlier = parent === undefined || parent > this.parentMax ? undefined : this.failedFor.get(parent);
     if (earlier === undefined) return;
     this.failedFor.delete(parent!);
-    if (earlier.flow === flow && earlier.f === outgoing.request.f) flow.count(beganAt, 'repeated');
+    if (earlier.flow === flow && earlier.f === outgoing.request.f) flow.count(dueAt, 'repeated');
   }
 }

@@ -33,7 +33,7 @@ export class Ledger {
     for (const operation of this.pending()) {
       if (operation.edge.alive) continue;
       this.crashed++;
-      operation.flow?.failed(operation.beganAt);
+      operation.flow?.failed(operation.dueAt);
       this.paused.delete(operation);
     }
   }
@@ -47,7 +47,7 @@ export class Ledger {
 
   /** Records the calls that are in progress at the end of the run. */
   recordUnfinished(): void {
-    for (const { flow, beganAt } of this.pending()) flow?.unfinished(beganAt);
+    for (const { flow, dueAt } of this.pending()) flow?.unfinished(dueAt);
   }
 
   balance(): Balance {

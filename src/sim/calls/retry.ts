@@ -59,8 +59,8 @@ function hedgeAfterFailure(engine: Engine, operation: Operation, response: Respo
 
 function countHedge(engine: Engine, operation: Operation): void {
   operation.hedges++;
-  operation.flow?.count(operation.beganAt, 'hedges');
-  operation.flow?.attempted(operation.beganAt);
+  operation.flow?.count(operation.dueAt, 'hedges');
+  operation.flow?.attempted(operation.dueAt);
   engine.port.count(operation.edge.caller, 'hedges');
 }
 

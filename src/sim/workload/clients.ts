@@ -49,7 +49,7 @@ interface PendingOperation extends OutgoingRequest {
   readonly recorded: number;
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
-  readonly intendedAt: Instant;
+  readonly dueAt: Instant;
   /** Where the operation is recorded by its name, and by the class of its key. */
   readonly flow: FlowRecorder;
   readonly classFlow: FlowRecorder | undefined;
@@ -266,8 +266,8 @@ class Driver {
     const operationSeed = this.firstOperationSeed + ordinal;
     world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);
     const keyClass = world.keyClasses.of(request.key);
-    const flow = this.beginFlow(drawn.f, false, intendedAt);
-    const classFlow = keyClass === undefined ? undefined : this.beginFlow(keyClass, true, intendedAt);
+    const flow = this.beginFlow(drawn.f, false);
+    const classFlow = keyClass === undefined ? undefined : this.beginFlow(keyClass, true);
     if (this.inFlight >= group.maxInFlight) {
       for (const each of [flow, classFlow]) each?.failed(intendedAt, SHED);
       world.lineage?.actionEnded(operationSeed, false);
@@ -294,7 +294,7 @@ class Driver {
       recorded,
       ordinal,
       transaction,
-      intendedAt,
+      dueAt: intendedAt,
       flow,
       classFlow,
       connection,
@@ -305,12 +305,12 @@ class Driver {
     world.callers.calls.call(edge, outgoing, this.responseHandler);
   }
 
-  private beginFlow(part: string, isKeyClass: boolean, intendedAt: Instant): FlowRecorder {
+  private beginFlow(part: string, isKeyClass: boolean): FlowRecorder {
     const flows = isKeyClass ? this.classFlows : this.flows;
     const flow =
       flows.get(part) ??
       put(flows, part, this.world.recorder.flow('client', this.group.name, part, isKeyClass));
-    flow.began(intendedAt);
+    flow.start();
     return flow;
   }
 
@@ -324,7 +324,7 @@ class Driver {
       recorded,
       ordinal,
       transaction,
-      intendedAt,
+      dueAt: intendedAt,
       flow,
       classFlow,
     } = outgoing as PendingOperation;
@@ -341,8 +341,8 @@ class Driver {
     if (outcome === 'fail' || outcome === 'info')
       for (const each of [flow, classFlow]) each?.failed(intendedAt, String(error ?? 'error'));
     else {
-      flow.succeeded(intendedAt, degraded === true);
-      classFlow?.succeeded(intendedAt, degraded === true);
+      flow.end(outgoing as PendingOperation, degraded === true);
+      classFlow?.end(outgoing as PendingOperation, degraded === true);
     }
     world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
     this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - intendedAt);

@@ -59,7 +59,7 @@ export class Work {
     this.gauges[id].set(1);
   }
 
-  /** A model delivers or edges a request with `ctx.send`, so that the call engine does not see it. */
+  /** A model delivers or forwards a request with `ctx.send`, so that the call engine does not see it. */
   sent(sender: Node, node: Node, request: Request): void {
     if (request.from === sender.id) this.world.spans?.calls.notifies(sender.id, request, request.id);
     const flows =
