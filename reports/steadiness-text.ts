@@ -116,7 +116,7 @@ function consequenceText({ backlog, change, runs }: Extract<SteadinessResult, { 
   if (backlog.isAwaited === false) return 'Successful operations do not wait for it.';
   const times =
     change === undefined
-      ? 'Latencies are not reported, because they depend on the run length.'
+      ? 'Latencies depend on the run length.'
       : `Latencies describe only ${theseRuns(runs)}, because ${changeText(change)}.`;
   return backlog.isCertain ? times : `${times} ${further}`;
 }

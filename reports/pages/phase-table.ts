@@ -97,7 +97,8 @@ function eventText({ kind, time_s, of, name, value }: RunEvent, previous: RunEve
     case 'kill':
       return `At ${timeText(time_s)}, ${of} ${value}`;
     default:
-      return `${previous?.of === of ? '' : `${of} ${name}: `}${value} ${at}`;
+      if (previous === undefined) return `${of} ${name}: ${value} ${at}`;
+      return `${previous.of === of ? '' : `${of}: `}${value} ${at}`;
   }
 }
 

@@ -31,7 +31,7 @@ import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { hasRealServer, unrepeatable } from './run/determinism/unrepeatable.js';
 import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
-import { isTraceable } from './run/is-system.js';
+import { isSystem, isTraceable } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
@@ -186,7 +186,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
 function createShownRun(scenario: Scenario, models: Models, options: ExperimentOptions) {
   const { seeds, queue = 'fast', shuffleTies = false, histories = 'all' } = options;
   const kept = new Map<string, Kept>();
-  let following = options.follow;
+  let following = options.follow === 'system' && !isSystem(scenario, models) ? undefined : options.follow;
   const common = { queue, shuffleTies, histories };
   const follow = (seed: string, recording: Partial<SimulateOptions>) =>
     simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);

@@ -4,7 +4,7 @@ import { TIMED_OUT } from './machine/commands.js';
 import type { Params } from './params.js';
 
 export const DISCONNECTED = 'consumers disconnected for missed heartbeats';
-export const WAITED = 'messages that waited for a prefetch slot';
+export const WAITED = 'messages that waited for a consumer slot';
 
 export const queueDefaults = defaultRules({
   events(params, named) {

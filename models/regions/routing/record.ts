@@ -80,7 +80,7 @@ export const handlers = {
     if (f === 'remove-record') state.forced = [];
     else if (f === 'restore-record') {
       state.forced = undefined;
-      for (const target of state.targets) target.announced = target.healthy;
+      for (const target of state.targets) announce(target, ctx);
     } else if (f === 'set-record') {
       const named = new Set([value].flat());
       const forced = state.targets.filter(({ group }) => named.has(group));
@@ -123,11 +123,17 @@ export const handlers = {
     if (delay < Infinity)
       ctx.after(delay, { kind: 'settled', target: message.target, changes: target.changes });
   },
-  settled({ targets }: State, message: Message<'settled'>): void {
+  settled({ targets }: State, message: Message<'settled'>, ctx: Ctx): void {
     const target = targets[message.target]!;
-    if (target.changes === message.changes) target.announced = target.healthy;
+    if (target.changes === message.changes) announce(target, ctx);
   },
 };
+
+function announce(target: Target, ctx: Ctx): void {
+  if (target.announced !== target.healthy)
+    ctx.track(`address of ${target.group}`, target.healthy ? 'announced' : 'withdrawn');
+  target.announced = target.healthy;
+}
 
 export const NOT_A_SERVER = 'this group is a name, not a server; send the request to a group that it names';
 

@@ -36,7 +36,7 @@ interface Line {
 const fallsOnFailure = ({ value, population }: SeriesValue): boolean => value === null && population > 0;
 
 export function valueText(each: SeriesValue, unit: string): string {
-  if (fallsOnFailure(each)) return 'no response';
+  if (fallsOnFailure(each)) return 'failed';
   const range = [...(each.idlest === undefined ? [] : [brief(each.idlest, unit)]), briefValue(each, unit)];
   return [...new Set(range)].join(' to ');
 }

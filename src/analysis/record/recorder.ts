@@ -26,7 +26,7 @@ export class SeriesRecorder {
   private readonly resources = new Map<string, ResourceSpec & { readonly gauges: Gauge[] }>();
   private readonly levels = new Map<string, Map<string, Gauge>>();
   private readonly measures: MeasureRecorder[] = [];
-  private readonly counters = new Map<string, Map<string, MeasureRecorder>>();
+  private readonly undeclared = new Map<string, Map<string, MeasureRecorder>>();
   private readonly events = new Map<string, RecordedEvent[]>();
 
   constructor(
@@ -66,11 +66,11 @@ export class SeriesRecorder {
     return measure;
   }
 
-  count(group: string, name: string, by: number): void {
-    const own = this.counters.get(group) ?? put(this.counters, group, new Map<string, MeasureRecorder>());
-    const counter =
-      own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit: 'counter' }));
-    counter.add(this.clock.now, by);
+  /** Adds a value to a counter, or to another measure that no model declares. */
+  add(group: string, name: string, unit: Measure['unit'], value: number): void {
+    const own = this.undeclared.get(group) ?? put(this.undeclared, group, new Map<string, MeasureRecorder>());
+    const measure = own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit }));
+    measure.add(this.clock.now, value);
   }
 
   /** Records an event. What holds at time 0 is the initial state, and not an event. */
@@ -79,6 +79,8 @@ export class SeriesRecorder {
     if (at === 0 || at >= this.grid.duration) return;
     const key = `${groupOfNode(of)} ${name}`;
     const own = this.events.get(key) ?? put(this.events, key, []);
+    // Nodes that come or go at the same instant are one step.
+    if (kind === 'scaling' && own.at(-1)?.at === at && !own.at(-1)!.omitted) own.pop();
     if (own.length < EVENTS_MAX) own.push({ at, kind, of, name, value });
     else own.at(-1)!.omitted = (own.at(-1)!.omitted ?? 0) + 1;
   }

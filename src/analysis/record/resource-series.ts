@@ -34,9 +34,18 @@ export function nodeSeries(record: TimeSeries, { group, members }: Resource): Se
   const offered = (period: Period) => totalOf(record, members, period, 'offered');
   const operations = (period: Period) =>
     sumOf(clients, ({ cells }) => sumOf(cellsIn(record.grid, cells, period), ({ due }) => due));
+  const served = record.resources.flatMap((each) =>
+    each.group === group && each.kind === 'units' ? each.members : [],
+  );
   const idle = (period: Period) => {
     const running = members.filter((each) => totalOf(record, [each], period, 'busy') > 0);
-    const { length } = running.filter((each) => totalOf(record, [each], period, 'completed') === 0);
+    // Nodes may pass work on in messages of their own, which only their resources see.
+    const working = new Set(
+      served.filter((each) => totalOf(record, [each], period, 'offered') > 0).map(({ node }) => node),
+    );
+    const { length } = running.filter(
+      (each) => !working.has(each.node) && totalOf(record, [each], period, 'completed') === 0,
+    );
     return totalOf(record, members, period, 'completed') > 0
       ? { value: length, population: running.length }
       : undefined;

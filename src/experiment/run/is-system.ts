@@ -15,7 +15,7 @@ export function isTraceable({ nodes, clients }: Scenario, models: Models): boole
 }
 
 /**
- * Whether the variants of a study are worth tracing. The standard metrics fully describe a single queue, unless it has
+ * Whether a run that does not fail is worth tracing. The standard metrics fully describe a single queue, unless it has
  * faults, garbage collection, load peaks or call policies.
  */
 export function isSystem(scenario: Scenario, models: Models): boolean {

@@ -139,8 +139,8 @@ function whenText({ from, to }: Window, clients: readonly ClientGroup[], duratio
   const inRun = `${formatInstant(from)} to ${formatInstant(to)}`;
   const day = dailyIn(clients)[0]?.day;
   if (day === undefined) return `from ${inRun}`;
-  const clock = `from ${clockText(clients, from, to - from)} to ${clockText(clients, to, to - from)}`;
-  return duration > 1.5 * day ? `${clock} on day ${Math.floor(from / day) + 1}` : clock;
+  const clock = `${clockText(clients, from, to - from)} to ${clockText(clients, to, to - from)}`;
+  return `from ${inRun} (${clock}${duration > 1.5 * day ? ` on day ${Math.floor(from / day) + 1}` : ''})`;
 }
 
 function lengthenedText(windows: readonly Window[], needed: string): string {

@@ -45,6 +45,8 @@ export class SizeRecorder {
     const { recorder } = this.world;
     if (desired !== this.sizes.desired)
       recorder.event('scaling', this.group, 'desired nodes', `${this.sizes.desired} to ${desired}`);
+    if (sizes.ready !== this.sizes.ready)
+      recorder.event('scaling', this.group, 'ready nodes', `${sizes.ready}`);
     recorder.level(this.group, 'desired nodes', desired);
     recorder.level(this.group, 'ready nodes', sizes.ready);
     const isDuring = now < this.timing.duration;

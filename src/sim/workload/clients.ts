@@ -130,6 +130,7 @@ class Driver {
   readonly classFlows = new Map<string, FlowRecorder>();
   /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
   private readonly firstOperationSeed: number;
+  private lastFlow: FlowRecorder | undefined = undefined;
   private inFlight = 0;
   /** The callback passed to `close` is called only for operations whose ordinal is below this value. */
   private awaitedBelow = 0;
@@ -266,8 +267,11 @@ class Driver {
     const operationSeed = this.firstOperationSeed + ordinal;
     world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);
     const keyClass = world.keyClasses.of(request.key);
-    const flow = this.beginFlow(drawn.f, false);
-    const classFlow = keyClass === undefined ? undefined : this.beginFlow(keyClass, true);
+    if (this.lastFlow?.identity.part !== drawn.f) this.lastFlow = this.flowOf(drawn.f, false);
+    const flow = this.lastFlow!;
+    const classFlow = keyClass === undefined ? undefined : this.flowOf(keyClass, true);
+    flow.start();
+    classFlow?.start();
     if (this.inFlight >= group.maxInFlight) {
       for (const each of [flow, classFlow]) each?.failed(intendedAt, SHED);
       world.lineage?.actionEnded(operationSeed, false);
@@ -305,13 +309,12 @@ class Driver {
     world.callers.calls.call(edge, outgoing, this.responseHandler);
   }
 
-  private beginFlow(part: string, isKeyClass: boolean): FlowRecorder {
+  private flowOf(part: string, isKeyClass: boolean): FlowRecorder {
     const flows = isKeyClass ? this.classFlows : this.flows;
-    const flow =
+    return (
       flows.get(part) ??
-      put(flows, part, this.world.recorder.flow('client', this.group.name, part, isKeyClass));
-    flow.start();
-    return flow;
+      put(flows, part, this.world.recorder.flow('client', this.group.name, part, isKeyClass))
+    );
   }
 
   private readonly responseHandler = this.onResponse.bind(this);

@@ -350,7 +350,7 @@ export class NodeContext implements ContextWithTimers {
   count(name: string, by = 1): void {
     const { counters } = this.node;
     counters.set(name, (counters.get(name) ?? 0) + by);
-    this.world.recorder.count(this.node.group.name, name, by);
+    this.world.recorder.add(this.node.group.name, name, 'counter', by);
   }
 
   measure(measure: string, value: number | boolean, options?: MeasureOptions): void {

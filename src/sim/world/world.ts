@@ -481,7 +481,7 @@ interface Sync {
 
 /** Starts a sync, and posts `event` for the time at which it is complete. */
 function startSync(
-  { kernel, meters, freeze }: Pick<WorldCore, 'kernel' | 'meters' | 'freeze'>,
+  { kernel, meters, recorder, freeze }: Pick<WorldCore, 'recorder' | 'kernel' | 'meters' | 'freeze'>,
   node: Node,
   done: Message,
   isGroupCommit: boolean,
@@ -490,6 +490,7 @@ function startSync(
   if (freeze === true) deepFreeze(done);
   const at = node.disk.startSync(kernel.now, node.slowness);
   if (at === Infinity) return;
+  if (at > kernel.now) recorder.add(node.group.name, 'disk sync', 'duration', at - kernel.now);
   if (!isGroupCommit && node.disk.busyUntil > kernel.now) meters.of(node, DISK).scheduled(at);
   if (node.slowness !== 1) noteSlowed(node);
   kernel.post(at, event, node.id, node.incarnation, { upTo: node.disk.writes(), done });

@@ -14,7 +14,7 @@ import { createExperiment } from '../../../experiment/experiment.js';
 import { isRepairable } from '../../../experiment/explain/interventions/advise.js';
 import type { Editable } from '../../../experiment/explain/interventions/candidate.js';
 import { createLocalRunner } from '../../../experiment/local-runner.js';
-import { isTraceable } from '../../../experiment/run/is-system.js';
+import { isSystem } from '../../../experiment/run/is-system.js';
 import type { Point } from '../../../experiment/run/job.js';
 import { settingText } from '../../../experiment/run/seeds.js';
 import { seedsOf, simulate } from '../../../experiment/run/simulate.js';
@@ -142,7 +142,7 @@ function planOf(
   seeds: readonly string[],
   settings: readonly Setting[],
 ) {
-  const follow = scenario.clients.length === 0 || isTraceable(scenario, MODELS) ? 'system' : 'spans';
+  const follow = scenario.clients.length === 0 || isSystem(scenario, MODELS) ? 'system' : 'spans';
   const options = {
     ...RUN_OPTIONS,
     file,
