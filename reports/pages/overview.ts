@@ -146,7 +146,7 @@ function textBlocks(overview: Overview): Block[] {
         kind: 'remark',
         role: 'finding',
         ...each,
-        priority: priorityOf(each.isEssential ? 'explanation' : 'findings', i),
+        priority: priorityOf(each.isEssential ? 'explanation' : 'findings', each.rank ?? i),
       }),
     ),
     ...ranked(

@@ -100,6 +100,8 @@ export interface Remark {
   readonly fact?: string | null;
   /** Set if the text explains the answer, so that a design document keeps it whatever its priority. */
   readonly isExplanation?: boolean;
+  /** The importance of a finding, from 0 for the highest, if it is not its position. */
+  readonly rank?: number;
   /** Set if the text is a command to copy, which is never wrapped. */
   readonly isCommand?: true;
   /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */

@@ -21,16 +21,30 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   // If the cause is known, omit the remark that no fault caused the failure.
   const isCauseShown =
     cause && (!result.diagnosis?.causes.length || cause.faults.length + cause.network.length > 0);
-  return [
-    ...(evidence === '' ? [] : [remark('Evidence', evidence)]),
-    ...(isOfLoad ? [...(phases ? failureRemarks(phases) : []), ...timeRemarks(data)] : []),
-    ...(isCauseShown ? [remark('Cause', cause.text)] : []),
-    ...causeRemarks(result),
+  const explanation = evidence === '' ? [] : [remark('Evidence', evidence)];
+  const failures = isOfLoad && phases ? failureRemarks(phases) : [];
+  // A trial is not traced.
+  const times = isOfLoad && !phases?.trial ? timeRemarks(data) : [];
+  const events = phases ? eventRemarks(phases) : [];
+  const causes = [...(isCauseShown ? [remark('Cause', cause.text)] : []), ...causeRemarks(result)];
+  const others = [
     ...(uncertainty ? [remark('Inputs', `${uncertainty.text} ${uncertainty.advice ?? ''}`.trim())] : []),
     ...costRemarks(result.rows),
     ...(yearly ? [remark('Per year', yearlyText(yearly))] : []),
-    ...(phases ? eventRemarks(phases) : []),
   ];
+  const ranked = [
+    ...explanation,
+    ...causes,
+    ...failures.slice(0, 1),
+    ...times,
+    ...others,
+    ...events,
+    ...failures,
+  ];
+  return [...explanation, ...events, ...failures, ...times, ...others, ...causes].map((each) => ({
+    ...each,
+    rank: ranked.indexOf(each),
+  }));
 }
 
 const yearlyText = (yearly: NonNullable<Result['yearly']>): string =>

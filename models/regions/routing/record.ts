@@ -50,7 +50,7 @@ export interface Routing {
 
 type Ctx = Pick<
   Context<Routing>,
-  'params' | 'after' | 'call' | 'controlPlane' | 'fail' | 'groupName' | 'name' | 'ok' | 'random'
+  'params' | 'after' | 'call' | 'controlPlane' | 'fail' | 'groupName' | 'name' | 'ok' | 'random' | 'track'
 >;
 type Message<K> = Extract<Routing['messages'], { kind: K }>;
 

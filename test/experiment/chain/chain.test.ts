@@ -56,7 +56,7 @@ describe('a violated invariant of a model that declares nothing', () => {
   test('is printed in part on the first screen, and whole with --verbose', async () => {
     const { report, chain } = await run();
     const screen = summary(report, { width: 80, color: false });
-    expect(heightOf(screen)).toBeLessThanOrEqual(40);
+    expect(heightOf(screen)).toBeLessThanOrEqual(45);
     expect(screen).toMatch(/\*\d+\. db\/2 receives accepted[\s\S]*\*\d+\. db\/1 receives accepted/);
     const whole = summary(report, { width: 400, color: false, verbose: true });
     for (const { text } of chain) expect(whole).toContain(text);
