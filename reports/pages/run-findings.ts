@@ -59,7 +59,7 @@ function timeRemarks(data: ReportData): Remark[] {
     [];
   const part = own.some((each) => each.operation === operation) ? operation : 'all';
   const [path] = own.filter((each) => each.operation === part).sort((a, b) => b.mean_ms - a.mean_ms);
-  if (path === undefined || path.hops.length === 0 || data.result.phases?.trial !== undefined) return [];
+  if (path === undefined || path.hops.length === 0) return [];
   // The time of successful work does not explain a share of errors.
   if (unit === 'ratio' && path.among !== 'failed') return [];
   const { client, among, isEndToEnd, mean_ms, hops } = path;
