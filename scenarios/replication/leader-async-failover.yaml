@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. The leader is cut off from the followers but not from its clients, and keeps acknowledging writes that
 # no follower has. The failover loses these writes. The protocol's invariants still hold, because asynchronous
-# replication does not promise to keep them. The summary shows the number of lost writes and the length of the
+# replication does not promise to keep them. --verbose shows the number of lost writes and the length of the
 # outage of each failover. With semi-synchronous replication (leader-semi-sync-failover.yaml), no write is lost.
 name: An asynchronous failover loses writes
 question: How many acknowledged writes does a failover lose when followers lag behind, and how long does it take?

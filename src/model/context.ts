@@ -260,12 +260,17 @@ export interface Context<T extends ModelTypes> {
    */
   persist(value: unknown): void;
 
-  /** Increments a counter of this node. */
+  /**
+   * Increments a counter of this node. The rate of the whole group is a series with the label `name`. The counter whose
+   * rate changes most can get a row in the table of phases and a panel of the dashboard.
+   */
   count(name: string, by?: number): void;
   /**
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
    * Values recorded during the warm-up are ignored, unless the measure is recorded only at time 0.
    * For work that will never finish, record the duration `Infinity`, which exceeds every bound.
+   * The values of the whole group are a series, labelled with the measure's description. The table of phases and the
+   * dashboard show the measures that an expectation bounds, and then those that change.
    */
   measure(measure: MeasuresOf<T>, value: number | boolean, options?: MeasureOptions): void;
   /** Reports an event on a channel. Does nothing unless an expectation or a chart needs the channel. */
@@ -289,7 +294,12 @@ export interface Context<T extends ModelTypes> {
    * call without `cause` ends the wait. The request may be at another node. This does not affect the simulation.
    */
   waiting(id: number, cause?: string): void;
-  /** Records the current value of a series of this node: a role, a term, a queue length. */
+  /**
+   * Records a state of this node, which holds until the next call or a crash. A number is a level, such as a queue length.
+   * It can get a row in the table of phases and a panel of the dashboard, unless it is named `term` or `epoch`.
+   * Each change of a text after time 0 is an event, which `run` lists and the dashboard marks. A change of `role` is an
+   * event only if the node becomes `leader`, `primary`, `master` or `coordinator`.
+   */
   track(name: string, value: number | string): void;
 
   /** In a process: waits for `duration`. */

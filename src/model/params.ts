@@ -185,7 +185,10 @@ export interface MeasureSpec {
   readonly chart?: string;
 }
 
-/** Also aggregates a measure by time window, for charts. The windows end with the scenario's `duration`. */
+/**
+ * Also aggregates a measure by time window, for a family's own charts. The windows end with the scenario's `duration`.
+ * The table of phases and the dashboard do not need this.
+ */
 export const overTime = (measure: MeasureSpec): MeasureSpec => ({ ...measure, overTime: true });
 
 /** Marks a measure as the time since some start. A value is counted only if that start lies after the warm-up. */

@@ -16,6 +16,7 @@ process.on('exit', () => rmSync(out, { recursive: true, force: true }));
 
 /** The columns are command, scenario, arguments, and a map from chart names to picture names. */
 const PICTURES = [
+  ['run', 'designs/web-stack', [], { dashboard: 'web-stack-dashboard' }],
   ['sweep', 'queueing/hockey-stick', [], { 'latency-against-load': 'hockey-stick' }],
   [
     'compare',

@@ -23,7 +23,7 @@ describe('the tutorial on traces', () => {
 
   test('at 50 % load, the mean is within 10 % of the measured one, and the p99 within 20 %', () => {
     for (const end of numbersIn(2, MEAN)) expect(Math.abs(end / 48.8 - 1)).toBeLessThan(0.1);
-    expect(Math.abs(numbersIn(2, /p99\(users\) is (\d+) ms/)[0]! / 223 - 1)).toBeLessThan(0.2);
+    expect(Math.abs(numbersIn(2, /p99\(users\) < 410ms (\d+) ms/)[0]! / 223 - 1)).toBeLessThan(0.2);
   });
 
   test.runIf(effort(false, true))(
