@@ -189,7 +189,9 @@ export const stopped = (text: string): string => (/[.?…]$/.test(text) ? text :
 /** Makes a sentence of a text that starts with an ordinary word. Names such as `p99(app)` keep their case. */
 export const sentence = (text: string): string =>
   stopped(
-    /^(the|a|an|no|only|never|faults?|interrupted|stopped|lost|and)\b[ :]/.test(text) ? capital(text) : text,
+    /^(the|a|an|no|only|never|faults?|interrupted|stopped|lost|and)\b[ :](?!→)/.test(text)
+      ? capital(text)
+      : text,
   );
 
 /** A remark. If the text already starts with the label, the label is not repeated. */

@@ -1,7 +1,7 @@
 /** Plans the time grid of a run, so that its faults, bursts and bounded windows begin and end at the borders of cells. */
 
 import { formatInstant } from '../../analysis/format.js';
-import { createGrid, type Grid } from '../../analysis/record/grid.js';
+import { createGrid, type Grid, type Period } from '../../analysis/record/grid.js';
 import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
@@ -9,8 +9,18 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { burstsOf } from './disturbed-bounds.js';
 
 /** The bursts of load, including a rise after the first tenth of the measured period that stays. */
-export const risesOf = (scenario: Scenario) =>
-  burstsOf(scenario, scenario.warmUp + Math.floor((scenario.duration - scenario.warmUp) / 10) - 1);
+export function risesOf(scenario: Scenario): Period[] {
+  const { clients, warmUp, duration } = scenario;
+  const reference = warmUp + Math.floor((duration - warmUp) / 10) - 1;
+  return clients.flatMap((group) => {
+    // Closed clients have no rate that tells when they stop. With one operation each, their load is an instant.
+    const isInstant = group.arrivals.kind === 'closed' && group.maxOperations <= group.count;
+    return burstsOf({ ...scenario, clients: [group] }, reference).map(({ from, to }) => ({
+      from,
+      to: isInstant ? from : to,
+    }));
+  });
+}
 
 export function gridOf(scenario: Scenario): Grid {
   const { expect, observe, warmUp, duration } = scenario;
