@@ -8,7 +8,7 @@ const RULES: readonly (readonly [british: RegExp, american: string])[] = [
   [/(?<=[cC]ent)re(?=s?(?![a-z]))/g, 'er'],
 ];
 
-/** The American spelling of a name such as `peakUtilisation`. Most names have only one spelling. */
+/** The American spelling of a name such as `utilisation`. Most names have only one spelling. */
 export const american = (name: string): string =>
   RULES.reduce((text, [british, replacement]) => text.replace(british, replacement), name);
 

@@ -5,6 +5,7 @@ import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-s
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { evaluated, parsed } from '../support/evaluated.js';
+import { valuesOf } from '../support/phases.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
 function resultOf(text: string, settings: Settings = {}) {
@@ -14,7 +15,7 @@ function resultOf(text: string, settings: Settings = {}) {
   const experiment = createExperiment(read.scenario, models, { seeds, version: 'test', file: 'test.yaml' });
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
   const { verdict, reasons, warnings = [], resources } = experiment.result();
-  return { verdict, reasons, resources, warnings: warnings.map(warningText).join('\n') };
+  return { experiment, verdict, reasons, resources, warnings: warnings.map(warningText).join('\n') };
 }
 
 describe('a backfill whose batches take 100 ms on the primary and 200 ms on the replica', () => {
@@ -48,14 +49,14 @@ expect: [ max(db.replication-lag) < 1s ]`;
   });
 
   test('the utilisation of the primary is not diluted by the time outside the backfill', () => {
-    const { resources } = resultOf(BACKFILL, {
+    const { resources, experiment } = resultOf(BACKFILL, {
       [`${PATH}.applyPerRow`]: '1us',
       [`${PATH}.pause`]: '25ms',
       'nodes.db.params.cores': '1',
     });
     // A batch takes 100 ms of every 125 ms, for 5 of the 19 s.
     expect(resources![0]!.utilisation).toBeLessThan(0.3);
-    expect(resources![0]!.jobUtilisation).toBeCloseTo(0.8, 1);
+    expect(valuesOf(experiment.conclude().result, 'db cores busiest')![1]).toBeCloseTo(0.8, 1);
   });
 
   test('has no warning if the replica keeps up', () => {

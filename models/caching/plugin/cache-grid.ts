@@ -42,7 +42,7 @@ export const measuredOf = ({ windows, warmUp_s }: CacheOverTime): readonly Windo
 
 export const isFailing = ({ succeeded }: Window): boolean => succeeded !== null && succeeded < 0.99;
 
-export const hitRatioOf = ({ hits, reads }: Window): number | null => (reads > 0 ? hits / reads : null);
+const hitRatioOf = ({ hits, reads }: Window): number | null => (reads > 0 ? hits / reads : null);
 
 interface Metric {
   readonly title: string | readonly string[];

@@ -34,7 +34,6 @@ export const metric = record('The metric that an expectation bounds, over all ru
       of: count('The number of all runs.'),
     },
   ).exactOptional(),
-  isRecovery: mark('Present if the metric is the recovery time of a client group.'),
   resource: text(
     'The busiest resource, if a bound on utilisation names none and could mean several.',
   ).exactOptional(),

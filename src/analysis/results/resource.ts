@@ -1,5 +1,5 @@
 /** The result for one resource of a run. */
-import { flag, mark, number, numberOrNull, record, text } from './definition.js';
+import { flag, number, numberOrNull, record, text } from './definition.js';
 
 export const resource = record(
   'A resource that queues or rejects work. Values are totals for the group, over all runs.',
@@ -14,13 +14,6 @@ export const resource = record(
     utilisation: numberOrNull(
       'Utilisation, from 0 to 1. If it varies by node or key, the highest value is reported. Null for a queue without servers.',
     ),
-    peakUtilisation: number(
-      'Utilisation at the peak. Present only if daily traffic varies in the run, or if the load is a burst.',
-    ).exactOptional(),
-    jobUtilisation: number(
-      'Utilisation during a job that a fault starts, such as a backfill. Present only if the job clearly raises it.',
-    ).exactOptional(),
-    isMostlyBase: mark('Present for memory whose use hardly depends on the load.'),
     node: text('The busiest node, if the nodes of the group are loaded unevenly.').exactOptional(),
   },
 );

@@ -26,12 +26,10 @@ import { invariant } from '../../kernel/invariant.js';
 import { SECOND } from '../../kernel/time.js';
 import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
-import { dailyIn, varies } from '../../scenario/time-of-day.js';
 import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
-import { jobPeriodOf } from '../evaluate/jobs.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
 import { cpuLimitRows, podFieldsOf, podRows } from '../evaluate/pods.js';
 import { outcomeOf, type RunFacts } from '../evaluate/reasons.js';
@@ -51,15 +49,13 @@ import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { warningsOf } from '../evaluate/warnings.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
-import type { Period } from '../run/constant-load.js';
 import type { LostRun } from '../run/job.js';
-import { burstOf } from '../run/load.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputWarnings, unknownWarnings } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
-import { busiestOf, isMostlyBase, peakFactor, utilisationDuring } from './utilisation.js';
+import { busiestOf } from './utilisation.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -239,7 +235,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     expectations: final.expectations,
     informational: evaluator.informational(),
     rows: final.rows,
-    resources: resourceResults(scenario, merged, jobPeriodOf(runs)),
+    resources: resourceResults(scenario, merged),
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),
     ...(warnings.length > 0 && { warnings }),
     ...assumedIn(scenario, runs),
@@ -323,26 +319,16 @@ function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
 }
 
 /** Lists the busiest resource (see `busiestOf`), the others in order of decreasing utilisation, and the plain queues. */
-function resourceResults(
-  scenario: Scenario,
-  metrics: Metrics,
-  job: Period | undefined,
-): readonly ResourceResult[] {
+function resourceResults(scenario: Scenario, metrics: Metrics): readonly ResourceResult[] {
   const used = resourcesIn(metrics).filter(
     ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
   );
-  const inJob = (each: ResourceMetrics) => utilisationDuring(job, each, metrics);
-  const busiest = busiestOf(scenario, used, (each) => inJob(each) ?? utilisationOf(each));
+  const busiest = busiestOf(scenario, used);
   const rank = (each: ResourceMetrics) => (each === busiest ? 2 : (utilisationOf(each) ?? -1));
-  const hasPeak =
-    dailyIn(scenario.clients).some((each) => varies(each, scenario)) ||
-    burstOf(scenario.clients, scenario.duration) !== undefined;
   return used
     .toSorted((a, b) => rank(b) - rank(a))
     .map((resource) => {
       const { group, name, time, offered, completed, rejected, waiting } = resource;
-      const utilisation = utilisationOf(resource) ?? null;
-      const jobUtilisation = inJob(resource);
       return {
         group,
         resource: name,
@@ -351,14 +337,8 @@ function resourceResults(
         completed_per_s: (completed * SECOND) / time,
         rejected_per_s: (rejected * SECOND) / time,
         queue: waiting / time,
-        utilisation,
-        ...(hasPeak &&
-          utilisation !== null && {
-            peakUtilisation: Math.min(1, utilisation * peakFactor(resource, metrics)),
-          }),
-        ...(jobUtilisation !== undefined && { jobUtilisation }),
+        utilisation: utilisationOf(resource) ?? null,
         ...(resource.busiestNode && { node: resource.busiestNode }),
-        ...(isMostlyBase(scenario, resource) && { isMostlyBase: true as const }),
       };
     });
 }

@@ -86,9 +86,8 @@ export function resourcesOf(
 export function busiestOf(
   scenario: Scenario,
   resources: readonly ResourceMetrics[],
-  utilisation = utilisationOf,
 ): ResourceMetrics | undefined {
-  const shareOf = (each: ResourceMetrics) => (utilisation(each) ?? 0) * fillOf(scenario, each, resources);
+  const shareOf = (each: ResourceMetrics) => (utilisationOf(each) ?? 0) * fillOf(scenario, each, resources);
   return greatest(
     resources.filter(
       (each) => !isExempt(scenario, each) && !isMostlyBase(scenario, each) && shareOf(each) > 0,
@@ -101,7 +100,7 @@ export function busiestOf(
  * Whether the resource is memory whose use says little about the load: the work adds less than the base, and less than
  * is still free. A garbage collector keeps its heap resident at any load.
  */
-export function isMostlyBase({ nodes }: Scenario, resource: ResourceMetrics): boolean {
+function isMostlyBase({ nodes }: Scenario, resource: ResourceMetrics): boolean {
   if (!resource.isMemory) return false;
   const { memory, gc } = nodes.find(({ name }) => name === resource.group)!.runtime!;
   const used = utilisationOf(resource) ?? 0;
@@ -130,7 +129,7 @@ function shareOfQueue(atLimit: ResourceMetrics, beyond: readonly Metrics[]): num
 }
 
 /** The ratio of a resource's utilisation in its busiest time window to its mean utilisation. */
-export function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
+function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
   const whole = wholeWindows(metrics, windows);
   const usual = sumOf(whole, ({ busy }) => busy) / sumOf(whole, ({ capacity = 1 }) => capacity);
   return usual > 0 ? Math.max(1, ...whole.map(({ busy, capacity = 1 }) => busy / capacity / usual || 0)) : 1;

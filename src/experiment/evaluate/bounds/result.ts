@@ -142,7 +142,7 @@ function metricResultOf(
   { statistics }: Circumstances,
 ): MetricResult {
   const metric = boundedBy(expectation)!;
-  const { name, bound, isMaximum, isRecovery, chart } = metric;
+  const { name, bound, isMaximum, chart } = metric;
   const { unit, scale } = UNITS[metric.unit];
   const shared =
     expectation.kind === 'bound' && !isMaximum ? standardKey(expectation, found, statistics) : undefined;
@@ -154,7 +154,6 @@ function metricResultOf(
     bound: bound / scale,
     maximum: isMaximum,
     ...(found.violating && { violating: found.violating }),
-    ...(isRecovery && { isRecovery }),
     ...(found.isLowerBound && { isLowerBound: true }),
     ...(found.resource && { resource: found.resource }),
     ...(chart && { chart }),
