@@ -11,7 +11,6 @@ import {
   table,
 } from '../../../reports/pages/page.js';
 import { fitted, upTo } from '../../../reports/pages/priority.js';
-import { runOverview } from '../../../reports/pages/run-overview.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import { advised } from '../../support/advice.js';
 
@@ -94,7 +93,7 @@ expect: [ p50(users) < 10ms ]`;
   expect(text).toContain('falls from 30.0 ms to 5.00 ms (in a separate test of 3 runs each)');
 });
 
-test('the table of clients omits the values that have a bound, and only those', async () => {
+test('the table of phases has a row for each bound, also for that of a region', async () => {
   const statedWith = async (bounds: string) => {
     const file = `duration: 4s
 runs: 2
@@ -103,16 +102,15 @@ nodes: { db: { model: database, placement: us } }
 clients:
   users: { target: db, count: 2, placement: { us: 50%, eu: 50% }, arrivals: constant(100/s), timeout: 1s }
 expect: [ ${bounds} ]`;
-    const { numbers } = runOverview(await advised(file, {}, { advice: false }), { charts: [], missing: [] });
-    const { columns, rows } = numbers!.table;
-    return rows.flatMap((cells) =>
-      cells.flatMap(({ text }, i) => (text === 'see above' ? `${columns[i]!.title} ${cells[0]!.text}` : [])),
-    );
+    const { result } = await advised(file, {}, { advice: false });
+    return result
+      .phases!.rows.filter(({ expectation }) => expectation)
+      .map(({ name, statistic }) => `${name} ${statistic}`);
   };
   expect(await statedWith('p50(users) < 1s, p50(users.eu) < 1s, availability(users.us) > 50%')).toEqual([
-    'p50 users',
-    'Success users.us',
-    'p50 users.eu',
+    'operations p50',
+    'eu p50',
+    'us.availability mean',
   ]);
-  expect(await statedWith('p90(users.eu) < 1s')).toEqual([]); // negative control
+  expect(await statedWith('p90(users.eu) < 1s')).toEqual(['eu p90']);
 });

@@ -1,4 +1,4 @@
-import { composePage } from '../../../reports/pages/run-page.js';
+import { composePage, summary } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { scenarioWith } from '../../sim/spans/followed.js';
@@ -15,7 +15,10 @@ export async function diagnose(seeds: readonly string[], ...parts: Parameters<ty
   });
   for (const seed of seeds) experiment.add(runOne(scenario, models, seed));
   const { report, record } = await experiment.concludeWithCause();
-  const { findings, steps, numbers } = leadOf(composePage(report, { charts: [], missing: [] }));
-  const lines = Object.fromEntries([...findings, ...steps].map(({ label, text }) => [label, text]));
-  return { report, record, lines, table: JSON.stringify(numbers) };
+  const { findings, steps } = leadOf(composePage(report, { charts: [], missing: [] }));
+  const lines: Record<string, string> = {};
+  for (const { label, text } of [...findings, ...steps])
+    lines[label] = `${lines[label] ?? ''} ${text}`.trim();
+  const screen = summary(report, { width: 120, color: false });
+  return { report, result: report.result, record, lines, screen };
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { leadBound } from '../../../reports/charts/expectation.js';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { resourceAt, service } from '../../sim/spans/followed.js';
+import { valuesOf } from '../../support/phases.js';
 import { reasonTexts } from '../../support/reasons.js';
 import { diagnose } from './diagnose.js';
 
@@ -15,13 +16,13 @@ const workers = {
 const crash = (group: string) => ({ duration: '12s', faults: [{ at: '2s', for: '5s', crash: group }] });
 
 test('a missed bound on lag shows the saturated consumers, and no operations', async () => {
-  const { report, lines, table } = await diagnose(['1'], workers, load, {
+  const { report, result, lines } = await diagnose(['1'], workers, load, {
     ...crash('w/1'),
     expect: ['lag(w) < 1s'],
   });
-  expect(lines.Saturated).toMatch(/\bw\b/);
+  expect(valuesOf(result, 'w threads busiest')!.map((share) => share! > 0.95)).toEqual([false, true, true]);
   expect(lines).not.toHaveProperty('Evidence');
-  expect(table).not.toContain('Longest full outage');
+  expect(result.phases!.failures).toEqual([]);
 
   expect(
     chooseCharts(report, undefined, [])
@@ -36,12 +37,15 @@ test('an observation from one of several runs is labelled with its seed', async 
     b: service(['wait 1ms']),
     c: service(['wait 80ms'], {}, { threads: 1 }),
   };
-  const { lines } = await diagnose(['1', '2'], nodes, load, {
+  const { lines, screen } = await diagnose(['1', '2'], nodes, load, {
     ...crash('b'),
     expect: ['p90(users) < 200ms'],
   });
 
-  expect(lines.Saturated).toMatch(/threads of c .*\(seed 1\)\.$/);
+  expect(screen).toMatch(/^ +Seed 1 +before +fault +after$/m);
+  expect(screen).toMatch(/^ +c +threads \(1\) used +0 % +100 %/m);
+  // The name of a group is not an article.
+  expect(lines.Failed).toMatch(/^a → b, /);
 });
 
 test('the hit ratio of a cache is measured', async () => {
@@ -68,7 +72,7 @@ test('a stale read is not said to happen during a fault that has ended', async (
   });
   expect(lines.Evidence).toContain('No fault was active');
   expect(reasonTexts(report.result)[0]).toMatch(/, after partition .* \(which ended at 7 s\)/);
-  expect(Object.keys(lines).slice(0, 2)).toEqual(['Cause', 'Evidence']);
+  expect(Object.keys(lines).slice(0, 3)).toEqual(['Evidence', 'Events', 'Cause']);
 });
 
 describe('a failover that leaves one replica', () => {
@@ -86,20 +90,22 @@ describe('a failover that leaves one replica', () => {
   const run = (more: object) => diagnose(['1'], nodes, clients, { duration: '20s', ...more });
 
   test('the outage of the writes is shown, and the later saturation is not blamed for it', async () => {
-    const { lines, table } = await run({
+    const { result, lines, screen } = await run({
       faults: [{ at: '2s', crash: 'primary(db)' }],
       expect: ['availability(users) > 99.9%'],
     });
     // The heartbeat (100 ms) and the election wait (300 ms) spread a failover evenly around `failoverAfter`.
-    expect(Math.abs(Number(/([\d.]+) s \(write\)/.exec(table)?.[1]) - 3)).toBeLessThan(0.2);
-    expect(lines.Saturated).toContain('cores of db');
+    expect(
+      Math.abs(Number(/until writes succeed again, p99 +– +([\d.]+) s/.exec(screen)?.[1]) - 3),
+    ).toBeLessThan(0.2);
+    expect(valuesOf(result, 'db cores busiest')![1]).toBeGreaterThan(0.9);
     expect(lines).not.toHaveProperty('Bottleneck');
   });
 });
 
 test('a run that passes describes the clients that have a bound, and does not lead with its cost', async () => {
   const client = { target: 'a', arrivals: 'constant(50/s)' };
-  const { report, lines } = await diagnose(
+  const { report, result } = await diagnose(
     ['1'],
     { a: service(['call b'], { price: { node: '$99/month' } }), b: service(['wait 10ms']) },
     {},
@@ -108,7 +114,11 @@ test('a run that passes describes the clients that have a bound, and does not le
       expect: ['cost < $100/month', 'p50(users) < 1s'],
     },
   );
-  expect(lines).toMatchObject({ Slowest: expect.stringContaining('operations of users') });
+  expect(result.phases!.rows.map(({ of, statistic }) => `${of} ${statistic}`)).toEqual([
+    'users p50',
+    'users p99',
+    'users rate',
+  ]);
   expect(leadBound(report)!.text).toBe('p50(users) < 1s');
 });
 
@@ -159,8 +169,8 @@ describe('a region that takes over after a DNS failover', () => {
     );
 
   test('cores at which requests time out are exhausted', async () => {
-    expect((await run('70ms', 'availability(users) > 99%')).lines.Saturated).toContain(
-      'cores of b-eu are exhausted',
-    );
+    const { result, lines } = await run('70ms', 'availability(users) > 99%');
+    expect(valuesOf(result, 'b-eu cores busiest')!.at(-1)).toBeCloseTo(1);
+    expect(lines.Time).toMatch(/^The failed operations of users take 1.00 s: \d+ % queue for cores at b-eu/);
   });
 });

@@ -95,7 +95,7 @@ const documentOf = (overview: Overview): string =>
     () => undefined,
   ).get('report.md')!;
 
-test('a document has the latency breakdown of a latency bound, and no cell that refers to the screen', async () => {
+test('a document has the latency breakdown of a failed latency bound, and the table of phases', async () => {
   const data = await advised(
     `duration: 10s
 runs: 2
@@ -105,7 +105,7 @@ nodes:
 clients:
   a: { target: api, arrivals: constant(100/s) }
   b: { target: api, arrivals: constant(100/s) }
-expect: [ p50(a) < 1s ]`,
+expect: [ p50(a) < 1ms ]`,
     {},
     { advice: false, follow: 'system' },
   );
@@ -129,8 +129,7 @@ expect: [ p50(a) < 1s ]`,
   const text = documentOf({ ...overview, findings: [...others, slowest] });
   expect(text.match(/(?<=charts\/1-)[\w-]+/g)).toEqual(['expectation', 'critical-path']);
   expect([slowest.label, 'Finding E'].map((each) => text.includes(each))).toEqual([true, false]);
-  expect(overview.numbers!.table.rows[0]![3]!.text).toBe('see above');
-  expect(text).toMatch(/\| a \| [^|]+ \| 100 % \| [\d.]+ ms \|/);
+  expect(text).toMatch(/\| a \| p50 \| [\d.]+ ms \|/);
 });
 
 test('a document gives the reason of an inconclusive design without options', () => {

@@ -1,87 +1,90 @@
 /** The overview reports what was saturated, and which failures a fault does or does not explain. */
 import { describe, expect, test } from 'vitest';
-import { findingsOf } from '../../../reports/pages/run-findings.js';
 import { explained } from '../../experiment/chain/explained.js';
 import { service } from '../../sim/spans/followed.js';
+import { periodsOf, valuesOf } from '../../support/phases.js';
 import { diagnose } from './diagnose.js';
 
 describe('a gateway in front of a service whose cache crashes without harm', () => {
-  const run = async (limit: number) =>
-    (
-      await diagnose(
-        ['1'],
-        {
-          a: { model: 'traffic/gateway', params: { upstream: 'api', limit } },
-          api: service(['call cache.read', { 'if failed': ['respond ok'] }]),
-          cache: { model: 'caching/cache' },
-        },
-        { arrivals: 'poisson(200/s)', operations: { read: '90%', write: '10%' } },
-        { faults: [{ at: '5s', for: '1s', crash: 'cache' }], expect: ['availability(users) > 99%'] },
-      )
-    ).lines;
+  const run = (limit: number) =>
+    diagnose(
+      ['1'],
+      {
+        a: { model: 'traffic/gateway', params: { upstream: 'api', limit } },
+        api: service(['call cache.read', { 'if failed': ['respond ok'] }]),
+        cache: { model: 'caching/cache' },
+      },
+      { arrivals: 'poisson(200/s)', operations: { read: '90%', write: '10%' } },
+      { faults: [{ at: '5s', for: '1s', crash: 'cache' }], expect: ['availability(users) > 99%'] },
+    );
 
   test('is named if its rate limit rejects requests throughout the run', async () => {
-    const { Impact, Recovery, Saturated } = await run(150);
-    expect(Impact).toMatch(/users\.\w+ fail: over the rate limit \(a\)\. Also failing: \w+ \(2\d %\)/);
-    expect(Recovery).toContain('Operations of users keep failing');
-    expect(Saturated).toContain('rate limit');
+    const { result, lines } = await run(150);
+    expect(lines.Failed).toMatch(/^users, \d+ of [\d,]+ operations: over the rate limit\./);
+    expect(valuesOf(result, 'users operations errors')!.map((share) => share! > 0.1)).toEqual([
+      true,
+      true,
+      true,
+    ]);
+    expect(valuesOf(result, 'a rate limit rejected')!.map((rate) => rate! > 20)).toEqual([true, true, true]);
   });
 
   test('is not named if its rate limit suffices', async () => {
-    const { Impact, Recovery } = await run(1000);
-    expect([Impact, Recovery]).toEqual([undefined, expect.stringContaining('The system recovers')]);
+    const { result } = await run(1000);
+    expect(valuesOf(result, 'a rate limit rejected')).toBeUndefined();
+    expect(valuesOf(result, 'users operations errors')).toEqual([0, 0, 0]);
+    expect(valuesOf(result, 'api → cache calls failed-attempts')!.slice(1)).toEqual([1, 0]);
   });
 });
 
 test('the late timeouts of abandoned attempts are not presented as the end of the outage', async () => {
-  const { lines } = await diagnose(
+  const { result } = await diagnose(
     ['1'],
     { a: service(['call db'], { calls: { db: { timeout: '8s' } } }), db: service(['wait 5ms']) },
     { arrivals: 'constant(50/s)', timeout: '200ms' },
     { duration: '30s', faults: [{ at: '10s', for: '3s', partition: 'isolate(db)' }] },
   );
-  expect(lines.Recovery).toMatch(/Clients are affected only until 13\.\d+ s/);
+  expect(periodsOf(result)[2]).toBe('after 13-30');
+  expect(valuesOf(result, 'users operations errors')).toEqual([0, 1, 0]);
+  expect(valuesOf(result, 'a → db calls failed-attempts')).toEqual([0, 1, 0]);
 });
 
 describe('a load peak that overloads a service from 10 s to 20 s', () => {
-  const run = async (rest: object, params: object = { cores: 1 }) =>
-    (
-      await diagnose(
-        ['1'],
-        {
-          a: service(['call b']),
-          b: service(['compute 20ms'], {}, params),
-        },
-        { arrivals: 'profile(0s 10/s, 10s 10/s, 10s 70/s, 20s 70/s, 20s 10/s)' },
-        { duration: '30s', expect: ['p99(users) < 500ms'], ...rest },
-      )
-    ).lines;
+  const run = (rest: object, params: object = { cores: 1 }) =>
+    diagnose(
+      ['1'],
+      {
+        a: service(['call b']),
+        b: service(['compute 20ms'], {}, params),
+      },
+      { arrivals: 'profile(0s 10/s, 10s 10/s, 10s 70/s, 20s 70/s, 20s 10/s)' },
+      { duration: '30s', expect: ['p99(users) < 500ms'], ...rest },
+    );
 
   test('is diagnosed although an unrelated fault delays the overload', async () => {
-    const { Cause, Saturated } = await run({ faults: [{ at: '9s', for: '4s', fail: 'a', share: '70%' }] });
-    expect(Cause).toContain('No fault is the cause');
-    expect(Saturated).toContain('cores of b');
+    const { result, lines } = await run({ faults: [{ at: '9s', for: '4s', fail: 'a', share: '70%' }] });
+    expect(lines.Cause).toContain('No fault is the cause');
+    expect(valuesOf(result, 'b cores queue-max')![1]).toBeGreaterThan(100);
+    expect(lines.Time).toMatch(/: 9[\d.]+ % queue for cores at b/);
   });
 
   test('names a limit without a queue, although it is full only part of the time', async () => {
     const limited = async (threads: number) =>
-      (await run({}, { cores: 8, threads, queueLimit: 0 })).Saturated;
-    expect(await limited(2)).toContain('threads of b');
+      valuesOf((await run({}, { cores: 8, threads, queueLimit: 0 })).result, 'b threads rejected')?.[1];
+    expect(await limited(2)).toBeGreaterThan(15);
     expect(await limited(8)).toBeUndefined();
   });
 });
 
 test('a node that is busy by chance when a fault slows it is still reported as saturated', async () => {
-  const { lines } = await diagnose(
+  const { result, lines } = await diagnose(
     ['1'],
     { a: service(['compute 150ms'], {}, { cores: 1 }) },
     { arrivals: 'profile(0s 1/s, 9s 1/s, 9s 6.5/s, 20s 6.5/s, 20s 1/s)', timeout: '60s' },
     { duration: '60s', faults: [{ at: '9.6s', for: '10s', slow: 'a', by: 5 }], expect: ['max(users) < 4s'] },
   );
-  expect([lines.Cause, lines.Saturated]).toEqual([
-    expect.stringContaining('slow a'),
-    expect.stringContaining('cores of a'),
-  ]);
+  expect(lines.Cause).toContain('slow a');
+  expect(valuesOf(result, 'a cores busiest')![1]).toBeGreaterThan(0.95);
 });
 
 test('a client that sends one operation is not called a load peak, unlike one that sends for a time', async () => {
@@ -93,12 +96,16 @@ test('a client that sends one operation is not called a load peak, unlike one th
     };
     const faults = [{ at: '5s', for: '1s', pause: 'a' }];
     const rest = { clients, faults, duration: '20s', expect: ['max(users) < 500ms'] };
-    return (await diagnose(['1'], { a: service(['compute 20ms'], {}, { cores: 1 }) }, {}, rest)).lines;
+    return periodsOf(
+      (await diagnose(['1'], { a: service(['compute 20ms'], {}, { cores: 1 }) }, {}, rest)).result,
+    );
   };
   const single = await run({ arrivals: 'closed(think=0s)', maxOperations: 1 });
-  expect(single.Load).toBe('The only operation of extra begins at 4 s.');
-  expect(single.Recovery).toContain('after the fault that began at 5 s ended');
-  expect((await run({ arrivals: 'constant(50/s)', until: '8s' })).Recovery).toContain('after the load peak');
+  expect(single.slice(1)).toEqual(['fault 5-6', 'after 6-20']);
+  expect((await run({ arrivals: 'constant(50/s)', until: '8s' })).slice(1)).toEqual([
+    'fault 4-8',
+    'after 8-20',
+  ]);
 });
 
 test('the diagram calls a pooler a proxy, and a load balancer a balancer', async () => {
@@ -114,7 +121,7 @@ test('the diagram calls a pooler a proxy, and a load balancer a balancer', async
 
 test('without a traced run, the busiest resource is named with the work that it rejected', async () => {
   const busiest = async (limit: number) => {
-    const { report } = await explained(`
+    const { result } = await explained(`
 duration: 20s
 warmUp: 5s
 nodes:
@@ -122,8 +129,8 @@ nodes:
   api: { model: service, params: { operations: [ wait 1ms ] } }
 clients:
   users: { target: gw, arrivals: constant(20/s) }`);
-    return findingsOf(report, '').find(({ label }) => label === 'Busiest')!.text;
+    return ['busiest', 'rejected'].map((statistic) => valuesOf(result, `gw rate limit ${statistic}`)?.[0]);
   };
-  expect(await busiest(10)).toMatch(/^Rate limit of gw, .*It rejected 50 % of its work/i);
-  expect(await busiest(40)).not.toContain('rejected');
+  expect(await busiest(10)).toEqual([expect.closeTo(1, 1), expect.closeTo(10, 0)]);
+  expect(await busiest(40)).toEqual([expect.closeTo(0.5, 1), undefined]);
 });

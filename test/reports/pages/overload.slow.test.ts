@@ -1,9 +1,7 @@
 /** The verdict, cause, bottleneck and time windows that the overview reports for backlogs. */
 
 import { describe, expect, test } from 'vitest';
-import { composePage } from '../../../reports/pages/run-page.js';
 import { recorded, resourceAt, service, station } from '../../sim/spans/followed.js';
-import { leadOf } from '../../support/blocks.js';
 import { diagnose } from './diagnose.js';
 
 describe('one consumer of six partitions, which get 60 records a second', () => {
@@ -87,17 +85,17 @@ describe('a queue whose consumer completes ten messages a second', () => {
   });
 });
 
-test('a bound says that its value is rough if the table omits that value', async () => {
+test('a bound says that its value is rough if the statistics omit that value', async () => {
   const textsOf = async (arrivals: string) => {
     const rest = { duration: '60s', expect: ['p99(users) < 10s'] };
-    const { report, table } = await diagnose(
+    const { result, screen } = await diagnose(
       ['1'],
       { a: station({ service: 'exponential(10ms)' }) },
       { arrivals },
       rest,
     );
-    const { checks } = leadOf(composePage(report, { charts: [], missing: [] }));
-    return [checks[0]!.observed, table].map((text) => text.includes('run too short'));
+    const { missing } = result.rows.find(({ of, quantile }) => of === 'users' && quantile === 0.99)!;
+    return [/✓ p99.*rough: run too short/.test(screen), missing === 'too short'];
   };
   expect(await textsOf('poisson(85/s)')).toEqual([true, true]);
   expect(await textsOf('poisson(20/s)')).toEqual([false, false]);

@@ -153,10 +153,10 @@ describe('the default output in a terminal', () => {
     number,
     (options: typeof plain & { verbose?: boolean }) => string,
   ])[] = [
-    ['a run with 100 expectations', 25, (options) => summary(crowded, options)],
+    ['a run with 100 expectations', 30, (options) => summary(crowded, options)],
     [
       'a run with 100 reasons',
-      40,
+      45,
       (options) =>
         summary(
           changed(stale, {
@@ -174,7 +174,7 @@ describe('the default output in a terminal', () => {
     ['a comparison', 25, (options) => comparisonSummary(comparison(), options)],
     ['a passing hunt', 25, (options) => huntSummary(cleanHunt(), options)],
     ['a failing hunt', 40, (options) => huntSummary(failingHunt(), options)],
-    ['a hunt with many failures', 40, (options) => huntSummary(crowdedHunt(), options)],
+    ['a hunt with many failures', 45, (options) => huntSummary(crowdedHunt(), options)],
   ];
 
   test.each(outputs)('of %s has at most %d lines', (_, max, print) => {
@@ -195,7 +195,7 @@ describe('the default output in a terminal', () => {
   test('lists a failed expectation before passing ones', () => {
     const failed = bounded('mean(app)', 'ms', 7, 5);
     const data = changed(failing(failed), { expectations: [...many, failed] });
-    expect(flat(summary(data, plain))).toContain('✗ mean(app) < 5 ✓');
+    expect(flat(summary(data, plain))).toContain('✗ mean(app) < 5 7 ✓');
   });
 
   test('cuts everything else before a warning', () => {
@@ -215,7 +215,7 @@ describe('the default output in a terminal', () => {
   test('of a failure has the evidence, the next step and the command that replays it', () => {
     const text = flat(summary(stale, plain));
     expect(text).toMatch(
-      /^FAIL .* linearizable\(app\) fails.* ✗ linearizable\(app\) .* Evidence: .* Replay: foretell run /,
+      /^FAIL .* ✗ linearizable\(app\) .* Evidence: fails in 1 of 5 runs .* Replay: foretell run /,
     );
   });
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { service, users } from '../../sim/spans/followed.js';
 import { meanIn } from '../../support/findings.js';
+import { valuesOf } from '../../support/phases.js';
 import { diagnose } from './diagnose.js';
 
 const worker = () => service(['wait 100ms'], {}, { threads: 1 });
@@ -10,20 +11,23 @@ const worker = () => service(['wait 100ms'], {}, { threads: 1 });
 test('a run that passes reports its backlog, and names no bottleneck', async () => {
   const nodes = { a: { model: 'messaging/queue', params: { consumers: 'w', prefetch: 1 } }, w: worker() };
   const load = { arrivals: 'constant(200/s)', maxOperations: 200, operations: { job: '100%' } };
-  const { lines } = await diagnose(['1'], nodes, load, { expect: ['throughput(w) > 5/s'] });
-  expect([lines.Saturated, lines.Bottleneck]).toEqual([expect.stringMatching(/\bw\b/), undefined]);
+  const { result, lines } = await diagnose(['1'], nodes, load, { expect: ['throughput(w) > 5/s'] });
+  expect(valuesOf(result, 'w threads busiest')![0]).toBeGreaterThan(0.9);
+  expect(valuesOf(result, 'a queue queue-max')![0]).toBeGreaterThan(180);
+  expect(lines).not.toHaveProperty('Bottleneck');
 });
 
-test('the recovery precedes a delay that breaks no bound', async () => {
+test('a delay that breaks no bound is shown with its fault and its recovery', async () => {
   const faults = [{ at: '3s', for: '2s', slow: 'a', by: 5 }];
   const rest = { faults, expect: ['p50(users) < 1s'] };
-  const { lines } = await diagnose(
+  const { result, lines } = await diagnose(
     ['1'],
     { a: service(['compute 5ms']) },
     { arrivals: 'constant(50/s)' },
     rest,
   );
-  expect(Object.keys(lines).slice(0, 3)).toEqual(['Fault', 'Recovery', 'Impact']);
+  expect(lines.Events).toContain('slow a by 5');
+  expect(valuesOf(result, 'users operations p50')!.map((ms) => Math.round(ms!))).toEqual([7, 27, 7]);
 });
 
 test.each([

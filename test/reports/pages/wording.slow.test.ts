@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { dashboard } from '../../../reports/charts/dashboard.js';
 import { measures } from '../../../reports/charts/measures.js';
 import { briefReason } from '../../../reports/charts/step-text.js';
+import { answerOf } from '../../../reports/pages/run-answer.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { advised } from '../../support/advice.js';
@@ -24,7 +25,8 @@ const screenOf = (report: ReportData) => summary(report, { width: 400, color: fa
 test('no short outage stands beside clients that never recovered', async () => {
   const screen = screenOf(await reportOf({ ...DROP, runs: '1', expect: '[rto(app) < 1s]' }));
   expect(screen).toContain('never recovered');
-  expect(screen).toMatch(/^ +app {2}.*see above$/m);
+  expect(screen).toMatch(/^ +app +failed +0 % +[45]\d % /m);
+  expect(screen).not.toMatch(/outage|succeed again/);
 });
 
 test('the usual latency of one slow query is not shown as an outage', async () => {
@@ -36,8 +38,8 @@ test('the usual latency of one slow query is not shown as an outage', async () =
       faults: '[{ at: 1s, for: 2s, crash: db }]',
     }),
   );
-  expect(screen).toMatch(/^ +analyst {2}.*none$/m);
-  expect(screen).toMatch(/^ +app {2}.* s$/m);
+  expect(screen).toMatch(/^ +analyst +operations .*\n +p99 +– +5.00 s +–\n\n/m);
+  expect(screen).toMatch(/^ +app +failed +0 % +100 % /m);
 });
 
 test.each([
@@ -53,7 +55,7 @@ test.each([
 
 test('the answer and the charts of a failed maximum name their statistic', async () => {
   const report = await reportOf({ expect: '[max(app) < 1ms, max(db.replication-lag) < 1us]' });
-  expect(screenOf(report)).toMatch(/max\(app\) is \S+ ms in an average run, above/);
+  expect(answerOf(report).text).toMatch(/max\(app\) is \S+ ms in an average run, above/);
   expect(JSON.stringify(dashboard.spec(report))).toContain('mean over the runs');
   expect(JSON.stringify(measures.spec(report).title)).toMatch(/^[^:]*:\[?"max\(db.replication-lag\) is/);
 });
