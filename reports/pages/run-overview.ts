@@ -5,7 +5,7 @@ import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
-import { caveatText, formatterOf } from '../expectation-reason.js';
+import { causeText, caveatText, formatterOf } from '../expectation-reason.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
 import { steadinessFact, steadinessText } from '../steadiness-text.js';
@@ -107,10 +107,16 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): Overv
 export function checksOf(data: Judged): Check[] {
   const { expectations, informational } = data.result;
 
+  const { reason } = answerOf(data);
+  const lead = expectations.find(
+    ({ text }) => reason?.kind === 'expectation' && reason.expectation.text === text,
+  );
   const required = expectations.map((each) => ({
     verdict: each.verdict,
     text: each.text,
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
+    // A bound without a value says why, unless the evidence does.
+    ...(each !== lead && each.metric && each.opensWith === 'runs' && { besideAnswer: causeText(each) }),
     ...intervalOf(each),
   }));
   const optional = informational.map(({ text, finding, ...seen }): Check => {

@@ -165,7 +165,7 @@ export class FlowRecorder {
     this.at(at).attempted += count;
   }
 
-  count(due: Instant, what: 'hedges' | 'repeated'): void {
+  count(due: Instant, what: 'hedges' | 'fallbacks' | 'repeated'): void {
     this.at(due)[what]++;
   }
 
@@ -227,6 +227,7 @@ export class FlowRecorder {
       attempts: 0,
       failedAttempts: 0,
       hedges: 0,
+      fallbacks: 0,
       repeated: 0,
       oneWay: 0,
       reasons: undefined,

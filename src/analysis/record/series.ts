@@ -75,15 +75,31 @@ function flowSeries(record: TimeSeries, population: Population, quantiles: reado
   const rate = (count: Count) => (period: Period) => rateIn(record, period, total(period, count));
   const share = (part: Count, whole: Count) => (period: Period) =>
     quotient(total(period, part), total(period, whole));
+  // One-way requests have no outcome.
+  const awaited = (period: Period) => total(period, 'due') - total(period, 'oneWay');
+  const outcomes =
+    (...counts: readonly Count[]) =>
+    (period: Period) =>
+      quotient(
+        sumOf(counts, (count) => total(period, count)),
+        awaited(period),
+      );
+
   const errors = isPart ? undefined : 'errors';
   const common = [
     series('throughput', 'goodput', '1/s', rate('completed')),
-    series('errors', 'failed', 'ratio', share('failed', 'due'), kind === 'edge' ? undefined : errors),
+    series(
+      'errors',
+      'failed',
+      'ratio',
+      outcomes('failed', 'fallbacks'),
+      kind === 'edge' ? undefined : errors,
+    ),
     series(
       'degraded',
       'fallback responses',
       'ratio',
-      share('degraded', 'due'),
+      outcomes('degraded'),
       kind === 'client' ? errors : undefined,
     ),
     ...durationsOf(population.cellsIn, (period) => total(period, 'failed'), quantiles).map(
@@ -96,6 +112,8 @@ function flowSeries(record: TimeSeries, population: Population, quantiles: reado
       series('rate', name, '1/s', rate('due'), kind === 'client' && !isPart ? 'traffic' : undefined),
       ...common,
     ];
+  if (awaited({ from: 0, to: record.end }) === 0)
+    return [series('rate', 'one-way requests', '1/s', rate('attempted'))];
   return [
     series('rate', 'attempts', '1/s', rate('attempted')),
     series('call-rate', 'calls', '1/s', rate('due')),
@@ -146,7 +164,7 @@ function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly
         return found && { ...found, value: Math.max(...cellsOf(period).map((cell) => cell.max)) };
       };
       return [
-        series('mean', description, 'count', mean, 'measure'),
+        series('mean', `${description}, mean`, 'count', mean, 'measure'),
         series('max', `${description}, max`, 'count', max),
       ];
     }

@@ -52,6 +52,8 @@ export interface FlowCell extends Durations {
   attempts: number;
   failedAttempts: number;
   hedges: number;
+  /** The calls that failed on this edge, and for which the caller used a fallback with success. */
+  fallbacks: number;
   /** The calls with which a model, such as a load balancer, repeats a failed call. */
   repeated: number;
   /** The requests that were forwarded, or sent without waiting for a response. They have no outcome. */

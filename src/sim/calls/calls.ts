@@ -408,6 +408,7 @@ export class Calls implements Engine {
   private fallBack(operation: Operation, response: Response): void {
     const { edge, policy, outgoing } = operation;
     const { fallback } = policy;
+    operation.hasFailed = true;
     if (fallback.kind === 'none') this.finish(operation, response);
     else if (fallback.kind === 'value') this.finish(operation, substituted(response, fallback.value));
     else if (wasCalled(operation, fallback.group)) this.finish(operation, response);
@@ -423,6 +424,8 @@ export class Calls implements Engine {
 
   private finish(operation: Operation, response: Response): void {
     this.ledger.finish(operation);
+    if (response.degraded === true && operation.hasFailed)
+      operation.flow?.count(operation.dueAt, 'fallbacks');
     if (response.status === 'ok' || response.status === 'no')
       operation.flow?.end(operation, response.degraded === true);
     else {

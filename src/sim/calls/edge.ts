@@ -290,6 +290,8 @@ export class Operation {
   /** Number of attempts, without hedged requests. */
   tries = 0;
   hedges = 0;
+  /** Whether all attempts have failed. A fallback may still respond. */
+  hasFailed = false;
   over = false;
   /** The error of an earlier attempt that may have taken effect, if there was such an attempt. */
   unknownOutcome: Pick<Response, 'error' | 'code'> | undefined = undefined;

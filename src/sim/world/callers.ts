@@ -305,7 +305,7 @@ export class Callers {
     }
     if (token !== undefined) tokens = withField(tokens, node.group.name, token);
     if (request.revocable !== undefined) this.undo.delete(id);
-    this.world.work.responded(node, request, status);
+    this.world.work.responded(node, request, status, error);
     const { onRead } = node.group;
     if (onRead !== undefined && status === 'ok' && request.f === 'read')
       onRead(node.name, request.key ?? null, value);
@@ -369,7 +369,7 @@ export class Callers {
     const { id, from, duplicated } = request;
     this.calls.setAtCallee(request, false);
     if (failure.kind !== 'refused' && failure.kind !== 'reset')
-      this.world.work.responded(node, request, 'fail');
+      this.world.work.responded(node, request, 'fail', error);
     else this.world.work.held?.release(id);
     if (failure.kind === 'reset') this.world.work.wasReset(node, request);
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';

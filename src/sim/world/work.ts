@@ -45,9 +45,9 @@ export class Work {
   private readonly gauges: (Gauge | undefined)[] = [];
   private readonly flows = new Map<string, FlowRecorder>();
   private readonly edges = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
-  /** The work that nodes have begun themselves and that is in progress. */
+  /** The work of consumers that is in progress: what nodes have begun themselves, and deliveries by their id. */
   private readonly jobs = new Map<
-    Request,
+    Request | number,
     { readonly node: Node; readonly since: Instant; readonly count: number }
   >();
 
@@ -82,6 +82,7 @@ export class Work {
   /** A request from the network reaches its handler. */
   received(node: Node, request: Request): void {
     this.world.observers?.received(node, request);
+    if (isConsumed(node, request)) this.beginJob(node, request.id, 1);
     if (this.isCountedDelivery(node, request)) this.open.set(request.id, { node, count: 1 });
     this.began(node, request, 1);
   }
@@ -90,10 +91,8 @@ export class Work {
   beginOwn(node: Node, request: Request): CallResult | undefined {
     if (request.from !== node.id || request.id >= 0)
       throw new Error('ctx.begin needs a request from this node, with a negative id');
-    const job = { node, since: this.world.recorder.clock.now, count: request.items ?? 1 };
-    this.arrived(node, request, job.count);
-    this.jobs.set(request, job);
-    this.flowOf(node).began(job.since, job.count);
+    this.arrived(node, request, request.items ?? 1);
+    this.beginJob(node, request, request.items ?? 1);
     const by = node.failing.length === 0 ? undefined : failureOf(node, true);
     this.world.observers?.beganOwn(node, request);
     this.world.lineage?.beganOwn(node, request);
@@ -126,8 +125,13 @@ export class Work {
   }
 
   /** The node sends the response to a request, or a fault sends an error in its place. */
-  responded(node: Node, request: Request, response: Reply['status']): void {
+  responded(node: Node, request: Request, response: Reply['status'], error?: string): void {
     const status = outcomeOf(request, response);
+    if (isConsumed(node, request)) {
+      // A fault may have failed the delivery before it reached its handler.
+      this.beginJob(node, request.id, 1);
+      this.endJob(request.id, isSuccess(status) ? undefined : String(error ?? 'rejected'));
+    }
     const { responses } = node.group;
     this.held?.release(request.id);
     if (this.sessions !== undefined && status === 'ok') this.sessions.responded(node, request);
@@ -159,7 +163,14 @@ export class Work {
     for (const { node, since, count } of this.jobs.values()) this.flowOf(node).unfinished(since, count);
   }
 
-  private endJob(request: Request, error: string | undefined): void {
+  private beginJob(node: Node, request: Request | number, count: number): void {
+    if (this.jobs.has(request)) return;
+    const since = this.world.recorder.clock.now;
+    this.jobs.set(request, { node, since, count });
+    this.flowOf(node).began(since, count);
+  }
+
+  private endJob(request: Request | number, error: string | undefined): void {
     const job = this.jobs.get(request);
     if (job === undefined) return;
     this.jobs.delete(request);
@@ -171,8 +182,8 @@ export class Work {
     return this.flows.get(name) ?? put(this.flows, name, this.world.recorder.flow('consumer', name));
   }
 
-  private isCountedDelivery({ group }: Node, request: Request): boolean {
-    return this.unawaited !== undefined && isDelivery(request) && enqueues.of(group.model) !== true;
+  private isCountedDelivery(node: Node, request: Request): boolean {
+    return this.unawaited !== undefined && isConsumed(node, request);
   }
 
   private countUnawaited(id: number, status: Reply['status'], count: number): void {
@@ -196,6 +207,9 @@ export class Work {
 
 const isDelivery = ({ parent, meta }: Request): boolean =>
   parent === undefined && meta?.operationSeed !== undefined;
+
+const isConsumed = ({ group }: Node, request: Request): boolean =>
+  isDelivery(request) && enqueues.of(group.model) !== true;
 
 /** A negative response is an answer for a caller, but it rejects a message, which is then not processed. */
 const outcomeOf = (request: Request, status: Reply['status']): Reply['status'] =>

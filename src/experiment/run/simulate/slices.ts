@@ -179,8 +179,13 @@ function stationFeed(watch: StationWatch, clock: TimeSource, bound: Bound, slice
     if (slice >= 0) open[slice]! += change;
   };
   const integrate = () => {
-    slices.addLevel(since, clock.now, level);
+    slices.addLevel(since, clock.now, kind === 'utilisation' ? level / (servers || Infinity) : level);
     since = clock.now;
+  };
+  /** Utilisation counts only the servers of nodes that are running. */
+  const resize = (more: number) => {
+    if (isLevel) integrate();
+    if (servers < Infinity) servers += more;
   };
   const add = ({ arrivedAt, served, delayed }: Visit, isServed: boolean) => {
     if (kind === 'dropped') slices.add(arrivedAt, Number(!isServed));
@@ -195,7 +200,11 @@ function stationFeed(watch: StationWatch, clock: TimeSource, bound: Bound, slice
     },
     join(more) {
       watch.join(more);
-      servers += more;
+      resize(more);
+    },
+    resize(more) {
+      watch.resize?.(more);
+      resize(more);
     },
     begin: () => watch.begin(),
     end: () => watch.end(),
@@ -225,7 +234,7 @@ function stationFeed(watch: StationWatch, clock: TimeSource, bound: Bound, slice
     },
     finish() {
       if (isLevel) integrate();
-      if (kind === 'utilisation') for (let i = 0; i < slices.length; i++) slices.sum[i]! /= servers;
+
       // The utilisation of unlimited servers is undefined.
       if (kind === 'utilisation' && servers === Infinity) slices.count.fill(0);
       // The class of a request is not known before it leaves.

@@ -42,4 +42,5 @@ export interface NodeResource {
   changeSpeed(): void;
   /** The node crashed: drops all jobs. */
   crash(): void;
+  restart(): void;
 }

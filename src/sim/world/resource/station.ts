@@ -219,7 +219,12 @@ export class Station implements NodeResource, JobOwner {
     this.servers.changeSpeed(this.jobs.present());
   }
 
+  restart(): void {
+    this.watch.resize?.(this.count);
+  }
+
   crash(): void {
+    this.watch.resize?.(-this.count);
     for (const job of this.orbit.jobs()) this.leaveOrbit(job, 'crash');
     const there = this.allJobs();
     this.waiting.clear();

@@ -9,6 +9,8 @@ export interface StationWatch {
   readonly window: number;
   /** Another node of the group has started, with this many servers. For the other values, see `Resource`. */
   join(servers: number, isHeld?: boolean, queueLimit?: number): void;
+  /** A node has stopped or restarted, which changes the number of servers by this amount. */
+  resize?(servers: number): void;
   /** The warm-up is over. */
   begin(): void;
   /** Ends the measured period. Customers who arrived during it are still reported when they leave. */
