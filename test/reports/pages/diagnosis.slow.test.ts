@@ -22,7 +22,8 @@ test('a missed bound on lag shows the saturated consumers, and no operations', a
   });
   expect(valuesOf(result, 'w threads busiest')!.map((share) => share! > 0.95)).toEqual([false, true, true]);
   expect(lines).not.toHaveProperty('Evidence');
-  expect(result.phases!.failures).toEqual([]);
+  // The crash ends one job, and no operation of a client.
+  expect(result.phases!.failures).toMatchObject([{ of: 'w', name: 'jobs', failed: 1 }]);
 
   expect(
     chooseCharts(report, undefined, [])
