@@ -52,7 +52,7 @@ const yearlyText = (yearly: NonNullable<Result['yearly']>): string =>
 
 /** Where the time went, for the slowest successful work of the failed bound or for its failed work, whichever took longer. */
 function timeRemarks(data: ReportData): Remark[] {
-  const { row, unit = 'ms' } = leadBound(data)?.metric ?? {};
+  const { row, unit, value, bound = 0 } = leadBound(data)?.metric ?? {};
   const { of, operation } = row ?? {};
   const own =
     data.result.system?.paths.filter(({ client, among }) => among !== 'all' && client === (of ?? client)) ??
@@ -60,8 +60,8 @@ function timeRemarks(data: ReportData): Remark[] {
   const part = own.some((each) => each.operation === operation) ? operation : 'all';
   const [path] = own.filter((each) => each.operation === part).sort((a, b) => b.mean_ms - a.mean_ms);
   if (path === undefined || path.hops.length === 0) return [];
-  // The time of successful work does not explain a share of errors.
-  if (unit === 'ratio' && path.among !== 'failed') return [];
+  // The time of successful work explains neither a share of errors, nor a missing value if that work meets the bound.
+  if ((unit === 'ratio' || (value === null && path.mean_ms < bound)) && path.among !== 'failed') return [];
   const { client, among, isEndToEnd, mean_ms, hops } = path;
   const work = `${isEndToEnd ? 'messages' : 'operations'} of ${part === 'all' ? client : `${client}.${part}`}`;
   const shares = hops

@@ -5,7 +5,7 @@ import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
-import { causeText, caveatText, formatterOf } from '../expectation-reason.js';
+import { causeText, caveatText, formatterOf, isMeanOfMaxima } from '../expectation-reason.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
 import { steadinessFact, steadinessText } from '../steadiness-text.js';
@@ -136,6 +136,7 @@ function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'>
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,
     format(ciLow) !== format(ciHigh) && ` (${joinedRange(format(ciLow), format(ciHigh))})`,
+    isMeanOfMaxima(metric) && !metric.window && ', mean of the runs',
     caveatText(expectation),
     violating && `; violated in ${violating.runs} of ${violating.of} runs`,
   ];

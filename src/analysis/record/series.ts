@@ -180,7 +180,7 @@ function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly
             statistic === 'p99' ? 'measure' : undefined,
           ),
         ),
-        series('lost', `${description}, never ended`, 'ratio', lostShare, 'errors'),
+        series('lost', `${description}, failed or lost`, 'ratio', lostShare, 'errors'),
       ];
     }
   }

@@ -2,7 +2,7 @@
 
 import type { Period } from '../../analysis/record/grid.js';
 import type { Series } from '../../analysis/record/query.js';
-import { FLOW_NAMES, populationsOf, seriesOf } from '../../analysis/record/series.js';
+import { FLOW_NAMES, type Population, populationsOf, seriesOf } from '../../analysis/record/series.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { Phases, RunEvent, SeriesRow, SeriesValue } from '../../analysis/results/phases.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
@@ -11,7 +11,7 @@ import { groupedBy, sumOf } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { columnsOf } from './phases/columns.js';
-import { rankedSeries } from './phases/ranking.js';
+import { MARKED_CHANGE, rankedSeries } from './phases/ranking.js';
 import { quantilesOf, subjectsOf } from './phases/subjects.js';
 
 type Run = Pick<RunRecord, 'seed' | 'timeSeries'>;
@@ -77,10 +77,18 @@ const eventsOf = ({ events, end }: TimeSeries): RunEvent[] =>
   }));
 
 function failuresOf(record: TimeSeries): Phases['failures'] {
-  const places = populationsOf(record)
-    .filter(({ isPart }) => !isPart)
+  const period = { from: record.grid.warmUp, to: record.end };
+  const all = populationsOf(record);
+  const shareOf = ({ cellsIn }: Population) =>
+    sumOf(cellsIn(period), ({ failed }) => failed) / sumOf(cellsIn(period), ({ due }) => due);
+  // An operation or a class of keys has its own entry if it fails markedly more often than its client group.
+  const standsOut = (part: Population) =>
+    part.kind === 'client' &&
+    1 - shareOf(all.find(({ of }) => of === part.group)!) / shareOf(part) >= MARKED_CHANGE;
+  const places = all
+    .filter((each) => !each.isPart || standsOut(each))
     .map(({ kind, of, cellsIn }) => {
-      const cells = cellsIn({ from: record.grid.warmUp, to: record.end });
+      const cells = cellsIn(period);
       const byReason = groupedBy(
         cells.flatMap(({ reasons = [] }) => [...reasons]),
         ([reason]) => reason,

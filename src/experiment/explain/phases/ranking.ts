@@ -21,7 +21,8 @@ const change: Score = (values) =>
   1 - Math.min(...values.map((each) => rounded(each?.idlest ?? each?.value))) / level(values) || 0;
 
 /** Rates and latencies always vary a little, so they need a row only if one value is at least a third below another. */
-const markedChange: Score = (values) => (change(values) >= 1 / 3 ? change(values) : 0);
+export const MARKED_CHANGE = 1 / 3;
+const markedChange: Score = (values) => (change(values) >= MARKED_CHANGE ? change(values) : 0);
 
 const excess: Score = (values) => level(values) - 1;
 
