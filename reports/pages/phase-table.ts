@@ -30,10 +30,13 @@ export function phaseTable({ seed, trial, columns, rows }: Phases): Overview['nu
     right(kind, 9, { subtitle: joinedRange(timeText(from_s), timeText(to_s)).replace(' to ', '-') }),
   );
   return {
-    table: table(
-      [trial === undefined ? `Seed ${seed}` : 'Failed trial', left('', 10), ...titles],
-      sorted.map((row) => [row.of, row.label, ...row.values.map((each) => valueText(row, each))]),
-    ),
+    table: {
+      isWhole: true,
+      ...table(
+        [trial === undefined ? `Seed ${seed}` : 'Failed trial', left('', 10), ...titles],
+        sorted.map((row) => [row.of, row.label, ...row.values.map((each) => valueText(row, each))]),
+      ),
+    },
     noun: 'row',
     ranks: sorted.map((row) => rows.indexOf(row)),
   };

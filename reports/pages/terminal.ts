@@ -41,9 +41,11 @@ export const printed =
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {
   const width = Math.max(WIDTH_MIN, options.width);
   const paint = painter(options.color);
-  // A leading table is an excerpt of the tables in the details.
+  // A leading table is an excerpt of the tables in the details, unless it is marked as whole.
   const hasTables = blocksOf(page.blocks, 'table').some(({ section }) => section !== undefined);
-  const leading = leadingBlocks(page.blocks).filter(({ kind }) => kind !== 'table' || !hasTables);
+  const leading = leadingBlocks(page.blocks).filter(
+    (block) => block.kind !== 'table' || block.isWhole || !hasTables,
+  );
   const sections: string[][] = [leadLines(page.title, leading, { width, paint, isWhole: true })];
   const rest = hasReport(page) ? 'the report' : 'result.json';
   let heading = '';

@@ -355,13 +355,19 @@ function experimentOf(
 }
 
 /** If only a trial failed, the scenario's own run is healthy, so the table and the dashboard show the trial. */
-function viewsOf(scenario: Scenario, { again, summary, aggregated: { expectations, steadiness } }: Replayed) {
+function viewsOf(
+  scenario: Scenario,
+  { again, summary, subject, aggregated: { expectations, steadiness } }: Replayed,
+) {
   const failed = summary.evaluations.filter((_, i) => expectations[i]!.verdict === 'fail');
   const trial = failed.length === 1 ? failed[0]!.trial : undefined;
   const run = trial ?? again.record;
   const { timeSeries } = run;
   const shown = trial ? withSteadyLoad(scenario, timeSeries.end) : scenario;
-  const phases = { ...phasesOf(shown, run, expectations), ...(trial && { trial: trial.trigger }) };
+  const phases = {
+    ...phasesOf(shown, run, expectations, trial || failed.length === 0 ? undefined : subject?.to),
+    ...(trial && { trial: trial.trigger }),
+  };
   const backlog = failed.length === 0 && steadiness.kind === 'growing' ? steadiness.backlog : undefined;
   return { phases, timeSeries, dashboard: () => dashboardOf(shown, timeSeries, phases, backlog) };
 }

@@ -211,14 +211,14 @@ function testScenario(file: string): void {
     expect(withKeywords(copy, keywordsOf(scenario.families))).toEqual(scenario);
   });
 
-  test('prints at most 25 lines if it passes, and at most 40 otherwise', async () => {
+  test('prints at most 30 lines if it passes, and at most 45 otherwise', async () => {
     const { report } = await asWritten();
     const written = { report: `out/${file}/seed-1-runs-1-01234567/report.html` };
     const output = summary(
       { ...report, result: { ...report.result, files: written } },
       { width: 80, color: false },
     );
-    expect(heightOf(output)).toBeLessThanOrEqual(report.result.verdict === 'pass' ? 25 : 40);
+    expect(heightOf(output)).toBeLessThanOrEqual(report.result.verdict === 'pass' ? 30 : 45);
     expect(output).not.toMatch(/undefined|NaN|more warning/);
   });
 

@@ -389,22 +389,15 @@ describe('rows', () => {
 
 describe('the run to show', () => {
   const of = scenario([linearizable, p99]);
-  test('is the one in which a fault kept clients waiting longest, if nothing failed', () => {
-    const waits = (seed: string, ms: number, faults = [fault(1)]) =>
+  test('is the first if nothing failed, even if another has a longer outage', () => {
+    const waits = (seed: string, ms: number) =>
       record(
         seed,
         many(600, (i) => (i > 300 && i <= 300 + ms ? { outcome: 'info' } : {})),
-        { faults },
+        { faults: [fault(1)] },
       );
     const runs = [waits('1', 20), waits('2', 90), waits('3', 60)];
-    const unbounded = scenario([]);
-    expect(aggregated(unbounded, runs).runToShow()).toEqual({
-      seed: '2',
-      why: 'the one with the longest outage',
-    });
-    // Negative control: without a fault, an outage is due to chance and does not select the run.
-    const faultFree = [waits('1', 20, []), waits('2', 90, [])];
-    expect(aggregated(unbounded, faultFree).runToShow()).toEqual({ seed: '1', why: 'the first' });
+    expect(aggregated(scenario([]), runs).runToShow()).toEqual({ seed: '1', why: 'the first' });
   });
 
   test('is the first failed run, or the first run if none failed', () => {

@@ -79,10 +79,17 @@ export class SeriesRecorder {
     if (at === 0 || at >= this.grid.duration) return;
     const key = `${groupOfNode(of)} ${name}`;
     const own = this.events.get(key) ?? put(this.events, key, []);
-    // Nodes that come or go at the same instant are one step.
-    if (kind === 'scaling' && own.at(-1)?.at === at && !own.at(-1)!.omitted) own.pop();
+
     if (own.length < EVENTS_MAX) own.push({ at, kind, of, name, value });
     else own.at(-1)!.omitted = (own.at(-1)!.omitted ?? 0) + 1;
+  }
+
+  /** Records a scaling step. `before` is the number before this instant, because all changes at one instant are one step. */
+  scaled(group: string, name: string, before: number, count: number): void {
+    const own = this.events.get(`${group} ${name}`);
+    if (own?.at(-1)?.at === this.clock.now && !own.at(-1)!.omitted) own.pop();
+    if (count !== before) this.event('scaling', group, name, `${before} to ${count}`);
+    this.level(group, name, count);
   }
 
   /** Returns the record up to now. The periods of faults are known only after the run. */

@@ -16,15 +16,16 @@ import { quantilesOf, subjectsOf } from './phases/subjects.js';
 
 type Run = Pick<RunRecord, 'seed' | 'timeSeries'>;
 
-/** `results` are those of the scenario's expectations, in order. They decide which expectation leads. */
+/** `results` are those of the scenario's expectations, in order. They decide which expectation leads. `violatedAt` is the time of a violation of correctness. */
 export function phasesOf(
   scenario: Scenario,
   { seed, timeSeries }: Run,
   results: readonly Pick<ExpectationResult, 'verdict'>[],
+  violatedAt?: number,
 ): Phases {
   const all = seriesOf(timeSeries, quantilesOf(scenario));
   const subjects = subjectsOf(scenario, results, all);
-  const columns = columnsOf(scenario, timeSeries, subjects);
+  const columns = columnsOf(scenario, timeSeries, subjects, violatedAt);
   // Another statistic of a bounded measure would add little.
   const isShown = (other: Series) =>
     subjects.some(

@@ -15,6 +15,9 @@ const zeros = () => ({ desired: 0, ready: 0, up: 0, billed: 0 });
 
 export class SizeRecorder {
   private sizes: Sizes = zeros();
+  /** The sizes before the instant of the last change. */
+  private before: Sizes = zeros();
+  private changedAt: Instant = 0;
   private since: Instant = 0;
   private readonly measured = zeros();
   private readonly windows;
@@ -41,14 +44,12 @@ export class SizeRecorder {
     const sizes = sizesOf(desired, pods.values(), this.world, needsMachine);
     this.usage?.set(pods.values());
     const { now } = this.timing.clock;
+    if (now > this.changedAt) this.before = this.sizes;
+    this.changedAt = now;
     this.advance();
     const { recorder } = this.world;
-    if (desired !== this.sizes.desired)
-      recorder.event('scaling', this.group, 'desired nodes', `${this.sizes.desired} to ${desired}`);
-    if (sizes.ready !== this.sizes.ready)
-      recorder.event('scaling', this.group, 'ready nodes', `${sizes.ready}`);
-    recorder.level(this.group, 'desired nodes', desired);
-    recorder.level(this.group, 'ready nodes', sizes.ready);
+    recorder.scaled(this.group, 'desired nodes', this.before.desired, desired);
+    recorder.scaled(this.group, 'ready nodes', this.before.ready, sizes.ready);
     const isDuring = now < this.timing.duration;
     if (isDuring && sizes.desired !== this.changes.at(-1)?.desired && this.changes.length < CHANGES_MAX)
       this.changes.push({ at: now, desired: sizes.desired });

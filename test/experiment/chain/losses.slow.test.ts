@@ -9,7 +9,7 @@ import { HASTY } from './hasty.js';
 /** The first screen as one line. */
 function screenOf({ report }: Awaited<ReturnType<typeof explained>>, width = 80): string {
   const screen = summary(report, { width, color: false });
-  expect(heightOf(screen)).toBeLessThanOrEqual(40);
+  expect(heightOf(screen)).toBeLessThanOrEqual(45);
   return screen.replace(/\s+/g, ' ');
 }
 

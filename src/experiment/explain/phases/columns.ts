@@ -2,8 +2,8 @@
  * Divides a run into the columns of the table of phases.
  *
  * They are the times before, during and after a disturbance, which is a fault, a burst or several that overlap. Of
- * several disturbances, the table takes the last one that begins before the end of the worst window. If that leaves
- * fewer than three columns, the worst window is added.
+ * several disturbances, the table takes the last one that begins before a violation, or else before the end of the
+ * worst window. If that leaves fewer than three columns, the worst window is added.
  */
 
 import { type Period, widened } from '../../../analysis/record/grid.js';
@@ -25,7 +25,12 @@ export interface Column extends Period {
 const WINDOW_SHARE_MAX = 0.1;
 const WINDOW_SAMPLES = 100;
 
-export function columnsOf(scenario: Scenario, record: TimeSeries, subjects: readonly Subject[]): Column[] {
+export function columnsOf(
+  scenario: Scenario,
+  record: TimeSeries,
+  subjects: readonly Subject[],
+  violatedAt?: Period['to'],
+): Column[] {
   const { grid, end, events } = record;
   if (end <= grid.warmUp) return [];
   const whole = { from: grid.warmUp, to: end };
@@ -41,7 +46,7 @@ export function columnsOf(scenario: Scenario, record: TimeSeries, subjects: read
   const worst = worstWindow(record, whole, subjects);
   const index = Math.max(
     0,
-    all.findLastIndex(({ from }) => from < worst.to),
+    all.findLastIndex(({ from }) => from < (violatedAt ?? worst.to)),
   );
   const during = all[index];
   const phases: Column[] =
