@@ -18,7 +18,7 @@ import {
   remarksOf,
   type Table,
 } from './page.js';
-import { fitted, priorityOf } from './priority.js';
+import { fitted } from './priority.js';
 
 const TITLE_MAX = 100;
 const TEXT_MAX = 330;
@@ -60,7 +60,8 @@ export function writeSummary(title: string, leading: readonly Block[], numbers: 
 
 /** The rows of the highest ranks, and the others in a collapsed table. */
 function phases(whole: Table): string {
-  const rows = whole.rows.filter((_, i) => whole.rowPriorities![i]! < priorityOf('rows', PHASE_ROWS_MAX));
+  const firstFolded = whole.rowPriorities!.toSorted((a, b) => a - b)[PHASE_ROWS_MAX] ?? Infinity;
+  const rows = whole.rows.filter((_, i) => whole.rowPriorities![i]! < firstFolded);
   const rest = whole.rows.filter((row) => !rows.includes(row));
   const summary = formatCount(rest.length, 'more row');
   const more: Block = { kind: 'details', summary, blocks: [{ ...whole, rows: rest }] };

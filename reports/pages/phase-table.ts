@@ -17,13 +17,19 @@ import { MILLISECOND } from '../../src/kernel/time.js';
 import { joinedRange, seconds } from '../charts/text.js';
 import { type Overview, remark } from './overview.js';
 import { left, type Remark, right, table } from './page.js';
+import { MAIN_ROWS } from './priority.js';
 
 /** The number of places with failures, of reasons at a place, and of events in one line. */
 const LISTED_MAX = 3;
 const EVENT_LINES_MAX = 4;
 
 /** Rows of the same subject stand together. A screen that lacks room omits them by their rank. */
-export function phaseTable({ seed, trial, columns, rows }: Phases): Overview['numbers'] {
+export function phaseTable(
+  { seed, trial, columns, rows: all }: Phases,
+  isViolated = false,
+): Overview['numbers'] {
+  // The steps of a violation need the room, and load does not explain it.
+  const rows = all.filter(({ source }) => !isViolated || source === 'client');
   if (rows.length === 0) return undefined;
   const sorted = [...groupedBy(rows, ({ of }) => of).values()].flat();
   const titles = columns.map(({ kind, from_s, to_s }) =>
@@ -38,7 +44,7 @@ export function phaseTable({ seed, trial, columns, rows }: Phases): Overview['nu
       ),
     },
     noun: 'row',
-    ranks: sorted.map((row) => rows.indexOf(row)),
+    ranks: sorted.map((row) => rows.indexOf(row) + (isViolated ? MAIN_ROWS : 0)),
   };
 }
 

@@ -19,13 +19,16 @@ export type List =
   | 'decisive'
   | 'steps';
 
+/** Further rows of a table are omitted before any finding. */
+export const MAIN_ROWS = 16;
+
 /**
  * The order in which lists are shortened, each to the given number of items.
  * The second number applies beside an essential explanation, which would otherwise lengthen the output.
  */
 const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: number])[] = [
   ['chain', 8],
-  ['rows', 16],
+  ['rows', MAIN_ROWS],
   ['findings', 8],
   ['rows', 12],
   ['findings', 6],

@@ -51,12 +51,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     warnings: warningsOf(data, reason),
     assumed: assumedTexts(result.assumed),
     checks: checksOf(data),
-    // The steps of a violation need the room, and load does not explain it.
-    numbers:
-      phases &&
-      phaseTable(
-        isViolated ? { ...phases, rows: phases.rows.filter(({ source }) => source === 'client') } : phases,
-      ),
+    numbers: phases && phaseTable(phases, isViolated),
     findings: [
       ...findingsOf(data, `${explanation} ${isAdvice ? '' : evidence || rest || context}`.trim()),
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),

@@ -184,4 +184,5 @@ test('the screen of a failure is the same with and without a report', () => {
   const screen = screenWith();
   expect(screen).toMatch(/^FAIL.*before +fault +after.*Events:.*Time:.*Cause:/s);
   expect(screenWith('--no-report')).toBe(screen);
+  expect(screenWith('--no-report', '--verbose')).toMatch(/before +fault +after/);
 });
