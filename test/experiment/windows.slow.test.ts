@@ -138,7 +138,9 @@ expect: [ mean(cache.hit) > 90%, mean(cache.hit) > 90% in every 2s ]`);
 test('the evening peak meets its SLO over the day and misses it around 20:00, which the first chart shows', () => {
   const report = reportOf(textOf('capacity/evening-peak.yaml'));
   expect(report.result.expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'fail']);
-  expect(report.result.expectations[1]!.metric!.window!.text).toMatch(/^from (19|20):\d\d to 2[01]:\d\d$/);
+  expect(report.result.expectations[1]!.metric!.window!.text).toMatch(
+    /^from \d+ s to \d+ s \((19|20):\d\d to 2[01]:\d\d\)$/,
+  );
   expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('dashboard');
 });
 

@@ -204,10 +204,10 @@ export class Calls implements Engine {
     const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
-    const to = edge.transport?.choose(operation) ?? choose(operation);
-    const flow = edge.flows?.get(to) ?? edge.flow;
+    const target = edge.transport?.choose(operation) ?? choose(operation);
+    const flow = edge.flows?.get(target) ?? edge.flow;
     if (flow !== operation.flow) moveTo(flow, attempt, now);
-    this.transmit(attempt, to);
+    this.transmit(attempt, target);
     const { hedge } = edge;
     const delay = hedge !== undefined && hedges < hedge.max ? hedge.delay() : undefined;
     if (delay !== undefined && delay < policy.timeout && delay < policy.deadline)

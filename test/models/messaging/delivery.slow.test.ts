@@ -157,8 +157,8 @@ test.each<[string, Settings, string]>([
 test('messages are tracked only on demand, and tracking does not change the run', () => {
   const run = (report: string) =>
     simulate(scenarioOf(FILE, { ...SMALL, ...OUTAGE, expect: '[]', report }), models, { seed: '1' }).record;
-  const plain = run('[ throughput ]');
-  const followed = run('[ backlog ]');
+  const plain = run('[ dashboard ]');
+  const followed = run('[ deliveries ]');
   expect([plain.observed.size, resultOf(followed, deliveries).length]).toEqual([0, 1]);
   expect(followed.digest).toBe(plain.digest);
 });
