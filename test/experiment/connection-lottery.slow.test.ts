@@ -42,12 +42,12 @@ test('sticky connections get four runs for each server, which find the bad place
 test('a pass with fewer runs says that it may be luck', () => {
   const { verdict, text } = resultOf({}, 1);
   expect(verdict).toBe('pass');
-  expect(text).toContain('can miss a bad placement. Use --runs 24');
+  expect(text).toContain('{"kind":"lucky placement","runs":1,"runsNeeded":24}');
 });
 
 test('balancing each request needs no further runs', () => {
   const { verdict, runs, text } = resultOf({ 'nodes.front.calls.back.balance': 'round-robin' }, 24);
   expect(verdict).toBe('pass');
   expect(runs).toBeLessThanOrEqual(3);
-  expect(text).not.toContain('bad placement');
+  expect(text).not.toContain('lucky placement');
 });

@@ -58,8 +58,8 @@ describe('a drain', () => {
   test('gets a warning if it does not fit in the grace period after preStop', () => {
     const warned = (drain: string) => {
       const { search, ...result } = judged(deploy(drain, '10s'));
-      return [result, search.warnings].map((each) =>
-        JSON.stringify(each).includes('gracePeriod leaves it 9'),
+      return [result, search.warnings].map((each, i) =>
+        JSON.stringify(each).includes(i === 0 ? '"left_s":9' : 'gracePeriod leaves it 9'),
       );
     };
     expect(warned('10s')).toEqual([true, true]);

@@ -408,24 +408,24 @@ export class Calls implements Engine {
   private fallBack(operation: Operation, response: Response): void {
     const { edge, policy, outgoing } = operation;
     const { fallback } = policy;
-    operation.hasFailed = true;
+
     if (fallback.kind === 'none') this.finish(operation, response);
-    else if (fallback.kind === 'value') this.finish(operation, substituted(response, fallback.value));
+    else if (fallback.kind === 'value') this.finish(operation, substituted(response, fallback.value), true);
     else if (wasCalled(operation, fallback.group)) this.finish(operation, response);
     else {
       const rest = { ...outgoing, until: operation.until };
       this.port.spans?.fallsBack(operation);
       const other = this.call(this.port.edge(edge.caller, fallback.group), rest, (substitute) => {
-        if (!operation.over) this.finish(operation, joined(response, substitute));
+        if (!operation.over) this.finish(operation, joined(response, substitute), true);
       });
       other.insteadOf = operation;
     }
   }
 
-  private finish(operation: Operation, response: Response): void {
+  private finish(operation: Operation, response: Response, isFallback = false): void {
     this.ledger.finish(operation);
-    if (response.degraded === true && operation.hasFailed)
-      operation.flow?.count(operation.dueAt, 'fallbacks');
+    if (isFallback && response.degraded === true) operation.flow?.count(operation.dueAt, 'fallbacks');
+
     if (response.status === 'ok' || response.status === 'no')
       operation.flow?.end(operation, response.degraded === true);
     else {

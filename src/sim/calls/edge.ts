@@ -234,7 +234,7 @@ export class Edge {
     this.pace?.ended(undefined);
     this.pool?.adapt?.(attempt, now - sentAt);
     this.hedge?.recordLatency(now - firstOf(operation).sentAt);
-    this.budget?.succeeded(operation.paid);
+    this.budget?.succeeded(operation.retries?.paid ?? 0);
   }
 
   /** Returns a uniform random number in [0, 1). */
@@ -290,18 +290,17 @@ export class Operation {
   /** Number of attempts, without hedged requests. */
   tries = 0;
   hedges = 0;
-  /** Whether all attempts have failed. A fallback may still respond. */
-  hasFailed = false;
+
   over = false;
   /** The error of an earlier attempt that may have taken effect, if there was such an attempt. */
   unknownOutcome: Pick<Response, 'error' | 'code'> | undefined = undefined;
   /**
    * Retry state, created at the first failure. `scheduled` counts hedged requests that have not been sent yet.
-   * `givenUp` means that no more attempts are made, although the fallback may still run.
+   * `givenUp` means that no more attempts are made, although the fallback may still run. `paid` is the amount that the
+   * last retry took from the retry budget.
    */
-  retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
-  /** The amount that the last retry took from the retry budget. */
-  paid = 0;
+  retries: { pauses: Pauses; scheduled: number; givenUp: boolean; paid: number } | undefined = undefined;
+
   /** The session tokens that failed attempts returned. */
   tokens: Tokens | undefined = undefined;
   /** The member called last; -1 if none. */

@@ -73,7 +73,7 @@ function scheduleRetry(engine: Engine, operation: Operation, response: Response,
   if (pause === Infinity || (at >= until && failsEarly)) return false;
   const paid = edge.budget === undefined ? 0 : edge.budget.take(cause);
   if (paid === undefined) return false;
-  operation.paid = paid;
+  retriesOf(operation).paid = paid;
   const retry = (): void => {
     if (operation.over) return;
     if (at >= until) engine.giveUp(operation, noReply('fail', TIMEOUT, 'timeout'));
@@ -115,6 +115,7 @@ function retriesOf(operation: Operation) {
     pauses: new Pauses(operation.policy.backoff, operation.edge),
     scheduled: 0,
     givenUp: false,
+    paid: 0,
   };
   return operation.retries;
 }

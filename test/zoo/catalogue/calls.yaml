@@ -79,7 +79,7 @@ mutants:
     find: |2-
           edge.balancer.avoid?.(to);
     replace: |2-
-          edge.budget?.succeeded(operation.paid);
+          edge.budget?.succeeded(operation.retries?.paid ?? 0);
           edge.balancer.avoid?.(to);
     foundBy: ["tokens run out at a high failure rate, but not at a low one"]
   - name: jitter is the same for all callers

@@ -91,17 +91,7 @@ export function createSliceRecorder(
       const add = (operation: Observed) => {
         for (const { bound, slices } of own) addOperation(slices, bound, operation, classOf, faultySince);
       };
-      return {
-        ok(f, from, now, key) {
-          watch.ok(f, from, now, key);
-          add({ f, key, outcome: 'ok', invokedAt: from, completedAt: now });
-        },
-        other(operation, now) {
-          watch.other(operation, now);
-          add(operation);
-        },
-        flush: () => watch.flush(),
-      };
+      return alsoTo(watch, add);
     },
     measures(registry) {
       for (const { inner, slices } of all.values())
@@ -127,6 +117,33 @@ export function createSliceRecorder(
         keyTallies: new Map([...tallies].map(([text, { slices }]) => [text, slices])),
       };
     },
+  };
+}
+
+/** Reports each operation to `add` too. */
+function alsoTo(watch: Watch, add: (operation: Observed) => void): Watch {
+  // One object serves all successes, because nothing keeps it.
+  const success: { -readonly [K in keyof Observed]: Observed[K] } = {
+    f: '',
+    key: null,
+    outcome: 'ok',
+    invokedAt: 0,
+    completedAt: 0,
+  };
+  return {
+    ok(f, from, now, key) {
+      watch.ok(f, from, now, key);
+      success.f = f;
+      success.key = key;
+      success.invokedAt = from;
+      success.completedAt = now;
+      add(success);
+    },
+    other(operation, now) {
+      watch.other(operation, now);
+      add(operation);
+    },
+    flush: () => watch.flush(),
   };
 }
 
