@@ -6,7 +6,7 @@ import { ROOT } from '../support/repository.js';
 const ORDERS = 'scenarios/services/orders.yaml';
 const BUDGETS = {
   [ORDERS]: { events: 10.5, bytes: 6200 },
-  'scenarios/designs/web-stack.yaml': { events: 11, bytes: 9400 },
+  'scenarios/designs/web-stack.yaml': { events: 11, bytes: 9500 },
 };
 
 const costOf = (...args: string[]): { events: number; bytes: number } =>

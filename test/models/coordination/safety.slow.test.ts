@@ -48,9 +48,7 @@ test('a token passes through concurrent branches and through another service', (
 
 test('fencing that no token can reach is reported', () => {
   const warningsOf = (settings: Settings) =>
-    unfencedWarnings(scenarioOf(FILE, { ...FENCING, ...settings }), {} as RunFindings).map(
-      warningText,
-    );
+    unfencedWarnings(scenarioOf(FILE, { ...FENCING, ...settings }), {} as RunFindings).map(warningText);
   expect(warningsOf({})).toEqual([]);
   expect(warningsOf({ 'nodes.locks.params.replication': 'independent' }).join()).toContain(
     'issues no fencing tokens',
