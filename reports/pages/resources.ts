@@ -19,7 +19,8 @@ export function resourceBlocks(resources: readonly ResourceResult[] = []): Block
   const shown = resources.filter(isNotable);
   if (shown.every((each) => each.isStation && !fallsShort(each))) return [];
   const rejects = shown.some(({ rejected_per_s }) => rejected_per_s > 0);
-  const titles = ['Offered', 'Completed', ...(rejects ? ['Rejected'] : []), 'Mean queue', 'Utilisation'];
+  // Requests that a fault rejects never reach a resource. The table of phases counts them for the group.
+  const titles = ['Reached it', 'Completed', ...(rejects ? ['Rejected'] : []), 'Mean queue', 'Utilisation'];
   const rows = shown.map((each) => [
     `${each.group} ${each.resource}`,
     ...[each.offered_per_s, each.completed_per_s, ...(rejects ? [each.rejected_per_s] : [])].map((rate) =>

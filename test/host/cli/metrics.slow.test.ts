@@ -385,7 +385,7 @@ test.each([
   const { output } = runCommand(command, BURST, '--runs', '2', ...args);
   expect(output).toContain('at least 9.81 s');
   // The ends of an interval are not the value.
-  expect(output.replace(/(at least|9\.81 to) 9\.81 s/g, '')).not.toContain('9.81 s');
+  expect(output.replace(/(at least|≥|9\.81 to) 9\.81 s/g, '')).not.toContain('9.81 s');
 });
 
 test('a remedy marks a value that is only a lower bound', async () => {
