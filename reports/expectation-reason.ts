@@ -15,6 +15,7 @@ import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../src/analysi
 import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
 import { firstFew } from '../src/kernel/text.js';
 import { SECOND } from '../src/kernel/time.js';
+import { timeText } from './follow-up-text.js';
 import { conditionText, decisiveInputText } from './measured-inputs-text.js';
 import { growthText } from './steadiness-text.js';
 
@@ -91,8 +92,7 @@ function adviceText({ reason, metric }: ExpectationResult): string | undefined {
     return `Use --set warmUp=${reason.warmUpNeeded_s}s --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind === 'near limit')
     return `Raise the limit, ${reason.fits === undefined ? '' : 'limit the concurrency, '}or use --runs ${reason.runsNeeded}`;
-  if (reason?.kind === 'backlog' && reason.durationNeeded_s !== undefined)
-    return `To see whether it is released, use --set duration=${reason.durationNeeded_s}s`;
+
   if (reason?.kind === 'moved inputs')
     return `${decisiveInputText(reason)}. Measure it better, or give the design more margin`;
   if (reason?.kind === 'rare pause') return `Use --set duration=${reason.durationNeeded_s}s`;
@@ -125,7 +125,13 @@ export function slownessText(runsNeeded: number, runs = runsNeeded): string {
 }
 
 /** What the line of a bound adds to its value if the verdict is weaker than it looks, or open. */
-export function caveatText({ reason, metric, isUnconfirmed }: ExpectationResult): string {
+export const caveatText = (result: ExpectationResult): string =>
+  doubtText(result) + outageText(result.metric?.period);
+
+const outageText = (period: MetricResult['period']): string =>
+  period ? `, from the fault at ${timeText(period.from_s)} to the recovery at ${timeText(period.to_s)}` : '';
+
+function doubtText({ reason, metric, isUnconfirmed }: ExpectationResult): string {
   if (isUnconfirmed) return ' (one run, no interval)';
   if (reason?.kind === 'too short') return ', runs too short';
   if (reason?.kind === 'too few') return ', too few to decide';

@@ -7,7 +7,8 @@ import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { warningText } from '../src/analysis/warnings.js';
 import { SECOND } from '../src/kernel/time.js';
 import { causeText, dilutionTexts, expectationReasonText } from './expectation-reason.js';
-import { exemptText, growingReasonText, unclearTrendFact, unclearTrendText } from './steadiness-text.js';
+import { driftText } from './follow-up-text.js';
+import { exemptText, growingReasonText } from './steadiness-text.js';
 
 /** Runs need this multiple of the time in which a leak fills the memory, to show the kill and the recovery. */
 const LEAK_MARGIN = 1.25;
@@ -20,8 +21,8 @@ export function reasonText(reason: Reason): string {
       return violationText(reason);
     case 'growing backlog':
       return growingReasonText(reason);
-    case 'unclear backlog':
-      return unclearTrendText(reason);
+    case 'drift':
+      return driftText(reason);
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. To see the effect, use --set duration=${Math.ceil(LEAK_MARGIN * reason.exhausted_s!)}s`;
     case 'crash loop':
@@ -43,10 +44,6 @@ export function reasonText(reason: Reason): string {
       return reason.needs_s === null
         ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
         : `runs are too short; each would have to last ${formatDuration(reason.needs_s * SECOND)}`;
-    case 'never due':
-      return `${reasonFact(reason)}. To include it, use --set duration=${reason.needs_s}s`;
-    case 'slowing':
-      return `${reasonFact(reason)}. To see whether the delay grows without bound, use --set duration=${reason.needs_s}s`;
     case 'no success':
       return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
     case 'idle fault':
@@ -73,12 +70,6 @@ export function reasonFact(reason: Reason): string {
   switch (reason.kind) {
     case 'expectation':
       return `${reason.expectation.text}: ${causeText(reason.expectation)}`;
-    case 'unclear backlog':
-      return unclearTrendFact(reason);
-    case 'never due':
-      return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period`;
-    case 'slowing':
-      return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before`;
     case 'crash loop':
       return `${reason.cause === 'load' ? 'a lack of memory' : `a ${reason.cause}`} kills ${reason.node} after ${secondsText(reason.lifetime_s)}, and the runs end while the back-off of its restarts still grows`;
     case 'resizing':

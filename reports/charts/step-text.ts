@@ -71,7 +71,6 @@ export function briefReason(
   if (main.kind === 'moving sessions') return `runs end during the ${main.phase}`;
   if (main.kind === 'no receiver') return 'pushes reach no session';
   if (main.kind === 'blocked job') return `the job never gets ${main.waitsFor}`;
-  if (main.kind === 'never due') return `${main.job} never runs`;
   if (main.kind === 'resizing') return 'runs end before the size settles';
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }

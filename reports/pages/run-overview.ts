@@ -1,14 +1,16 @@
 /** The overview of a run: the answer, the expectations, the table of phases, the cause and the next step. */
 
 import { formatBeside, withLowerBound } from '../../src/analysis/format.js';
+import type { RunPeriod } from '../../src/analysis/results/follow-up.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
 import { causeText, caveatText, formatterOf, isMeanOfMaxima } from '../expectation-reason.js';
+import { lateFailureText, notReachedText, periodText, timeText } from '../follow-up-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
-import { steadinessFact, steadinessText } from '../steadiness-text.js';
+import { steadinessText } from '../steadiness-text.js';
 import { uncontrolledTexts } from '../uncontrolled-text.js';
 import { adviceRemarks } from './advice.js';
 import { assumedTexts } from './assumed.js';
@@ -26,6 +28,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const isViolated = verdict === 'fail' && isViolation(data);
   const { text: answer, brief, reason, explanation = '', rest = '' } = answerOf(data);
   const { failure } = detail;
+  const late = lateFailureText(result.followUp);
   const isWitnessed = verdict === 'fail' && failure !== undefined && failure.operations.length > 0;
   // Omit the context of a missed bound. It lists active faults and leaders, which repeat the cause or are irrelevant.
   const context = (isViolated && failure?.context) || '';
@@ -53,12 +56,15 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     checks: checksOf(data),
     numbers: phases && phaseTable(phases, isViolated),
     findings: [
+      ...(late ? [{ ...remark('When', late), rank: -1 }] : []),
       ...findingsOf(data, `${explanation} ${isAdvice ? '' : evidence || rest || context}`.trim()),
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],
     chain: isViolated ? failure?.chain : undefined,
     steps: [...next, ...replay, ...headroomRemarks(result.sensitivity, shown)],
-    basis: basisOf(result),
+    basis: [basisOf(result), result.period && periodText(result.period, result.followUp)]
+      .filter(Boolean)
+      .join('; '),
     rerun: detail.rerun,
     files,
     charts: charts.toSpliced(isOfLatency ? 1 : 2, 0, ...breakdown),
@@ -70,21 +76,9 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
 function warningsOf({ result }: ReportData, answered: Reason | undefined): Overview['warnings'] {
   const { reasons, steadiness, expectations } = result;
 
-  // Latency is beside the point if the file asks only for checks without a metric.
-  const isUnasked =
-    'slowest' in steadiness &&
-    expectations.length > 0 &&
-    expectations.every(({ metric }) => metric === undefined);
-  // A longer run would only refine the numbers of a failure.
-  const isTooShort = steadiness.kind === 'too short' && result.verdict !== 'fail' && !isUnasked;
-  const warnsOfSteadiness =
-    steadiness.kind === 'growing' || (isTooShort && answered?.kind !== 'unclear backlog');
-  const repeatsSteadiness = (reason: Reason) =>
-    reason.kind === 'growing backlog' ||
-    (reason.kind === 'unclear backlog' && (isTooShort || steadiness.kind === 'growing'));
-  const others = reasons.filter(
-    (reason) => reason !== answered && reason.kind !== 'expectation' && !repeatsSteadiness(reason),
-  );
+  // With expectations, the line of each bound says whether the runs were too short for it.
+  const isTooShort = steadiness.kind === 'too short' && expectations.length === 0;
+  const others = reasons.filter((reason) => reason !== answered && reason.kind !== 'expectation');
   const shown = result.notRepeated
     ? ' The charts and histories of the report are from the repeated run.'
     : '';
@@ -92,9 +86,9 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): Overv
     ...sqlErrorTexts(result.sqlErrors).map(sentence),
     ...uncontrolledTexts(result.uncontrolled, result.notRepeated).map((text) => text + shown),
     ...others.map((reason) => ({ text: sentence(reasonText(reason)), fact: sentence(reasonFact(reason)) })),
-    ...(warnsOfSteadiness
-      ? [{ text: sentence(steadinessText(steadiness)), fact: sentence(steadinessFact(steadiness)) }]
-      : []),
+    ...[isTooShort && steadinessText(steadiness), notReachedText(result.followUp)].flatMap((text) =>
+      text ? sentence(text) : [],
+    ),
     ...warningTexts(result).map(sentence),
   ];
 }
@@ -112,7 +106,7 @@ export function checksOf(data: Judged): Check[] {
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
     // A bound without a value says why, unless the evidence does.
     ...(each !== lead && each.metric && each.opensWith === 'runs' && { besideAnswer: causeText(each) }),
-    ...intervalOf(each),
+    ...intervalOf(each, data.result.period),
   }));
   const optional = informational.map(({ text, finding, ...seen }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
@@ -122,7 +116,10 @@ export function checksOf(data: Judged): Check[] {
 }
 
 /** The value of a bound with its 95 % interval, if it has both. */
-function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'> {
+function intervalOf(
+  expectation: ExpectationResult,
+  period: RunPeriod | undefined,
+): Pick<Check, 'besideAnswer'> {
   const { metric } = expectation;
   if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null) return {};
   const { value, ciLow, ciHigh, bound, resource, violating } = metric;
@@ -131,7 +128,9 @@ function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'>
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,
     format(ciLow) !== format(ciHigh) && ` (${joinedRange(format(ciLow), format(ciHigh))})`,
-    isMeanOfMaxima(metric) && !metric.window && ', mean of the runs',
+    isMeanOfMaxima(metric) &&
+      !metric.window &&
+      `, mean of ${period ? `runs of ${timeText(period.duration_s - period.warmUp_s)}` : 'the runs'}`,
     caveatText(expectation),
     violating && `; violated in ${violating.runs} of ${violating.of} runs`,
   ];

@@ -166,12 +166,6 @@ export const WARNINGS = {
       return `${expectation} passes only because the ${end} ends. The metric grows steadily during "${fault}", by ${(isDuration ? time : formatNumber)(rise_per_s)} each second, so a longer ${end} can fail`;
     },
   ),
-  'few periods': entry(
-    'A scheduled operation has too large or too small a share of the measured time.',
-    { job: 'cron.report', period_s: 60, warmUpNeeded_s: 60, durationNeeded_s: 180 },
-    ({ job, period_s, warmUpNeeded_s, durationNeeded_s }) =>
-      `The results may misstate the work of ${job}, which starts every ${time(period_s)}, because the runs cover few of its periods, and some only in part. Use --set warmUp=${warmUpNeeded_s}s --set duration=${durationNeeded_s}s`,
-  ),
   'slow leak': entry(
     'A leak has no effect within the runs. Compare the time until it has with the time between restarts.',
     { node: 'api/1', bytes_per_s: 1024, exhausted_s: 360_000 } as Parameters<typeof leakText>[0],

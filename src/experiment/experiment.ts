@@ -6,10 +6,12 @@
  */
 
 import type { Evaluation } from '../analysis/check/evaluation.js';
+import type { Reason } from '../analysis/results/reason.js';
 import type { ReportData, Result } from '../analysis/results/result.js';
 import { withSqlErrors } from '../analysis/results/sql-errors.js';
 import type { NotRepeated } from '../analysis/results/uncontrolled.js';
 import type { RunRecord } from '../analysis/run-record.js';
+import { worst } from '../analysis/verdict.js';
 import { invariant } from '../kernel/invariant.js';
 import { isCorrectness } from '../scenario/expectations/bounded.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -17,6 +19,7 @@ import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Traced } from '../sim/spans/index.js';
 import { withSteadyLoad } from './collapse/trial.js';
 import { cutShort } from './evaluate/interrupted.js';
+import { verdictOfReason } from './evaluate/reasons.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate, type Shown } from './explain/aggregate.js';
 import { createCauseFinder, type Explained } from './explain/cause.js';
@@ -34,11 +37,13 @@ import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
 import { isSystem, isTraceable } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import type { Runner } from './run/runs.js';
+import { settingText } from './run/seeds.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
 import { firstFaultAt } from './run/simulate/needs.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './run/simulate.js';
 import { metricsOfRun, type RunSummary } from './run/summary.js';
 import { evaluateRecord } from './run-one.js';
+import type { Decision } from './verdict/verdict.js';
 
 export interface ExperimentOptions extends RunOptions {
   /** The seeds, which must be unique. Runs are aggregated in this order. */
@@ -72,6 +77,9 @@ export interface Collector {
   simulate(seed: string): RunRecord;
   /** Adds the next outcome, in the order of seeds. */
   add(outcome: RunOutcome): void;
+  readonly evaluator: Aggregate['evaluator'];
+  /** Replaces the provisional verdict of these runs, which must be those that the decision shows. */
+  adopt(decision: Decision): void;
   /** Number of outcomes, including lost runs. */
   readonly done: number;
   /** Number of runs that the stopping rule asks for. */
@@ -113,6 +121,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   const aggregate = createAggregate(scenario, version, theoryOf(scenario, models, CURVE_QUANTILES));
   const shown = createShownRun(scenario, models, options);
   let done = 0;
+  let decision: Decision | undefined;
   /** Index at which the next seed is expected. */
   let next = 0;
   const explain = createCauseFinder();
@@ -123,7 +132,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     const { settings = [] } = options;
     const { seed, why } = shown.choose(aggregate.runToShow(), Boolean(requested));
     const all = {
-      ...aggregate.result(inputs),
+      ...decided(aggregate.result(inputs), decision),
       ...(settings.length > 0 && { settings }),
       ...(uncontrolled.size > 0 && { uncontrolled: [...uncontrolled].sort() }),
       ...(sqlErrors.length > 0 && { sqlErrors }),
@@ -133,7 +142,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     return { ...shown.replay(seed), aggregated, why };
   };
   const present = (replayed: Replayed, explained?: Explained) =>
-    experimentOf({ scenario, models, options, aggregate }, replayed, explained);
+    experimentOf({ scenario, models, options, aggregate, decision }, replayed, explained);
   return {
     get done() {
       return done;
@@ -145,6 +154,10 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       return shown.count();
     },
     simulate: shown.simulate,
+    evaluator: aggregate.evaluator,
+    adopt(own) {
+      decision = own;
+    },
     add(outcome) {
       next = seeds.indexOf(outcome.seed, next) + 1;
       invariant(next > 0, `seed ${outcome.seed} was requested and arrives in order`);
@@ -158,7 +171,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       shown.keep(outcome);
       aggregate.add(outcome.summary);
     },
-    result: () => aggregate.result(),
+    result: () => decided(aggregate.result(), decision),
     conclude: () => present(replay()),
     async concludeWithCause(
       runner = createLocalRunner(version, { queue, shuffleTies }),
@@ -179,6 +192,27 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
           : await explain(setup, { ...again, evaluations: summary.evaluations }, aggregated);
       return present(replayed, runner.stopped ? undefined : explained);
     },
+  };
+}
+
+const isElsewhere = ({ followUp }: Decision): boolean =>
+  followUp.moved !== undefined || followUp.heldUntil_s !== undefined;
+
+/** The uncertainty of measured inputs can leave an expectation open that the decision passes. */
+function decided(result: Result, decision: Decision | undefined): Result {
+  if (decision === undefined) return result;
+  const { followUp } = decision;
+  const isOwn = ({ kind }: Reason) => kind === 'expectation' || kind === 'inputs incomplete';
+  const hasInputs =
+    result.uncertainty !== undefined || result.reasons.some(({ kind }) => kind === 'inputs incomplete');
+  const reasons = hasInputs
+    ? [...result.reasons.filter(isOwn), ...decision.reasons.filter((each) => !isOwn(each))]
+    : decision.reasons;
+  return {
+    ...result,
+    verdict: worst(reasons.map(verdictOfReason)),
+    reasons,
+    ...(Object.keys(followUp).length > 0 && { followUp }),
   };
 }
 
@@ -298,10 +332,11 @@ interface Setting {
   readonly models: Models;
   readonly options: ExperimentOptions;
   readonly aggregate: Aggregate;
+  readonly decision?: Decision | undefined;
 }
 
 function experimentOf(
-  { scenario, models, options, aggregate }: Setting,
+  { scenario, models, options, aggregate, decision }: Setting,
   replayed: Replayed,
   explained?: Explained,
 ): Experiment {
@@ -318,7 +353,7 @@ function experimentOf(
   };
   const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
   const { evaluations, informational } = summary;
-  const flags = { shuffleTies, settings };
+  const flags = { shuffleTies, settings: [...settings, ...(decision?.settings ?? []).map(settingText)] };
   const marked = explained?.record ?? record;
   const detail = detailOf(scenario, marked, {
     file,
@@ -345,9 +380,17 @@ function experimentOf(
     causes: result.cause?.faults,
     isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
   });
+  // Runs at other times may check fewer expectations than the file has.
+  const whole =
+    decision && isElsewhere(decision) ? { ...result, expectations: decision.expectations } : result;
   return {
-    result,
-    report: { ...report, diagram, ...(options.report !== false && { dashboard: dashboard() }) },
+    result: whole,
+    report: {
+      ...report,
+      result: whole,
+      diagram,
+      ...(options.report !== false && { dashboard: dashboard() }),
+    },
     record,
     timeSeries,
     traces: again.traced?.exported,

@@ -16,8 +16,12 @@ import { disturbanceOf } from './run/disturbance.js';
 import { simulateAndFollow, systemOf } from './run/follow.js';
 import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
-import { summarise } from './run/summary.js';
+import { outageOf } from './run/outage.js';
+import { preparationOf } from './run/simulate/preparation.js';
+import { simulate } from './run/simulate.js';
+import { type RunSummary, summarise } from './run/summary.js';
 import { needsPilots, pilot } from './run/warm-up.js';
+import type { Procedure } from './verdict/trials.js';
 
 /** Runs what the point needs next: a case of a hunt, a pilot run if the warm-up is not known yet, or a measured run. */
 export function runJob(
@@ -82,5 +86,47 @@ export function evaluateRecord(
   const subject = subjectOf([...scenario.expect, ...scenario.observe], evaluations, record);
   const shown =
     subject === undefined ? { span: spanToShow(record, evaluations) } : { span: undefined, subject };
-  return { kind: 'finished', seed: record.seed, summary, ...shown };
+  return {
+    kind: 'finished',
+    seed: record.seed,
+    summary: withOutage(summary, scenario, models, options),
+    ...shown,
+  };
+}
+
+/** Repeats a run up to its recovery, if bounds apply to that period alone. */
+function withOutage(
+  summary: RunSummary,
+  scenario: Scenario,
+  models: Models,
+  options: RunOptions,
+): RunSummary {
+  const outage = outageOf(scenario);
+  if (outage === undefined || summary.stopped !== undefined) return summary;
+  const preparation = preparationOf(scenario, models, simulate);
+  const { record } = simulate(outage, models, {
+    ...options,
+    seed: summary.seed,
+    isShown: false,
+    ...(preparation && { preparation }),
+  });
+  return {
+    ...summary,
+    events: summary.events + record.events,
+    duringOutage: summarise(outage, record, linearizableObject),
+  };
+}
+
+/** Executes the runs of a procedure in this thread. `runProcedure` does the same with a runner. */
+export function runProcedureHere<T>(
+  procedure: Procedure<T>,
+  models: Models,
+  options: RunOptions = { histories: 'needed' },
+): T {
+  for (let step = procedure.next(); ; step = procedure.next()) {
+    if (step.done === true) return step.value;
+    const { scenario, seeds, collector } = step.value;
+    for (let i = 0; i < Math.min(seeds.length, collector.wanted ?? Infinity); i++)
+      collector.add(runOne(scenario, models, seeds[i]!, options));
+  }
 }

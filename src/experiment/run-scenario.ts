@@ -1,4 +1,5 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
+
 import type { Remedy } from '../analysis/results/advice.js';
 import type { ReportData } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
@@ -18,9 +19,10 @@ import type { Runner } from './run/runs.js';
 import { settingText } from './run/seeds.js';
 import type { ClockListener } from './run/simulate/clock-listener.js';
 import type { RunSummary } from './run/summary.js';
-import { type Collector, runVariant } from './run/variants.js';
+import { type Collector, runProcedure, runVariant } from './run/variants.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
+import { type Decision, decide } from './verdict/verdict.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
   readonly settings?: readonly Setting[];
@@ -51,6 +53,7 @@ export async function runScenario(
   const { file } = source;
   const { untilCi } = request;
   let { settings = [] } = request;
+  let stated = loaded;
   let ran = await runSeeds(file, loaded, request, runner);
   for (let times = 0; times < LONGER_MAX && ran.precision?.longer !== undefined && !runner.stopped; times++) {
     const before = `${ran.scenario.duration / 1e9}s`;
@@ -60,21 +63,31 @@ export async function runScenario(
     );
     const others = settings.filter(({ path }) => path !== 'duration');
     settings = [...others, { path: 'duration', value: duration }];
-    ran = await runSeeds(file, await source.load(settings), { ...request, settings }, runner);
+    stated = await source.load(settings);
+    ran = await runSeeds(file, stated, { ...request, settings }, runner);
   }
-  const { scenario, experiment, precision } = ran;
-  const seeds = isOpenEnded(request, scenario) ? experiment.needed : ran.seeds;
+  const { experiment, precision } = ran;
+  const seeds = isOpenEnded(request, ran.scenario) ? experiment.needed : ran.seeds;
   const { done, finished } = experiment;
   const isCutShort = runner.stopped && done < seeds && precision?.over !== true;
   if (isCutShort) runner.report(`interrupted after ${done} of ${seeds} runs`);
   else if (precision && untilCi) runner.report(precisionNote(file, done, untilCi, precision));
   if (finished > 0) {
+    const { shown, decision } = await withDecision(
+      ran,
+      { ...stated, name: file },
+      { ...request, settings },
+      runner,
+    );
+    const { scenario, nominal } = shown;
     const point = { ...loaded, scenario, name: file };
     const inputs =
-      ran.nominal.length === 0 || isCutShort
+      nominal.length === 0 || isCutShort
         ? undefined
-        : ((await inputEffects(point, ran.nominal, runner)) ?? 'incomplete');
-    const concluded = await experiment.concludeWithCause(runner, isCutShort ? seeds : undefined, inputs);
+        : ((await inputEffects(point, nominal, runner)) ?? 'incomplete');
+    // A pass is not final before its continuation, which counts as one more run.
+    const requested = isCutShort ? seeds : decision ? undefined : done + 1;
+    const concluded = await shown.experiment.concludeWithCause(runner, requested, inputs);
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./explain/yearly.js');
@@ -91,14 +104,47 @@ export async function runScenario(
     }
     const report = await advise(
       { ...concluded.report, result, detail },
-      { source, settings },
+      { source, settings: [...settings, ...(decision?.settings ?? [])] },
       request,
       runner,
     );
     return { ...concluded, result: report.result, report, scenario };
   }
-  if (runner.stopped) return runShortened(scenario, loaded.models, ran.options, ran.reached);
+  if (runner.stopped) return runShortened(ran.scenario, loaded.models, ran.options, ran.reached);
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
+}
+
+/** Decides the scenario, and returns the runs that show its verdict. There is no decision after an interrupt. */
+async function withDecision(
+  ran: Runs,
+  stated: LoadedScenario & Point,
+  request: ScenarioRequest,
+  runner: Runner,
+): Promise<{ readonly shown: Runs; readonly decision?: Decision }> {
+  const measured = { scenario: ran.scenario, evaluator: ran.experiment.evaluator };
+  const question = { ...stated, hasFixedRuns: !isOpenEnded(request, ran.scenario) };
+  const decision = await runProcedure(decide(question, measured), stated, runner);
+  if (decision === undefined) return { shown: ran };
+  const {
+    scenario,
+    evaluator: { runs },
+  } = decision.shown;
+  const { untilCi: _, ...plain } = request;
+  const shown =
+    scenario === ran.scenario
+      ? ran
+      : await runSeeds(
+          stated.name,
+          { ...stated, scenario },
+          { ...plain, seed: runs[0]!.seed, runs: runs.length },
+          runner,
+        );
+  if (shown.experiment.finished < runs.length) return { shown: ran };
+  shown.experiment.adopt(decision);
+  return {
+    shown: decision.followUp.moved || decision.followUp.heldUntil_s ? { ...shown, nominal: [] } : shown,
+    decision,
+  };
 }
 
 interface Design {

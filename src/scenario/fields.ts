@@ -40,14 +40,19 @@ const topFields = {
     field({ is: 'text', expected: 'a question as text', about: 'The question that this scenario answers.' }),
     '',
   ),
-  duration: byDefault(
+  duration: field({
+    is: 'duration',
+    positive: true,
+    about:
+      'The end of the measured period, in simulated time. By default, Foretell chooses it: a run lasts until the system has settled, and has recovered from its faults. A hunt then uses 60s.',
+  }).optional(),
+  continue: byDefault(
     field({
-      is: 'duration',
-      positive: true,
+      is: 'flag',
       about:
-        'The length of a run in simulated time. The load continues beyond this time until all measured operations have ended.',
+        'Whether a PASS also requires that the expectations keep holding if the load lasts. With false, only the measured period matters, as for a ticket sale.',
     }),
-    '60s',
+    true,
   ),
   warmUp: byDefault(
     field({
@@ -55,7 +60,7 @@ const topFields = {
       expected: 'a duration such as 5s, a number of operations such as 1000 operations, or mser-5',
       examples: ['5s', '1000 operations', 'mser-5'],
       about:
-        'The initial period that is excluded from the metrics. With mser-5, the end of the warm-up is detected automatically.',
+        'The initial period that is excluded from the metrics. With mser-5, the end of the warm-up is detected automatically. If duration is left out too, Foretell chooses the warm-up.',
     }),
     '0s',
   ),

@@ -48,6 +48,7 @@ import { reportContradictions } from './read/never.js';
 import { readNodes, type Sketch, sketchGroups } from './read/nodes.js';
 import { readTrafficPrices } from './read/price.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
+import { withTiming } from './read/timing.js';
 import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
 import type { Rename, Warning } from './rename.js';
@@ -62,6 +63,7 @@ import {
   textIn,
 } from './settings.js';
 import { dailyIn, onOneClock, varies } from './time-of-day.js';
+import { DURATION_MAX } from './timing.js';
 import { currentPath, type FormerName, upgrade } from './upgrade.js';
 
 export interface ParseOptions {
@@ -287,6 +289,7 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const context = { ...outer, regions, keyClasses, operations };
   const seed = readSeed(context, node('seed'));
   const { duration, warmUp } = values;
+  const end = duration ?? DURATION_MAX;
   const warmUpNode = node('warmUp');
   if (warmUpNode !== undefined && duration !== undefined && warmUp !== undefined && warmUp.at >= duration)
     context.report(warmUpNode, 'warmUp', {
@@ -298,9 +301,7 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const sketch = sketchGroups({ ...context, duration }, node('nodes'), node('clients'), known, root.offset);
   checkKeyClassNames(context, node('keyClasses'), sketch.groups);
   const nodes = readNodes({ ...context, duration }, sketch, readTrafficPrices(context, node('network')));
-  const stated = readClients(context, sketch, nodes, duration);
-  const clients =
-    duration && warmUp ? readClock(context, sketch, stated, { duration, warmUp, warmUpNode }) : stated;
+  const clients = readClients(context, sketch, nodes, end);
   const network = readNetwork(context, node('network'), sketch.groups);
   const faults = readFaults(context, node('faults'), withRoles(sketch.groups, nodes), duration);
   if (nodes.length + clients.length === sketch.groups.size) {
@@ -318,11 +319,20 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const report = readReport(context, node('report'), options.charts);
   const unknown = readUnknown(context, root, options.settings);
   const { question, runs, maxEvents } = values;
-  if (duration === undefined || warmUp === undefined || network === undefined) return undefined;
+  if (warmUp === undefined || network === undefined) return undefined;
   if (question === undefined || maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
-  const head = { name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs, operations };
+  const head = {
+    name,
+    question,
+    duration: end,
+    warmUp: warmUp.at,
+    warmUpBy: warmUp.by,
+    seed,
+    runs,
+    operations,
+  };
   const parts = {
     plugins,
     families: options.families,
@@ -330,7 +340,12 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
     ...(regions.length > 0 && { regions }),
     ...(keyClasses.length > 0 && { keyClasses }),
   };
-  return { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
+  const read = { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
+  const timed = withTiming(read, root, options.models, values.continue !== false);
+  return {
+    ...timed,
+    clients: readClock(context, sketch, timed.clients, { duration: timed.duration, warmUp, warmUpNode }),
+  };
 }
 
 /** Reads the paths of the plugin modules. Errors inside a module are reported when it is loaded. */

@@ -73,7 +73,8 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
     question: unless(scenario.question, ''),
-    duration: durationNotation(duration),
+    duration: scenario.timing?.open.includes('duration') ? undefined : durationNotation(duration),
+    continue: unless(scenario.timing?.isContinued ?? true, true),
     warmUp: unless(printWarmUp(scenario), '0s'),
     seed: scenario.seed,
     runs: scenario.runs,
@@ -394,11 +395,12 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
   }
 }
 
-function faultTree({ at, duration, every, action }: Fault): Tree {
+function faultTree({ at, duration, every, action, isPinned }: Fault): Tree {
   return {
     at: durationNotation(at),
     for: duration === undefined ? undefined : durationNotation(duration),
     every: every === undefined ? undefined : durationNotation(every),
     ...printAction(action),
+    pinned: isPinned,
   };
 }

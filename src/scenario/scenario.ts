@@ -30,6 +30,7 @@ import type { Unstated } from './defaults/unstated.js';
 import type { Expectation } from './expectations/index.js';
 import type { Doubt } from './expectations/keyword.js';
 import type { NodeGroup } from './node-group.js';
+import type { Timing } from './timing.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {
@@ -44,6 +45,8 @@ export interface Scenario {
   /** Operations scheduled before this time are not measured. For an automatic warm-up, it is 0 until pilot runs set it. */
   readonly warmUp: Instant;
   readonly warmUpBy: WarmUpBy;
+  /** If it is absent, as in a hunt, all times are final: runs are not continued, and faults are not moved. */
+  readonly timing?: Timing | undefined;
   /** Set in a variant whose runs stop as soon as they miss a bound by far, because only their verdict is needed. */
   readonly stopsIfHopeless?: boolean;
   readonly seed: string;

@@ -44,9 +44,10 @@ export class SeriesRecorder {
   }
 
   /** Adds a member to a resource. */
-  gauge({ group, name, kind }: ResourceSpec, node: string, capacity = Infinity): Gauge {
+  gauge({ group, name, kind, queueLimit }: ResourceSpec, node: string, capacity = Infinity): Gauge {
     const key = `${kind} ${group} ${name}`;
-    const { gauges } = this.resources.get(key) ?? put(this.resources, key, { group, name, kind, gauges: [] });
+    const { gauges } =
+      this.resources.get(key) ?? put(this.resources, key, { group, name, kind, queueLimit, gauges: [] });
     const gauge = new Gauge(this.grid, this.clock, node, capacity);
     gauges.push(gauge);
     return gauge;
@@ -95,14 +96,9 @@ export class SeriesRecorder {
   /** Returns the record up to now. The periods of faults are known only after the run. */
   finish(faults: readonly RecordedEvent[] = []): TimeSeries {
     for (const flow of this.flows.values()) flow.flush();
-    const resources = Array.from(this.resources.values(), ({ group, name, kind, gauges }) => {
+    const resources = Array.from(this.resources.values(), ({ gauges, ...spec }) => {
       for (const gauge of gauges) gauge.shift(0, 0, 0);
-      return {
-        group,
-        name,
-        kind,
-        members: gauges.map(({ node, capacity, cells }) => ({ node, capacity, cells })),
-      };
+      return { ...spec, members: gauges.map(({ node, capacity, cells }) => ({ node, capacity, cells })) };
     });
     return {
       grid: this.grid,

@@ -74,6 +74,8 @@ export interface ResourceSpec {
    * `completed` counts all requests.
    */
   readonly kind: 'units' | 'rate' | 'memory' | 'level' | 'nodes';
+  /** The longest queue that one member allows. */
+  readonly queueLimit?: number | undefined;
 }
 
 export interface Resource extends ResourceSpec {

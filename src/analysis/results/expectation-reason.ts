@@ -98,9 +98,6 @@ export const expectationReason = z
     worded('backlog', 'The metric depends on a growing backlog.', {
       backlog: growingBacklog,
       observed: text('The value in these runs.'),
-      durationNeeded_s: number(
-        'For a backlog that is held back, a duration that may show its release.',
-      ).optional(),
     }),
   ])
   .describe('Why the expectation does not pass.');

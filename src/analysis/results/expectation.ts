@@ -48,6 +48,10 @@ export const metric = record('The metric that an expectation bounds, over all ru
       text: text('The same period as text, with the time of day if the scenario has daily traffic.'),
     },
   ).exactOptional(),
+  period: record(
+    'Present if the bound applies from the first fault until the recovery, because the file states no duration.',
+    { from_s: number('The start of the fault.'), to_s: number('The recovery in the pilot run.') },
+  ).exactOptional(),
   population: count('Number of operations, messages or values from which the metric is computed.'),
   row: record('The fields that identify this metric’s entry in `rows`.', statistic),
   measured: text('Name of the model’s measure whose mean or maximum is bounded, if any.').exactOptional(),

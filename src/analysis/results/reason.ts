@@ -16,15 +16,11 @@ import {
 import { expectation } from './expectation.js';
 import { dormant, moving, noReceiver, overcommitted, pending, resizing } from './machines.js';
 import { crashLoopFields, leakFields } from './pods.js';
-import { growingBacklog, unclearTrend } from './steadiness.js';
+import { growingBacklog } from './steadiness.js';
 
 const seeds = texts('Seeds of the runs concerned.');
 const unfinished = { why: text('The error, or the limit that was reached.'), seeds };
-const scheduled = {
-  job: text('The group and the scheduled operation, such as cron.report.'),
-  period_s: number('The period of the operation.'),
-  needs_s: number('The duration that each run would need.'),
-};
+
 const done = count('Number of completed runs.');
 
 export const interruption = worded('interrupted', 'The command was stopped before all runs had ended.', {
@@ -47,7 +43,18 @@ export const reason = z
     worded('growing backlog', 'Work arrives faster than it is completed.', {
       backlog: growingBacklog,
     }),
-    worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
+    worded('drift', 'A stock still rises when the continuation has spent its budget of events.', {
+      group: text('The node group.'),
+      resource: text('The resource.'),
+      isQueue: flag('Whether the stock is the queue of the resource, and not its use.'),
+      level: number('The level at the end, on all nodes together.'),
+      rise_per_s: number('Its rise.'),
+      at_s: number('The end of the continuation.'),
+      limit: record('The limit of the stock, if it has one.', {
+        level: number('The level at which the fullest node runs out.'),
+        reached_s: number('The projected time.'),
+      }).exactOptional(),
+    }),
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
     worded(
       'crash loop',
@@ -72,8 +79,7 @@ export const reason = z
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
       needs_s: numberOrNull('The duration that each run would need, or null if none is long enough.'),
     }),
-    worded('never due', 'A scheduled operation never starts in the measured period.', scheduled),
-    worded('slowing', 'Each run of a scheduled operation takes longer than the one before.', scheduled),
+
     worded('no success', 'No operation of a client group succeeded.', {
       client: text('The client group.'),
       failed: count('Number of operations that failed without a timeout.'),

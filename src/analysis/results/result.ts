@@ -30,6 +30,7 @@ import {
 import type { MessageRow, OperationRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { expectation, type metric, opensWith } from './expectation.js';
+import { followUp, period } from './follow-up.js';
 import { phases } from './phases.js';
 import { podFields } from './pods.js';
 import { type Reason, reasons } from './reason.js';
@@ -103,6 +104,8 @@ export const result = record('Output of foretell run and foretell replay.', {
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('Measurements.', row),
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
+  period: period.exactOptional(),
+  followUp: followUp.exactOptional(),
   steadiness,
   warnings,
   assumed,

@@ -4,6 +4,7 @@
  * Every command and the test library use this evaluator, so the same seeds give the same estimate, interval and verdict
  * everywhere. Only summary values of each run are kept, so that thousands of runs fit in memory.
  */
+
 import { nothingChecked } from '../../analysis/check/evaluation.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import type { Dilution } from '../../analysis/results/expectation-reason.js';
@@ -21,10 +22,9 @@ import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
-import type { FinishedRun, LostRun } from '../run/job.js';
+import type { Collector, FinishedRun, LostRun } from '../run/job.js';
+import { outageOf } from '../run/outage.js';
 import type { RunSummary } from '../run/summary.js';
-import type { Collector } from '../run/variants.js';
-import { behindBacklog } from './bounds/behind-backlog.js';
 import { findWorstRun } from './bounds/checks.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
@@ -33,11 +33,11 @@ import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } 
 import { withRareEvents } from './bounds/rare-events.js';
 import { expectationResultOf } from './bounds/result.js';
 import { withUnpushed } from './bounds/unpushed.js';
-import { isNamedBy } from './reasons.js';
 import { overWholePeriods } from './schedules.js';
 import { createShares, isSteady } from './statistics/shares.js';
 import { metricsOf } from './statistics/statistics.js';
 import { createTails } from './statistics/tails.js';
+import { growingBacklogOf } from './steadiness/result.js';
 import type { StatedQueue } from './steadiness/station.js';
 import type { SteadinessTracker } from './steadiness/types.js';
 import { trackSteadiness } from './steadiness.js';
@@ -67,7 +67,10 @@ export interface EvaluatorOptions {
 }
 
 /** What is kept of a run. */
-export type KeptRun = Omit<RunSummary, 'metrics' | 'collected' | 'counters' | 'deployments'>;
+export type KeptRun = Omit<
+  RunSummary,
+  'metrics' | 'collected' | 'counters' | 'deployments' | 'stocks' | 'duringOutage'
+>;
 
 export interface Evaluator extends Collector {
   add(outcome: Pick<FinishedRun, 'kind' | 'summary'> | LostRun): void;
@@ -90,7 +93,7 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness =
     options.steadiness ?? trackSteadiness({ ...scenario, faults }, options.loads ?? new Map());
-  const evidence = createEvidence(scenario, steadiness);
+  const evidence = withOutage(createEvidence(scenario, steadiness), scenario);
   const { runs, merged } = evidence;
   const lost: LostRun[] = [];
   let checked = 0;
@@ -100,8 +103,8 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
     const found = evidence.find(expectation, bySeed);
     return expectationResultOf(expectation, found, bySeed, {
       standard,
-      statistics: metricsOf(scenario, [...merged.stations.values()]),
-      steady: isSteady(steadiness) ? scenario : undefined,
+      statistics: found.period ? [] : metricsOf(scenario, [...merged.stations.values()]),
+      steady: isSteady(steadiness) && scenario.timing?.isChosen ? scenario : undefined,
     });
   };
 
@@ -148,10 +151,47 @@ export const bySeedOf = (
     return evaluation === undefined ? [] : { seed: run.seed, evaluation };
   });
 
-type Evidence = ReturnType<typeof createEvidence>;
+interface Evidence extends Pick<Evaluator, 'runs' | 'merged' | 'steadiness'> {
+  add(run: RunSummary): void;
+  find(expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding;
+}
+
+/** Checks the bounds without a window from the first fault until the recovery, unless only the whole run violates them. */
+function withOutage(whole: Evidence, scenario: Scenario): Evidence {
+  const outage = outageOf(scenario);
+  if (outage === undefined) return whole;
+  const during = createEvidence(outage, trackSteadiness(outage, new Map()));
+  const period = { from_s: outage.warmUp / SECOND, to_s: outage.duration / SECOND };
+  return {
+    ...whole,
+    add(run) {
+      whole.add(run);
+      if (run.duringOutage) during.add(run.duringOutage);
+    },
+    find(expectation, bySeed) {
+      const overall = whole.find(expectation, bySeed);
+      const own = during.find(
+        expectation,
+        bySeedOf(during.runs, 'evaluations', outage.expect.indexOf(expectation)),
+      );
+      return own.checked === 0 || (overall.verdict === 'fail' && own.verdict !== 'fail')
+        ? overall
+        : { ...own, period };
+    },
+  };
+}
+
+/** A latency or a queue length that keeps growing exceeds any upper bound. */
+function behindBacklog(expectation: Expectation, found: Finding, { steadiness }: SteadinessTracker): Finding {
+  if (steadiness.kind !== 'growing' || found.qualifiers?.missing !== 'growing') return found;
+  const { verdict, observed } = found;
+  if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
+  const reason = { kind: 'backlog', backlog: growingBacklogOf(steadiness), observed } as const;
+  return { ...found, test: undefined, verdict: 'fail', observed: `${observed}, and growing`, reason };
+}
 
 /** Accumulates runs, and finds what they show about an expectation. */
-function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
+function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evidence {
   const bounds = [...scenario.expect, ...scenario.observe].filter((each) => each.kind === 'bound');
   const exceedances = new Map(bounds.map((bound) => [bound, [] as Exceedance[]]));
   const merged = emptyMetrics(scenario);
@@ -180,7 +220,9 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
     runs,
     merged,
     steadiness,
-    add({ metrics, collected, counters, deployments, ...kept }: RunSummary) {
+    add(run: RunSummary) {
+      const { metrics, collected, counters, deployments, stocks, duringOutage, ...kept } = run;
+
       invariant(
         kept.evaluations.length === scenario.expect.length,
         'every expectation is evaluated in every run',
@@ -188,7 +230,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
       for (const [bound, own] of exceedances) own.push(exceedanceOf(bound, metrics, scenario));
       tails.add(metrics);
       all.shares.add(metrics);
-      steadiness.add(metrics, deployments);
+      steadiness.add(run);
       mergeMetrics(merged, metrics);
       runs.push(kept);
     },
@@ -206,11 +248,17 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           test: undefined,
         };
       const whole = overWholePeriods(expectation, found, scenario, runs);
-      const complete = withUnpushed(expectation, behindBacklog(expectation, whole, all, scenario), runs);
+      const complete = withUnpushed(expectation, behindBacklog(expectation, whole, steadiness), runs);
       return withRareEvents(expectation, complete, runs, scenario);
     },
   };
 }
+
+/** Whether one of the expectations is about the rule that was violated. */
+export const isNamedBy = (expectations: readonly Expectation[], { group, rule }: ViolationRecord): boolean =>
+  expectations.some(
+    (each) => each.kind === 'invariant' && each.group === group && (each.rule ?? rule) === rule,
+  );
 
 /** Whether one run alone prevents a pass, because it violates a safety property or was not completed. */
 function isConclusive({ expect, observe }: Scenario, { stopped, violations, evaluations }: KeptRun): boolean {
@@ -253,7 +301,7 @@ function runsWanted(
     settledVerdict(each, findings[i]!, standard, done, isSteady(steadiness)),
   );
   if (deciding !== undefined && verdicts.includes('fail')) return done;
-  return verdicts.includes(undefined) || (state.kind === 'unclear' && done < RUNS_FOR_SPREAD) ? next : done;
+  return verdicts.includes(undefined) ? next : done;
 }
 
 /** The worst of several windows is somewhat worse than the whole run by chance, so it must miss the bound by this share. */

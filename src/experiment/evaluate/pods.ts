@@ -17,7 +17,7 @@ import { changeOf } from '../run/constant-load.js';
 export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
 
 /** A leak that needs longer than this to fill the limit only causes a warning, because a release will probably end it. */
-const LEAK_HORIZON_S = 30 * 86_400;
+const LEAK_HORIZON_S = 86_400;
 
 export const byGroup = (runs: Runs): readonly (readonly PodUse[])[] => [
   ...groupedBy(

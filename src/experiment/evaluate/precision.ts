@@ -91,7 +91,7 @@ export function trackPrecision(
     add(run) {
       runs += 1;
       tracker.add(run);
-      steadiness.add(run.metrics, run.deployments);
+      steadiness.add(run);
       if (runs === nextCheckpoint) check();
     },
     get over() {

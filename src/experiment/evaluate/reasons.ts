@@ -17,7 +17,10 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
 import { hasConstantLoad } from '../run/constant-load.js';
 import type { LostRun } from '../run/job.js';
+import { type Evaluator, isNamedBy } from './evaluator.js';
+import { neverSucceeded } from './never-succeeded.js';
 import { crashLoopReasons, leakReasons } from './pods.js';
+import { backlogReasons } from './steadiness/result.js';
 
 /** The facts about one run from which the reasons for the verdict are derived. */
 export interface RunFacts {
@@ -54,7 +57,7 @@ export function outcomeOf(
     ...rules.filter(({ rule }) => rule === 'no-exception'),
     ...reasonsByCause('aborted', stopsOf(aborted)),
     ...misfitsIn(ended),
-    ...leakReasons(ended),
+
     ...costsLast(expectations).flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
     ...others,
@@ -68,17 +71,38 @@ export function outcomeOf(
   // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
   const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
   const unsettled = mayPass
-    ? [
-        ...crashLoopReasons(scenario, ended),
-        ...resizingIn(scenario, ended),
-        ...dormantIn(ended),
-        ...movingIn(ended),
-        ...unaddressedIn(ended),
-      ]
-    : [];
+    ? [...unsettledReasons(scenario, ended), ...unaddressedIn(ended)]
+    : leakReasons(ended);
   const all = [...failing, ...(failing.length === 0 ? blockedJobs(ended) : []), ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };
 }
+
+/** The verdict of the measured period alone. It is provisional: `verdict/verdict.ts` tests what comes later, and other times of faults. */
+export function outcomeOfPeriod(
+  scenario: Scenario,
+  evaluator: Evaluator,
+  expectations = evaluator.expectations(),
+  others: readonly Reason[] = [],
+): Outcome {
+  const { runs, lost, merged, steadiness } = evaluator;
+  const ofSystem = runs.some(({ aborted }) => aborted !== undefined)
+    ? []
+    : [
+        ...backlogReasons(steadiness.steadiness),
+        ...neverSucceeded(scenario, expectations, merged),
+        ...others,
+      ];
+  return outcomeOf(scenario, expectations, runs, lost, ofSystem);
+}
+
+/** The processes that the simulator knows to be unfinished at the end of the runs. */
+export const unsettledReasons = (scenario: Scenario, runs: readonly RunFacts[]): readonly Reason[] => [
+  ...leakReasons(runs),
+  ...crashLoopReasons(scenario, runs),
+  ...resizingIn(scenario, runs),
+  ...dormantIn(runs),
+  ...movingIn(runs),
+];
 
 /** One reason for each distinct cause, with the seeds of its runs. */
 export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<LostRun, 'seed' | 'why'>[]) =>
@@ -123,12 +147,6 @@ function brokenRules(
     return { kind: 'violation', group, rule, node, at_s: at / SECOND, explanation, seeds };
   });
 }
-
-/** Whether one of the expectations is about the rule that was violated. */
-export const isNamedBy = (expectations: readonly Expectation[], { group, rule }: ViolationRecord): boolean =>
-  expectations.some(
-    (each) => each.kind === 'invariant' && each.group === group && (each.rule ?? rule) === rule,
-  );
 
 /** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
 function misfitsIn(runs: readonly RunFacts[]): Reason[] {

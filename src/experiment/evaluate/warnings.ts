@@ -10,7 +10,6 @@ import { jobWarnings } from './jobs.js';
 import { lostWorkWarnings } from './lost-work.js';
 import { luckyFaultWarnings } from './luck.js';
 import { memoryWarnings } from './pods.js';
-import { fewPeriodsWarnings } from './schedules.js';
 import { unmeasuredWarnings } from './unmeasured.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: readonly Row[] = []): Warning[] {
@@ -22,7 +21,7 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
       ? [
           ...unmeasuredWarnings(scenario, merged),
           ...lostWorkWarnings(scenario, runs),
-          ...fewPeriodsWarnings(scenario, evaluator),
+
           ...jobWarnings(scenario, evaluator),
           ...luckyFaultWarnings(evaluator),
         ]

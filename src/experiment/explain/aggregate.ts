@@ -8,6 +8,7 @@
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
+import type { RunPeriod } from '../../analysis/results/follow-up.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type {
   FaultResult,
@@ -30,10 +31,8 @@ import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
-import { neverSucceeded } from '../evaluate/never-succeeded.js';
 import { cpuLimitRows, podFieldsOf, podRows } from '../evaluate/pods.js';
-import { outcomeOf, type RunFacts } from '../evaluate/reasons.js';
-import { scheduleReasons } from '../evaluate/schedules.js';
+import { outcomeOfPeriod, type RunFacts } from '../evaluate/reasons.js';
 import { costRows } from '../evaluate/statistics/costs.js';
 import { extensionOf } from '../evaluate/statistics/extension.js';
 import { failureRows } from '../evaluate/statistics/failures.js';
@@ -44,7 +43,7 @@ import { boundedRows, countsOf, type RunMetrics, rowsOf } from '../evaluate/stat
 import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
-import { backlogReasons, steadinessResultOf } from '../evaluate/steadiness/result.js';
+import { steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { warningsOf } from '../evaluate/warnings.js';
@@ -65,6 +64,7 @@ export interface Shown {
 }
 
 export interface Aggregate {
+  readonly evaluator: Evaluator;
   /** The number of runs that the stopping rule asks for. */
   readonly wanted: number;
   /** Adds the next run, in the order of seeds. Does not keep its metrics. */
@@ -100,6 +100,7 @@ export function createAggregate(
   const traffic = describeTraffic(scenario);
   const tracked = { scenario, version, theory, evaluator, statistics, sizes, traffic };
   return {
+    evaluator,
     get wanted() {
       return evaluator.wanted;
     },
@@ -184,9 +185,9 @@ interface Tracked {
 
 function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefined): Result {
   const { scenario, version, theory, evaluator, statistics, sizes, traffic } = tracked;
-  const { runs, lost, merged, steadiness } = evaluator;
+  const { runs, merged, steadiness } = evaluator;
   invariant(runs.length > 0, 'a result has at least one run');
-  const isAborted = runs.some(({ aborted }) => aborted !== undefined);
+
   const rows = rowsOf(statistics.estimates(), statistics.readings);
   const expectations = evaluator.expectations();
   const metrics = expectations.flatMap(({ metric }) => metric ?? []);
@@ -215,15 +216,12 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   };
   const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
   const final = widened ?? nominal;
-  const ofSystem = isAborted
-    ? []
-    : [
-        ...backlogReasons(steadiness.steadiness, scenario),
-        ...neverSucceeded(scenario, expectations, merged),
-        ...scheduleReasons(scenario, evaluator),
-        ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
-      ];
-  const { verdict, reasons } = outcomeOf(scenario, final.expectations, runs, lost, ofSystem);
+  const { verdict, reasons } = outcomeOfPeriod(
+    scenario,
+    evaluator,
+    final.expectations,
+    inputs === 'incomplete' ? [{ kind: 'inputs incomplete' }] : [],
+  );
   return {
     scenario: scenario.name,
     question: scenario.question,
@@ -236,6 +234,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     informational: evaluator.informational(),
     rows: final.rows,
     resources: resourceResults(scenario, merged),
+    period: periodOf(scenario),
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),
     ...(warnings.length > 0 && { warnings }),
     ...assumedIn(scenario, runs),
@@ -248,6 +247,12 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     files: {},
   };
 }
+
+export const periodOf = ({ warmUp, duration, timing }: Scenario): RunPeriod => ({
+  warmUp_s: warmUp / SECOND,
+  duration_s: duration / SECOND,
+  ...(timing?.isChosen && { isChosen: true }),
+});
 
 /** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */
 function warmUpRow({ warmUp, warmUpBy }: Scenario, runs: number): readonly Row[] {

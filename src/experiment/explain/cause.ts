@@ -227,7 +227,8 @@ function withOverload<Run extends Findings>(
   );
   evaluator.add({ kind: 'finished', summary: { ...summary, evaluations: run.evaluations } });
   const { kind } = evaluator.steadiness.steadiness;
-  if (kind !== 'growing') return kind === 'unclear' ? { ...run, mayBeOverloaded: true } : run;
+  if (kind !== 'growing')
+    return evaluator.steadiness.stocks.drifts().length > 0 ? { ...run, mayBeOverloaded: true } : run;
   const evaluations = evaluator.expectations().map(({ verdict }, index) => {
     const own = run.evaluations[index]!;
     return own.verdict !== 'fail' && verdict === 'fail' ? { ...own, verdict } : own;

@@ -4,6 +4,7 @@
  * At exactly 100 % load a queue grows only with the square root of time, so no run can tell it from a stable queue.
  */
 
+import { cached } from '../../kernel/cached.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { Policy } from '../../model/policy.js';
 import { reachedFrom, upstreamOf } from '../../scenario/called-groups.js';
@@ -141,3 +142,18 @@ function dependsOnGap(resource: Loaded, { gaps, visits }: System, scenario: Scen
 const isApproximate = ({ ignored, visits }: System): boolean =>
   [...ignored.keys()].some((what) => what !== RETRIES) ||
   visits.some(({ tally }) => tally.caches.some(({ entries }) => entries !== undefined));
+
+/** The resources that the arithmetic overloads under the file's constant load, even if it is only approximate. */
+export const predictedOverloads = cached(
+  (stated: Scenario, models: Models): readonly Pick<Loaded, 'group' | 'resource'>[] => {
+    const scenario = { ...stated, faults: [] };
+    if (changeOf(scenario) !== undefined || scenario.nodes.some(({ env }) => env)) return [];
+    const system = new System(scenario, models);
+    const sources = startSources(scenario, system);
+    if (sources.some(isClosed) || !settle(system, sources, 1)) return [];
+    return resourcesOf(system.visits, system.isRoot).filter(
+      ({ scope, unit, utilisation }) =>
+        scope !== 'key' && unit === 'servers' && utilisation > 1 + LOAD_ROUNDING,
+    );
+  },
+);

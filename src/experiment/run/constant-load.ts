@@ -1,6 +1,5 @@
 /** Whether the load and system stay constant after the warm-up, so that a steady state can exist. */
 
-import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { PlannedChange } from '../../analysis/results/steadiness.js';
 import type { Instant } from '../../kernel/time.js';
 import { hostsNodes } from '../../model/control-plane.js';
@@ -20,8 +19,6 @@ export interface Change {
 export interface Period {
   readonly from: Instant;
   readonly to: Instant;
-  /** The start of the first temporary fault. A backlog that it leaves must not count as the usual queue length. */
-  readonly disturbedAt?: Instant;
 }
 
 /** Describes how the scenario deliberately changes its load or system. Returns `undefined` if nothing changes. */
@@ -75,67 +72,6 @@ function changeOfDeployment({ name, lifecycle }: NodeGroup, { nodes }: Scenario)
 
 const hasSteps = ({ params }: NodeGroup): boolean =>
   Object.values(params).some((value) => typeof value === 'object' && 'steps' in value);
-
-/** Backlogs are examined only after this share of a run, because every queue grows while it fills from empty. */
-const BEGINNING = 1 / 3;
-/** If the last change occurs after this share of the run, the remaining time is too short to detect a growing backlog. */
-const LATEST = 3 / 4;
-
-/** The part of a run after its beginning. */
-const laterPart = ({ duration, warmUp }: Scenario): Period => ({
-  from: Math.max(warmUp, duration * BEGINNING),
-  to: duration,
-});
-
-/**
- * Returns the period in which backlog trends are examined. This is the time after the last fault or load change, or
- * else the time before the first fault. Returns `undefined` if both periods are too short.
- */
-export function examinedPeriod(scenario: Scenario): Period | undefined {
-  const { duration, warmUp, faults } = scenario;
-  const change = changeOf(scenario);
-  const from = Math.max(laterPart(scenario).from, change?.last ?? 0);
-  const disturbedAt = faults.reduce(
-    (first, each) => (each.duration ? Math.min(first, each.at) : first),
-    Infinity,
-  );
-  if (change === undefined || from <= duration * LATEST) return { from, to: duration, disturbedAt };
-  if (changeOf({ ...scenario, faults: [] }) !== undefined) return undefined;
-  const to = faults.reduce((first, { at }) => Math.min(first, at), duration);
-  const before = { from: Math.max(warmUp, to * BEGINNING), to };
-  return to - before.from >= duration * (1 - LATEST) ? before : undefined;
-}
-
-/** The shortest period in which a trend can be detected, as a share of the run. */
-const SHORTEST = 1 / 10;
-
-/**
- * The final periods of a run, in which a backlog must not grow. They are used if the load or the faults change until
- * near the end. The longer period reveals slow growth under repeated faults. The shorter period reveals the effect of a
- * rising load or of a late permanent fault.
- */
-export function finalPeriods(scenario: Scenario): readonly Period[] {
-  const { duration, warmUp, faults } = scenario;
-  if ((changeOf(scenario)?.last ?? 0) <= duration * LATEST) return [];
-  const permanent = faults.flatMap((fault) => (fault.duration === undefined ? fault.at : []));
-  const from = permanent.reduce((last, at) => Math.max(last, at), duration * LATEST);
-  return [
-    laterPart(scenario),
-    { from: Math.max(warmUp, Math.min(from, duration * (1 - SHORTEST))), to: duration },
-  ];
-}
-
-/**
- * The period after the last change, if that change is late in the run. A backlog that drains in this period does not
- * grow without bound. Returns `undefined` if the period is too short, or if a fault repeats, because each repetition
- * may leave a larger backlog.
- */
-export function calmPeriod(scenario: Scenario): Period | undefined {
-  const { duration, faults } = scenario;
-  const from = changeOf(scenario)?.last ?? 0;
-  if (from <= duration * LATEST || from > duration * (1 - SHORTEST)) return undefined;
-  return groupRepeated(faults).length < faults.length ? undefined : { from, to: duration };
-}
 
 /** The end of a fault, or its start if it lasts to the end of the run. */
 function lastOfFault({ at, duration = Infinity }: Fault, end: Instant): Instant {

@@ -38,7 +38,7 @@ const USUAL_WINDOW_MAX = 10 * SECOND;
 export const disturbedBounds = cached((scenario: Scenario): readonly (Windowed | undefined)[] => {
   const all = [...scenario.expect, ...scenario.observe];
   return scenario.expect.map((inner) => {
-    if (!isMetric(inner) || !canBeDiluted(inner)) return undefined;
+    if (scenario.timing?.outage || !isMetric(inner) || !canBeDiluted(inner)) return undefined;
     const watch = watchOf(scenario, shortestWindow(inner, scenario));
     if (watch === undefined) return undefined;
     const name = withoutBound(inner.text);
@@ -53,7 +53,7 @@ export const disturbedBounds = cached((scenario: Scenario): readonly (Windowed |
   });
 });
 
-function canBeDiluted(bound: Windowed['inner']): boolean {
+export function canBeDiluted(bound: Windowed['inner']): boolean {
   if (bound.metric.kind === 'max' || limitsImprovement(bound)) return false;
   if (bound.kind === 'bound') return bound.during === 'always';
   return bound.unit !== 'duration' || bound.comparison.startsWith('<');

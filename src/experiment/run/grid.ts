@@ -1,11 +1,14 @@
 /** Plans the time grid of a run, so that its faults, bursts and bounded windows begin and end at the borders of cells. */
 
 import { formatInstant } from '../../analysis/format.js';
+import { windowStep } from '../../analysis/metrics/windows.js';
 import { createGrid, type Grid, type Period } from '../../analysis/record/grid.js';
 import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
+import { numbersFrom } from '../../kernel/collect.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { disturbedFrom } from './course.js';
 import { burstsOf } from './disturbed-bounds.js';
 
 /** The bursts of load, including a rise after the first tenth of the measured period that stays. */
@@ -30,7 +33,16 @@ export function gridOf(scenario: Scenario): Grid {
   return createGrid({ warmUp, duration, required }, [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
     ...risesOf(scenario).flatMap(({ from, to }) => [from, to]),
+    ...recoveryCuts(scenario),
   ]);
+}
+
+/** After a long warm-up, the windows are too coarse to show when the system has recovered. */
+function recoveryCuts(scenario: Scenario): number[] {
+  const from = disturbedFrom(scenario);
+  const length = scenario.duration - from;
+  if (!scenario.timing?.isChosen || length > from) return [];
+  return numbersFrom(1, Math.floor(length / windowStep(length))).map((i) => from + i * windowStep(length));
 }
 
 /** The faults that took place, as events. */

@@ -103,3 +103,14 @@ export interface Owned {
   readonly client: string;
   readonly operation: Operation;
 }
+
+/** Receives the runs of one variant. */
+export interface Collector {
+  /** Adds the next outcome, in the order of the seeds. The outcome is shared, and must not be changed. */
+  add(outcome: RunOutcome): void;
+  /**
+   * The total number of runs that are known to be needed. It is read after each outcome, and the variant is complete
+   * when it has that many. If it is absent, all seeds are used.
+   */
+  readonly wanted?: number | undefined;
+}

@@ -11,15 +11,18 @@ import { createMetrics } from '../../analysis/metrics/count.js';
 import type { Metrics, Observed } from '../../analysis/metrics/metrics.js';
 import { longestOutage, outagesOf } from '../../analysis/metrics/outages.js';
 import { ALL_MOMENTS, stationKey } from '../../analysis/metrics/station.js';
+import { type Stock, stocksOf } from '../../analysis/record/stocks.js';
 import type { Outages, RunRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import { classifier } from '../../language/keys/classes.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Effects, effectsOf } from './acted.js';
+import { disturbedFrom } from './course.js';
 import { disturbedBounds } from './disturbed-bounds.js';
+import { recoveryOf } from './outage.js';
 
 export interface RunSummary
   extends Pick<
@@ -46,6 +49,11 @@ export interface RunSummary
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
+  readonly stocks: readonly Stock[];
+  /** If the duration was chosen, when the system had recovered from its faults and changes of load; see `outage.ts`. */
+  readonly recoveredAt?: Instant;
+  /** The same run, measured only from the first fault until the recovery. */
+  readonly duringOutage?: RunSummary;
   /** What each entry of the scenario's `unstated` did. */
   readonly effects?: readonly Effects[] | undefined;
   /** The data that the datasets of model families collected from the run, by dataset name. */
@@ -116,6 +124,9 @@ export function summarise(
     ...(record.unpushed && { unpushed: record.unpushed }),
     metrics,
     outages,
+    stocks: stocksOf(record.timeSeries),
+    ...(scenario.timing?.isChosen &&
+      stopped === undefined && { recoveredAt: recoveryOf(record, disturbedFrom(scenario)) }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
     collected,
     evaluations,

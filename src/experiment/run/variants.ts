@@ -5,31 +5,26 @@
  * run that an earlier one makes unnecessary. Collectors receive outcomes in the order of the seeds, so results do not
  * depend on the executor. A run that the runner has already executed comes from its memo.
  */
+
 import { sumOf } from '../../kernel/collect.js';
-import type { FinishedRun, Point, RunOutcome } from './job.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { chooseTimes, hasOpenTimes, withEqualPeriods } from '../verdict/length.js';
+import type { Procedure } from '../verdict/trials.js';
+import type { Collector, FinishedRun, Point } from './job.js';
 import { memoFor } from './memo.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from './runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from './warm-up.js';
 
-/** Receives the runs of one variant. */
-export interface Collector {
-  /** Adds the next outcome, in the order of the seeds. The outcome is shared, and must not be changed. */
-  add(outcome: RunOutcome): void;
-  /**
-   * The total number of runs that are known to be needed. It is read after each outcome, and the variant is complete
-   * when it has that many. If it is absent, all seeds are used.
-   */
-  readonly wanted?: number | undefined;
-}
+export type { Collector };
 
 export interface Plan<V extends Point, C extends Collector>
   extends Partial<Pick<Work, 'label' | 'before' | 'advanced' | 'isPart' | 'progress'>> {
   readonly variants: readonly V[];
   /** The seeds that every variant uses, in order. Their number is the maximum number of runs of a variant. */
   readonly seeds: readonly string[];
-  /** Whether the variants take turns, seed by seed. By default, a round runs one variant after the other. */
+  /** Whether the variants take turns, seed by seed, and cover equal periods. By default, a round runs one variant after the other. */
   readonly isInterleaved?: boolean;
-  /** Creates the collector of a variant when it is first needed. The variant's warm-up has been determined by then. */
+  /** Creates the collector of a variant when it is first needed. The variant's times have been determined by then. */
   collect(variant: V): C;
 }
 
@@ -64,7 +59,7 @@ export async function* runVariants<V extends Point, C extends Collector>(
   runner: Runner,
 ): AsyncGenerator<VariantRuns<V, C>, void, void> {
   if (variants.length === 0 || seeds.length === 0) return;
-  const warm = await warmedUp(variants, seeds, runner);
+  const warm = await warmedUp(await withChosenTimes(variants, isInterleaved === true, runner), seeds, runner);
   const open = new Map<V, OpenVariant<C>>(warm.map((variant) => [variant, { runs: 0 }]));
   const collectorOf = (variant: V) => (open.get(variant)!.collector ??= collect(variant));
   const wantedOf = (variant: V) => Math.min(collectorOf(variant).wanted ?? Infinity, seeds.length);
@@ -118,6 +113,39 @@ export async function runVariant<V extends Point, C extends Collector>(
   for await (const { collector, isComplete } of runVariants({ ...plan, variants: [variant] }, runner))
     if (isComplete) return collector;
   return undefined;
+}
+
+/** Executes the runs of a procedure. Returns `undefined` if the command is interrupted. */
+export async function runProcedure<T>(
+  procedure: Procedure<T>,
+  { name, models, modelFiles }: Omit<Point, 'scenario'>,
+  runner: Runner,
+): Promise<T | undefined> {
+  for (let step = procedure.next(); ; step = procedure.next()) {
+    if (step.done === true) return step.value;
+    const { scenario, seeds, collector } = step.value;
+    const plan = { seeds, isPart: true, collect: () => collector };
+    if ((await runVariant({ name, models, modelFiles, scenario }, plan, runner)) === undefined)
+      return undefined;
+  }
+}
+
+async function withChosenTimes<P extends Point>(
+  points: readonly P[],
+  areEqual: boolean,
+  runner: Runner,
+): Promise<readonly P[]> {
+  const stated = points.map(({ scenario }) => scenario);
+  if (!stated.some(hasOpenTimes)) return points;
+  const chosen: Scenario[] = [];
+  for (const point of points)
+    chosen.push(
+      (await runProcedure(chooseTimes(point.scenario, point.models), point, runner)) ?? point.scenario,
+    );
+  return (areEqual ? withEqualPeriods(stated, chosen) : chosen).map((scenario, i) => ({
+    ...points[i]!,
+    scenario,
+  }));
 }
 
 /** A collector that keeps one value for each run, and skips lost runs. */

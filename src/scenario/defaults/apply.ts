@@ -11,10 +11,10 @@ export const withUnstated = (scenario: Scenario, unstated: readonly Unstated[]):
 
 /**
  * Replaces the ordinary defaults with those that expose bugs: sticky clients, ten keys, timeouts of one second and
- * empty caches. They then count as stated.
+ * empty caches. They then count as stated, and so do the times.
  */
 export const withHuntDefaults = cached((scenario: Scenario): Scenario => {
-  const { unstated, ...rest } = scenario;
+  const { unstated, timing: _, ...rest } = scenario;
   return unstated === undefined ? scenario : withValues(rest, unstated, 'hunt');
 });
 

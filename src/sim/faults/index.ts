@@ -46,6 +46,27 @@ export interface Fault extends FaultTiming {
    * which therefore stays the same when other faults are removed.
    */
   readonly alikeBefore?: number;
+  /** Set if the fault is never tried at other times. */
+  readonly isPinned?: true;
+  /** For a fault with `every`: its interval, the end of its repetitions or `Infinity`, and the number of this one from 0. */
+  readonly repeats?: { readonly every: number; readonly until: number; readonly index: number };
+}
+
+/** Maximum number of faults in a plan, repetitions included. */
+export const FAULTS_MAX = 10_000;
+
+/** The occurrences of an entry of the file in a run that ends at `end`. There is at most one more than `FAULTS_MAX`. */
+export function occurrencesOf(entry: Omit<Fault, 'text'>, end: number): Fault[] {
+  const named = (fault: Omit<Fault, 'text'>) => ({ ...fault, text: faultText(fault) });
+  const { every: _, ...fault } = entry;
+  const { at, repeats } = fault;
+  if (repeats === undefined) return [named(entry)];
+  const { every, until } = repeats;
+  if (every > end) return [named({ ...fault, every })];
+  const length = Math.max(1, Math.min(FAULTS_MAX + 1, Math.ceil((Math.min(end, until) - at) / every)));
+  return Array.from({ length }, (_, index) =>
+    named({ ...fault, at: at + Math.round(index * every), repeats: { every, until, index } }),
+  );
 }
 
 /** Whether the fault is in effect for the whole run. */

@@ -10,10 +10,15 @@ import type { Selector } from '../../language/selectors/selector.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import { checkSelector, type Groups } from '../declared-groups.js';
 import { printNodes } from './fault.js';
-import { type AnyFault, FAULTS, type Fault, type FaultAction, faultsWith, faultText } from './index.js';
-
-/** Maximum number of faults in a plan, repetitions included. */
-const FAULTS_MAX = 10_000;
+import {
+  type AnyFault,
+  FAULTS,
+  FAULTS_MAX,
+  type Fault,
+  type FaultAction,
+  faultsWith,
+  occurrencesOf,
+} from './index.js';
 
 const EXAMPLE = '- { at: 10s, for: 10s, partition: halves(db) }';
 
@@ -25,17 +30,18 @@ export function readFaults(
 ): readonly Fault[] {
   const keywords = faultsWith(context.keywords.fault);
   const faults: Fault[] = [];
-  for (const [index, item] of itemsOf(context, node, 'faults', EXAMPLE).entries()) {
+  const items = itemsOf(context, node, 'faults', EXAMPLE);
+  for (const [index, item] of items.entries()) {
     const path = join('faults', index);
     const keyword = keywordIn(context, item, path, keywords);
     if (keyword === undefined) continue;
     const fields = { ...keyword.fields(context), ...timeFields(keyword) };
     const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
     const read: Reading = { context, section, groups, path, item };
-    const times = readTimes(read, duration);
+    const times = readTimes(read, duration, items.length === 1);
     const action = readAction(read, keyword);
     if (times === undefined || action === undefined) continue;
-    for (const at of times.at) {
+    for (const fault of occurrencesOf({ ...times, action }, duration ?? 0)) {
       if (faults.length >= FAULTS_MAX) {
         const expected = `at most ${FAULTS_MAX} faults, including repetitions`;
         context.report(item, path, {
@@ -45,14 +51,21 @@ export function readFaults(
         });
         return faults;
       }
-      const fault = { at, duration: times.duration, action, ...(times.every && { every: times.every }) };
-      faults.push({ text: faultText(fault), ...fault });
+      faults.push(fault);
     }
   }
   return faults;
 }
 
-const at = field({ is: 'duration', about: 'When the fault begins.' });
+const at = field({
+  is: 'duration',
+  about:
+    'When the fault begins. If there is only one fault, the default is a time after the warm-up. Before a PASS, other times are tried too, unless the fault is pinned.',
+}).optional();
+const pinned = field({
+  is: 'flag',
+  about: 'With true, the fault is tried only at the time in `at`.',
+}).optional();
 const duration = field({
   is: 'duration',
   positive: true,
@@ -66,10 +79,10 @@ const every = field({
 }).optional();
 const until = field({ is: 'duration', about: 'When the fault stops repeating.' }).optional();
 
-const lasting = { at, for: duration, every, until };
-const instant = { at, every, until };
+const lasting = { at, for: duration, every, until, pinned };
+const instant = { at, every, until, pinned };
 
-/** The fields `at`, `for`, `every` and `until`; instant faults have no `for`. */
+/** The fields `at`, `for`, `every`, `until` and `pinned`; instant faults have no `for`. */
 export const timeFields = (keyword: AnyFault): Fields => (keyword.instant ? instant : lasting);
 
 interface Reading {
@@ -111,7 +124,7 @@ function keywordIn(
       'write each fault as a separate list entry',
     );
   if (kind !== undefined) return keywords.find(({ name }) => name === kind);
-  const known = new Set(['at', 'for', 'every', 'until']);
+  const known = new Set(['at', 'for', 'every', 'until', 'pinned']);
   const unknown = item.entries.find((entry) => !known.has(entry.key) && nearest(entry.key, names));
   const meant = unknown === undefined ? undefined : nearest(unknown.key, names);
   context.reportAt(
@@ -127,25 +140,31 @@ function keywordIn(
   return undefined;
 }
 
-interface Times {
-  readonly at: readonly number[];
-  readonly duration: number | undefined;
-  /** The repetition interval, set only if it is longer than the run. */
-  readonly every?: number;
-}
+type Times = Omit<Fault, 'text' | 'action'>;
 
-/** Reads the start time of each repetition. A fault must start before the run ends, but may end later. */
+/** Reads the times. `at` is 0 if it is left out. A fault must start before the run ends, but may end later. */
 function readTimes(
   { context, section, path, item }: Reading,
   runDuration: number | undefined,
+  isAlone: boolean,
 ): Times | undefined {
-  const { at, for: lasts, every, until } = section.values as Partial<Record<string, number>>;
+  const { at = 0, for: lasts, every, until } = section.values as Partial<Record<string, number>>;
   const end = runDuration ?? Infinity;
   const report = (key: string, expected: string, hint?: string): undefined => {
     const node = section.node(key) ?? item;
     return context.report(node, join(path, key), { expected, received: received(node), hint }) as undefined;
   };
-  if (at === undefined) return undefined;
+  const isPinned = section.values.pinned === true;
+  if (section.node('at') !== undefined && section.values.at === undefined) return undefined;
+  if (section.node('at') === undefined && (!isAlone || isPinned || until !== undefined)) {
+    const hint = 'only a single fault without "pinned" and "until" may leave out its time';
+    return context.report(item, join(path, 'at'), {
+      expected: 'a duration such as 10s',
+      received: 'nothing',
+      hint,
+    }) as undefined;
+  }
+  const once = { at, duration: lasts, ...(isPinned && { isPinned }) };
   if (at >= end)
     return report(
       'at',
@@ -158,7 +177,7 @@ function readTimes(
       '"every" when "until" is set',
       `to set how long a single fault lasts, use the key "for"${until > at ? `:\nfor: ${durationNotation(until - at)}` : ''}`,
     );
-  if (every === undefined) return { at: [at], duration: lasts };
+  if (every === undefined) return once;
   if (lasts !== undefined && lasts > every)
     return report(
       'for',
@@ -166,14 +185,7 @@ function readTimes(
       'shorten "for" or lengthen "every", so that the repetitions do not overlap',
     );
   if (until !== undefined && until <= at) return report('until', 'a time later than "at"');
-  if (every > end) return { at: [at], duration: lasts, every };
-  const stop = Math.min(end, until ?? end);
-  if (stop === Infinity) return undefined;
-  const repeats = Math.min(FAULTS_MAX + 1, Math.ceil((stop - at) / every));
-  return {
-    at: Array.from({ length: repeats }, (_, index) => at + Math.round(index * every)),
-    duration: lasts,
-  };
+  return { ...once, repeats: { every, until: until ?? Infinity, index: 0 } };
 }
 
 /** Reads the action; `undefined` if one of its values is invalid. */

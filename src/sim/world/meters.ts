@@ -64,6 +64,7 @@ export class Meters {
       group: group.name,
       name: spec.partOf ?? spec.name,
       kind: isRate ? 'rate' : 'units',
+      queueLimit: spec.queueLimit,
     } as const;
     const meter = new NodeMeter(total, this.recorder.gauge(series, spec.partOf ? spec.name : node, capacity));
     total.nodes.push(meter);

@@ -52,6 +52,7 @@ export interface Finding {
   readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;
   /** Whether the runs are too short for a steady state, so that `interval` is only a rough range. */
   readonly isRough?: boolean;
+  readonly period?: MetricResult['period'];
 }
 
 /** A run's evaluation of an expectation. */

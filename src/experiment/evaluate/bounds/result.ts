@@ -35,7 +35,7 @@ export interface Circumstances {
   readonly standard: Standard;
   /** The metrics that have a row in every result. */
   readonly statistics: readonly Metric[];
-  /** The times of a run, if a longer run would measure the same thing. */
+  /** The times of a run, if they were chosen, and a longer run would measure the same thing. */
   readonly steady: Pick<Scenario, 'duration' | 'warmUp'> | undefined;
 }
 
@@ -157,6 +157,7 @@ function metricResultOf(
     ...(found.isLowerBound && { isLowerBound: true }),
     ...(found.resource && { resource: found.resource }),
     ...(chart && { chart }),
+    ...(found.period && { period: found.period }),
     ...estimateIn(metric, found, finiteValuesOf(bySeed)),
     ...(found.isRough && { isRough: true }),
     row: shared ?? { metric: name, of: groupOf(expectation), operation: 'all' },

@@ -26,8 +26,7 @@ export const isSteady = (runs: SteadinessTracker): boolean =>
   !changesByDesign(runs) && runs.steadiness.kind !== 'growing';
 
 /** Whether faults or load changes are scheduled, and no backlog is known to grow. */
-export const changesByDesign = ({ steadiness }: SteadinessTracker): boolean =>
-  steadiness.kind === 'changing' || (steadiness.kind === 'unclear' && steadiness.why !== undefined);
+export const changesByDesign = ({ steadiness }: SteadinessTracker): boolean => steadiness.kind === 'changing';
 
 /** Collects counts for each of the `metrics` that is a share. */
 export function createShares(metrics: readonly MetricSubject[]): Shares {

@@ -1,12 +1,18 @@
 /** What the runs so far show about the queues of a scenario. */
 
-import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import {
+  emptyResource,
+  mergeResource,
+  type ResourceMetrics,
+  resourcesIn,
+} from '../../../analysis/metrics/resource.js';
+import { stationKey } from '../../../analysis/metrics/station.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { calmPeriod, changeOf, changeWith, examinedPeriod, finalPeriods } from '../../run/constant-load.js';
-import { addBacklogs, type BacklogSums, windowsIn } from './backlog.js';
-import { selectedClasses, trackClasses } from './classes.js';
+import { changeOf, changeWith } from '../../run/constant-load.js';
+import type { RunSummary } from '../../run/summary.js';
+import { trackStocks } from '../stocks.js';
 import { behindQueues, trackClients } from './clients.js';
 import { addStation, createSums, type StatedQueue, type StationSums } from './station.js';
 
@@ -14,7 +20,7 @@ export type Observed = ReturnType<typeof createObserved>;
 
 export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, StatedQueue>) {
   const { clients, keyClasses } = scenario;
-  const during = <T>(period: T) => ({ period, backlogs: new Map<string, BacklogSums>() });
+
   return {
     scenario,
     loads,
@@ -23,34 +29,28 @@ export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, St
     changed: new Map<string, number>(),
     isClosed: clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed'),
     asynchronous: new Map(clients.map((group) => [group.name, behindQueues(scenario, group)])),
-    examined: during(examinedPeriod(scenario)),
-    finals: finalPeriods(scenario).map(during),
-    calm: during(calmPeriod(scenario)),
+    stocks: trackStocks(scenario),
+    resources: new Map<string, ResourceMetrics & { readonly queueLimit: number }>(),
     stations: new Map<string, StationSums>(),
     clients: trackClients(clients, loads, keyClasses),
-    classes: trackClasses(selectedClasses(scenario)),
+
     runs: 0,
-    /** The number of runs at whose end a group was still growing. */
-    scalingOut: 0,
   };
 }
 
-export function observeRun(
-  observed: Observed,
-  metrics: Metrics,
-  deployments: readonly DeploymentRecord[],
-): void {
-  const { examined, finals, calm, stations } = observed;
+export function observeRun(observed: Observed, run: RunSummary): void {
+  const { resources, stations } = observed;
+  const { metrics, deployments = [] } = run;
   observed.runs += 1;
-  if (deployments.some(isScalingOut)) observed.scalingOut += 1;
   observeChanges(observed, deployments);
-  observed.classes.add(metrics);
-  for (const { period, backlogs } of [examined, ...finals, calm])
-    if (period) addBacklogs(backlogs, metrics, period);
-  if (examined.period === undefined) return;
-  const windows = windowsIn(examined.period, metrics.step);
+  observed.stocks.add(run);
+  for (const each of resourcesIn(metrics)) {
+    const key = stationKey(each.group, each.name);
+    const { queueLimit = Infinity } = metrics.stations.get(key) ?? each;
+    mergeResource(resources.get(key) ?? put(resources, key, { ...emptyResource(each), queueLimit }), each);
+  }
   for (const [key, station] of metrics.stations)
-    addStation(stations.get(key) ?? put(stations, key, createSums(station)), station, metrics, windows);
+    addStation(stations.get(key) ?? put(stations, key, createSums(station)), station, metrics);
   observed.clients.add(metrics);
 }
 
@@ -74,10 +74,3 @@ export const usedStations = ({ stations }: Observed): readonly StationSums[] =>
 
 export const awaitedStations = (observed: Observed, client: string, operation?: string) =>
   usedStations(observed).filter((station) => observed.clients.waitsFor(client, operation, station));
-
-/** Whether nodes are starting at the end of the run, or the group has grown in its last quarter. */
-function isScalingOut({ windows }: DeploymentRecord): boolean {
-  const earlier = windows[Math.floor(0.75 * (windows.length - 1))]!;
-  const last = windows.at(-1)!;
-  return Math.min(last.desired, last.billed) > last.ready || last.ready > earlier.ready;
-}

@@ -3,15 +3,10 @@
  *
  * No client waits for these queues, but the bounds depend on them as a client's latency depends on its stations.
  */
+import { utilisationOf } from '../../../analysis/metrics/resource.js';
 import { correlationTime } from '../../../analysis/stats/correlation.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
-import {
-  groupsCalledBy,
-  pulledBy,
-  pullersOf,
-  reachedFrom,
-  upstreamOf,
-} from '../../../scenario/called-groups.js';
+import { groupsCalledBy, reachedFrom, upstreamOf } from '../../../scenario/called-groups.js';
 import type { Measured } from '../../../scenario/expectations/measured.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -44,35 +39,6 @@ export function stageBoundsOf(scenario: Scenario): readonly StageBound[] {
   });
 }
 
-/**
- * The groups at which a message can wait between its publish and its acknowledgement.
- *
- * @param group a broker, or a group of its consumers
- * @param source the group whose confirmation of a write starts the clock, if the publish does not
- */
-export function groupsOnClock(scenario: Scenario, group: string, source?: string): ReadonlySet<string> {
-  const { nodes } = scenario;
-  const own = nodes.find(({ name }) => name === group)!;
-  const [brokers, consumers] = isQueue(scenario, group)
-    ? [[group], [...groupsCalledBy(own), ...pullersOf(scenario, group)]]
-    : [[...brokersBefore(scenario, group), ...pulledBy(own, modelOf(scenario, own))], [group]];
-  // The work on a message ends at the next queue.
-  const others = nodes.filter(({ name }) => !isQueue(scenario, name));
-  const workers = consumers.flatMap((name) => [...reachedFrom(others, name)]);
-  // A group that reaches the broker only through the source does its work before the clock starts.
-  const withoutSource = { ...scenario, nodes: nodes.filter(({ name }) => name !== source) };
-  const earlier = source === undefined ? [] : [source, ...upstreamOf(withoutSource, group)];
-  return new Set([...earlier, ...brokers, ...workers.filter((name) => !isQueue(scenario, name))]);
-}
-
-/** The queues, and the stores with an outbox, that deliver to a group. A consumer is a stage too, but only calls it. */
-const brokersBefore = (scenario: Scenario, group: string): readonly string[] =>
-  scenario.nodes.flatMap((each) => {
-    const model = modelOf(scenario, each);
-    const isBroker = END_TO_END in (model?.measures ?? {}) && pulledBy(each, model).length === 0;
-    return isBroker && groupsCalledBy(each).includes(group) ? each.name : [];
-  });
-
 /** A queue that rejects more than this share of its work is often full. */
 const REJECTED_MAX = 0.01;
 
@@ -81,17 +47,20 @@ const REJECTED_MAX = 0.01;
  * others wait for it in the broker, so its queue counts as unlimited.
  */
 export function queuesOn(observed: Observed, { path, keyClass }: StageBound): readonly (Memory & Queue)[] {
-  const { examined, stations, loads } = observed;
-  const resources = [...examined.backlogs].filter(
+  const { stocks, stations, loads } = observed;
+  const resources = [...observed.resources].filter(
     ([, each]) => path.has(each.group) && (each.keyClass === undefined || each.keyClass === keyClass),
   );
   // A full queue that rejects work has no long backlogs, however busy its consumers are.
   const isFull = resources.some(([, { rejected, offered }]) => rejected > REJECTED_MAX * offered);
   // The formula assumes random arrivals. A path on which nothing has ever waited is either regular or far from its limit.
-  const hasWaited = resources.some(([, { lengths }]) => lengths.some((length) => length > 0));
+  const hasWaited = stocks.all().some(({ kind, group }) => kind === 'queue' && path.has(group));
   if (isFull || !hasWaited) return [];
-  const ofMeters = resources.flatMap(([key, { group, name, servers, busy, time, completed }]) => {
-    if (stations.has(key) || servers === Infinity || completed === 0) return [];
+  const ofMeters = resources.flatMap(([key, resource]) => {
+    const { group, name, capacity: servers, time, completed } = resource;
+    const busy = (utilisationOf(resource) ?? 0) * time;
+    if (stations.has(key) || servers === Infinity || servers === 0 || resource.isMemory || completed === 0)
+      return [];
     const load = Math.min(1, busy / time);
     const service = (servers * busy) / completed;
     const queue = { load, service, servers, variability: 1, room: Infinity, patience: Infinity };

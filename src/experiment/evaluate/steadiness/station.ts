@@ -57,18 +57,15 @@ export interface StationSums
   sojourn: Duration;
   /** The longest response time of each class of customers. */
   readonly slowest: Map<string, Duration>;
-  /** The time integral of the number of busy servers in the examined period. */
+  /** The time integral of the number of busy servers in the last two thirds of the runs. */
   lateBusy: number;
   lateTime: Duration;
-  /** The time integral of the number of servers in the same period. */
-  lateCapacity: number;
 }
 
 const NS_PER_S = 1e9;
 /** Minimum utilisation of a queue that grows permanently. */
 const BUSY_MIN = 0.98;
-/** Below this utilisation, a station clearly keeps up with its load. */
-const SPARE_MAX = 0.9;
+
 /** A calculated load this close to 1 is exactly 100 %. Durations are rounded to nanoseconds. */
 export const LOAD_ROUNDING = 1e-6;
 /** A measured load confirms a calculated one if it is lower by at most this many standard errors, and this share. */
@@ -100,16 +97,14 @@ export function createSums({
     slowest: new Map(),
     lateBusy: 0,
     lateTime: 0,
-    lateCapacity: 0,
   };
 }
 
-/** Adds one run to the sums. The examined period lies between the time windows with the indices `from` and `to`. */
+/** Adds one run to the sums.  */
 export function addStation(
   sums: StationSums,
   station: StationMetrics,
-  { step, meters }: Metrics,
-  [from, to]: readonly [number, number],
+  { step, meters, duration }: Metrics,
 ): void {
   const { arrivals, nodes, hottest } = station;
   sums.time += station.time;
@@ -128,9 +123,9 @@ export function addStation(
   sums.sojourn = Math.max(sums.sojourn, meanOf(station.all.sojourn) ?? 0);
   for (const [name, { sojourn }] of station.classes)
     sums.slowest.set(name, Math.max(sums.slowest.get(name) ?? 0, maxOf(sojourn) ?? 0));
-  const late = station.windows.slice(from, to);
+  const late = station.windows.slice(Math.ceil(duration / step / 3), Math.floor(duration / step));
   for (const { busy } of late) sums.lateBusy += scale * busy;
-  for (const { capacity = step * station.servers } of late) sums.lateCapacity += capacity;
+
   sums.lateTime += late.length * step;
 }
 
@@ -156,17 +151,8 @@ export function memoryOf(sums: StationSums, stated: StatedQueue | undefined, roo
 }
 
 /** Whether nearly all servers were busy during the last two thirds of each run. */
-export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
+const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
   lateBusy >= BUSY_MIN * lateTime * servers;
-
-/** Whether the busiest node is nearly always busy, or is offered enough work for that. */
-export const isSaturated = (sums: StationSums): boolean =>
-  sums.arrivals > 0 &&
-  (isBusy({ ...sums, lateBusy: (sums.lateBusy * sums.busiest) / sums.busy }) || offered(sums) >= BUSY_MIN);
-
-/** Whether even the busiest node had spare servers in the examined period. */
-export const hasSpareServers = ({ lateBusy, lateCapacity, busiest, busy }: StationSums): boolean =>
-  lateBusy > 0 && lateBusy * busiest < SPARE_MAX * lateCapacity * busy;
 
 /** At exactly 100 % load, only a queue without any variability keeps up. */
 export const isOverloaded = ({ load, variability }: LoadedQueue): boolean =>

@@ -1,37 +1,15 @@
 /** The types of steady-state findings, and the interface of the tracker that produces them. */
 
-import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { PlannedChange } from '../../../analysis/results/steadiness.js';
-import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import type { Duration } from '../../../kernel/time.js';
+import type { RunSummary } from '../../run/summary.js';
+import type { Stocks } from '../stocks.js';
 import type { StationSums } from './station.js';
 
 export type Steadiness =
   | { readonly kind: 'steady' }
-  /**
-   * The backlog of a node group grows, because arrivals exceed completions. `why` describes a fault or load change in
-   * the scenario, if it has one. `isAtPeak` is true if the run covers only a busy moment of daily traffic, so that the
-   * backlog may drain later in the day.
-   */
-  | ({
-      readonly kind: 'growing';
-      readonly why: PlannedChange | undefined;
-      readonly isAtPeak: boolean;
-      /** The other backlogs that grow. Those that are held back come last. */
-      readonly others?: readonly Backlog[];
-    } & Backlog)
-  /**
-   * A backlog has built up, and runs must last for `needs` to show whether it keeps growing. `isChanging` is true if
-   * the load or the faults change until near the end of the run. `day` is the length of a day of daily traffic.
-   * `why` is as for a growing backlog.
-   */
-  | ({
-      readonly kind: 'unclear';
-      readonly why: PlannedChange | undefined;
-      readonly needs: Duration;
-      readonly isChanging: boolean;
-      readonly day?: Duration;
-    } & Backlog)
+  /** The backlog of a node group grows, because arrivals exceed completions. */
+  | ({ readonly kind: 'growing' } & Backlog)
   /**
    * The runs are too short to determine quantiles up to p99. `needs` is the required duration, and `slowest` is the
    * queue that requires it.
@@ -43,31 +21,15 @@ export type Steadiness =
 /** The queue for a resource of a node group, and its number of servers on all nodes. */
 export type Queue = Pick<StationSums, 'group' | 'resource' | 'servers'>;
 
-export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
+export interface Backlog {
   readonly of: string;
-  /** See `MeterSpec.keyClass`. */
-  readonly keyClass?: string | undefined;
-  /** Whether all servers of all nodes are busy. */
-  readonly allBusy: boolean;
-  /** For the input of a group that has spare capacity, the utilisation of its busiest resource. */
-  readonly idleAt?: number;
-  /** For the input of a group, the time for which the group has repeated its work without completing any. */
-  readonly livelock?: Duration;
-  /** For cores, whether a CPU limit allows less than they could do. */
-  readonly isThrottled?: true;
-  /** For cores, the machines on which they run, if threads wait for the CPU of these. */
-  readonly shortMachines?: string;
-  /** Set for one of several independent resources of a node: whether any client waits for it. */
-  readonly isAwaited?: boolean;
+  readonly resource: string;
   /** The mean number of waiting jobs over all nodes, after a third of a run (`from`) and at its end (`to`). */
   readonly from: number;
   readonly to: number;
   readonly perSecond: number;
-  /** The number of jobs that may wait at each node, if the queue is limited. */
-  readonly queueLimit: number | undefined;
-  /** The work per second that arrived, and the work per second that was completed. */
-  readonly offered: number;
-  readonly completed: number;
+  /** The number of jobs that may wait, or `Infinity`. */
+  readonly limit: number;
   /** Whether the growth follows from the rates in the scenario file, rather than only from measurements. */
   readonly certain: boolean;
 }
@@ -99,14 +61,13 @@ export interface Spans {
 
 export interface SteadinessTracker {
   /** Adds the next run. */
-  add(metrics: Metrics, deployments?: readonly DeploymentRecord[]): void;
+  add(run: RunSummary): void;
+  readonly stocks: Stocks;
   /** The steadiness of the whole scenario, which is the worst among its parts. */
   readonly steadiness: Steadiness;
-  /** The backlogs that grow, but only for classes of keys that the expectations do not select. */
+  /** The backlogs that grow without failing the run, because the expectations select classes of keys. */
   readonly exempt: readonly Backlog[];
 
-  /** Whether the queue of this resource grows without bound. */
-  grows(of: string, resource: string): boolean;
   /** The durations needed with this number of runs. */
   spans(runs: number): Spans;
   /**

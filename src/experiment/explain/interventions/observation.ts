@@ -9,10 +9,8 @@ import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { neverSucceeded } from '../../evaluate/never-succeeded.js';
-import { type Outcome, outcomeOf } from '../../evaluate/reasons.js';
+import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
-import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { modelWarnings } from '../../evaluate/warnings.js';
 import { relevantResources } from '../../run/key-classes.js';
 
@@ -55,10 +53,10 @@ export interface Pressure {
 }
 
 export function observationOf(scenario: Scenario, evaluator: Evaluator): Observation {
-  const { runs, lost, merged } = evaluator;
+  const { runs, merged } = evaluator;
   const { steadiness } = evaluator.steadiness;
   const expectations = evaluator.expectations();
-  const others = [...backlogReasons(steadiness, scenario), ...neverSucceeded(scenario, expectations, merged)];
+
   const windows = goodputOf(merged, scenario.expect);
   const operations = totalOf(windows, 'offered');
   const shareWithout = (what: keyof Goodput) =>
@@ -66,13 +64,13 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
   const queues = relevantResources(scenario, merged).flatMap((each) => queueLengthsOf(each, merged.step));
   const [cost] = costRows(scenario, runs);
   return {
-    ...outcomeOf(scenario, expectations, runs, lost, others),
+    ...outcomeOfPeriod(scenario, evaluator, expectations),
     seeds: runs.map(({ seed }) => seed),
     expectations,
     valuesByRun: expectations.map((_, i) => runs.map((run) => run.evaluations[i]!.value ?? Number.NaN)),
     isUnsettled:
       steadiness.kind === 'growing' ||
-      steadiness.kind === 'unclear' ||
+      evaluator.steadiness.stocks.drifts().length > 0 ||
       expectations.some(({ reason }) => reason?.kind === 'too short'),
     warnings: modelWarnings(scenario, { runs, rows: [] }).length,
     operations,

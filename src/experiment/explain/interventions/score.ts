@@ -58,7 +58,7 @@ export const scorerOf =
 
 /** Whether a reason prevents a pass whatever the expectations say. */
 const breaksRun = ({ kind }: Reason): boolean =>
-  kind !== 'expectation' && kind !== 'unclear backlog' && kind !== 'warm-up';
+  kind !== 'expectation' && kind !== 'drift' && kind !== 'warm-up';
 
 /** The share of its bound that an expectation uses, by its value alone. It is above 1 if the expectation is violated. */
 export function usedBy({ verdict, metric }: ExpectationResult): number {

@@ -130,7 +130,7 @@ export async function inputEffects(
       if (runs.length < count || runs.at(-1)!.stopped !== undefined) return undefined;
       if (!isComplete) continue;
       const tracker = trackSteadiness(variant.scenario, theoryOf(variant.scenario, models, []).loads);
-      for (const run of runs) tracker.add(run.metrics, run.deployments);
+      for (const run of runs) tracker.add(run);
       found.push({
         z: variant.z,
         // These seeds are fewer than those of the verdict, so they may miss a bound with the inputs as written too.

@@ -20,7 +20,15 @@ const recent: { readonly content: unknown; readonly preparation: Preparation }[]
 export const preparationOf = cached(
   (whole: Scenario, models: Models, simulate: Simulate): Preparation | undefined => {
     // The initial state does not depend on these parts, so control runs and other fault plans can share it.
-    const scenario = { ...whole, faults: [], expect: [], observe: [], report: [], unstated: [] };
+    const scenario = {
+      ...whole,
+      faults: [],
+      expect: [],
+      observe: [],
+      report: [],
+      unstated: [],
+      timing: undefined,
+    };
     const content = [{ ...scenario, stopsIfHopeless: false }, models];
     const known = recent.find((each) => isSameData(each.content, content));
     const preparation = known?.preparation ?? prepare(scenario, models, simulate);

@@ -135,15 +135,14 @@ export async function findCheapest(
 
 /** No size of pods can pass in runs that end before a scheduled operation is due. Other searches may vary its period. */
 const lacksJob = (trial: DesignTrial | undefined, plan: PodPlan | undefined): boolean =>
-  plan !== undefined && trial?.evaluation.reasons.some(({ kind }) => kind === 'never due') === true;
+  plan !== undefined && trial?.evaluation.reasons.some(({ kind }) => kind === 'drift') === true;
 
 /** The duration in seconds without which no number of runs can decide a design, or 0. */
 const durationNeeded = ({ evaluation }: DesignTrial): number =>
   Math.max(
     0,
     ...evaluation.reasons.map((each) => {
-      if (each.kind === 'never due' || each.kind === 'slowing' || each.kind === 'too short')
-        return each.needs_s ?? 0;
+      if (each.kind === 'too short') return each.needs_s ?? 0;
       const cause = each.kind === 'expectation' ? each.expectation.reason : undefined;
       return cause?.kind === 'rare pause' ? cause.durationNeeded_s : 0;
     }),

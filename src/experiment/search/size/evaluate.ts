@@ -34,7 +34,6 @@ import { jobPeriodOf } from '../../evaluate/jobs.js';
 import { nearMissWarnings, runsForNearMisses } from '../../evaluate/near-misses.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
-import { scheduleReasons } from '../../evaluate/schedules.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
@@ -168,13 +167,11 @@ function evaluationOf(
     (each) => !hasMetric(each) && each.verdict === 'inconclusive' && !isOpen(each),
   );
   const isGrowing = steadiness.steadiness.kind === 'growing';
-  const growth = isGrowing ? backlogReasons(steadiness.steadiness, scenario) : [];
+  const growth = isGrowing ? backlogReasons(steadiness.steadiness) : [];
   const evaluated = own.filter((each) => !unevaluated.includes(each));
   // A violated bound or a growing backlog says more about a value than the lack of successes that goes with it.
   const isExplained = isGrowing || own.some(({ verdict }) => verdict === 'fail');
-  const others = isExplained
-    ? growth
-    : [...neverSucceeded(scenario, all, merged), ...scheduleReasons(scenario, evaluator)];
+  const others = isExplained ? growth : neverSucceeded(scenario, all, merged);
   const found = outcomeOf(scenario, evaluated, runs, lost, others).reasons;
   const reasons = found.filter((each) => concernsValue(each, scenario));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);

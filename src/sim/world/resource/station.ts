@@ -94,7 +94,7 @@ export class Station implements NodeResource, JobOwner {
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     if (spec.hasMetrics !== false)
       this.gauge = port.recorder.gauge(
-        { group: node.group.name, name, kind: 'units' },
+        { group: node.group.name, name, kind: 'units', queueLimit: spec.queueLimit },
         node.name,
         spec.servers,
       );

@@ -1,0 +1,65 @@
+/** Says how long the runs were, and what was tried beyond them. The texts have no capital letter or full stop of their own. */
+import { formatCount, formatDuration, formatNumber, formatRatio, trimZeros } from '../src/analysis/format.js';
+import type { FollowUp, RunPeriod } from '../src/analysis/results/follow-up.js';
+import type { ReasonOf } from '../src/analysis/results/reason.js';
+import { SECOND } from '../src/kernel/time.js';
+
+/** A time of a run. Up to here it is in seconds, as in the table of phases. */
+const SECONDS_MAX = 1000;
+
+export const timeText = (time_s: number): string =>
+  time_s < SECONDS_MAX ? `${Number(time_s.toFixed(3))} s` : trimZeros(formatDuration(time_s * SECOND));
+
+const roughly = (time_s: number): string => timeText(Number(time_s.toPrecision(3)));
+
+/** The measured period, and the further runs that found nothing. */
+export const periodText = (
+  { warmUp_s, duration_s, isChosen }: RunPeriod,
+  followUp: FollowUp = {},
+): string => {
+  const { extendedFrom_s, continuedTo_s, faultTimes } = lateFailureText(followUp)
+    ? ({} as FollowUp)
+    : followUp;
+  return [
+    `${timeText(duration_s - warmUp_s)}${warmUp_s > 0 ? ` from ${timeText(warmUp_s)}` : ''}${isChosen ? ' (automatic)' : ''}`,
+    extendedFrom_s && `${timeText(extendedFrom_s)} did not decide`,
+    continuedTo_s && `continued to ${timeText(continuedTo_s)}`,
+    faultTimes && `faults tried at ${formatCount(faultTimes, 'other time')}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+};
+
+/** Says when the expectations fail, if they hold at the times of the file. */
+export function lateFailureText({ heldUntil_s, moved }: FollowUp = {}): string | undefined {
+  if (moved)
+    return `the expectations hold with the fault at ${timeText(moved.from_s)}, but not at ${timeText(moved.to_s)}. If its time is certain, add pinned: true to the fault`;
+  if (heldUntil_s === undefined) return undefined;
+  return `the expectations hold for ${timeText(heldUntil_s)}, but not if the load lasts longer. If it does not, set continue: false`;
+}
+
+export function notReachedText({ notReached: [first, ...others] = [] }: FollowUp = {}): string | undefined {
+  if (first === undefined) return undefined;
+  const { kind, name, at_s = 0 } = first;
+  const texts = {
+    timer: `${name} (${roughly(at_s)})`,
+    limit: `the limit of the ${name} (after about ${roughly(at_s)})`,
+    overload: `the overload of the ${name} that foretell estimate predicts`,
+  };
+  return `no run reached ${texts[kind]}${others.length > 0 ? `, or ${others.length} more` : ''}`;
+}
+
+export function driftText({
+  group,
+  resource,
+  isQueue,
+  level,
+  rise_per_s,
+  at_s,
+  limit,
+}: ReasonOf<'drift'>): string {
+  const stock = `the ${isQueue ? 'queue for' : 'use of'} the ${resource} of ${group} still rises after ${timeText(at_s)}, where the budget of events ends`;
+  if (limit === undefined)
+    return `${stock}: it is ${formatNumber(level)}, and grows by ${formatNumber(rise_per_s)} a second`;
+  return `${stock}: it is at ${formatRatio(level / limit.level)} of its limit, and would reach it after about ${roughly(limit.reached_s)}`;
+}

@@ -1,0 +1,101 @@
+/** The quantities that show whether a run has settled, as one mean for each period. They are queries of the record. */
+import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
+import { finiteCountOf, meanOf } from '../metrics/histogram.js';
+import type { Cells, GaugeCell, Resource, TimeSeries } from './time-series.js';
+
+export interface Stock {
+  readonly group: string;
+  readonly name: string;
+  /**
+   * `queue` and `use` belong to a resource, on all nodes together. The other two belong to clients, and have no limit: the
+   * share of operations that fail, and the mean latency of the others in ns.
+   */
+  readonly kind: 'queue' | 'use' | 'failures' | 'latency';
+  /** The level at which the fullest node runs out, or `Infinity`. */
+  readonly limit: number;
+  /** A smaller change means nothing. It is one item, or 1 % of the limit for bytes and credits. */
+  readonly grain: number;
+  readonly levels: readonly number[];
+}
+
+const GRAIN_OF_SHARES = 0.01;
+
+/** @param firstCells the first cell of each period, and then the end of the last. The default is the whole windows of the run. */
+export function stocksOf(
+  record: TimeSeries,
+  firstCells = record.grid.firstCells.slice(0, Math.floor(record.end / record.grid.step) + 1),
+): Stock[] {
+  const { resources, flows, grid } = record;
+  const periods = numbersFrom(0, firstCells.length - 1);
+  const totals = <Cell>(
+    all: readonly { readonly cells: Cells<Cell> }[],
+    read: (cell: Cell) => number,
+    among = periods,
+  ) =>
+    among.map((period) => {
+      let sum = 0;
+      for (const { cells } of all)
+        for (let i = firstCells[period]!; i < firstCells[period + 1]!; i++)
+          sum += cells[i] ? read(cells[i]!) : 0;
+      return sum;
+    });
+  const ofResource = (
+    { group, name, kind: unit, members, queueLimit = Infinity }: Resource,
+    kind: 'queue' | 'use',
+  ): Stock => {
+    const read = ({ present, busy }: GaugeCell) => (kind === 'use' ? busy : Math.max(0, present - busy));
+    const ofNode = kind === 'use' ? members[0]!.capacity : queueLimit;
+    const last =
+      ofNode < Infinity ? members.map((each) => sumOf(totals([each], read, periods.slice(-1)))) : [];
+    const limit = ofNode * (sumOf(last) / (greatest(last, Number) ?? 0) || members.length);
+    const levels = totals(members, read).map(
+      (area, i) => area / (grid.borders[firstCells[i + 1]!]! - grid.borders[firstCells[i]!]!),
+    );
+    const grain = kind === 'queue' ? 1 : Math.min(unit === 'units' ? 1 : Infinity, GRAIN_OF_SHARES * limit);
+    return { group, name, kind, limit, grain, levels };
+  };
+  const ofClients = (group: string): Stock[] => {
+    const own = flows.filter((each) => each.kind === 'client' && !each.isKeyClass && each.group === group);
+    const due = totals(own, (cell) => cell.due);
+    const failed = totals(own, (cell) => cell.failed);
+    const time = totals(
+      own,
+      ({ batch, histogram }) =>
+        sumOf(batch) + (histogram ? finiteCountOf(histogram) * (meanOf(histogram) ?? 0) : 0),
+    );
+    const common = { group, name: 'operations', limit: Infinity, grain: 0 };
+    return [
+      { ...common, kind: 'failures', levels: quotients(failed, due) },
+      {
+        ...common,
+        kind: 'latency',
+        levels: quotients(
+          time,
+          due.map((count, i) => count - failed[i]!),
+        ),
+      },
+    ];
+  };
+  const clients = new Set(flows.flatMap(({ kind, group }) => (kind === 'client' ? group : [])));
+  return [
+    ...resources.flatMap((each) => kindsOf(each, resources).map((kind) => ofResource(each, kind))),
+    ...[...clients].flatMap(ofClients),
+  ].filter(({ levels }) => levels.some((level) => level > 0));
+}
+
+/** A period without operations keeps the level of the one before. */
+function quotients(parts: readonly number[], counts: readonly number[]): number[] {
+  const first = counts.findIndex((count) => count > 0);
+  let level = first < 0 ? 0 : parts[first]! / counts[first]!;
+  return parts.map((part, i) => (level = counts[i]! > 0 ? part / counts[i]! : level));
+}
+
+function kindsOf({ group, name, kind }: Resource, all: readonly Resource[]): readonly ('queue' | 'use')[] {
+  if (kind === 'nodes' || kind === 'level') return [];
+  if (kind === 'rate') return ['queue'];
+  if (kind === 'units') return ['queue', 'use'];
+  // Garbage fills the memory of a healthy process, so only the live heap counts if there is one.
+  return name === 'memory' && all.some((each) => each.group === group && each.name === 'live heap')
+    ? []
+    : ['use'];
+}

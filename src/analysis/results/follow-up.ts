@@ -1,0 +1,34 @@
+/** The period that was measured, and the further runs on which a verdict rests. */
+import { count, list, mark, number, oneOf, record, type TypeOf, text } from './definition.js';
+
+export const period = record('The times of the runs that the result shows.', {
+  warmUp_s: number('The start of the measured period.'),
+  duration_s: number('Its end.'),
+  isChosen: mark('Present if Foretell chose the duration.'),
+});
+
+export const followUp = record('What was tried beyond the measured period of the file.', {
+  extendedFrom_s: number(
+    'The duration that was too short to decide an expectation, if the runs were lengthened.',
+  ).exactOptional(),
+  continuedTo_s: number('The time to which one seed was continued.').exactOptional(),
+  heldUntil_s: number(
+    'Present if an expectation is missed later. It is the time until which the continued seed met all.',
+  ).exactOptional(),
+  notReached: list(
+    'What lies beyond the continuation.',
+    record('A timer of the file, the limit of a drifting stock, or an overload that the estimate predicts.', {
+      kind: oneOf('Which of these it is.', ['timer', 'limit', 'overload']),
+      name: text('The path of the timer, or the resource.'),
+      at_s: number('When it would be reached, if that is known.').exactOptional(),
+    }),
+  ).exactOptional(),
+  faultTimes: count('The number of other times at which the faults were tried.').exactOptional(),
+  moved: record('Present if an expectation is missed at another time of the faults.', {
+    from_s: number('The time of the first fault that is not pinned.'),
+    to_s: number('The time to which it was moved.'),
+  }).exactOptional(),
+});
+
+export type FollowUp = TypeOf<typeof followUp>;
+export type RunPeriod = TypeOf<typeof period>;

@@ -1,0 +1,48 @@
+/** The time from the first fault until the recovery. Without a stated duration, bounds without a window apply to it. */
+import { cellAt } from '../../analysis/record/grid.js';
+import { stocksOf } from '../../analysis/record/stocks.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import { settlingOf, transientOf } from '../../analysis/stats/drift.js';
+import { cached } from '../../kernel/cached.js';
+import { numbersFrom } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
+import { isMetric } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { canBeDiluted } from './disturbed-bounds.js';
+
+/** The scenario that measures only the outage, with the bounds that apply to it. It is `undefined` if there are none. */
+export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
+  const { timing } = scenario;
+  const expect = scenario.expect.filter((each) => isMetric(each) && canBeDiluted(each));
+  if (timing?.outage === undefined || expect.length === 0) return undefined;
+  const { from, to } = timing.outage;
+  const parts = { expect, observe: [], report: [], stopsIfHopeless: false };
+  return {
+    ...scenario,
+    ...parts,
+    warmUp: from,
+    duration: to,
+    timing: { ...timing, outage: undefined, isContinued: false },
+  };
+});
+
+/**
+ * When failures, latencies and queues are back at their levels from before the instant `from`, or have settled at
+ * others. Returns `Infinity` if the run does not show that. Failures never count as settled, because a failover may end them.
+ */
+export function recoveryOf({ timeSeries }: RunRecord, from: Instant): Instant {
+  const { grid } = timeSeries;
+  const start = cellAt(grid, from);
+  const cells = stocksOf(timeSeries, numbersFrom(0, grid.borders.length))
+    .filter(({ kind }) => kind !== 'use')
+    .map(({ kind, levels, grain }) => {
+      const after = levels.slice(start);
+      // The fault also hits the work that was in progress, which the last cells before it count.
+      const usual = levels.slice(Math.floor(start / 4), Math.floor((3 * start) / 4));
+      const back = settlingOf(after, usual, grain);
+      if (back < Infinity || kind === 'failures') return back;
+      const settled = transientOf(after, grain);
+      return 2 * settled > after.length ? Infinity : settled;
+    });
+  return grid.borders[start + Math.max(0, ...cells)] ?? Infinity;
+}

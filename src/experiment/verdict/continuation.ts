@@ -1,0 +1,254 @@
+/**
+ * Continues one seed beyond the measured period, and checks its newest period of the same length.
+ *
+ * A run is deterministic, so a longer run of the same seed is its continuation.
+ */
+import type { FollowUp } from '../../analysis/results/follow-up.js';
+import type { Reason } from '../../analysis/results/reason.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
+import { DAY } from '../../language/arrivals/daily.js';
+import { isStatistical } from '../../scenario/expectations/bounded.js';
+import { groupOf } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../../scenario/source.js';
+import { dailyIn } from '../../scenario/time-of-day.js';
+import { DURATION_MAX, withTimes } from '../../scenario/timing.js';
+import { selectsKeyClasses } from '../evaluate/steadiness/classes.js';
+import { backlogReasons } from '../evaluate/steadiness/result.js';
+import { roundUp } from '../evaluate/steadiness.js';
+import type { Drift } from '../evaluate/stocks.js';
+import { BUDGET } from '../evaluate/stopping.js';
+import { predictedOverloads } from '../predict/saturation.js';
+import { changesOf, endOf, longestCycle } from '../run/course.js';
+import { schedulesOf } from '../run/schedules.js';
+import { dueAt, GROWTH, pendingIn } from './needs.js';
+import {
+  checking,
+  confirm,
+  costOf,
+  isComplete,
+  missesOf,
+  type Procedure,
+  requirementsOf,
+  type Trial,
+  trialOf,
+} from './trials.js';
+
+export interface Continuation extends Pick<FollowUp, 'continuedTo_s' | 'notReached' | 'heldUntil_s'> {
+  /** The fresh runs of a later period that misses an expectation. */
+  readonly missed?: Trial;
+  /** What has not settled. */
+  readonly unsettled: readonly Reason[];
+}
+
+/** A reason to go on until `end`. A sign of trouble has the whole budget, and a precaution a quarter of it. */
+interface Wish {
+  readonly end: Instant;
+  readonly precaution?: NonNullable<FollowUp['notReached']>[number];
+}
+
+const PRECAUTION_SHARE = 0.25;
+/** A process that is always pending, such as an oscillating autoscaler, is followed this often. Its stocks then decide. */
+const FOLLOWED_MAX = 2;
+/** A timer lies this far into the period that checks it. */
+const LEAD = 0.1;
+
+export function* continueRun(measured: Trial, models: Models): Procedure<Continuation> {
+  const { scenario, evaluator } = measured;
+  const seeds = [evaluator.runs[0]!.seed];
+  // Even the largest system may grow once.
+  const budget = Math.max(BUDGET.events, (GROWTH + 1) * costOf(measured));
+  const followed: Reason['kind'][] = [];
+  let last = measured;
+  let spent = 0;
+  for (let isStopped = false; ; ) {
+    const { duration } = last.scenario;
+    const pending = pendingIn(last).filter(
+      ({ kind }) => followed.filter((each) => each === kind).length < FOLLOWED_MAX,
+    );
+    const reachWith = (events: number) =>
+      Math.min(DURATION_MAX, ((events - spent) * duration) / costOf(last));
+    const wishes = wishesOf(measured, last, pending, reachWith(budget), models);
+    const end = Math.min(
+      ...wishes.flatMap(({ end, precaution }) =>
+        end <= reachWith(precaution ? PRECAUTION_SHARE * BUDGET.events : budget) ? end : [],
+      ),
+    );
+    if (end === Infinity || isStopped) return conclusionOf(measured, last, pending, wishes);
+    const next = yield* trialOf(laterPeriod(scenario, end), models, seeds);
+    isStopped = !isComplete(next);
+    if (isStopped) continue;
+    spent += costOf(next);
+    followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
+    const missed = missesOf(next).size > 0 ? yield* confirm(next, models) : undefined;
+    if (missed && isComplete(missed) && missesOf(missed).size > 0) {
+      const heldUntil_s = (yield* heldUntil(scenario, duration, next, models)) / SECOND;
+      return { missed, heldUntil_s, continuedTo_s: end / SECOND, unsettled: [] };
+    }
+    last = next;
+  }
+}
+
+/** The scenario that measures the period which ends at `end`, with the expectations that apply there. */
+export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
+  const { warmUp, duration, clients } = scenario;
+  const hasEnded = (name: string) =>
+    clients.some((group) => group.name === name && endOf(group, scenario) < end);
+  const isBilledInCycles = schedulesOf(scenario).length + dailyIn(clients).length > 0;
+  const expect = requirementsOf(scenario).filter(
+    (each) =>
+      !['recovers', 'rto', 'rpo'].includes(each.kind) &&
+      !hasEnded(groupOf(each)) &&
+      !(each.kind === 'cost' && isBilledInCycles),
+  );
+  const times = { warmUp: end - (duration - warmUp), duration: end };
+  return checking(
+    withTimes(scenario, times, { isLater: true, isChosen: undefined, outage: undefined }),
+    expect,
+  );
+}
+
+function wishesOf(
+  measured: Trial,
+  last: Trial,
+  pending: readonly Reason[],
+  reach: Instant,
+  models: Models,
+): Wish[] {
+  const { scenario, evaluator } = measured;
+  const length = scenario.duration - scenario.warmUp;
+  const { duration } = last.scenario;
+  const cycle = longestCycle(scenario);
+  // Equal periods begin at the same point of a cycle.
+  const aligned = (end: number) =>
+    cycle === 0 ? end : scenario.duration + Math.ceil((end - scenario.duration) / cycle) * cycle;
+  const around = (at: Instant) =>
+    aligned(Math.max(duration + Math.ceil(LEAD * length), at + length - roundUp(Math.ceil(LEAD * length))));
+  const longer = aligned(duration * Math.max(2, Math.min(GROWTH, Math.floor(reach / duration))));
+  const isChecked = scenario.expect.length > 0;
+  const endsWorse =
+    last === measured && scenario.expect.some(isStatistical) && evaluator.steadiness.stocks.endsWorse();
+  return [
+    ...(driftsOf(last).some((drift) => !isKnown(drift, measured, last)) ? [{ end: longer }] : []),
+    ...(endsWorse ? [{ end: aligned(duration + length) }] : []),
+    ...pending.map((each) => ({
+      end: each.kind === 'leak' ? around(dueAt(each)!) : Math.max(dueAt(each)!, duration + length),
+    })),
+    ...(isChecked ? timersOf(scenario) : [])
+      .filter(({ at }) => at > duration - length / 2)
+      .map(({ name, at }) => ({
+        end: around(at),
+        precaution: { kind: 'timer' as const, name, at_s: at / SECOND },
+      })),
+    ...(isChecked && duration < DAY ? unseenOverloads(measured, last, models) : []).map((name) => ({
+      end: longer,
+      precaution: { kind: 'overload' as const, name },
+    })),
+  ];
+}
+
+function timersOf(scenario: Scenario) {
+  const { timing, clients, duration } = scenario;
+  const ofArrivals = clients.flatMap((group) => {
+    const { name, from, arrivals } = group;
+    const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
+    return 'rate' in regular && endOf(group, scenario) === Infinity
+      ? { name: `clients.${name}.arrivals`, at: from + Math.round(SECOND / regular.rate) }
+      : [];
+  });
+  return [
+    ...timing!.timers.map(({ path, length }) => ({ name: path, at: length })),
+    ...ofArrivals,
+    ...changesOf(scenario).flatMap((at) => (at > duration ? { name: 'a planned change', at } : [])),
+  ].sort((a, b) => a.at - b.at);
+}
+
+const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.stocks.drifts();
+
+/** Whether a drift has lasted long enough to tell where it leads. After a change, a failover may yet end it. */
+function isKnown({ reachedAt, kind }: Drift, { scenario }: Trial, last: Trial): boolean {
+  const { steadiness, exempt } = last.evaluator.steadiness;
+  const isPlain =
+    steadiness.kind === 'growing' &&
+    scenario.faults.length === 0 &&
+    scenario.nodes.every(({ lifecycle }) => !lifecycle);
+  if (last.scenario.duration < (isPlain ? GROWTH : GROWTH * GROWTH) * scenario.duration) return false;
+  if (kind === 'queue' && exempt.length > 0) return true;
+  return reachedAt === Infinity ? steadiness.kind === 'growing' : reachedAt > last.scenario.duration + DAY;
+}
+
+/** The resources that the estimate overloads, although no work has waited or was rejected in their group. */
+function unseenOverloads({ scenario }: Trial, { evaluator }: Trial, models: Models): string[] {
+  const stocks = evaluator.steadiness.stocks.all();
+  if (stocks.some(({ kind, levels, grain }) => kind === 'queue' && levels.at(-1)! > grain)) return [];
+  return predictedOverloads(scenario, models).flatMap(({ group, resource }) => {
+    const use = stocks.find((each) => each.kind === 'use' && each.group === group && each.name === resource);
+    return use && Math.max(...use.levels) > FULL * use.limit ? [] : `${resource} of ${group}`;
+  });
+}
+
+/** A resource that rejects its excess is this busy. */
+const FULL = 0.7;
+
+function conclusionOf(
+  measured: Trial,
+  last: Trial,
+  pending: readonly Reason[],
+  wishes: readonly Wish[],
+): Continuation {
+  const { duration } = last.scenario;
+  const { steadiness } = last.evaluator.steadiness;
+  const drifts = driftsOf(last).filter(
+    ({ kind }) => kind !== 'queue' || !selectsKeyClasses(measured.scenario),
+  );
+  const isFar = ({ reachedAt }: Drift) => reachedAt < Infinity && reachedAt > duration + DAY;
+  const notReached = [
+    ...drifts.filter(isFar).map(({ group, name, reachedAt }) => ({
+      kind: 'limit' as const,
+      name: `${name} of ${group}`,
+      at_s: reachedAt / SECOND,
+    })),
+    ...wishes.flatMap(({ precaution }) => precaution ?? []),
+  ];
+  const isOverloaded = steadiness.kind === 'growing' && steadiness.limit === Infinity && pending.length === 0;
+  const near = drifts.filter((each) => !isFar(each)).slice(0, 1);
+  return {
+    ...(last !== measured && { continuedTo_s: duration / SECOND }),
+    ...(notReached.length > 0 && { notReached }),
+    unsettled: isOverloaded
+      ? backlogReasons(steadiness)
+      : pending.length > 0
+        ? pending
+        : near.map((each) => driftReason(each, duration)),
+  };
+}
+
+const driftReason = (
+  { group, name, kind, levels, limit, perSecond, reachedAt }: Drift,
+  end: Instant,
+): Reason => ({
+  kind: 'drift',
+  group,
+  resource: name,
+  isQueue: kind === 'queue',
+  level: levels.at(-1)!,
+  rise_per_s: perSecond,
+  at_s: end / SECOND,
+  ...(limit < Infinity && { limit: { level: limit, reached_s: reachedAt / SECOND } }),
+});
+
+const BISECTIONS_MAX = 5;
+
+/** The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell. */
+function* heldUntil(scenario: Scenario, held: Instant, failed: Trial, models: Models): Procedure<Instant> {
+  let [low, high] = [held, failed.scenario.duration];
+  const steps = Math.min(BISECTIONS_MAX, Math.floor((PRECAUTION_SHARE * BUDGET.events) / costOf(failed)));
+  for (let i = 0; i < steps; i++) {
+    const middle = roundUp(Math.ceil((low + high) / 2));
+    if (middle >= high) break;
+    const trial = yield* trialOf(laterPeriod(scenario, middle), models, [failed.evaluator.runs[0]!.seed]);
+    if (isComplete(trial) && missesOf(trial).size === 0) low = middle;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,137 @@
+/**
+ * Moves the faults together against periodic work and work in progress.
+ *
+ * The time of a fault is only an example. More seeds do not vary it, nor the work that runs on a schedule.
+ */
+import { isIdle } from '../../analysis/run-record.js';
+import { numbersFrom } from '../../kernel/collect.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { isCorrectness } from '../../scenario/expectations/bounded.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../../scenario/source.js';
+import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
+import { schedulesOf } from '../run/schedules.js';
+import { chooseTimes, hasOpenTimes } from './length.js';
+import {
+  checking,
+  confirm,
+  costOf,
+  isComplete,
+  missesOf,
+  type Procedure,
+  requirementsOf,
+  type Trial,
+  trialOf,
+} from './trials.js';
+
+export interface Moves {
+  /** The number of other times at which all faults had an effect. */
+  readonly tried: number;
+  /** The runs at a time that misses an expectation. */
+  readonly missed?: Trial;
+}
+
+/** If one time in seven is unlucky, 20 moves find one with 95 % probability. Large runs get fewer, by a budget of events. */
+const MOVES = { min: 3, max: 20, events: 1_000_000 };
+/** The number of the worst moves that are tested on fresh seeds. */
+const SUSPECTS_MAX = 2;
+
+/** @param stated the scenario of `measured` before its times were chosen */
+export function* moveFaults(stated: Scenario, measured: Trial, models: Models): Procedure<Moves> {
+  const { scenario, evaluator } = measured;
+  const count = Math.max(MOVES.min, Math.min(MOVES.max, Math.floor(MOVES.events / costOf(measured))));
+  const suspects: { readonly trial: Trial; readonly size: number }[] = [];
+  let tried = 0;
+  for (const shift of shiftsOf(scenario, count)) {
+    const trial = yield* trialOf(movedBy(scenario, shift), models, [evaluator.runs[0]!.seed]);
+    if (!isComplete(trial) || trial.evaluator.runs[0]!.faults.some(isIdle)) continue;
+    tried += 1;
+    const { size } = missesOf(trial);
+    if (size > 0) suspects.push({ trial, size });
+    if (size === Infinity) break;
+  }
+  for (const { trial } of suspects.sort((a, b) => b.size - a.size).slice(0, SUSPECTS_MAX)) {
+    const missed = yield* confirm(trial, models, yield* asReplayed(stated, trial.scenario, models));
+    if (isComplete(missed) && missesOf(missed).size > 0) return { tried, missed };
+  }
+  return { tried };
+}
+
+/** The scenario with its faults later by `shift` ns, and with the expectations that apply then. */
+export function movedBy(scenario: Scenario, shift: number): Scenario {
+  const { outage, isChosen } = scenario.timing ?? {};
+  const duration = scenario.duration + (isChosen ? Math.max(0, shift) : 0);
+  const moved = outage && { outage: { from: outage.from + shift, to: outage.to + shift } };
+  return checking(withTimes(scenario, { shift, duration }, moved), requirementsOf(scenario));
+}
+
+/** At another time, the recovery may take longer. A replay that states the time chooses the duration anew, too. */
+function* asReplayed(stated: Scenario, moved: Scenario, models: Models): Procedure<Scenario> {
+  if (!hasOpenTimes(stated)) return moved;
+  const shift = moved.faults.find(isMovable)!.at - stated.faults.find(isMovable)!.at;
+  return checking(
+    yield* chooseTimes(withTimes(stated, { warmUp: moved.warmUp, shift }, { open: ['duration'] }), models),
+    moved.expect,
+  );
+}
+
+/** By this time after its start, work has reached the servers. Work with a shorter period is always in progress. */
+const ARRIVAL = 20 * MILLISECOND;
+/** The multiples of this number, modulo 1, cover an interval evenly however many of them are used. */
+const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
+/** The range of moves against work in progress, as a share of the measured period. */
+const SPREAD = 0.1;
+
+/** The moves in ns, in whole milliseconds. The list is empty if timing cannot matter. */
+function shiftsOf(scenario: Scenario, count: number): number[] {
+  const { warmUp, duration, timing } = scenario;
+  const faults = entriesOf(scenario.faults).filter(isMovable);
+  const expect = requirementsOf(scenario);
+  if (faults.length === 0 || expect.length === 0) return [];
+  const first = faults.find(({ at }) => at >= warmUp) ?? faults[0]!;
+  // Early in a run, a system is still starting. At its end, the recovery keeps at least half of its time.
+  const earliest = Math.max(...faults.map(({ at }) => Math.max(-at / 2, at < warmUp ? -at : warmUp - at)));
+  const latest = Math.min(
+    ...faults.map(
+      ({ at, duration: length = 0 }) => Math.max(0, (at < warmUp ? warmUp : duration) - at - length) / 2,
+    ),
+  );
+  const work = regularWork(scenario);
+  const aimed = work
+    .flatMap(({ from, period }) => {
+      const start = period === Infinity || from > first.at ? from : first.at - ((first.at - from) % period);
+      return [start, start + period].filter((at) => at > 0).map((at) => at + ARRIVAL - first.at);
+    })
+    .filter(
+      (shift) =>
+        shift >= Math.min(earliest, warmUp - first.at) &&
+        shift <= 2 * latest &&
+        faults.every(({ at }) => at + shift > 0),
+    );
+  const periods = [
+    ...work.map(({ period }) => period),
+    ...timing!.timers.flatMap(({ length, mayRepeat }) => (mayRepeat && length > ARRIVAL ? length : [])),
+    ...(expect.some(isCorrectness) ? [SPREAD * (duration - warmUp)] : []),
+  ].filter((period) => period < duration);
+  // Even steps through the longest period also meet the shorter ones at all their phases.
+  const range = Math.max(0, ...periods);
+  const low = Math.max(earliest, -range);
+  const spread = numbersFrom(1, count).map(
+    (i) => low + ((i * GOLDEN_RATIO) % 1) * (Math.min(latest, low + range) - low),
+  );
+  const all = [...aimed.slice(0, Math.ceil(count / 2)), ...spread].map(
+    (shift) => Math.ceil(shift / MILLISECOND) * MILLISECOND,
+  );
+  return [...new Set(all)].filter((shift) => shift !== 0).slice(0, count);
+}
+
+/** The work that begins at known times: schedules, regular arrivals, and client groups that start late. */
+const regularWork = (scenario: Scenario): { readonly from: Instant; readonly period: Duration }[] => [
+  ...schedulesOf(scenario).map(({ period }) => ({ from: 0, period })),
+  ...scenario.clients.flatMap(({ from, arrivals }) => {
+    const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
+    if (regular.kind === 'constant' && SECOND / regular.rate > ARRIVAL)
+      return { from, period: SECOND / regular.rate };
+    return from > 0 ? { from, period: Infinity } : [];
+  }),
+];

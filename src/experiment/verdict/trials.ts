@@ -1,0 +1,124 @@
+/**
+ * The runs that a verdict needs. The procedures of this folder are generators that yield them, so that the same code
+ * serves the commands, which have worker threads, and the test library, which is synchronous.
+ */
+import type { ExpectationResult } from '../../analysis/results/result.js';
+import { worst } from '../../analysis/verdict.js';
+import { sumOf } from '../../kernel/collect.js';
+import {
+  boundedBy,
+  isLowerBetter,
+  isStatistical,
+  limitsImprovement,
+} from '../../scenario/expectations/bounded.js';
+import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../../scenario/source.js';
+import { scaleOf } from '../evaluate/bounds/finding.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../evaluate/evaluator.js';
+import { type Outcome, outcomeOf, verdictOfReason } from '../evaluate/reasons.js';
+import { BUDGET } from '../evaluate/stopping.js';
+import { theoryOf } from '../predict/theory.js';
+import { hasConstantLoad } from '../run/constant-load.js';
+import { changesOf } from '../run/course.js';
+import type { Collector } from '../run/job.js';
+import { seedAt } from '../run/seeds.js';
+import { seedsOf } from '../run/simulate.js';
+
+/** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
+export interface Request {
+  readonly scenario: Scenario;
+  readonly seeds: readonly string[];
+  readonly collector: Collector;
+}
+
+export type Procedure<T> = Generator<Request, T, void>;
+
+/** A scenario with its runs. */
+export interface Trial {
+  readonly scenario: Scenario;
+  readonly evaluator: Evaluator;
+}
+
+/** An event of a program costs about this many events of a model. */
+const PROGRAM_WEIGHT = 100;
+
+/** The mean work of a run in events, which budgets count. It is the same on every machine. */
+export const costOf = ({ scenario, evaluator: { runs } }: Trial): number =>
+  ((scenario.nodes.some(({ env }) => env) ? PROGRAM_WEIGHT : 1) * sumOf(runs, ({ events }) => events)) /
+  runs.length;
+
+export const isComplete = ({ evaluator: { runs, lost } }: Trial): boolean =>
+  lost.length === 0 && runs.every(({ stopped }) => stopped === undefined);
+
+/** Runs all seeds or, with `stopping`, as many as the stopping rule asks for. */
+export function* trialOf(
+  scenario: Scenario,
+  models: Models,
+  seeds: readonly string[],
+  stopping?: EvaluatorOptions,
+): Procedure<Trial> {
+  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, ...stopping });
+  yield { scenario, seeds, collector: stopping ? evaluator : { add: evaluator.add } };
+  return { scenario, evaluator };
+}
+
+/**
+ * The expectations that must hold at any time. Those with trials of their own are left out. So are lower bounds that may
+ * describe the effect of a fault or a burst, such as `errors(app) > 5%`.
+ */
+export function requirementsOf(scenario: Scenario): readonly Expectation[] {
+  const isConstant = changesOf(scenario).length === 0;
+  return scenario.expect.filter((each) => {
+    const inner = withoutWindow(each);
+    const metric = boundedBy(each);
+    if (each.kind === 'stable' || each.kind === 'no-collapse' || limitsImprovement(inner)) return false;
+    if (metric === undefined || isLowerBetter(metric) || isConstant || inner !== each) return true;
+    return (
+      each.kind === 'bound' &&
+      (each.metric.kind === 'availability' ||
+        (each.metric.kind === 'throughput' && hasConstantLoad(scenario)))
+    );
+  });
+}
+
+/** By how much a value misses its bound, as a share of the bound. It is 0 if it holds, or if there was nothing to check. */
+function missOf({ verdict, checked, metric }: ExpectationResult): number {
+  if (verdict === 'pass' || checked === 0) return 0;
+  if (metric?.value == null) return verdict === 'fail' || metric?.at_least_ms !== undefined ? Infinity : 0;
+  const excess = (metric.better === 'lower' ? 1 : -1) * (metric.value - metric.bound);
+  return excess > 0 ? excess / scaleOf(metric) : Number(verdict === 'fail');
+}
+
+/** The expectations and rules that a trial misses. All else that it finds may be due to its unusual times. */
+export function missesOf({ scenario, evaluator }: Trial): Outcome & { readonly size: number } {
+  const expectations = evaluator.expectations();
+  const reasons = outcomeOf(scenario, expectations, evaluator.runs, []).reasons.filter(
+    (each) => each.kind === 'violation' || (each.kind === 'expectation' && missOf(each.expectation) > 0),
+  );
+  const sizes = reasons.map((each) => (each.kind === 'expectation' ? missOf(each.expectation) : Infinity));
+  return { verdict: worst(reasons.map(verdictOfReason)), reasons, size: Math.max(0, ...sizes) };
+}
+
+/** No experiment reaches this seed by its stopping rule. */
+const FRESH_FROM = 1000;
+
+/** Tests what one run has missed on fresh seeds, by the usual stopping rule. A violation of safety needs no second run. */
+export function* confirm(suspect: Trial, models: Models, variant = suspect.scenario): Procedure<Trial> {
+  const { reasons } = missesOf(suspect);
+  const results = suspect.evaluator.expectations();
+  const expect = variant.expect.filter((_, i) => results[i]!.checked > 0);
+  const deciding = variant.expect.filter((each, i) => isStatistical(each) && missOf(results[i]!) > 0);
+  const { seed } = suspect.evaluator.runs[0]!;
+  if (deciding.length < reasons.length) return yield* trialOf({ ...variant, expect }, models, [seed]);
+  return yield* trialOf({ ...variant, expect }, models, seedsOf(seedAt(seed, FRESH_FROM), BUDGET.runsMax), {
+    deciding,
+  });
+}
+
+/** The scenario with only these expectations. Observed rules stay, because they excuse their violations. */
+export const checking = (scenario: Scenario, expect: readonly Expectation[]): Scenario => ({
+  ...scenario,
+  expect,
+  observe: scenario.observe.filter(({ kind }) => kind === 'invariant'),
+});

@@ -1,0 +1,149 @@
+/** The verdict of a scenario. Every command and the test library get it here; `docs/explanation/verdicts.md` has the rules. */
+import type { FollowUp } from '../../analysis/results/follow-up.js';
+import type { Reason } from '../../analysis/results/reason.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
+import { worst } from '../../analysis/verdict.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Setting } from '../../scenario/settings.js';
+import type { Models } from '../../scenario/source.js';
+import { DURATION_MAX, isMovable, timeSettings, withTimes } from '../../scenario/timing.js';
+import { type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
+import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
+import { changesOf, hasLastingLoad } from '../run/course.js';
+import { seedsOf } from '../run/simulate.js';
+import { type Continuation, continueRun } from './continuation.js';
+import { moveFaults } from './moves.js';
+import { dueAt, durationWanted } from './needs.js';
+import { costOf, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
+
+export interface Question {
+  /** The scenario as it was parsed, before any times were chosen. */
+  readonly scenario: Scenario;
+  readonly models: Models;
+  /** Whether the number of runs is fixed. Otherwise the stopping rule decides it. */
+  readonly hasFixedRuns?: boolean;
+}
+
+export interface Decision extends Outcome {
+  /** One result for each expectation of the file. */
+  readonly expectations: readonly ExpectationResult[];
+  readonly followUp: FollowUp;
+  /** The runs that show the verdict. If they have other times, they may check fewer expectations than the file has. */
+  readonly shown: Trial;
+  /** The settings with which the file has the times of those runs. */
+  readonly settings: readonly Setting[];
+}
+
+/** Decides a scenario from the runs of its measured period. Before a pass, it continues one seed and moves the faults. */
+export function* decide(question: Question, first: Trial): Procedure<Decision> {
+  const { scenario: stated, models } = question;
+  const { timing } = first.scenario;
+  let measured = first;
+  let followUp: FollowUp = {};
+  const decision = (reasons: readonly Reason[], shown = measured): Decision => {
+    const own = shown.evaluator.expectations();
+    const isKept = (each: ExpectationResult) =>
+      each.verdict === 'pass' ||
+      reasons.some((reason) => reason.kind === 'expectation' && reason.expectation.text === each.text);
+    const expectations =
+      shown === measured
+        ? own
+        : measured.evaluator
+            .expectations()
+            .map((each) => own.find((other) => other.text === each.text && isKept(other)) ?? each);
+    const settings =
+      shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario);
+    return { verdict: worst(reasons.map(verdictOfReason)), reasons, expectations, followUp, shown, settings };
+  };
+  if (timing === undefined || !isComplete(first)) return decision(reasonsOf(first));
+  if (timing.isContinued) {
+    measured = yield* extended(question, first);
+    if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
+  }
+  if (reasonsOf(measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
+    return decision(reasonsOf(measured));
+  if (timing.isContinued && hasLastingLoad(measured.scenario)) {
+    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
+    const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
+    const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
+    followUp = { ...followUp, ...facts };
+    if (missed) return decision(missesOf(missed).reasons, missed);
+    if (isGrowing && staysGrowing) return decision(reasonsOf(measured));
+    // The backlog was no overload, so the measured period counts as it is.
+    if (isGrowing)
+      measured = yield* repeated(
+        question,
+        measured,
+        withTimes(measured.scenario, {}, { isContinued: false }),
+      );
+    if (unsettled.length > 0)
+      return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
+  }
+  const reasons = reasonsOf(measured).filter((each) => !isAboutLater(each));
+  if (reasons.length > 0) return decision(reasons);
+  const { tried, missed } = yield* moveFaults(stated, measured, models);
+  if (tried > 0) followUp = { ...followUp, faultTimes: tried };
+  if (missed === undefined) return decision([]);
+  const [from_s, to_s] = [measured, missed].map(
+    ({ scenario }) => scenario.faults.find(isMovable)!.at / SECOND,
+  ) as [number, number];
+  followUp = { ...followUp, moved: { from_s, to_s } };
+  return decision(missesOf(missed).reasons, missed);
+}
+
+const reasonsOf = ({ scenario, evaluator }: Trial): readonly Reason[] =>
+  outcomeOfPeriod(scenario, evaluator).reasons;
+
+/** Whether a reason only predicts what will happen after the measured period. The continuation tests that. */
+function isAboutLater(reason: Reason): boolean {
+  const cause = reason.kind === 'expectation' ? reason.expectation.reason : reason;
+  return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
+}
+
+function repeated(
+  { models, hasFixedRuns }: Question,
+  { evaluator: { runs } }: Trial,
+  scenario: Scenario,
+): Procedure<Trial> {
+  return hasFixedRuns
+    ? trialOf(
+        scenario,
+        models,
+        runs.map(({ seed }) => seed),
+      )
+    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), {});
+}
+
+const EXTENSIONS_MAX = 4;
+
+/** Lengthens runs that cannot decide an expectation for lack of time, as far as the budget allows. */
+function* extended(question: Question, first: Trial): Procedure<Trial> {
+  let trial = first;
+  for (let i = 0; i < EXTENSIONS_MAX; i++) {
+    const { scenario, evaluator } = trial;
+    const reasons = reasonsOf(trial);
+    const wanted = reasons.filter((each) => !isAboutLater(each)).map((each) => durationWanted(each, trial));
+    const duration = Math.max(0, ...wanted);
+    const runs = question.hasFixedRuns ? evaluator.runs.length : RUNS_FOR_SPREAD;
+    const isAffordable =
+      duration <= DURATION_MAX && (runs * costOf(trial) * duration) / scenario.duration <= BUDGET.events;
+    // More quiet time must not decide a bound that a fault has left close.
+    const mayDilute = wanted.includes(0) && changesOf(scenario).length > 0;
+    if (
+      duration <= scenario.duration ||
+      !isAffordable ||
+      mayDilute ||
+      reasons.some((each) => verdictOfReason(each) === 'fail')
+    )
+      break;
+    const longer = yield* repeated(
+      question,
+      trial,
+      withTimes(scenario, { duration }, { isChosen: undefined }),
+    );
+    if (!isComplete(longer)) break;
+    trial = longer;
+  }
+  return trial;
+}

@@ -1,0 +1,95 @@
+/** Records which times a file states, and gives the others the values that they have until a pilot run chooses them. */
+import { MILLISECOND } from '../../kernel/time.js';
+import type { Node } from '../../language/document.js';
+import { parseQuantity } from '../../language/quantity.js';
+import { isNull } from '../../language/section.js';
+import { occurrencesOf } from '../../sim/faults/index.js';
+import type { Scenario } from '../scenario.js';
+import { nodeIn } from '../settings.js';
+import type { Models } from '../source.js';
+import { dailyIn } from '../time-of-day.js';
+import { type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
+
+/** `read` has the longest possible duration if the file states none, and only the first occurrence of each fault then. */
+export function withTiming(read: Scenario, root: Node, models: Models, isContinued: boolean): Scenario {
+  const isStated = (path: string) => [nodeIn(root, path)].some((node) => node !== undefined && !isNull(node));
+  const { warmUp, warmUpBy } = read;
+  const hasDuration = isStated('duration');
+  const lacksAt = read.faults.length > 0 && !isStated('faults.0.at');
+  const duration = hasDuration ? read.duration : provisionalDuration(read);
+  const ending = read.clients.flatMap(({ name }) => (isStated(`clients.${name}.until`) ? name : []));
+  const open: Timing['open'] = [
+    'duration',
+    ...(isStated('warmUp') && warmUpBy.kind === 'time' ? [] : (['warmUp'] as const)),
+    ...(lacksAt ? (['at'] as const) : []),
+  ];
+  const at = warmUp + Math.floor((duration - warmUp) / 3 / MILLISECOND) * MILLISECOND;
+  const entries = lacksAt ? [{ ...read.faults[0]!, at }] : read.faults;
+  return {
+    ...read,
+    duration,
+    faults: hasDuration && !lacksAt ? entries : entries.flatMap((fault) => occurrencesOf(fault, duration)),
+    clients: read.clients.map((group) =>
+      group.until === read.duration && !ending.includes(group.name) ? { ...group, until: duration } : group,
+    ),
+    timing: {
+      // A warm-up of a number of operations has its own pilot runs, which need a fixed duration.
+      open: hasDuration || warmUpBy.kind === 'operations' ? [] : open,
+      isContinued,
+      timers: timersOf(read, root, models),
+      ending,
+    },
+  };
+}
+
+function provisionalDuration(scenario: Scenario): number {
+  const { warmUp, faults, clients } = scenario;
+  const times = [
+    warmUp,
+    ...faults.map(({ at }) => at),
+    ...clients.flatMap(({ from, schedule, arrivals }) => [
+      from,
+      schedule?.at(-1)?.at ?? 0,
+      arrivals.kind === 'profile' ? arrivals.points.at(-1)!.at - 1 : 0,
+    ]),
+    ...[...windowsOf(scenario), ...dailyIn(clients).map(({ day = 0 }) => day)].map(
+      (length) => warmUp + length - 1,
+    ),
+  ];
+  return (Math.floor(Math.max(...times) / USUAL_DURATION) + 1) * USUAL_DURATION;
+}
+
+/** A limit on waiting starts no work. The work that waits shows as a stock. */
+const WITHOUT_TIMERS = /timeout$|^(deadline|backoff|price|clock|env|code|model)$/i;
+const DURATION = /(?<![\w.])\d[\d.]*(?:ms|s|min|h|d)\b/g;
+const KINDS_OF_WORK: readonly string[] = ['steps', 'delay', 'delays'];
+
+function timersOf({ nodes, clients }: Scenario, root: Node, models: Models): Timer[] {
+  const ofNodes = nodes.flatMap(({ name, model }) =>
+    timesIn(nodeIn(root, `nodes.${name}`), `nodes.${name}`).map((timer) => {
+      const [, , section, key = ''] = timer.path.split('.');
+      const kind = section === 'params' ? models.get(model)?.params?.[key]?.kind : undefined;
+      return { ...timer, mayRepeat: kind !== undefined && !KINDS_OF_WORK.includes(kind) };
+    }),
+  );
+  const ofClients = clients
+    .flatMap(({ name }) => ['connection', 'keys'].map((key) => `clients.${name}.${key}`))
+    .flatMap((path) => timesIn(nodeIn(root, path), path));
+  return [...ofNodes, ...ofClients].sort((a, b) => a.length - b.length);
+}
+
+function timesIn(node: Node | undefined, path: string): Timer[] {
+  if (node === undefined) return [];
+  // The path ends at a list of steps.
+  const inText = (text: string) =>
+    [...text.matchAll(DURATION)].flatMap(([word]) => {
+      const length = parseQuantity('duration', word);
+      return length.ok && length.value > 0 ? { path, length: length.value, mayRepeat: false } : [];
+    });
+  if (node.kind === 'scalar') return inText(node.text);
+  if (node.kind === 'list')
+    return node.items.flatMap((item) => timesIn(item, path)).map((each) => ({ ...each, path }));
+  return node.entries.flatMap(({ key, value }) =>
+    WITHOUT_TIMERS.test(key) ? [] : [...inText(key), ...timesIn(value, `${path}.${key}`)],
+  );
+}

@@ -1,0 +1,142 @@
+/** The times of a run: which of them the file leaves open, and the same scenario at other times. Times are in ns. */
+import type { Period } from '../analysis/record/grid.js';
+import { type Duration, type Instant, SECOND } from '../kernel/time.js';
+import { printArrivals } from '../language/arrivals/index.js';
+import { durationNotation } from '../language/quantity-format.js';
+import { type Fault, occurrencesOf } from '../sim/faults/index.js';
+import type { Scenario } from './scenario.js';
+import type { Setting } from './settings.js';
+import { dailyIn, onOneClock, varies, withConstantRates, withoutDefaultStart } from './time-of-day.js';
+
+export interface Timing {
+  /** The times that a pilot run has yet to choose. Until then they have fixed values, which hunts and estimates use. */
+  readonly open: readonly ('duration' | 'warmUp' | 'at')[];
+  /** Set once a pilot run has chosen the duration. */
+  readonly isChosen?: true | undefined;
+  /** False if only the measured period matters. */
+  readonly isContinued: boolean;
+  /** Set if the warm-up contains the file's own measured period, because this run continues it. */
+  readonly isLater?: true;
+  /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
+  readonly outage?: Period | undefined;
+  readonly timers: readonly Timer[];
+  /** The client groups that state `until`. The others send for as long as a run lasts. */
+  readonly ending: readonly string[];
+}
+
+/** A time that the file states for its nodes or connections. */
+export interface Timer {
+  readonly path: string;
+  readonly length: Duration;
+  /** False for the time of a piece of work. Any other time may be the period of background work. */
+  readonly mayRepeat: boolean;
+}
+
+export interface Times {
+  readonly warmUp?: Instant;
+  readonly duration?: Instant;
+  /** Moves the faults that are neither pinned nor present from the start. */
+  readonly shift?: number;
+}
+
+/** The duration until one is chosen, unless the file has later times. */
+export const USUAL_DURATION: Duration = 60 * SECOND;
+/** The longest run. Simulated time ends after 104 days, and a run may go on for a while after its duration. */
+export const DURATION_MAX: Duration = 50 * 86_400 * SECOND;
+
+export const isMovable = ({ at, isPinned }: Fault): boolean => at > 0 && isPinned !== true;
+
+/** The faults as the file lists them, without their repetitions. */
+export const entriesOf = (faults: readonly Fault[]): readonly Fault[] =>
+  faults.filter(({ repeats }) => !repeats?.index);
+
+/** Returns the scenario that the parser would give for these times. Daily traffic that is nearly constant stays so. */
+export function withTimes(scenario: Scenario, times: Times, timing: Partial<Timing> = {}): Scenario {
+  const { warmUp = scenario.warmUp, duration = scenario.duration, shift = 0 } = times;
+  const faults = entriesOf(scenario.faults).flatMap((fault) => {
+    const { at, repeats } = fault;
+    const by = isMovable(fault) ? shift : 0;
+    const moved = {
+      ...fault,
+      at: at + by,
+      ...(repeats && { repeats: { ...repeats, until: repeats.until + by } }),
+    };
+    return occurrencesOf(moved, duration);
+  });
+  const clients = withSameTraffic(scenario, { warmUp, duration }).map((group) =>
+    group.until < scenario.duration || scenario.timing?.ending.includes(group.name)
+      ? group
+      : { ...group, until: duration },
+  );
+  return {
+    ...scenario,
+    warmUp,
+    duration,
+    ...(times.warmUp !== undefined && { warmUpBy: { kind: 'time' } }),
+    clients,
+    faults,
+    ...(scenario.timing && { timing: { ...scenario.timing, ...timing } }),
+  };
+}
+
+function withSameTraffic(
+  scenario: Scenario,
+  times: Pick<Scenario, 'warmUp' | 'duration'>,
+): Scenario['clients'] {
+  if (dailyIn(scenario.clients).length === 0) return scenario.clients;
+  const centred = onOneClock({ ...times, clients: withoutDefaultStart(scenario) });
+  if (dayOf(scenario) !== undefined)
+    return scenario.timing?.open.includes('duration') ? centred : scenario.clients;
+  return dailyIn(centred).some((each) => varies(each, { ...times, warmUp: 0 }))
+    ? heldAtPeak(scenario)
+    : centred;
+}
+
+function heldAtPeak(scenario: Scenario): Scenario['clients'] {
+  const brief = { warmUp: 0, duration: Number(SECOND) };
+  const { clients } = withConstantRates({
+    ...brief,
+    clients: onOneClock({ ...brief, clients: withoutDefaultStart(scenario) }),
+  });
+  return clients.map((group, i) =>
+    group.arrivals.kind === 'poisson' && scenario.clients[i]!.arrivals.kind === 'daily'
+      ? { ...group, arrivals: { ...group.arrivals, rate: Number(group.arrivals.rate.toPrecision(6)) } }
+      : group,
+  );
+}
+
+/** The length of a day, if the file asks for the course of its daily traffic: with `day=`, or with a long duration. */
+export function dayOf(scenario: Scenario): Duration | undefined {
+  const isOpen = scenario.timing?.open.includes('duration');
+  return dailyIn(scenario.clients).find((each) =>
+    isOpen ? each.day !== 86_400 * SECOND : varies(each, scenario),
+  )?.day;
+}
+
+/** The settings with which the file of `stated` gives the times of `variant`. */
+export function timeSettings(stated: Scenario, variant: Scenario): Setting[] {
+  const open = stated.timing?.open ?? [];
+  // The bounds apply until the recovery only as long as the duration is left out.
+  const isChosen = variant.timing?.isChosen === true;
+  const time = (path: string, own: number, other: number, isOpen = false) =>
+    own === other && !isOpen ? [] : [{ path, value: durationNotation(own) }];
+  const entries = entriesOf(stated.faults);
+  const before = withoutDefaultStart(stated);
+  return [
+    ...time('warmUp', variant.warmUp, stated.warmUp, open.includes('warmUp')),
+    ...(isChosen ? [] : time('duration', variant.duration, stated.duration, open.includes('duration'))),
+    ...entriesOf(variant.faults).flatMap(({ at, repeats }, i) => [
+      ...time(`faults.${i}.at`, at, entries[i]!.at, open.includes('at')),
+      ...(repeats ? time(`faults.${i}.until`, repeats.until, entries[i]!.repeats!.until) : []),
+    ]),
+    ...withoutDefaultStart(variant).flatMap(({ name, arrivals }, i) =>
+      before[i]!.arrivals.kind !== 'daily' || printArrivals(arrivals) === printArrivals(before[i]!.arrivals)
+        ? []
+        : { path: `clients.${name}.arrivals`, value: printArrivals(arrivals) },
+    ),
+  ];
+}
+
+/** The windows of the bounds with `in every`. */
+export const windowsOf = ({ expect, observe }: Pick<Scenario, 'expect' | 'observe'>): Duration[] =>
+  [...expect, ...observe].flatMap((each) => ('window' in each && each.window ? each.window : []));
