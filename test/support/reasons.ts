@@ -18,14 +18,9 @@ export const unmet = (
 export const BACKLOG: GrowingBacklog = {
   group: 'b',
   resource: 'threads',
-  servers: 2,
   from: 100,
   to: 300,
   growth_per_s: 20,
-  offered_per_s: 120,
-  completed_per_s: 100,
-  allBusy: true,
-  isAtPeak: false,
   isCertain: true,
 };
 
