@@ -1,8 +1,8 @@
 /** Growing backlogs and bottlenecks are found at any resource, here at one that a user's model reports with a meter. */
 import { describe, expect, test } from 'vitest';
+import { decided } from '../support/decided.js';
 import { builtinModels } from '../../models/index.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
-import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { type AnyModel, type Context, delay } from '../../src/model/index.js';
@@ -46,7 +46,7 @@ const printer: AnyModel = {
 };
 const models = new Map([...builtinModels, printer].map((model) => [model.name, model]));
 
-function resultOf(arrivals: string, more = '', runs = 1, lp = '{ model: printer }') {
+function scenarioOf(arrivals: string, more = '', lp = '{ model: printer }') {
   const text = `
 duration: 60s
 nodes: { lp: ${lp}, spare: { model: service } }
@@ -55,34 +55,40 @@ expect: [ p50(app) < 1s ]
 ${more}`;
   const parsed = parseScenario(text, { file: 'a.yaml', models });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  const seeds = seedsOf('1', runs);
-  const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'test', file: 'a.yaml' });
-  for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));
-  return experiment.conclude().result;
+  return parsed.scenario;
 }
+
+const resultOf = (arrivals: string, more = '', runs = 1) => decided(scenarioOf(arrivals, more), runs, models);
+const OVERLOADED = { verdict: 'fail', reasons: [{ kind: 'growing backlog', backlog: { group: 'lp' } }] };
 
 test.each([
   ['5000', 5000],
   ['unlimited', undefined],
 ])('an overloaded queue with the limit %s fails, and the reason has the limit', (limit, queueLimit) => {
   const lp = `{ model: service, params: { threads: 1, queueLimit: ${limit}, operations: { job: [wait 100ms] } } }`;
-  const { verdict, reasons } = resultOf('constant(15/s)', '', 1, lp);
+  const { verdict, reasons } = decided(scenarioOf('constant(15/s)', '', lp), 1);
   expect(verdict).toBe('fail');
   const { backlog } = reasons.find((reason) => reason.kind === 'growing backlog')!;
-  expect([backlog.group, backlog.isAtPeak, backlog.queueLimit]).toEqual(['lp', false, queueLimit]);
+  expect([backlog.group, backlog.queueLimit]).toEqual(['lp', queueLimit]);
 });
 
 describe('a resource that completes 10 jobs a second', () => {
-  test('fails at 15 jobs a second although every expectation passes, and reports both rates', () => {
-    const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
+  test('fails at 15 jobs a second although every expectation passes, and reports the growth', () => {
+    const { verdict, reasons, expectations } = resultOf('constant(15/s)');
     expect([verdict, expectations[0]!.verdict]).toEqual(['fail', 'pass']);
-    const rates = { offered_per_s: expect.closeTo(15, 1), completed_per_s: expect.closeTo(10, 1) };
     expect(reasons).toMatchObject([
-      { kind: 'growing backlog', backlog: { group: 'lp', resource: 'spool', isAtPeak: false, ...rates } },
+      { kind: 'growing backlog', backlog: { group: 'lp', resource: 'spool', growth_per_s: expect.closeTo(5, 1) } },
     ]);
+  });
+
+  test('is listed with its mean queue length', () => {
+    const scenario = scenarioOf('constant(15/s)');
+    const experiment = createExperiment(scenario, models, { seeds: ['1'], version: 'test', file: 'a.yaml' });
+    experiment.add(runOne(scenario, models, '1'));
     // The queue grows from 0 to 300.
-    expect(resources).toMatchObject([{ group: 'lp', resource: 'spool', utilisation: null }]);
-    expect(resources![0]!.queue).toBeCloseTo(150, -1);
+    expect(experiment.conclude().result.resources).toMatchObject([
+      { group: 'lp', resource: 'spool', utilisation: null, queue: expect.closeTo(150, -1) },
+    ]);
   });
 
   test('fails under an overload of 2 %', () => {
@@ -111,30 +117,22 @@ describe('a resource that completes 10 jobs a second', () => {
     ],
     ['the last third of a rising load', 'profile(0s: 2/s, 60s: 14/s)', ''],
     ['a late permanent fault', 'constant(8/s)', 'faults: [{ at: 50s, clock: lp, drift: -40% }]'],
-  ])('does not pass if it falls behind during %s', (_, arrivals, more) => {
-    expect(resultOf(arrivals, more)).toMatchObject({
-      verdict: 'inconclusive',
-      reasons: [{ kind: 'unclear backlog' }],
-    });
+  ])('fails if it falls behind during %s', (_, arrivals, more) => {
+    expect(resultOf(arrivals, more)).toMatchObject(OVERLOADED);
   });
 
-  test('passes if the backlog from a late peak drains, but not if it stays', () => {
-    const verdictAt = (rate: string) =>
-      resultOf(`profile(0s: 5/s, 20s: 5/s, 21s: 12/s, 47s: 12/s, 48s: ${rate})`).verdict;
-    expect([verdictAt('7/s'), verdictAt('10/s')]).toEqual(['pass', 'inconclusive']);
+  test('passes if the backlog from a late peak drains, but not if the load stays at the capacity', () => {
+    const passesAt = (rate: string) =>
+      resultOf(`profile(0s: 5/s, 20s: 5/s, 21s: 12/s, 47s: 12/s, 48s: ${rate})`).verdict === 'pass';
+    expect([passesAt('7/s'), passesAt('10/s')]).toEqual([true, false]);
   });
 
   test('passes a rising load that it keeps up with', () => {
     expect(resultOf('profile(0s: 2/s, 60s: 9/s)').verdict).toBe('pass');
   });
 
-  test('is inconclusive if a backlog neither grows nor drains clearly', () => {
-    const { verdict, reasons, steadiness } = resultOf(
-      'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',
-    );
-    expect([verdict, steadiness.kind === 'too short' && steadiness.needs_s]).toEqual(['inconclusive', 240]);
-    expect(reasons).toMatchObject([{ kind: 'unclear backlog', needs_s: 240 }]);
-    expect(reasons[0]).not.toHaveProperty('day_s', expect.any(Number));
+  test('does not pass if the backlog from an early peak neither grows nor drains', () => {
+    expect(resultOf('profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)').verdict).not.toBe('pass');
   });
 });
 
@@ -143,23 +141,15 @@ describe('daily traffic at a resource that completes 10 jobs a second', () => {
 
   test('a backlog that builds up at the peak and drains afterwards passes', () => {
     for (const day of ['60s', '30s', '12s'])
-      expect(overDays(5, day)).toMatchObject({ verdict: 'pass', steadiness: { kind: 'changing' } });
+      expect(overDays(5, day)).toHaveProperty('verdict', 'pass');
     expect(overDays(9, '12s').verdict).toBe('pass');
   });
 
-  test('a mean above the capacity grows without bound, although the backlog shrinks every night', () => {
-    expect(overDays(16, '12s').reasons).toMatchObject([
-      { kind: 'growing backlog', backlog: { isAtPeak: false } },
-    ]);
+  test.each(['12s', '60s'])('a mean above the capacity fails, although the backlog shrinks every %s', (day) => {
+    expect(overDays(16, day)).toMatchObject(OVERLOADED);
   });
 
-  test('a single day that ends with a backlog is inconclusive, and the advice is two days', () => {
-    expect(overDays(16, '60s')).toMatchObject({ verdict: 'inconclusive', steadiness: { needs_s: 120 } });
-  });
-
-  test('a minute at the peak of a real day does not claim that the growth is unbounded', () => {
-    expect(overDays(5, '24h').reasons).toMatchObject([
-      { kind: 'growing backlog', backlog: { isAtPeak: true } },
-    ]);
+  test('a minute of a real day stands for its peak, which is an overload', () => {
+    expect(overDays(5, '24h')).toMatchObject(OVERLOADED);
   });
 });

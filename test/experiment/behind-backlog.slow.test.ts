@@ -1,9 +1,8 @@
-/** A growing backlog fails a bound only if the clock of the bounded metric is running for the work in that backlog. */
+/** A backlog that grows at any stage of a pipeline fails the run, even if the bounds are far from their values. */
 import { expect, test } from 'vitest';
-import { createEvaluator } from '../../src/experiment/evaluate/evaluator.js';
-import { runOne } from '../../src/experiment/run-one.js';
+import { decided } from '../support/decided.js';
 import { parsed } from '../support/evaluated.js';
-import { models, type Settings } from '../support/small-scenario.js';
+import type { Settings } from '../support/small-scenario.js';
 
 const PIPELINE = `
 duration: 30s
@@ -42,40 +41,44 @@ clients:
 expect: [ lag(fast) < 5min, lag(slow) < 5min, lag(topic) < 5min ]
 `;
 
-/** For each expectation, whether it fails. */
-function failures(text: string, settings: Settings = {}): boolean[] {
+/** The groups whose backlog fails the run. */
+function overloaded(text: string, settings: Settings = {}): string[] {
   const read = parsed(text, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const evaluator = createEvaluator(read.scenario);
-  for (const seed of ['1', '2']) evaluator.add(runOne(read.scenario, models, seed));
-  expect(evaluator.steadiness.steadiness.kind).toBe('growing');
-  return evaluator.expectations().map(({ verdict }) => verdict === 'fail');
+  const { verdict, reasons } = decided(read.scenario, 2);
+  const groups = reasons.flatMap((each) => (each.kind === 'growing backlog' ? each.backlog.group : []));
+  expect(verdict).toBe(groups.length > 0 ? 'fail' : 'pass');
+  return groups;
 }
 
 const steps = (group: string, list: string) => ({ [`nodes.${group}.params.operations`]: `[${list}]` });
 const SLOW_API = steps('api', 'wait 300ms, publish first');
 
 test.each([
-  ['before the publish', SLOW_API, [false, false, true]],
-  ['behind the first consumer', steps('store', 'wait 200ms'), [true, false, true]],
-  ['in the second queue', steps('mailer', 'wait 200ms'), [false, true, true]],
+  ['before the publish', SLOW_API, ['api']],
+  ['behind the first consumer', steps('store', 'wait 200ms'), ['first']],
+  ['in the second queue', steps('mailer', 'wait 200ms'), ['second']],
   [
     'in the second queue, and a larger one before',
     { ...SLOW_API, ...steps('mailer', 'wait 900ms') },
-    [false, true, true],
+    ['api'],
   ],
 ])('in a pipeline of two queues, a backlog %s', (_, settings, expected) => {
-  expect(failures(PIPELINE, settings)).toEqual(expected);
+  expect(overloaded(PIPELINE, settings)).toEqual(expected);
 });
 
 test.each([
-  ['before the write', steps('api', 'wait 200ms, call db.write'), [false, false, false]],
-  ['in the outbox', { 'nodes.db.params.maxBatch': '5' }, [false, false, true]],
-  ['at the consumer', steps('indexer', 'wait 200ms'), [true, true, true]],
+  ['before the write', steps('api', 'wait 200ms, call db.write'), ['api']],
+  ['in the outbox', { 'nodes.db.params.maxBatch': '5' }, ['db']],
+  ['at the consumer', steps('indexer', 'wait 200ms'), ['indexer']],
 ])('with an outbox, a backlog %s', (_, settings, expected) => {
-  expect(failures(OUTBOX, settings)).toEqual(expected);
+  expect(overloaded(OUTBOX, settings)).toEqual(expected);
 });
 
-test('the backlog of one subscription does not fail the lag of another', () => {
-  expect(failures(FAN_OUT)).toEqual([false, true, true]);
+test('the backlog of one subscription fails the run', () => {
+  expect(overloaded(FAN_OUT)).toEqual(['topic']);
+});
+
+test('control: pipelines that keep up pass', () => {
+  expect([overloaded(PIPELINE), overloaded(OUTBOX)]).toEqual([[], []]);
 });

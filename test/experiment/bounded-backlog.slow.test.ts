@@ -1,8 +1,7 @@
-/** A backlog is said to grow without bound only if the runs show it. */
+/** A backlog that rises at the end of the measured period fails only if it keeps growing, or breaks a bound later. */
 import { expect, test } from 'vitest';
-import { reasonText } from '../../reports/reason-text.js';
+import { decided } from '../support/decided.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
-import { resultOf } from './queues.js';
 
 const worker = service(['wait 100ms'], {}, { threads: 1 });
 const queue = (params = {}) => ({
@@ -12,22 +11,14 @@ const queue = (params = {}) => ({
 const publishing = (arrivals: string) => ({ arrivals, operations: { publish: '100%' } });
 const RAMP = 'profile(0s: 2/s, 30s: 24/s)';
 
-const reasonOf = (nodes: object, client: object, rest = {}) =>
-  resultOf(scenarioWith(nodes, { timeout: '5min', ...client }, { duration: '30s', ...rest }), 1)
-    .reasons.map(reasonText)
-    .join();
+const decisionOf = (nodes: object, client: object, rest = {}) =>
+  decided(scenarioWith(nodes, { timeout: '5min', ...client }, { duration: '30s', ...rest }), 1);
 
-test.each<[string, Parameters<typeof reasonOf>]>([
+test.each<[string, Parameters<typeof decisionOf>]>([
   ['a late burst', [queue(), publishing('profile(0s: 5/s, 22s: 5/s, 23s: 40/s, 27s: 40/s, 28s: 5/s)')]],
   [
     'a late fault',
     [queue(), publishing('constant(7/s)'), { faults: [{ at: '12s', for: '17s', crash: 'b' }] }],
-  ],
-  ['a load that rises until the end', [queue(), publishing(RAMP)]],
-  ['the limit of a broker', [queue({ queueLimit: 500 }), publishing(RAMP)]],
-  [
-    'the limit of a service',
-    [{ a: service(['wait 100ms'], {}, { threads: 1, queueLimit: 500 }) }, { arrivals: RAMP }],
   ],
   [
     'closed-loop clients',
@@ -36,34 +27,40 @@ test.each<[string, Parameters<typeof reasonOf>]>([
       { count: 500, arrivals: 'closed(think=exponential(30s))' },
     ],
   ],
-])('a backlog is not called unbounded under %s', (_, parts) => {
-  expect(reasonOf(...parts)).toContain('the run does not show whether it drains');
+])('a backlog that stops growing passes: %s', (_, parts) => {
+  expect(decisionOf(...parts).reasons).toEqual([]);
 });
 
-test('the overloaded queue of a broker grows towards its limit', () => {
-  expect(reasonOf(queue({ queueLimit: 500 }), publishing('constant(15/s)'))).toContain('its limit of 500');
-});
+const BATCHED = [{ 'batch(size=64, wait=5s)': ['wait 4s'] }];
 
-test('control: an unlimited queue grows without bound, also if its publishers form a closed loop', () => {
-  expect(reasonOf(queue(), publishing('constant(15/s)'))).toContain('grows without bound');
-  expect(reasonOf(queue(), { ...publishing('closed(think=exponential(30s))'), count: 500 })).toContain(
-    'without bound',
-  );
-});
-
-test('a batcher behind a bounded pool of threads is not called unbounded', () => {
-  const steps = [{ 'batch(size=64, wait=5s)': ['wait 4s'] }];
-  const nodes = { a: service(steps, {}, { threads: 320, queueLimit: 0 }) };
-  const reason = reasonOf(nodes, { arrivals: 'constant(25/s)' }, { duration: '90s' });
-  expect(reason).not.toContain('without bound');
+test.each([
+  ['a broker under a rising load', queue({ queueLimit: 500 }), publishing(RAMP)],
+  ['a broker under a constant load', queue({ queueLimit: 500 }), publishing('constant(15/s)')],
+  ['a service', { a: service(['wait 100ms'], {}, { threads: 1, queueLimit: 500 }) }, { arrivals: RAMP }],
+  ['the threads of a batcher', { a: service(BATCHED, {}, { threads: 320, queueLimit: 0 }) }, { arrivals: 'constant(25/s)' }],
+])('the bounds decide once a backlog has reached its limit: %s', (_, nodes, client) => {
+  const kindsAt = (share: string) =>
+    decisionOf(nodes, client, { expect: [`errors(users) < ${share}`] }).reasons.map(({ kind }) => kind);
+  expect([kindsAt('20%'), kindsAt('80%')]).toEqual([['expectation'], []]);
 });
 
 test.each([
-  [20, 'steady'],
-  [2000, 'too short'],
-])('behind a rate limit with an initial burst of %d of 8,000 requests, a run is %s', (burst, kind) => {
+  publishing(RAMP),
+  publishing('constant(15/s)'),
+  { ...publishing('closed(think=exponential(30s))'), count: 500 },
+])('control: an unlimited queue grows without bound under $arrivals', (client) => {
+  const { reasons } = decisionOf(queue(), client);
+  expect(reasons).toMatchObject([{ kind: 'growing backlog', backlog: { group: 'a' } }]);
+  expect(reasons[0]).not.toHaveProperty('backlog.queueLimit');
+});
+
+// The limit admits 12.5 % of the requests, and the large burst another 25 % of the first 20 s.
+test.each([
+  [20, '10%', 'pass'],
+  [2000, '10%', 'pass'],
+  [2000, '25%', 'fail'],
+])('behind a rate limit with an initial burst of %d, an availability of %s is a %s', (burst, share, verdict) => {
   const a = { model: 'traffic/gateway', params: { upstream: 'b', limit: 50, burst } };
-  const nodes = { a, b: service(['wait 1ms']) };
-  const scenario = scenarioWith(nodes, { arrivals: 'constant(400/s)' }, { duration: '20s', warmUp: '0s' });
-  expect(resultOf(scenario, 1).steadiness).toMatchObject({ kind });
+  const rest = { duration: '20s', warmUp: '0s', expect: [`availability(users) > ${share}`] };
+  expect(decisionOf({ a, b: service(['wait 1ms']) }, { arrivals: 'constant(400/s)' }, rest).verdict).toBe(verdict);
 });

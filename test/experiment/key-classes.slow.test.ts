@@ -1,5 +1,6 @@
 /** Runs with classes of keys: steps, metrics by class, the worst key, and backlogs of other classes. */
 import { describe, expect, test } from 'vitest';
+import { decided } from '../support/decided.js';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { createAggregate } from '../../src/experiment/explain/aggregate.js';
@@ -118,18 +119,17 @@ nodes:
 clients:
   users: { target: api, arrivals: poisson(150/s), keys: "hot(11, 1, 80%)", operations: { read: 100% }, timeout: 100s }
 expect: [ ${bound} ]`);
-    const all = createAggregate(scenario, 'test');
-    all.add(summarise(scenario, simulate(scenario, models, { seed: '1' }).record, linearizableObject));
-    return all.result();
+    return decided(scenario, 1);
   };
 
   test('is a warning if the selected class does not wait behind it', () => {
-    const { verdict, steadiness } = resultOf('fair', 'p90(users.quiet) < 1min');
-    expect([verdict, steadiness.exempt?.[0]?.backlog.group]).toEqual(['pass', 'api']);
+    const { verdict, shown } = resultOf('fair', 'p90(users.quiet) < 1min');
+    expect([verdict, shown.evaluator.steadiness.exempt[0]?.of]).toEqual(['pass', 'api']);
   });
 
   test.each([
     ['fifo', 'p90(users.quiet) < 1min'],
+    ['fifo', 'p90(users.quiet) < 1h'],
     ['fair', 'p90(users.noisy) < 1min'],
     ['fair', 'p90(users) < 1min'],
   ])('fails a run with the discipline %s and the bound %s', (discipline, bound) => {

@@ -1,9 +1,7 @@
 /** A slight overload is not passed because bounded buffers absorb it at first. */
 import { expect, test } from 'vitest';
-import { createExperiment } from '../../src/experiment/experiment.js';
-import { runOne } from '../../src/experiment/run-one.js';
+import { decided } from '../support/decided.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
-import { models } from '../support/small-scenario.js';
 
 /** The pool completes 50 calls per second. Nine more messages fit into the consumer slots before the queue grows. */
 function resultAt(perSecond: number) {
@@ -18,16 +16,11 @@ function resultAt(perSecond: number) {
     warmUp: '4s',
     expect: ['p99(a.done) < 2s'],
   });
-  const experiment = createExperiment(scenario, models, { seeds: ['1'], version: '0', file: 'a.yaml' });
-  experiment.add(runOne(scenario, models, '1'));
-  return experiment.conclude().report.result;
+  return decided(scenario, 1);
 }
 
-test('a queue that begins to grow in the middle of the run needs a longer run', () => {
-  expect(resultAt(51)).toMatchObject({
-    verdict: 'inconclusive',
-    steadiness: { backlog: { group: 'a', resource: 'queue' } },
-  });
+test('a queue that begins to grow in the middle of the run fails', () => {
+  expect(resultAt(51).verdict).toBe('fail');
 });
 
 test('control: the same system passes just below its capacity', () => {

@@ -20,7 +20,7 @@ describe('a backlog that grows', () => {
     expect(verdicts).toEqual(['fail', 'fail']);
     expect(expectations[0]!.observed).toMatch(/, and growing$/);
     expect(reasons[0]).toMatchObject({
-      expectation: { reason: { kind: 'backlog', backlog: { group: 'server', isAtPeak: false } } },
+      expectation: { reason: { kind: 'backlog', backlog: { group: 'server' } } },
     });
   });
 

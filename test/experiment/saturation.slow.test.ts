@@ -25,7 +25,7 @@ faults: [ ${faults} ]`);
 function tracked(scenario: Scenario, runs = 2, loads = theoryOf(scenario, models, []).loads) {
   const tracker = trackSteadiness(scenario, loads);
   for (let seed = 1; seed <= runs; seed++)
-    tracker.add(runOne(scenario, models, String(seed)).summary.metrics);
+    tracker.add(runOne(scenario, models, String(seed)).summary);
   return tracker;
 }
 
@@ -56,7 +56,7 @@ test.each([
 
 test('a station at full load keeps up only without randomness', () => {
   const grows = (arrivals: string) =>
-    tracked(parsed(queueText({ station: 'service: 100ms', arrivals }))).grows('server', 'servers');
+    tracked(parsed(queueText({ station: 'service: 100ms', arrivals }))).steadiness.kind === 'growing';
   expect([grows('constant(10/s)'), grows('poisson(10/s)')]).toEqual([false, true]);
 });
 
@@ -71,7 +71,7 @@ test('a load is calculated only near saturation, and counts only if the measurem
     holders: [],
   }));
   const loads = new Map([['api', { load: undefined, bounded: false, next: undefined, saturation }]]);
-  const grows = (arrivals: string) => tracked(service({ arrivals }), 2, loads).grows('api', 'cores');
+  const grows = (arrivals: string) => tracked(service({ arrivals }), 2, loads).steadiness.kind === 'growing';
   expect([grows('poisson(300/s)'), saturation.mock.calls.length]).toEqual([false, 0]);
   expect([grows('poisson(396/s)'), saturation.mock.calls.length]).toEqual([false, 1]);
 });
@@ -82,5 +82,5 @@ test.each([
   [480, 1, true],
 ])('200 short runs at %d requests a second on %d nodes show growth: %s', (rate, count, grows) => {
   const scenario = service({ arrivals: `poisson(${rate}/s)`, count, duration: '500ms' });
-  expect(tracked(scenario, 200, new Map()).grows('api', 'cores')).toBe(grows);
+  expect(tracked(scenario, 200, new Map()).steadiness.kind === 'growing').toBe(grows);
 });

@@ -1,5 +1,6 @@
 /** Scheduled work: its cost, the verdicts that depend on its periods, its backlog, and failures that no client sees. */
 import { describe, expect, test } from 'vitest';
+import { decided } from '../support/decided.js';
 import { lostWorkOf } from '../../src/experiment/evaluate/lost-work.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { warningKinds } from '../support/findings.js';
@@ -18,7 +19,8 @@ const job = (period: string, steps: unknown[], params = {}, more = {}) =>
 const queue = (params = {}) => ({ model: 'messaging/queue', params: { consumers: 'w', ...params } });
 const users = { u: { target: 'api', arrivals: 'constant(1/s)' } };
 const run = (scenario: object) => resultOf(JSON.stringify(scenario));
-const kindsOf = (scenario: object) => run(scenario).reasons.map(({ kind }) => kind);
+const decisionOf = (scenario: object) => decided(parsed(JSON.stringify(scenario)), 1);
+const kindsOf = (scenario: object) => decisionOf(scenario).reasons.map(({ kind }) => kind);
 
 describe('the cost of scheduled work', () => {
   const execution = { price: { execution: '$0.001/s' } };
@@ -83,19 +85,16 @@ describe('the cost of scheduled work', () => {
 });
 
 describe('a bound that scheduled work affects', () => {
-  const nodes = { api: service(['compute 5ms']), cron: job('1min', ['call api']) };
-  const at = (duration: string) => ({ duration, nodes, clients: users, expect: ['mean(u) < 1s'] });
+  const at = (duration: string, work: string) => {
+    const api = service({ read: ['compute 5ms'], scan: [`compute ${work}`] }, { threads: 1 });
+    const clients = { u: { ...users.u, operations: { read: '100%' }, timeout: '1min' } };
+    return { duration, nodes: { api, cron: job('1min', ['call api.scan']) }, clients, expect: ['mean(u) < 1s'] };
+  };
 
-  test('does not pass if the operation never starts', () => {
-    expect(run(at('60s'))).toMatchObject({
-      verdict: 'inconclusive',
-      reasons: [{ kind: 'never due', job: 'cron.sweep', needs_s: 120 }],
-    });
-  });
-
-  test('gets a warning if the runs cover few periods', () => {
-    const warnings = (scenario: object) => warningKinds(run(scenario)).length;
-    expect([at('150s'), at('6min'), { ...at('3min'), warmUp: '1min' }].map(warnings)).toEqual([1, 0, 0]);
+  // A scan of 12.5 s in every minute makes the mean 1.3 s.
+  test.each(['60s', '110s', '150s', '6min'])('has the verdict of the long term with a duration of %s', (duration) => {
+    const verdictOf = (work: string) => decisionOf(at(duration, work)).verdict;
+    expect([verdictOf('5ms'), verdictOf('12.5s')]).toEqual(['pass', 'fail']);
   });
 });
 
@@ -125,10 +124,10 @@ describe('few, large jobs', () => {
     });
   });
 
-  test('do not pass if they take ever longer for a reason that the rates do not show', () => {
+  test('fail if they take ever longer for a reason that the rates do not show', () => {
     const faults = [{ at: '0s', slow: 'cron', by: 2 }];
-    const verdictOf = (work: string) => run({ duration: '5min', nodes: own(work), faults }).verdict;
-    expect([verdictOf('17s'), verdictOf('14s')]).toEqual(['inconclusive', 'pass']);
+    const verdictOf = (work: string) => decisionOf({ duration: '5min', nodes: own(work), faults }).verdict;
+    expect([verdictOf('17s'), verdictOf('14s')]).toEqual(['fail', 'pass']);
   });
 });
 

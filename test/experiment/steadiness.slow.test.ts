@@ -1,6 +1,5 @@
 /** Reports on runs that are too short, queues that grow, and scenarios that change by design. */
 import { describe, expect, test } from 'vitest';
-import { steadinessText } from '../../reports/steadiness-text.js';
 import type { GrowingBacklog } from '../../src/analysis/results/steadiness.js';
 import { ANY_LENGTH, trackSteadiness } from '../../src/experiment/evaluate/steadiness.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
@@ -19,7 +18,7 @@ function steadinessOf(text: QueueText, { stated = true, runs = 1 } = {}) {
   const loads = stated ? theoryOf(scenario, models, []).loads : new Map();
   const tracker = trackSteadiness(scenario, loads);
   for (let seed = 1; seed <= runs; seed++)
-    tracker.add(runOne(scenario, models, String(seed)).summary.metrics);
+    tracker.add(runOne(scenario, models, String(seed)).summary);
   return tracker.steadiness;
 }
 
@@ -43,7 +42,6 @@ describe('a run', () => {
       needs_s: 240,
       slowest: { group: 'server', resource: 'servers' },
     });
-    expect(steadinessText(result.steadiness)).toContain('--set duration=240s');
     for (const quantile of [0.5, 0.99])
       expect(rowIn(result.rows, 'latency', 'users', { quantile })).toMatchObject({
         value: null,
@@ -121,7 +119,7 @@ describe('a backlog', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
     expect(result.steadiness).toMatchObject({
       kind: 'growing',
-      backlog: { group: 'server', isAtPeak: false },
+      backlog: { group: 'server' },
     });
     const { from, to, queueLimit } = (result.steadiness as { backlog: GrowingBacklog }).backlog;
     expect(to).toBeGreaterThan(from);
@@ -197,7 +195,7 @@ describe('a scenario that changes by design', () => {
     });
     expect(steadinessOf(steps(1300))).toMatchObject({
       kind: 'growing',
-      why: { kind: 'load', group: 'users' },
+      of: 'server',
     });
     expect(steadinessOf(steps(700)).kind).toBe('changing');
     const slow = { duration: '20s', warmUp: '0s', arrivals: 'poisson(700/s)' };

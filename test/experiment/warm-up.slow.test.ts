@@ -38,7 +38,7 @@ describe('MSER-5', () => {
     const { verdict, reasons } = results(scenario, 2).result;
     expect(verdict).toBe('fail');
     expect(reasons).toMatchObject([
-      { kind: 'growing backlog', backlog: { isAtPeak: false } },
+      { kind: 'growing backlog' },
       { kind: 'warm-up', isLate: true },
     ]);
     expect(reasons[0]).not.toHaveProperty('backlog.queueLimit');

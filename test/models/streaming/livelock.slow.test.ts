@@ -27,26 +27,24 @@ expect:
   - at-least-once(billing)
 `;
 
-async function outcomeOf(settings: Record<string, string>, text = BACKLOG) {
-  const { verdict, reasons } = (await advised(text, settings, { advice: false, runs: 1 })).result;
-  return [verdict, reasons.some((each) => each.kind === 'growing backlog' && each.backlog.livelock_s)];
-}
+const verdictOf = async (settings: Record<string, string>, text = BACKLOG) =>
+  (await advised(text, settings, { advice: false, runs: 1 })).result.verdict;
 
 test('transactions that always time out fail the run, and the remedy lets them commit', async () => {
-  expect(await outcomeOf({})).toEqual(['fail', true]);
+  expect(await verdictOf({})).toBe('fail');
   const data = await advised(BACKLOG);
   expect(remedyPaths(data)[0]!.join()).toMatch(/maxPollRecords|transactionTimeout/);
 });
 
 test('transactions that end in time drain the backlog', async () => {
-  expect(await outcomeOf({ [`${B}.maxPollRecords`]: '10' })).toEqual(['pass', false]);
+  expect(await verdictOf({ [`${B}.maxPollRecords`]: '10' })).toBe('pass');
 });
 
 const PLAIN = BACKLOG.replace(/ +(commitOffsets|transactionTimeout).*\n/g, '');
 
 test('a record that always fails is a livelock too', async () => {
   const settings = { [`${B}.operations`]: '[ wait 40ms, fail 100% ]' };
-  expect(await outcomeOf(settings, PLAIN)).toEqual(['fail', true]);
+  expect(await verdictOf(settings, PLAIN)).toBe('fail');
 });
 
 test('a consumer that repeats old records once is in no livelock', async () => {
@@ -56,5 +54,5 @@ test('a consumer that repeats old records once is in no livelock', async () => {
     [`${B}.operations`]: '[ wait 90ms ]',
     'faults.0': '{ at: 40s, for: 1s, crash: billing }',
   };
-  expect((await outcomeOf(settings, PLAIN))[1]).toBe(false);
+  expect(await verdictOf(settings, PLAIN)).toBe('pass');
 });

@@ -1,8 +1,6 @@
 /** Consume-transform-produce in transactions: what is exactly once, what is not, and what an open transaction costs. */
 import { expect, test } from 'vitest';
 import { ineffectiveTransactions, useTransactions } from '../../../models/streaming/plugin/transactions.js';
-import { expectationReasonText } from '../../../reports/expectation-reason.js';
-import { steadinessText } from '../../../reports/steadiness-text.js';
 import { warningText } from '../../../src/analysis/warnings.js';
 import { advised, remedyPaths } from '../../support/advice.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
@@ -96,37 +94,15 @@ test.each([60, 10])(
   },
 );
 
-test('a reader that is held back is not called overloaded, but a slow one is', async () => {
-  const textFor = async (settings: Record<string, string>) => {
-    const short = { duration: '30s', expect: '[ p50(ledger.done) < 1s ]', ...settings };
-    return steadinessText((await advised(textOf(OPEN), short, { advice: false, runs: 2 })).result.steadiness);
-  };
-  expect(await textFor({})).toMatch(
-    /although no resource of ledger is more than \d % busy. The work is held back/,
-  );
-  expect(await textFor({ faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' })).toContain(
-    'arrive faster than it can serve them',
-  );
-});
-
-test('a backlog that is held back fails only the bounds that the run has violated', async () => {
-  const resultFor = async (bounds: string, settings = {}) =>
-    (
-      await advised(
-        textOf(OPEN),
-        { duration: '30s', expect: bounds, ...settings },
-        { advice: false, runs: 2 },
-      )
-    ).result;
-  const open = await resultFor('[ lag(ledger) < 70s, max(ledger.end-to-end) < 70s, max(ledger.done) < 70s ]');
-  expect(new Set([open, ...open.expectations].map(({ verdict }) => verdict))).toEqual(
-    new Set(['inconclusive']),
-  );
-  for (const each of open.expectations) expect(expectationReasonText(each)).toMatch(/--set duration=\d+s$/);
-  expect((await resultFor('[ no-duplicates(ledger) ]')).verdict).toBe('inconclusive');
-  expect((await resultFor('[ lag(ledger) < 10s ]')).verdict).toBe('fail');
-  const slow = { faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' };
-  expect((await resultFor('[ lag(ledger) < 70s ]', slow)).expectations[0]!.verdict).toBe('fail');
+test.each<[string, Settings, string]>([
+  ['lag(ledger) < 70s, max(ledger.end-to-end) < 70s, max(ledger.done) < 70s', {}, 'pass'],
+  ['no-duplicates(ledger)', {}, 'pass'],
+  ['lag(ledger) < 10s', {}, 'fail'],
+  ['lag(ledger) < 45s', {}, 'fail'],
+  ['lag(ledger) < 70s', { faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' }, 'fail'],
+])('a run that ends before its reader has caught up decides %s with %j', async (bounds, settings, verdict) => {
+  const short = { duration: '30s', expect: `[ ${bounds} ]`, ...settings };
+  expect((await advised(textOf(OPEN), short, { advice: false, runs: 2 })).result.verdict).toBe(verdict);
 });
 
 test('a reader of uncommitted records is not held back', () => {
