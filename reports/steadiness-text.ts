@@ -22,8 +22,12 @@ export function steadinessText(found: SteadinessResult): string {
 }
 
 /** Says how a backlog grows, as the predicate of a sentence. */
-export const growthText = ({ queueLimit }: GrowingBacklog): string =>
-  queueLimit === undefined ? 'grows without bound' : `grows towards its limit of ${formatCount(queueLimit)}`;
+export function growthText({ queueLimit, growth_per_s, isCertain }: GrowingBacklog): string {
+  if (growth_per_s === 0 && !isCertain) return 'does not drain';
+  return queueLimit === undefined
+    ? 'grows without bound'
+    : `grows towards its limit of ${formatCount(queueLimit)}`;
+}
 
 export const growingReasonText = ({ backlog }: { readonly backlog: GrowingBacklog }): string =>
   `the backlog of ${nameOf(backlog)} ${growthText(backlog)}${backlog.growth_per_s > 0 ? `, by ${formatRate(backlog.growth_per_s)}` : ''}`;

@@ -11,7 +11,7 @@ import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CPU_LIMIT } from '../../sim/pods/resources.js';
 import { roomOf } from './batch-fed.js';
-import { selectedClasses, selectsKeyClasses } from './steadiness/classes.js';
+import { isExempt, selectedClasses } from './steadiness/classes.js';
 import { findGrowth } from './steadiness/growing.js';
 import { type Memory, missingShare, startSpan, steadySpan } from './steadiness/length.js';
 import {
@@ -61,13 +61,13 @@ export function trackSteadiness(
     get steadiness() {
       found.steadiness ??= steadinessOf(
         observed,
-        selectsKeyClasses(scenario) ? [] : growth(),
+        growth().filter((each) => !isExempt(observed, each)),
         queuesOf(stages),
       );
       return found.steadiness;
     },
     get exempt() {
-      return selectsKeyClasses(scenario) ? growth() : [];
+      return growth().filter((each) => isExempt(observed, each));
     },
 
     spans: (runs) => neededSpans(observed, runs, queuesOf(stages)),
@@ -102,7 +102,6 @@ export const ANY_LENGTH: SteadinessTracker = {
   add() {},
   steadiness: { kind: 'steady' },
   exempt: [],
-
   stocks: { add() {}, all: () => [], examined: () => [], drifts: () => [], endsWorse: () => false },
   spans: () => ANY_SPAN,
   reliability: () => RELIABLE,

@@ -59,8 +59,11 @@ export function trackStocks(scenario: Scenario) {
         .filter(({ kind, limit }) => kind === 'queue' || limit < Infinity)
         .flatMap((stock) => {
           const { levels, limit, grain } = stock;
+          const isShort = batches() < CYCLES_MIN;
+          // The troughs of a slight overload wander, so its slope may not be significant yet.
           const rise =
-            batches() < CYCLES_MIN ? buildUpOf(stock) : driftOf(levels.slice(first()), grain, batches());
+            (isShort ? undefined : driftOf(levels.slice(first()), grain, batches())) ??
+            (isShort || limit === Infinity ? buildUpOf(stock, RISE_MIN) : undefined);
           if (rise === undefined) return [];
           const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
           return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
@@ -73,7 +76,7 @@ export function trackStocks(scenario: Scenario) {
         const measured = stock.levels.slice(Math.ceil(warmUp / step));
         const last = measured.slice(-Math.min(windows - first(), Math.ceil(measured.length / 3)));
         return (
-          buildUpOf(stock) !== undefined ||
+          buildUpOf(stock, stock.grain) !== undefined ||
           (longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0)
         );
       }),
@@ -81,11 +84,11 @@ export function trackStocks(scenario: Scenario) {
 }
 
 /** The mean rise per window of a queue that stays twice as long in its last batch as it was in its first. */
-function buildUpOf({ kind, levels }: Stock): number | undefined {
+function buildUpOf({ kind, levels }: Stock, riseMin: number): number | undefined {
   const size = Math.ceil(levels.length / BATCHES);
   const before = mean(levels.slice(0, size));
   const after = Math.min(...levels.slice(-size));
-  return kind === 'queue' && after > 2 * before + RISE_MIN
+  return kind === 'queue' && after >= 2 * before + riseMin
     ? (after - before) / (levels.length - size)
     : undefined;
 }

@@ -5,7 +5,7 @@
  */
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
-import { type Instant, SECOND } from '../../kernel/time.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
 import { groupOf } from '../../scenario/expectations/index.js';
@@ -19,8 +19,8 @@ import { roundUp } from '../evaluate/steadiness.js';
 import type { Drift } from '../evaluate/stocks.js';
 import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
-import { changesOf, endOf, longestCycle } from '../run/course.js';
-import { schedulesOf } from '../run/schedules.js';
+import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
+import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, GROWTH, pendingIn } from './needs.js';
 import {
   checking,
@@ -52,6 +52,8 @@ const PRECAUTION_SHARE = 0.25;
 const FOLLOWED_MAX = 2;
 /** A timer lies this far into the period that checks it. */
 const LEAD = 0.1;
+/** A period that may have a smaller share of the usual scheduled work does not stand for later ones. */
+const COVERAGE_MIN = 0.8;
 
 export function* continueRun(measured: Trial, models: Models): Procedure<Continuation> {
   const { scenario, evaluator } = measured;
@@ -91,7 +93,7 @@ export function* continueRun(measured: Trial, models: Models): Procedure<Continu
 
 /** The scenario that measures the period which ends at `end`, with the expectations that apply there. */
 export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
-  const { warmUp, duration, clients } = scenario;
+  const { clients } = scenario;
   const hasEnded = (name: string) =>
     clients.some((group) => group.name === name && endOf(group, scenario) < end);
   const isBilledInCycles = schedulesOf(scenario).length + dailyIn(clients).length > 0;
@@ -101,11 +103,20 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
       !hasEnded(groupOf(each)) &&
       !(each.kind === 'cost' && isBilledInCycles),
   );
-  const times = { warmUp: end - (duration - warmUp), duration: end };
+  const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario)), duration: end };
   return checking(
     withTimes(scenario, times, { isLater: true, isChosen: undefined, outage: undefined }),
     expect,
   );
+}
+
+const repeatingIn = (scenario: Scenario) =>
+  schedulesOf(scenario).filter(({ period }) => period <= scenario.duration - scenario.warmUp);
+
+/** The measured length, rounded up to whole periods of the slowest schedule that fits into it. */
+function laterLength(scenario: Scenario): Duration {
+  const period = Math.max(1, ...repeatingIn(scenario).map((job) => job.period));
+  return Math.ceil((scenario.duration - scenario.warmUp) / period) * period;
 }
 
 function wishesOf(
@@ -116,7 +127,7 @@ function wishesOf(
   models: Models,
 ): Wish[] {
   const { scenario, evaluator } = measured;
-  const length = scenario.duration - scenario.warmUp;
+  const length = laterLength(scenario);
   const { duration } = last.scenario;
   const cycle = longestCycle(scenario);
   // Equal periods begin at the same point of a cycle.
@@ -125,12 +136,16 @@ function wishesOf(
   const around = (at: Instant) =>
     aligned(Math.max(duration + Math.ceil(LEAD * length), at + length - roundUp(Math.ceil(LEAD * length))));
   const longer = aligned(duration * Math.max(2, Math.min(GROWTH, Math.floor(reach / duration))));
+  if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
   const isChecked = scenario.expect.length > 0;
-  const endsWorse =
-    last === measured && scenario.expect.some(isStatistical) && evaluator.steadiness.stocks.endsWorse();
+  const isDrifting = driftsOf(last).some((drift) => !isKnown(drift, measured, last));
+  const mayMislead =
+    last === measured &&
+    scenario.expect.some(isStatistical) &&
+    (evaluator.steadiness.stocks.endsWorse() ||
+      coverageOf(repeatingIn(scenario), { from: scenario.warmUp, to: duration }).least < COVERAGE_MIN);
   return [
-    ...(driftsOf(last).some((drift) => !isKnown(drift, measured, last)) ? [{ end: longer }] : []),
-    ...(endsWorse ? [{ end: aligned(duration + length) }] : []),
+    ...(isDrifting ? [{ end: longer }] : mayMislead ? [{ end: aligned(duration + length) }] : []),
     ...pending.map((each) => ({
       end: each.kind === 'leak' ? around(dueAt(each)!) : Math.max(dueAt(each)!, duration + length),
     })),

@@ -63,20 +63,23 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   }
   if (reasonsOf(measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
     return decision(reasonsOf(measured));
-  if (timing.isContinued && hasLastingLoad(measured.scenario)) {
+  const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
+  if (timing.isContinued && (isGrowing || hasLastingLoad(measured.scenario))) {
     const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
-    const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
     if (missed) return decision(missesOf(missed).reasons, missed);
     if (isGrowing && staysGrowing) return decision(reasonsOf(measured));
     // The backlog was no overload, so the measured period counts as it is.
-    if (isGrowing)
-      measured = yield* repeated(
+    if (isGrowing) {
+      const plain = yield* repeated(
         question,
         measured,
         withTimes(measured.scenario, {}, { isContinued: false }),
       );
+      measured = unsettled.length > 0 ? plain : yield* extended(question, plain);
+      if (measured !== plain) followUp = { ...followUp, extendedFrom_s: first.scenario.duration / SECOND };
+    }
     if (unsettled.length > 0)
       return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
   }

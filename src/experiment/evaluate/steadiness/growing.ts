@@ -2,26 +2,23 @@
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
 import type { Stock } from '../../../analysis/record/stocks.js';
-import { rises } from '../../../analysis/stats/growth.js';
+import { RISE_MIN, rises } from '../../../analysis/stats/growth.js';
 import { mean } from '../../../analysis/stats/interval.js';
-import { greatest, sumOf } from '../../../kernel/collect.js';
+import { greatest, median, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
+import { isInstant } from '../../../sim/faults/index.js';
 import { changesOf, hasLastingLoad } from '../../run/course.js';
 import { queuesBefore } from './clients.js';
 import { type Observed, usedStations } from './observed.js';
 import { confirmedSaturation, isOverloaded, type StationSums } from './station.js';
 import type { Backlog } from './types.js';
 
-/** Lists the growing queues, the fastest first. There are none if the load ends, or if a change is still to come. */
+/** Lists the growing queues, the fastest first. There are none if a change is still to come. */
 export function findGrowth(observed: Observed): readonly Backlog[] {
   const { scenario, stocks, stations, loads, runs } = observed;
   const { timing, duration } = scenario;
-  if (
-    timing?.isContinued === false ||
-    !hasLastingLoad(scenario) ||
-    changesOf(scenario).some((at) => at > duration)
-  )
-    return [];
+  if (timing?.isContinued === false || changesOf(scenario).some((at) => at > duration)) return [];
+  if (!hasLastingLoad(scenario)) return stalledQueues(observed);
   const queues = stocks.all().filter(({ kind }) => kind === 'queue');
   const certain = usedStations(observed).flatMap(
     (station) => saturatedQueue(observed, station, queues) ?? [],
@@ -31,6 +28,7 @@ export function findGrowth(observed: Observed): readonly Backlog[] {
     const { group, name } = queue;
     // Arithmetic is exact where the file states the load of a station.
     if (loads.get(group)?.bounded || loads.get(group)?.load !== undefined) return false;
+    if (observed.isClosed && queue.limit < Infinity) return false;
     const isDrifting = drifts.some(
       (each) => each.kind === 'queue' && each.group === group && each.name === name,
     );
@@ -40,6 +38,22 @@ export function findGrowth(observed: Observed): readonly Backlog[] {
     .filter((queue) => certain.includes(queue) || grows(queue))
     .map((queue) => backlogOf(observed, queue, certain.includes(queue)))
     .sort((a, b) => b.perSecond - a.perSecond);
+}
+
+/** A load that ends must drain. These resources are busy in the last third of the runs, without a fault, and complete nothing. */
+function stalledQueues({ scenario: { duration, faults }, resources, stations, runs }: Observed): Backlog[] {
+  const step = windowStep(duration);
+  const start = (2 * duration) / 3;
+  if (faults.some((each) => each.at + (each.duration ?? (isInstant(each.action) ? 0 : Infinity)) > start))
+    return [];
+  // Only meters count their completions in each window.
+  return [...resources].flatMap(([key, { group, name, windows }]) => {
+    const late = stations.has(key) ? [] : windows.slice(Math.ceil(start / step), Math.floor(duration / step));
+    const level = sumOf(late, ({ waiting }) => waiting) / (late.length * step * runs);
+    return level >= 1 && late.some(({ busy }) => busy) && !late.some(({ completed }) => completed)
+      ? { of: group, resource: name, from: level, to: level, perSecond: 0, limit: Infinity, certain: false }
+      : [];
+  });
 }
 
 /** The queue that must grow because the rates in the scenario saturate this station, if there is one. */
@@ -53,7 +67,7 @@ function saturatedQueue(
   if (stated.load !== undefined)
     return isOverloaded(stated.load) ? queues.find(({ group }) => group === station.group) : undefined;
   const saturation = confirmedSaturation(station, stated);
-  if (!saturation?.mustQueue || [...resources.values()].some(({ rejected }) => rejected > 0))
+  if (saturation === undefined || [...resources.values()].some(({ rejected }) => rejected > 0))
     return undefined;
   // The backlog may form at a resource that is held meanwhile, or at the broker in front of the consumers.
   const groups = [station, ...saturation.holders].flatMap(({ group }) => [
@@ -64,10 +78,13 @@ function saturatedQueue(
     [...resources.values()].some(({ group, queueLimit }) => groups.includes(group) && queueLimit < Infinity)
   )
     return undefined;
-  return greatest(
+  const longest = greatest(
     queues.filter(({ group }) => groups.includes(group)),
     ({ levels }) => sumOf(levels),
   );
+  // With regular arrivals, only the runs show whether the work is regular enough to keep up.
+  const staysQueued = longest && median(longest.levels) > RISE_MIN;
+  return saturation.mustQueue || staysQueued ? longest : undefined;
 }
 
 function backlogOf({ scenario, stocks }: Observed, queue: Stock, certain: boolean): Backlog {
