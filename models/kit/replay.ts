@@ -68,7 +68,6 @@ export function replayUpTo(
 /** The time from the commit of a write until a replica has applied it, for each write and replica. */
 export const REPLICATION_LAG = {
   ...elapsed(overTime(duration('replication lag'))),
-  growsWith: 'replay',
 };
 
 /** Whether to measure the lag: true if an expectation refers to it, or if replicas take time to apply a write. */

@@ -317,8 +317,6 @@ export interface ScheduleRecord {
   /** The periods that began in the measured time, and those of them in which no node started a run. */
   readonly due: number;
   readonly missed: number;
-  /** Whether the later runs at some node outlast the period, and each takes longer than the one before. */
-  readonly isSlowing: boolean;
 }
 
 /** A condition that tests should reach, such as `a snapshot is installed`. */

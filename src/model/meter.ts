@@ -17,8 +17,6 @@ export interface MeterSpec {
   readonly rate?: number;
   /** The largest length that the queue of one node can reach. Omit it if the queue is unlimited. */
   readonly queueLimit?: number;
-  /** Set if the group takes its work from this queue, instead of receiving requests. */
-  readonly isInput?: true;
   /** Set if the queue holds the node's own work, such as replication or threads, which `backlog` does not count. */
   readonly isInternal?: true;
   /** The number of items that a node serves together. A shorter queue is a batch that is filling, and not a backlog. */

@@ -164,10 +164,6 @@ export interface MeasureSpec {
   readonly elapsed?: true;
   /** Set if values are recorded with a key. The measure then also exists per class of keys, as in `orders.done.gold`. */
   readonly byKey?: true;
-  /**
-   * The resource whose queueing time is part of the measure. If that queue grows without bound, so does the measure.
-   */
-  readonly growsWith?: string;
   /** Marks the time of a message in one stage of a pipeline. It leaves out the time in earlier stages. */
   readonly isOfStage?: true;
   /**

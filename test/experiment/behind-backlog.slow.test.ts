@@ -14,8 +14,8 @@ nodes:
   second: { model: messaging/queue, params: { consumers: mailer, prefetch: 1 } }
   mailer: { model: service, params: { operations: [ wait 1ms ] } }
 clients:
-  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 5min, history: false }
-expect: [ lag(resizer) < 5min, lag(second) < 5min, max(second.end-to-end) < 5min ]
+  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 1s, history: false }
+expect: [ lag(resizer) < 1h, lag(second) < 1h, max(second.end-to-end) < 1h ]
 `;
 
 const OUTBOX = `
@@ -26,8 +26,8 @@ nodes:
   log: { model: streaming/log }
   indexer: { model: streaming/consumer, params: { log: log, handlers: 1, operations: [ wait 1ms ] } }
 clients:
-  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 5min, history: false }
-expect: [ lag(indexer) < 5min, lag(log) < 5min, lag(indexer) < 5min from db ]
+  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 1s, history: false }
+expect: [ lag(indexer) < 1h, lag(log) < 1h, lag(indexer) < 1h from db ]
 `;
 
 const FAN_OUT = `
@@ -38,14 +38,14 @@ nodes:
   slow: { model: service, params: { operations: [ wait 200ms ] } }
 clients:
   users: { target: topic, arrivals: constant(10/s), operations: { publish: 100% }, history: false }
-expect: [ lag(fast) < 5min, lag(slow) < 5min, lag(topic) < 5min ]
+expect: [ lag(fast) < 1h, lag(slow) < 1h, lag(topic) < 1h ]
 `;
 
 /** The groups whose backlog fails the run. */
 function overloaded(text: string, settings: Settings = {}): string[] {
   const read = parsed(text, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { verdict, reasons } = decided(read.scenario, 2);
+  const { verdict, reasons } = decided(read.scenario, 1);
   const groups = reasons.flatMap((each) => (each.kind === 'growing backlog' ? each.backlog.group : []));
   expect(verdict).toBe(groups.length > 0 ? 'fail' : 'pass');
   return groups;

@@ -1,7 +1,7 @@
 /** A backlog that rises at the end of the measured period fails only if it keeps growing, or breaks a bound later. */
 import { expect, test } from 'vitest';
-import { decided } from '../support/decided.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
+import { decided } from '../support/decided.js';
 
 const worker = service(['wait 100ms'], {}, { threads: 1 });
 const queue = (params = {}) => ({
@@ -12,7 +12,7 @@ const publishing = (arrivals: string) => ({ arrivals, operations: { publish: '10
 const RAMP = 'profile(0s: 2/s, 30s: 24/s)';
 
 const decisionOf = (nodes: object, client: object, rest = {}) =>
-  decided(scenarioWith(nodes, { timeout: '5min', ...client }, { duration: '30s', ...rest }), 1);
+  decided(scenarioWith(nodes, { timeout: '5min', ...client }, { duration: '30s', ...rest }), 2);
 
 test.each<[string, Parameters<typeof decisionOf>]>([
   ['a late burst', [queue(), publishing('profile(0s: 5/s, 22s: 5/s, 23s: 40/s, 27s: 40/s, 28s: 5/s)')]],
@@ -37,7 +37,11 @@ test.each([
   ['a broker under a rising load', queue({ queueLimit: 500 }), publishing(RAMP)],
   ['a broker under a constant load', queue({ queueLimit: 500 }), publishing('constant(15/s)')],
   ['a service', { a: service(['wait 100ms'], {}, { threads: 1, queueLimit: 500 }) }, { arrivals: RAMP }],
-  ['the threads of a batcher', { a: service(BATCHED, {}, { threads: 320, queueLimit: 0 }) }, { arrivals: 'constant(25/s)' }],
+  [
+    'the threads of a batcher',
+    { a: service(BATCHED, {}, { threads: 320, queueLimit: 0 }) },
+    { arrivals: 'constant(25/s)' },
+  ],
 ])('the bounds decide once a backlog has reached its limit: %s', (_, nodes, client) => {
   const kindsAt = (share: string) =>
     decisionOf(nodes, client, { expect: [`errors(users) < ${share}`] }).reasons.map(({ kind }) => kind);
@@ -59,8 +63,13 @@ test.each([
   [20, '10%', 'pass'],
   [2000, '10%', 'pass'],
   [2000, '25%', 'fail'],
-])('behind a rate limit with an initial burst of %d, an availability of %s is a %s', (burst, share, verdict) => {
-  const a = { model: 'traffic/gateway', params: { upstream: 'b', limit: 50, burst } };
-  const rest = { duration: '20s', warmUp: '0s', expect: [`availability(users) > ${share}`] };
-  expect(decisionOf({ a, b: service(['wait 1ms']) }, { arrivals: 'constant(400/s)' }, rest).verdict).toBe(verdict);
-});
+])(
+  'behind a rate limit with an initial burst of %d, an availability of %s is a %s',
+  (burst, share, verdict) => {
+    const a = { model: 'traffic/gateway', params: { upstream: 'b', limit: 50, burst } };
+    const rest = { duration: '20s', warmUp: '0s', expect: [`availability(users) > ${share}`] };
+    expect(decisionOf({ a, b: service(['wait 1ms']) }, { arrivals: 'constant(400/s)' }, rest).verdict).toBe(
+      verdict,
+    );
+  },
+);

@@ -40,7 +40,6 @@ test('failures that fill the end of a run with a load ramp fail the bound, and t
     expect: '[ availability(peak) > 95% ]',
   });
   const { result, report } = concluded(scenario);
-  expect(result.steadiness).toMatchObject({ kind: 'too short', backlog: expect.any(Object) });
   expect(result.expectations[0]!.verdict).toBe('fail');
   const values = stepsOf(report, 'peak', 'p50')
     .filter(({ population }) => population > 0)

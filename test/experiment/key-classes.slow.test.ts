@@ -1,11 +1,11 @@
 /** Runs with classes of keys: steps, metrics by class, the worst key, and backlogs of other classes. */
 import { describe, expect, test } from 'vitest';
-import { decided } from '../support/decided.js';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
+import { decided } from '../support/decided.js';
 import { evaluated } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
@@ -115,9 +115,9 @@ describe('a growing backlog', () => {
 duration: 20s
 keyClasses: { noisy: top(1), quiet: rest }
 nodes:
-  api: { model: service, params: { threads: 2, queueLimit: unlimited, discipline: ${discipline}, operations: [ compute 20ms ] } }
+  api: { model: service, params: { threads: 2, queueLimit: unlimited, discipline: ${discipline}, operations: [ compute 100ms ] } }
 clients:
-  users: { target: api, arrivals: poisson(150/s), keys: "hot(11, 1, 80%)", operations: { read: 100% }, timeout: 100s }
+  users: { target: api, arrivals: poisson(30/s), keys: "hot(11, 1, 80%)", operations: { read: 100% }, timeout: 100s }
 expect: [ ${bound} ]`);
     return decided(scenario, 1);
   };

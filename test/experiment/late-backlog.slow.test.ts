@@ -1,7 +1,7 @@
 /** A slight overload is not passed because bounded buffers absorb it at first. */
 import { expect, test } from 'vitest';
-import { decided } from '../support/decided.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
+import { decided } from '../support/decided.js';
 
 /** The pool completes 50 calls per second. Nine more messages fit into the consumer slots before the queue grows. */
 function resultAt(perSecond: number) {

@@ -24,8 +24,7 @@ faults: [ ${faults} ]`);
 
 function tracked(scenario: Scenario, runs = 2, loads = theoryOf(scenario, models, []).loads) {
   const tracker = trackSteadiness(scenario, loads);
-  for (let seed = 1; seed <= runs; seed++)
-    tracker.add(runOne(scenario, models, String(seed)).summary);
+  for (let seed = 1; seed <= runs; seed++) tracker.add(runOne(scenario, models, String(seed)).summary);
   return tracker;
 }
 

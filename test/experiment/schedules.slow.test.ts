@@ -1,8 +1,8 @@
 /** Scheduled work: its cost, the verdicts that depend on its periods, its backlog, and failures that no client sees. */
 import { describe, expect, test } from 'vitest';
-import { decided } from '../support/decided.js';
 import { lostWorkOf } from '../../src/experiment/evaluate/lost-work.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
+import { decided } from '../support/decided.js';
 import { warningKinds } from '../support/findings.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
@@ -19,7 +19,7 @@ const job = (period: string, steps: unknown[], params = {}, more = {}) =>
 const queue = (params = {}) => ({ model: 'messaging/queue', params: { consumers: 'w', ...params } });
 const users = { u: { target: 'api', arrivals: 'constant(1/s)' } };
 const run = (scenario: object) => resultOf(JSON.stringify(scenario));
-const decisionOf = (scenario: object) => decided(parsed(JSON.stringify(scenario)), 1);
+const decisionOf = (scenario: object) => decided(parsed(JSON.stringify(scenario)));
 const kindsOf = (scenario: object) => decisionOf(scenario).reasons.map(({ kind }) => kind);
 
 describe('the cost of scheduled work', () => {
@@ -88,14 +88,22 @@ describe('a bound that scheduled work affects', () => {
   const at = (duration: string, work: string) => {
     const api = service({ read: ['compute 5ms'], scan: [`compute ${work}`] }, { threads: 1 });
     const clients = { u: { ...users.u, operations: { read: '100%' }, timeout: '1min' } };
-    return { duration, nodes: { api, cron: job('1min', ['call api.scan']) }, clients, expect: ['mean(u) < 1s'] };
+    return {
+      duration,
+      nodes: { api, cron: job('1min', ['call api.scan']) },
+      clients,
+      expect: ['mean(u) < 1s'],
+    };
   };
 
   // A scan of 12.5 s in every minute makes the mean 1.3 s.
-  test.each(['60s', '110s', '150s', '6min'])('has the verdict of the long term with a duration of %s', (duration) => {
-    const verdictOf = (work: string) => decisionOf(at(duration, work)).verdict;
-    expect([verdictOf('5ms'), verdictOf('12.5s')]).toEqual(['pass', 'fail']);
-  });
+  test.each(['60s', '110s', '150s', '6min'])(
+    'has the verdict of the long term with a duration of %s',
+    (duration) => {
+      const verdictOf = (work: string) => decisionOf(at(duration, work)).verdict;
+      expect([verdictOf('5ms'), verdictOf('12.5s')]).toEqual(['pass', 'fail']);
+    },
+  );
 });
 
 describe('few, large jobs', () => {

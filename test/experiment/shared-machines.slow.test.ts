@@ -56,19 +56,19 @@ describe('a pool with uneven load', () => {
     expect(ignored).toContain('the uneven load of machines (pool)');
   });
 
-  test('is measured at its busiest machine, and named for the backlog', async () => {
+  test('is measured at its busiest machine, where a backlog grows', async () => {
     const { resources, steadiness } = await run({});
     expect(resources!.find(({ group }) => group === 'pool')!.utilisation).toBeCloseTo(1, 2);
-    expect(steadiness).toMatchObject({ backlog: { group: 'batch', shortMachines: 'pool' } });
+    expect(steadiness).toMatchObject({ kind: 'growing', backlog: { group: 'batch' } });
   });
 
-  test('is not named if the cores of the nodes are the limit', async () => {
-    const { steadiness } = await run({
+  test('is not saturated if the cores of the nodes are the limit', async () => {
+    const { resources, steadiness } = await run({
       'nodes.pool.params.allocatableCpu': '8',
       'clients.jobs.arrivals': 'constant(48/s)',
     });
-    expect(steadiness).toMatchObject({ backlog: { group: 'batch', allBusy: true } });
-    expect(steadiness).not.toHaveProperty('backlog.shortMachines');
+    expect(steadiness).toMatchObject({ backlog: { group: 'batch', resource: 'cores' } });
+    expect(resources!.find(({ group }) => group === 'pool')!.utilisation).toBeLessThan(0.9);
   });
 
   test('can change its size only with an autoscaler', () => {

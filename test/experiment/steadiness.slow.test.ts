@@ -17,8 +17,7 @@ function steadinessOf(text: QueueText, { stated = true, runs = 1 } = {}) {
   const scenario = parsed(queueText({ ...SHORT, ...text }));
   const loads = stated ? theoryOf(scenario, models, []).loads : new Map();
   const tracker = trackSteadiness(scenario, loads);
-  for (let seed = 1; seed <= runs; seed++)
-    tracker.add(runOne(scenario, models, String(seed)).summary);
+  for (let seed = 1; seed <= runs; seed++) tracker.add(runOne(scenario, models, String(seed)).summary);
   return tracker.steadiness;
 }
 

@@ -108,9 +108,9 @@ describe('a CPU limit', () => {
   });
   const textOf = (settings: Settings) => steadinessText(steadinessOf(settings));
 
-  test('is named instead of the cores if it causes a backlog', () => {
-    expect(textOf(limited('500m', '30ms'))).toContain('it uses all of its CPU limit');
-    expect(textOf(limited('2', '60ms'))).toContain('its core is always busy');
+  test('causes a backlog at a load that the cores could sustain', () => {
+    const grows = (cpu: string, compute: string) => steadinessOf(limited(cpu, compute)).kind === 'growing';
+    expect([grows('500m', '30ms'), grows('2', '30ms'), grows('2', '60ms')]).toEqual([true, false, true]);
   });
 
   test('is named instead of the cores if it makes runs too short', () => {

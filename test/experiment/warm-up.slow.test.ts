@@ -37,10 +37,7 @@ describe('MSER-5', () => {
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'late' });
     const { verdict, reasons } = results(scenario, 2).result;
     expect(verdict).toBe('fail');
-    expect(reasons).toMatchObject([
-      { kind: 'growing backlog' },
-      { kind: 'warm-up', isLate: true },
-    ]);
+    expect(reasons).toMatchObject([{ kind: 'growing backlog' }, { kind: 'warm-up', isLate: true }]);
     expect(reasons[0]).not.toHaveProperty('backlog.queueLimit');
   });
 

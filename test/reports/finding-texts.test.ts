@@ -109,10 +109,10 @@ describe('the sentences about queues', () => {
     ).toBe('The metrics describe this run, not a steady state, because the clients users stop early.');
   });
 
-  test('give the rates of a growing backlog, and say what it means for a bound', () => {
-    const { servers: _, ...backlog } = BACKLOG;
+  test('give the rate of a growing backlog, and say what it means for a bound', () => {
+    const backlog = BACKLOG;
     expect(reasonText({ kind: 'growing backlog', backlog })).toMatch(
-      /^the backlog of b \(threads\) grows without bound: 120\/s .* 100\/s/,
+      /^the backlog of b \(threads\) grows without bound, by 20/,
     );
     expect(exemptText({ backlog })).toMatch(/^The backlog of b \(threads\) grows by 20/);
     const { expectation } = unmet('mean(users) < 1h', '3 s, and growing');

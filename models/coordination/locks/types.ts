@@ -41,7 +41,6 @@ export const measures = {
   wait: elapsed({
     kind: 'duration',
     doc: 'time until a lock is acquired',
-    growsWith: LOCK.name,
     never: 'the lock was not acquired',
   }),
   hold: elapsed({ kind: 'duration', doc: 'time for which a lock is held' }),

@@ -139,8 +139,6 @@ export const lag: ExpectationKeyword<Lag> = {
     }),
   }),
   summary: 'the longest',
-  isOfStage: ({ source }) => source === undefined,
-  countsFrom: ({ source }) => source,
   isPerformance: true,
 };
 

@@ -58,7 +58,7 @@ function subscribe(ctx: Ctx): Subscription {
           view,
           route,
           params.isolationLevel,
-          ctx.meter({ name: partitionResource(view.name), partOf: 'partitions', capacity: 1, isInput: true }),
+          ctx.meter({ name: partitionResource(view.name), partOf: 'partitions', capacity: 1 }),
           retried,
           () => startsAtEnd(view.name),
         ),

@@ -47,8 +47,6 @@ export interface ResourceMetrics {
   readonly isMemory?: true | undefined;
   /** See `MeterSpec.queueLimit`. For a station, see `StationMetrics.queueLimit`. */
   readonly queueLimit?: number | undefined;
-  /** See `MeterSpec.isInput`. */
-  readonly isInput?: true | undefined;
   /** See `MeterSpec.keyClass`. */
   readonly keyClass?: string | undefined;
   /** Set if the nodes are loaded unevenly: the name of the busiest node, or a description if it differs between runs. */
@@ -89,10 +87,10 @@ const SUMS = ['time', 'offered', 'completed', 'rejected', 'waiting', 'busy', 'bu
 export function emptyResource(
   of: Pick<
     ResourceMetrics,
-    'group' | 'name' | 'capacity' | 'isRate' | 'isMemory' | 'isInput' | 'keyClass' | 'queueLimit'
+    'group' | 'name' | 'capacity' | 'isRate' | 'isMemory' | 'keyClass' | 'queueLimit'
   >,
 ): ResourceMetrics {
-  const { group, name, capacity, isRate, isMemory, isInput, keyClass, queueLimit = Infinity } = of;
+  const { group, name, capacity, isRate, isMemory, keyClass, queueLimit = Infinity } = of;
   const sums = { time: 0, offered: 0, completed: 0, rejected: 0, waiting: 0, busy: 0, busiest: 0 };
   return {
     group,
@@ -100,7 +98,6 @@ export function emptyResource(
     capacity,
     isRate,
     ...(isMemory && { isMemory }),
-    ...(isInput && { isInput }),
     ...(keyClass && { keyClass }),
     ...(queueLimit < Infinity && { queueLimit }),
     ...sums,

@@ -139,7 +139,6 @@ const modelDescription = record('A model.', {
         overTime: z.literal(true).optional(),
         elapsed: z.literal(true).optional(),
         byKey: z.literal(true).optional(),
-        growsWith: z.string().optional(),
         isAmount: z.literal(true).optional(),
         never: z.string().optional(),
         onlyAfter: z.string().optional(),

@@ -176,10 +176,6 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   readonly allowsBulkCalls?: true;
   /** Set if the check counts the writes that the processing of each message causes. */
   readonly countsWrites?: true;
-  /** Whether it bounds the time in one stage of a pipeline; see `MeasureSpec.isOfStage`. */
-  isOfStage?(expectation: C): boolean;
-  /** Returns the group whose confirmation of a write starts the time of a message, if the publish does not. */
-  countsFrom?(expectation: C): string | undefined;
   /** Returns how long a hunt must keep the end of a run free of faults so that this expectation can be checked. */
   calmAtEnd?(expectation: C, duration: number): Duration | undefined;
   /**

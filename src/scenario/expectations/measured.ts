@@ -52,7 +52,6 @@ export interface Measured extends Compared {
   /** The class of keys to which the measure is restricted. */
   readonly keyClass?: string;
   /** See `MeasureSpec`. */
-  readonly growsWith?: string;
   readonly isAmount?: true;
   readonly never?: string;
   readonly onlyAfter?: string;

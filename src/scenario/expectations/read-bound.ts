@@ -255,7 +255,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   }
   const { text, comparison, bound, metric } = read;
   const unit = measure.kind === 'share' ? 'ratio' : measure.kind;
-  const { growsWith, isAmount, never, onlyAfter, chart } = measure;
+  const { isAmount, never, onlyAfter, chart } = measure;
   const example = `mean(${group.name}.${wanted})`;
   if (!isOfMeasure(metric))
     return { keyword: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
@@ -282,7 +282,6 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
     unit,
     comparison,
     bound,
-    ...(growsWith && { growsWith }),
     ...(isAmount && { isAmount }),
     ...(never && { never }),
     ...(onlyAfter && { onlyAfter }),

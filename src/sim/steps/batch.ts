@@ -57,7 +57,7 @@ export const batch: StepKeyword<Batch> = {
 export const isBatch = (step: Step): step is Batch => step.kind === batch.name;
 
 /** The resource of the `nth` batch step of an operation. `operation` is `undefined` for the steps of all operations. */
-export const batcherName = (operation: string | undefined, nth: number): string =>
+const batcherName = (operation: string | undefined, nth: number): string =>
   `batcher${nth > 1 ? ` ${nth}` : ''}${operation === undefined ? '' : ` for ${operation}`}`;
 
 function* takePart(execution: Execution, batching: Batching): Process {

@@ -118,7 +118,7 @@ class Total {
 
   constructor(
     private readonly group: MeteredNode['group'],
-    { name, capacity = Infinity, rate, isInput, isInternal, keyClass, batchSize, queueLimit }: MeterSpec,
+    { name, capacity = Infinity, rate, isInternal, keyClass, batchSize, queueLimit }: MeterSpec,
     readonly timing: Timing,
     private readonly grid: Grid,
   ) {
@@ -129,7 +129,6 @@ class Total {
       name,
       capacity: rate ?? capacity,
       isRate: rate !== undefined,
-      isInput,
       keyClass,
       queueLimit,
     });

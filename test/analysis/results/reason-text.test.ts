@@ -20,16 +20,13 @@ test.each<[Reason, RegExp]>([
   ],
   [{ kind: 'no success', client: 'app', failed: 499, error: 'why' }, /app .* all 499 .*failed \(why\)$/],
   [{ kind: 'growing backlog', backlog: { ...BACKLOG, queueLimit: 5000 } }, /limit of 5,000/],
-  [{ kind: 'growing backlog', backlog: { ...BACKLOG, isAtPeak: true } }, /daily peak/],
   [
-    {
-      kind: 'unclear backlog',
-      backlog: BACKLOG,
-      duration_s: 30,
-      needs_s: 240,
-      isChanging: false,
-    },
-    /whether it drains.*--set duration=240s$/,
+    { kind: 'growing backlog', backlog: { ...BACKLOG, growth_per_s: 0, isCertain: false } },
+    /does not drain$/,
+  ],
+  [
+    { kind: 'drift', group: 'b', resource: 'threads', isQueue: true, level: 300, rise_per_s: 2, at_s: 240 },
+    /threads.* 300/,
   ],
   [{ kind: 'warm-up', isLate: true }, /MSER-5.* middle .* longer run/],
   [{ kind: 'lost', why: 'why', seeds }, /^lost: why \(seeds 2, 3\)$/],

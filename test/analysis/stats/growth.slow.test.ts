@@ -1,42 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { addLengths, emptySeries, fallsBehind, growthOf, rises } from '../../../src/analysis/stats/growth.js';
+import { fallsBehind, rises } from '../../../src/analysis/stats/growth.js';
+import { mean } from '../../../src/analysis/stats/interval.js';
 import type { Stream } from '../../../src/kernel/random.js';
-import { exponential, stream, times } from './experiments.js';
+import { stream, times } from './experiments.js';
+import { late, levels } from './queue-levels.js';
 
-/** Simulates an initially empty M/M/1 queue, and returns the mean number in the system in each of 40 windows. */
-function levels(next: Stream, load: number, span: number): number[] {
-  let present = 0;
-  let at = 0;
-  let event = 0;
-  const step = (until: number) => {
-    let area = 0;
-    for (;;) {
-      const end = Math.min(event, until);
-      area += present * (end - at);
-      at = end;
-      if (event > until) return area / span;
-      if (present === 0 || next() < load / (1 + load)) present++;
-      else present--;
-      event = at + exponential(next) / (present === 0 ? load : 1 + load);
-    }
-  };
-  return times(40, (i) => step((i + 1) * span));
-}
-
-const late = (all: readonly number[]) => all.slice(Math.ceil(all.length / 3));
-
-function pooled(next: Stream, load: number, span: number, runs: number) {
-  const series = emptySeries();
-  for (let run = 0; run < runs; run++) addLengths(series, late(levels(next, load, span)));
-  return series;
-}
+const runsOf = (next: Stream, load: number, span: number, runs: number) =>
+  times(runs, () => late(levels(next, load, span)));
+const meanOf = (runs: readonly number[][]) => runs[0]!.map((_, i) => mean(runs.map((run) => run[i]!)));
+const grows = (runs: readonly number[][]) => rises(meanOf(runs), runs.length);
 
 describe('growth', () => {
   test.each([0.5, 0.8, 0.95])('is reported in fewer than 1 of 100 steady queues at load %d', (load) => {
     const next = stream(`steady/${load}`);
-    const seen = times(300, (i) => growthOf(pooled(next, load, 100, i % 2 === 0 ? 1 : 5)) > 3).filter(
-      (it) => it,
-    );
+    const seen = times(300, (i) => grows(runsOf(next, load, 100, i % 2 === 0 ? 1 : 5))).filter((it) => it);
     expect(seen.length).toBeLessThanOrEqual(2);
   });
 
@@ -45,7 +22,7 @@ describe('growth', () => {
     [1.05, 300, 10],
   ])('is reported at load %d, with %d service times per window and %d runs', (load, span, runs) => {
     const next = stream(`growing/${load}`);
-    const seen = times(20, () => rises(pooled(next, load, span, runs))).filter((it) => it);
+    const seen = times(20, () => grows(runsOf(next, load, span, runs))).filter((it) => it);
     expect(seen.length).toBeGreaterThanOrEqual(19);
   });
 
@@ -54,19 +31,16 @@ describe('growth', () => {
     (load) => {
       const next = stream(`filling/${load}`);
       for (const span of [3, 10, 30]) {
-        const series = emptySeries();
-        for (let run = 0; run < 200; run++) {
-          addLengths(series, late(levels(next, load, span)));
-          expect(rises(series)).toBe(false);
-        }
+        const runs = runsOf(next, load, span, 200);
+        expect(runs.filter((_, i) => grows(runs.slice(0, i + 1)))).toEqual([]);
       }
     },
   );
 
   test('is not reported for a filling queue whose rise is significant, but is for an overload in equally short runs', () => {
-    const [filling, overloaded] = [0.98, 1.1].map((load) => pooled(stream('short'), load, 10, 200));
-    expect(growthOf(filling!)).toBeGreaterThan(4);
-    expect([rises(filling!), rises(overloaded!)]).toEqual([false, true]);
+    const [filling, overloaded] = [0.98, 1.1].map((load) => runsOf(stream('short'), load, 10, 200));
+    expect(rises(meanOf(filling!))).toBe(true);
+    expect([grows(filling!), grows(overloaded!)]).toEqual([false, true]);
   });
 
   test('of unfinished work is relative to the share that should be completed', () => {
@@ -75,13 +49,8 @@ describe('growth', () => {
   });
 
   test('is not reported for too few observations, or for a shrinking queue', () => {
-    const series = emptySeries();
-    addLengths(series, [1, 2, 3]);
-    expect(growthOf(series)).toBe(0);
-    addLengths(series, [9, 7, 6, 4, 2, 1]);
-    expect(growthOf(series)).toBeLessThan(0);
-    addLengths(series, [0, 10, 20, 30, 40, 50]);
-    addLengths(series, [0, 10, 20, 30, 40, 50]);
-    expect(growthOf(series)).toBeGreaterThan(3);
+    expect(rises([10, 20, 30])).toBe(false);
+    expect(rises([9, 7, 6, 4, 2, 1])).toBe(false);
+    expect(rises([0, 10, 20, 30, 40, 50])).toBe(true);
   });
 });

@@ -1,6 +1,7 @@
 /** Service times, connections and the replication lag, which all stores share. */
 import { describe, expect, test } from 'vitest';
-import { resultOf } from '../../experiment/result-of.js';
+import { parsed as scenarioOf } from '../../experiment/queues.js';
+import { decided } from '../../support/decided.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';
 
@@ -125,7 +126,7 @@ describe('the replication lag', () => {
     expect(verdicts).toEqual(['fail']);
   });
 
-  test.each(LAGGING)('in %s, a growing lag fails a bound that it has not reached yet', (model, more) => {
+  test.each(LAGGING)('in %s, a growing lag fails the run before it has reached its bound', (model, more) => {
     const bounded = (applyTime: string) => {
       const text = system(
         model,
@@ -133,11 +134,11 @@ describe('the replication lag', () => {
         `applyTime: ${applyTime}${more}`,
         'expect: [ p99(db.replication-lag) < 1h ]',
       );
-      return resultOf(text).expectations[0]!;
+      return decided(scenarioOf(text), 1);
     };
     expect(bounded('20ms')).toMatchObject({
       verdict: 'fail',
-      observed: expect.stringMatching(/and growing$/),
+      reasons: [{ kind: 'growing backlog', backlog: { group: 'db' } }],
     });
     expect(bounded('2ms').verdict).toBe('pass');
   });

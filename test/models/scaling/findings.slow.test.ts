@@ -8,6 +8,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { createComparison } from '../../../src/experiment/search/compare.js';
 import { vegaLite } from '../../reports/charts/contract.js';
 import { chooseCharts, stepsOf } from '../../support/charts.js';
+import { decided } from '../../support/decided.js';
 import { parsed } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 import { type Scaled, service, textOf } from './scaled.js';
@@ -70,16 +71,16 @@ describe('a step in load', () => {
     expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   });
 
-  test('a backlog is not said to grow without bound while nodes are still starting', async () => {
+  test('a backlog is not said to grow without bound while nodes are still starting', () => {
     const unlimited = {
       'nodes.api.params.queueLimit': 'unlimited',
       'clients.users.timeout': '10min',
       expect: '[]',
     };
-    const kindOf = async (settings: Settings) =>
-      (await reportOf(STEP, { ...unlimited, ...settings })).result.steadiness.kind;
-    expect(await kindOf({ 'nodes.api.lifecycle.start': '100s' })).toBe('too short');
-    expect(await kindOf({ 'nodes.scaler.params.max': '2' })).toBe('growing');
+    const verdictOf = (settings: Settings) =>
+      decided(scenarioOf(STEP, { ...unlimited, ...settings }), 1).verdict;
+    expect(verdictOf({ 'nodes.api.lifecycle.start': '100s' })).toBe('pass');
+    expect(verdictOf({ 'nodes.scaler.params.max': '2' })).toBe('fail');
   });
 });
 

@@ -22,7 +22,7 @@ nodes:
 clients:
   shop: { target: kafka, arrivals: poisson(20/s), until: 20s, operations: { orders: 100% }, keys: uniform(200) }
 faults:
-  - { at: 5s, for: 10s, crash: billing }
+  - { at: 5s, for: 10s, crash: billing, pinned: true }
 expect:
   - at-least-once(billing)
 `;
@@ -52,7 +52,7 @@ test('a consumer that repeats old records once is in no livelock', async () => {
     [`${B}.commitBy`]: 'timer',
     [`${B}.autoCommitInterval`]: '10min',
     [`${B}.operations`]: '[ wait 90ms ]',
-    'faults.0': '{ at: 40s, for: 1s, crash: billing }',
+    'faults.0': '{ at: 40s, for: 1s, crash: billing, pinned: true }',
   };
   expect(await verdictOf(settings, PLAIN)).toBe('pass');
 });

@@ -99,11 +99,14 @@ test.each<[string, Settings, string]>([
   ['no-duplicates(ledger)', {}, 'pass'],
   ['lag(ledger) < 10s', {}, 'fail'],
   ['lag(ledger) < 45s', {}, 'fail'],
-  ['lag(ledger) < 70s', { faults: '[]', 'nodes.ledger.params.operations': '[ wait 1s ]' }, 'fail'],
-])('a run that ends before its reader has caught up decides %s with %j', async (bounds, settings, verdict) => {
-  const short = { duration: '30s', expect: `[ ${bounds} ]`, ...settings };
-  expect((await advised(textOf(OPEN), short, { advice: false, runs: 2 })).result.verdict).toBe(verdict);
-});
+  ['lag(ledger) < 70s', { 'nodes.ledger.params.operations': '[ wait 1s ]' }, 'fail'],
+])(
+  'a run that ends before its reader has caught up decides %s with %j',
+  async (bounds, settings, verdict) => {
+    const short = { duration: '30s', 'faults.0.pinned': 'true', expect: `[ ${bounds} ]`, ...settings };
+    expect((await advised(textOf(OPEN), short, { advice: false, runs: 2 })).result.verdict).toBe(verdict);
+  },
+);
 
 test('a reader of uncommitted records is not held back', () => {
   const settings = {

@@ -18,7 +18,7 @@ test.each([
   );
   // Without a limit the backlog also grows, which is reported as a separate failure reason.
   const others = point.reasons.filter(
-    (reason) => variant !== 'no limit' || !['growing backlog', 'unclear backlog'].includes(reason.kind),
+    (reason) => variant !== 'no limit' || reason.kind !== 'growing backlog',
   );
   expect([point.expectations![0]!.verdict, others]).toEqual(['pass', []]);
   expect(point.throughputOverTime!.length).toBeGreaterThan(15);

@@ -136,10 +136,10 @@ describe('the answer', () => {
       return flat(sweepSummary({ ...sweep, points, verdict: 'fail' }, plain));
     };
     expect(failingFrom(3)).toContain(
-      'users notice? The design fails at 1 of 4 points: at users arrivals 90/s. The backlog of b grows without bound:',
+      'users notice? The design fails at 1 of 4 points: at users arrivals 90/s. The backlog of b (threads) grows without bound',
     );
     expect(failingFrom(2)).toContain(
-      'users notice? The design fails at 2 of 4 points: at users arrivals 80/s and above. At users arrivals 80/s, the backlog of b grows',
+      'users notice? The design fails at 2 of 4 points: at users arrivals 80/s and above. At users arrivals 80/s, the backlog of b (threads) grows',
     );
   });
 });

@@ -47,7 +47,9 @@ test('sweep and compare show each variant, independently of the thread that ran 
   expect([a, b].map(({ system }) => resourceAt(system, 'b', 'servers').queueMax > 0)).toEqual([true, false]);
   expect([swept.points[0].system, swept.points[1].system]).toEqual([a.system, b.system]);
   expect(read(swept.files.report)).toContain('<figure id="system-graph-2">');
-  expect(htmlText(read(swept.files.report))).toMatch(/1 of 2 points: .*servers 1\. .*backlog of b grows/);
+  expect(htmlText(read(swept.files.report))).toMatch(
+    /1 of 2 points: .*servers 1\. .*backlog of b \(\w+\) grows/,
+  );
 });
 
 const loops = {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { decided } from '../../support/decided.js';
 import { evaluated } from '../../support/evaluated.js';
 import { MS, S } from '../../support/scenario.js';
 import { models, type Settings, textOf } from '../../support/small-scenario.js';
@@ -40,7 +41,7 @@ expect:
 const measureOf = ({ record }: ReturnType<typeof evaluated>, group: string) =>
   record.measures.find((each) => each.group === group && each.key === 'end-to-end');
 
-function decided(text: string, settings: Settings) {
+function ofPeriod(text: string, settings: Settings) {
   const { scenario } = evaluated(text, settings);
   const evaluator = createEvaluator(scenario);
   for (const seed of ['1', '2']) evaluator.add(runOne(scenario, models, seed));
@@ -186,15 +187,14 @@ test('a message of unknown origin makes the verdict inconclusive', () => {
   expect(run.verdicts).toEqual(['inconclusive', 'pass']);
 });
 
-test('a growing backlog in the outbox fails the whole path, but not the last stage', () => {
+test('a growing backlog in the outbox fails the run, but not the last stage', () => {
   const overloaded = {
     'nodes.db.params': '{ outbox: poll, pollEvery: 1s, maxBatch: 15, upstream: log }',
     'clients.users.arrivals': 'poisson(20/s)',
     expect: '["p50(indexer.end-to-end) < 1min", "p50(indexer.done) < 5s"]',
   };
-  const [whole, last] = decided(PIPELINE, overloaded);
-  expect(whole).toMatchObject({ verdict: 'fail', reason: { kind: 'backlog' } });
-  expect(last!.verdict).toBe('pass');
+  const { verdict, expectations } = decided(evaluated(PIPELINE, overloaded).scenario, 2);
+  expect([verdict, expectations[1]!.verdict]).toEqual(['fail', 'pass']);
 });
 
 test('a backlog that a fault leaves in an earlier stage fails only the whole path', () => {

@@ -1,7 +1,7 @@
 /** Records how long the runs of scheduled operations take, and how many of them fail. */
 
 import type { ScheduleRecord } from '../../../analysis/run-record.js';
-import { numbersFrom, put } from '../../../kernel/collect.js';
+import { numbersFrom } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keywordOf } from '../../../sim/steps/keywords.js';
@@ -19,17 +19,9 @@ interface Run {
   readonly period: number;
 }
 
-/** The runs that have ended at one node. `rises` counts the latest ones that outlasted their period and their predecessor. */
-interface Course {
-  runs: number;
-  rises: number;
-  last: Duration;
-}
-
 interface Job extends Scheduled {
   /** Set if only some nodes pass a step. It tells for each period whether any node may have done the work. */
   readonly periods: Map<number, boolean> | undefined;
-  readonly courses: Map<Node, Course>;
   /** The number of runs that have started in each period. */
   readonly started: Map<number, number>;
   /** The number of those that have succeeded, or are still in progress. */
@@ -47,7 +39,6 @@ export function recordScheduledRuns(scenario: Scenario, world: World) {
     return {
       ...each,
       periods,
-      courses: new Map(),
       started: new Map(),
       succeeded: new Map(),
       longest: 0,
@@ -76,7 +67,7 @@ export function recordScheduledRuns(scenario: Scenario, world: World) {
       const run = running.get(id);
       if (run === undefined) return;
       running.delete(id);
-      addDuration(run, kernel.now - run.startedAt);
+      run.job.longest = Math.max(run.job.longest, kernel.now - run.startedAt);
       count(run, isOk ? 'ok' : 'failed');
     },
   };
@@ -125,17 +116,6 @@ function isGuarded({ group, operation }: Scheduled, { nodes }: Scenario): boolea
   return steps.some((step) => keywordOf(step).whenNonePass !== undefined);
 }
 
-/** Runs whose durations differ by less than this factor are equally long. */
-const LONGER = 1.001;
-
-function addDuration({ job, node }: Run, duration: Duration): void {
-  const course = job.courses.get(node) ?? put(job.courses, node, { runs: 0, rises: 0, last: Infinity });
-  course.runs++;
-  course.rises = duration > job.period && duration > LONGER * course.last ? course.rises + 1 : 0;
-  course.last = duration;
-  job.longest = Math.max(job.longest, duration);
-}
-
 /** A run names its period, which it may start late after a pause. That number is useless if the node's clock is far off. */
 const periodOf = (named: unknown, elapsed: number): number =>
   typeof named === 'number' && Math.abs(elapsed - named) < 1 ? named : Math.round(elapsed);
@@ -146,15 +126,10 @@ function duePeriods({ period }: Job, from: Instant, to: Instant): readonly numbe
   return numbersFrom(first, Math.max(0, Math.floor(to / period - 0.5) - first + 1));
 }
 
-function recordOf(
-  { periods, courses, started, succeeded, ...job }: Job,
-  due: number,
-  missed: number,
-): ScheduleRecord {
-  const isSlowing = [...courses.values()].some(({ runs, rises }) => rises >= Math.max(2, runs / 2));
+function recordOf({ periods, started, succeeded, ...job }: Job, due: number, missed: number): ScheduleRecord {
   const byPeriod = periods && {
     ended: periods.size,
     failed: [...periods.values()].filter((isDone) => !isDone).length,
   };
-  return { ...job, ...byPeriod, due, missed, isSlowing };
+  return { ...job, ...byPeriod, due, missed };
 }

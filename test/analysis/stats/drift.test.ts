@@ -1,0 +1,74 @@
+/** The tests on the levels of a stock, with exact shapes and with M/M/1 queues. */
+import { describe, expect, test } from 'vitest';
+import { driftOf, settlingOf, shiftOf, transientOf } from '../../../src/analysis/stats/drift.js';
+import { stream, times } from './experiments.js';
+import { late, levels } from './queue-levels.js';
+
+const around = (level: number, count = 30) => times(count, (i) => level + (i % 2 === 0 ? 1 : -1));
+
+describe('drift', () => {
+  test('is the rise per period, also below cycles that are far larger', () => {
+    expect(
+      driftOf(
+        times(60, (i) => i / 2),
+        1,
+      ),
+    ).toBeCloseTo(0.5, 9);
+    expect(
+      driftOf(
+        times(60, (i) => i / 2 + 100 * (i % 10)),
+        1,
+      ),
+    ).toBeCloseTo(0.5, 9);
+  });
+
+  test.each<[string, (period: number) => number]>([
+    ['a constant', () => 50],
+    ['a fall', (i) => 60 - i],
+    ['cycles whose peaks rise', (i) => i * (i % 10)],
+    ['a late burst', (i) => (i > 54 ? 500 : 1)],
+    ['a rise that has ended', (i) => Math.min(i, 30)],
+    ['a rise by less than the grain', (i) => i / 100],
+  ])('is not found in %s', (_, level) => {
+    expect(driftOf(times(60, level), 1)).toBeUndefined();
+  });
+
+  test('is not found in fewer periods than batches', () => {
+    expect(driftOf([10, 20, 30, 40, 50], 1)).toBeUndefined();
+  });
+
+  const shareAt = (load: number, span: number, queues: number) => {
+    const next = stream(`drift/${load}`);
+    return times(queues, () => driftOf(late(levels(next, load, span)), 1)).filter(Boolean).length / queues;
+  };
+
+  // Independent troughs would give 0.8 %, and more than 7 of 300 then have a probability of 0.3 %.
+  test.each([0.5, 0.8, 0.9])('is found in fewer than 1 of 40 stable queues at load %d', (load) => {
+    expect(shareAt(load, 50, 300)).toBeLessThan(1 / 40);
+  });
+
+  test('control: it is found in at least 19 of 20 queues at load 1.2', () => {
+    expect(shareAt(1.2, 100, 60)).toBeGreaterThanOrEqual(0.95);
+  });
+});
+
+test('a shift counts only beyond the grain, the noise and 5 % of the level', () => {
+  expect([shiftOf(around(13), around(10), 1), shiftOf(around(7), around(10), 1)]).toEqual([3, -3]);
+  expect(shiftOf(around(13), around(10), 4)).toBe(0);
+  expect(shiftOf([13], around(10), 1)).toBe(0);
+  expect(shiftOf(around(103), around(100), 1)).toBe(0);
+});
+
+test('a transient ends where the level is reached, and a settled stock has none', () => {
+  expect(transientOf([...around(5, 10), ...around(50, 50)], 1)).toBe(10);
+  expect(transientOf(around(50, 60), 1)).toBe(0);
+});
+
+test.each([
+  ['a decay', [110, 60, 30, 15, 10], 3],
+  ['a relapse', [110, 10, 90, 30, 10], 4],
+  ['a lasting rise', [110, 60, 50, 50, 50], Infinity],
+  ['noise', [12, 9, 13, 10, 11], 0],
+])('the settling time of %s', (_, disturbed, periods) => {
+  expect(settlingOf(disturbed, around(10), 1)).toBe(periods);
+});
