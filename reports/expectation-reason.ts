@@ -125,7 +125,17 @@ export function slownessText(runsNeeded: number, runs = runsNeeded): string {
 }
 
 /** What the line of a bound adds to its value if the verdict is weaker than it looks, or open. */
-export function caveatText({ reason, metric, isUnconfirmed }: ExpectationResult): string {
+export function caveatText({
+  verdict,
+  reason,
+  metric,
+  isUnconfirmed,
+  undetectedShare,
+}: ExpectationResult): string {
+  if (verdict === 'pass' && undetectedShare !== undefined)
+    return undetectedShare > 0.5
+      ? ' (could miss even frequent violations)'
+      : ` (could miss 1 violation in ${formatCount(Math.floor(Number((1 / undetectedShare).toPrecision(2))))})`;
   if (isUnconfirmed) return ' (one run, no interval)';
   if (reason?.kind === 'too short') return ', runs too short';
   if (reason?.kind === 'too few') return ', too few to decide';

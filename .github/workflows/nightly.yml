@@ -23,6 +23,7 @@ jobs:
           - bad-input
           - collapse
           - coverage
+          - coverage-stopping
           - errata
           - fencing
           - generator

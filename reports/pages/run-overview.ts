@@ -127,6 +127,8 @@ function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'>
   if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null) return {};
   const { value, ciLow, ciHigh, bound, resource, violating } = metric;
   const format = (each: number) => formatBeside(each, bound, formatterOf(metric));
+  if (expectation.undetectedShare !== undefined)
+    return { besideAnswer: format(value) + caveatText(expectation) };
   const parts = [
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,

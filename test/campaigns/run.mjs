@@ -17,6 +17,7 @@ const CAMPAIGNS = {
   collapse: [BUILD, `${VITEST} test/experiment/collapse`],
   conformance: ['node test/campaigns/conformance/run.mjs'],
   coverage: [BUILD, 'node test/campaigns/coverage/intervals.mjs'],
+  'coverage-stopping': [BUILD, `${VITEST} test/campaigns/coverage`],
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
   full: [

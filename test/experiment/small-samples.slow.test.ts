@@ -43,10 +43,10 @@ describe('a run without a failure', () => {
   });
 
   test.each(['availability(users) >= 100%', 'error-rate(users) <= 0%'])(
-    'passes %s, with a note that the result applies only to this run',
+    'passes %s, and states the share that the run could miss',
     (expectation) => {
       const [found] = resultOf(service('wait 1ms', expectation)).expectations;
-      expect(found).toMatchObject({ verdict: 'pass', observed: expect.stringMatching(/in this run only$/) });
+      expect(found).toMatchObject({ verdict: 'pass', undetectedShare: expect.closeTo(3 / 999, 4) });
       expect(resultOf(service('wait 2s, fail 1%', expectation)).verdict).toBe('fail');
     },
   );

@@ -112,6 +112,23 @@ expect: [ ${CLEAR}, linearizable(users) ]`;
   });
 });
 
+test('a bound and its row have the interval on which the runs stopped', () => {
+  const text = service(CLEAR, pause('100ms'));
+  const { first, rows, runs } = run(text);
+  const { row, value, ciLow, ciHigh, isSequential } = first.metric!;
+  const fixed = run(text, '--runs', `${runs}`).first.metric!;
+  expect([isSequential, fixed.isSequential, fixed.value]).toEqual([true, undefined, value]);
+  // Student's t with two degrees of freedom, at 99 % and at 95 %.
+  expect((value! - ciLow!) / (value! - fixed.ciLow!)).toBeCloseTo(9.925 / 4.303, 2);
+  expect(rows).toContainEqual(expect.objectContaining({ ...row, ciLow, ciHigh }));
+});
+
+test('a bound of 100 % keeps a stated number of runs, and its line says what they could miss', () => {
+  const { verdict, runs, output } = run(service('availability(users) >= 100%', 'runs: 2'));
+  expect([verdict, runs]).toEqual(['pass', 2]);
+  expect(output).toMatch(/100 % \(could miss 1 violation in [23]\d0\)/);
+});
+
 test('the line of a bound says if a single run gives no interval', () => {
   const faulty = run(service(CLEAR, pause('100ms')), '--runs', '1');
   expect(faulty.first).toMatchObject({ verdict: 'pass', isUnconfirmed: true, metric: { ciHigh: null } });
@@ -188,7 +205,7 @@ describe('searches', () => {
     runCommand(command, text, ...args).json as SizingResult;
 
   test.each(['mean(users) < 25ms', 'p90(users) < 55ms'])(
-    'and sweeps give the estimate and interval of run for %s',
+    'and sweeps give the estimate of run for %s',
     (bound) => {
       const text = service(bound).replace('threads: 8', 'threads: 1');
       const sized = search('size', text, '--vary', `${THREADS}=1..2`).answer!;
@@ -200,10 +217,16 @@ describe('searches', () => {
         const { value, ciLow, ciHigh, runs, duration_s = 10 } = step;
         const same = [...set(`duration=${duration_s}s`), '--runs', `${runs}`];
         expect(ciLow).toBeLessThan(ciHigh!);
-        expect(run(text, ...set(setting), ...same).first.metric).toMatchObject({ value, ciLow, ciHigh });
+        const metric = run(text, ...set(setting), ...same).first.metric!;
+        expect(metric.value).toBe(value);
+        // A fixed number of runs needs no allowance for stopping.
+        expect(metric.ciLow).toBeGreaterThanOrEqual(ciLow!);
+        expect(metric.ciHigh).toBeLessThanOrEqual(ciHigh!);
         const swept = runCommand('sweep', `${text}sweep: { ${setting.replace('=', ': [ ')} ] }`, ...same)
           .json as SweepResult;
-        expect(swept.points[0]).toMatchObject({ expectations: [{ metric: { value, ciLow, ciHigh } }] });
+        expect(swept.points[0]).toMatchObject({
+          expectations: [{ metric: { value, ciLow: metric.ciLow, ciHigh: metric.ciHigh } }],
+        });
         expect(run(text, ...set(setting), ...same, '--seed', '2').first.metric!.value).not.toBe(value);
       }
     },

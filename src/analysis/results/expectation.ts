@@ -40,6 +40,9 @@ export const metric = record('The metric that an expectation bounds, over all ru
   isRough: mark(
     'Present if the runs are too short to reach a steady state. The interval then includes their bias.',
   ),
+  isSequential: mark(
+    'Present if the interval is the one on which the runs stopped. It is wider than that of a fixed number of runs.',
+  ),
   window: record(
     'The worst time window of a typical run. Present only for a bound with the clause "in every", and if most runs agree on the time.',
     {
@@ -73,6 +76,9 @@ export const expectation = record('One expectation, over all runs.', {
   opensWith,
   reason: expectationReason.exactOptional(),
   isUnconfirmed: mark('Present if the verdict rests on a single run that gives no confidence interval.'),
+  undetectedShare: number(
+    'For a pass of a share of exactly 0 or 100 %, the share of violations that the runs could have missed (one-sided 95 % limit).',
+  ).exactOptional(),
   dilution: dilution.exactOptional(),
   checked: count('Number of operations or checks on which the verdict is based.'),
   seeds: texts('Seeds of the runs that do not pass.'),

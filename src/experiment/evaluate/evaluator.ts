@@ -1,7 +1,7 @@
 /**
  * Decides the expectations of a scenario from its runs, and says whether more runs are needed.
  *
- * Every command and the test library use this evaluator, so the same seeds give the same estimate, interval and verdict
+ * Every command and the test library use this evaluator, so the same seeds give the same estimate and verdict
  * everywhere. Only summary values of each run are kept, so that thousands of runs fit in memory.
  */
 import { nothingChecked } from '../../analysis/check/evaluation.js';
@@ -44,6 +44,8 @@ import { trackSteadiness } from './steadiness.js';
 import {
   affordableRuns,
   checkpointAfter,
+  earlyStandardOf,
+  mayMissRareViolations,
   RUNS_FOR_SPREAD,
   runsForLottery,
   runsForRetries,
@@ -64,6 +66,11 @@ export interface EvaluatorOptions {
   readonly runsMax?: number;
   /** If set, only the combined verdict of these expectations is needed, so the first failure ends the runs. */
   readonly deciding?: readonly Expectation[];
+  /**
+   * Whether a share of exactly 0 or 100 % gets the runs that 99.999 % would need. By default it does, unless `deciding` or
+   * `runsMax` is set: a search needs these runs only at its answer.
+   */
+  readonly seeksRareViolations?: boolean;
 }
 
 /** What is kept of a run. */
@@ -97,7 +104,8 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
   let wanted = 1;
 
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
-    const found = evidence.find(expectation, bySeed);
+    const isStoppedOn = checked > 0 && runs.length > 1 && expect.includes(expectation);
+    const found = evidence.find(expectation, bySeed, isStoppedOn ? earlyStandardOf(standard) : undefined);
     return expectationResultOf(expectation, found, bySeed, {
       standard,
       statistics: metricsOf(scenario, [...merged.stations.values()]),
@@ -159,19 +167,23 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
   const all = { merged, steadiness, tails, shares: createShares(bounds) };
   const runs: KeptRun[] = [];
 
-  const findOwn = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding | undefined => {
+  const findOwn = (
+    expectation: Expectation,
+    bySeed: readonly SeedEvaluation[],
+    early?: Standard,
+  ): Finding | undefined => {
     if (!isStatistical(expectation)) return undefined;
     if (expectation.kind === 'bound') {
       const find = expectation.metric.kind === 'max' ? findMaximum : findPooled;
-      return find(expectation, bySeed, exceedances.get(expectation)!, all);
+      return find(expectation, bySeed, exceedances.get(expectation)!, { ...all, early });
     }
     if (expectation.kind !== 'measured' || expectation.metric.kind === 'max')
-      return findPerRun(expectation, bySeed);
+      return findPerRun(expectation, bySeed, early);
     return findMeasured(
       expectation,
       bySeed,
       runs.map(({ measures }) => measures),
-      all,
+      { ...all, early },
       scenario.clients.every(({ arrivals }) => arrivals.kind !== 'closed'),
     );
   };
@@ -192,9 +204,9 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
       mergeMetrics(merged, metrics);
       runs.push(kept);
     },
-    find(expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding {
+    find(expectation: Expectation, bySeed: readonly SeedEvaluation[], early?: Standard): Finding {
       if (bySeed.length === 0) return findingOf(nothingChecked('no run has finished'));
-      const found = findOwn(expectation, bySeed) ?? findWorstRun(expectation, bySeed);
+      const found = findOwn(expectation, bySeed, early) ?? findWorstRun(expectation, bySeed);
       // The metrics of an aborted run are incomplete, but a violation in another run still counts.
       if (runs.some(({ aborted }) => aborted) && (isStatistical(expectation) || found.verdict !== 'fail'))
         return {
@@ -227,7 +239,11 @@ function runsWanted(
   scenario: Scenario,
   { runs, merged, steadiness, find }: Evidence,
   standard: Standard,
-  { runsMax, deciding }: EvaluatorOptions,
+  {
+    runsMax,
+    deciding,
+    seeksRareViolations = runsMax === undefined && deciding === undefined,
+  }: EvaluatorOptions,
 ): number {
   const done = runs.length;
   const bounds = (deciding ?? scenario.expect).filter(isStatistical);
@@ -250,7 +266,9 @@ function runsWanted(
   if (done === 1 && scenario.warmUpBy.kind !== 'time') return next;
   if (done < least) return least;
   const verdicts = bounds.map((each, i) =>
-    settledVerdict(each, findings[i]!, standard, done, isSteady(steadiness)),
+    seeksRareViolations && mayMissRareViolations(each, findings[i]!, standard)
+      ? undefined
+      : settledVerdict(each, findings[i]!, standard, done, isSteady(steadiness)),
   );
   if (deciding !== undefined && verdicts.includes('fail')) return done;
   return verdicts.includes(undefined) || (state.kind === 'unclear' && done < RUNS_FOR_SPREAD) ? next : done;

@@ -21,7 +21,7 @@ import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { selectorsOf } from '../../sim/faults/index.js';
 import type { Finding, Standard } from './bounds/finding.js';
-import { verdictOf } from './bounds/result.js';
+import { undetectedShareOf, verdictOf } from './bounds/result.js';
 import { placementChoices } from './placement.js';
 
 /** The evidence that a verdict needs. `confidence` is one-sided, and covers the whole experiment. */
@@ -33,6 +33,13 @@ export const standardOf = (confidence: number, tolerance: number): Standard => (
 
 /** The error probability of each early check, as a share of that of the last check. */
 const EARLY_ERROR = 0.2;
+
+/** The evidence that stopping needs. */
+export const earlyStandardOf = (standard: Standard): Standard => ({
+  ...standard,
+  isEarly: true,
+  confidence: 1 - EARLY_ERROR * (1 - standard.confidence),
+});
 
 /** The numbers of runs after which an experiment may stop. Beyond the last, the number doubles. */
 const CHECKPOINTS = [1, 2, 3, 4, 6, 10, 16];
@@ -63,11 +70,7 @@ export function settledVerdict(
   isSteady: boolean,
 ): Verdict | undefined {
   if (found.test === undefined) return found.verdict;
-  const verdict = verdictOf(found, {
-    ...standard,
-    isEarly: true,
-    confidence: 1 - EARLY_ERROR * (1 - standard.confidence),
-  });
+  const verdict = verdictOf(found, earlyStandardOf(standard));
   if (verdict === 'inconclusive' || verdict !== verdictOf(found, standard)) return undefined;
   if (verdict === 'pass' && hasThinTail(expectation, found)) return undefined;
   const isExtreme = verdict === 'pass' && isMetric(expectation) && expectation.metric.kind === 'max';
@@ -77,6 +80,15 @@ export function settledVerdict(
   const isClear = Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes);
   return isClear && (isSteady || verdict === 'fail' || runs >= RUNS_FOR_SPREAD) ? verdict : undefined;
 }
+
+/** No sample proves a share of exactly 0 or 100 %, so such a bound gets the evidence that 99.999 % would need. */
+const UNDETECTED_SHARE_MAX = 1e-5;
+
+export const mayMissRareViolations = (
+  expectation: Expectation,
+  found: Finding,
+  standard: Standard,
+): boolean => (undetectedShareOf(expectation, found, standard) ?? 0) >= UNDETECTED_SHARE_MAX;
 
 /** Slow operations come in bursts, which the smallest sample that has a percentile easily misses. */
 const hasThinTail = (bound: Expectation, { checked }: Finding): boolean =>

@@ -40,7 +40,13 @@ import { failureRows } from '../evaluate/statistics/failures.js';
 import { maximumRows, measureRows, tableRows } from '../evaluate/statistics/measures.js';
 import { outageRows } from '../evaluate/statistics/outages.js';
 import { peakRows } from '../evaluate/statistics/peaks.js';
-import { boundedRows, countsOf, type RunMetrics, rowsOf } from '../evaluate/statistics/rows.js';
+import {
+  boundedRows,
+  countsOf,
+  type RunMetrics,
+  rowsOf,
+  withSequentialInterval,
+} from '../evaluate/statistics/rows.js';
 import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
@@ -211,7 +217,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
       ...costs,
       ...boundedRows(metrics, [...rows, ...costs], runs.length),
       ...warmUpRow(scenario, runs.length),
-    ].map((row) => withTheory(row, theory)),
+    ].map((row) => withTheory(withSequentialInterval(row, metrics), theory)),
   };
   const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
   const final = widened ?? nominal;

@@ -38,6 +38,8 @@ const NS_PER_S = 1e9;
 
 export function detailOf(scenario: Scenario, record: RunRecord, options: DetailOptions): RunDetail {
   const { file, evaluations, informational, result, flags = {} } = options;
+  // A fixed number of runs would not reproduce the intervals on which the runs stopped.
+  const isSequential = result.expectations.some(({ metric }) => metric?.isSequential);
   const replay = result.notRepeated ? undefined : runCommand(file, record.seed, 1, flags);
   const { failure, failing, violated } = evidenceOf(scenario, record, {
     evaluations,
@@ -56,7 +58,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
   return {
     seed: record.seed,
     why: options.why,
-    rerun: runCommand(file, result.seeds[0]!, result.seeds.length, flags),
+    rerun: runCommand(file, result.seeds[0]!, isSequential ? undefined : result.seeds.length, flags),
     duration_s: Math.min(record.endedAt, scenario.duration) / NS_PER_S,
     faults: record.faults.map(faultRow),
     operations: rows,

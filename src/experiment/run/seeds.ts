@@ -40,9 +40,9 @@ export interface Flags {
   readonly settings?: readonly string[];
 }
 
-/** Builds the shell command that repeats `runs` runs, starting with `seed`. */
-export function runCommand(file: string, seed: string, runs: number, flags: Flags = {}): string {
-  return `foretell run ${quoted(file)} --seed ${quoted(seed)} --runs ${runs}${flagsText(flags)}`;
+/** Builds the shell command that repeats `runs` runs, starting with `seed`. Without `runs`, the stopping rule applies. */
+export function runCommand(file: string, seed: string, runs: number | undefined, flags: Flags = {}): string {
+  return `foretell run ${quoted(file)} --seed ${quoted(seed)}${runs === undefined ? '' : ` --runs ${runs}`}${flagsText(flags)}`;
 }
 
 /** The options as text, each with a leading space. */

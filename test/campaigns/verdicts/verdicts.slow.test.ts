@@ -13,19 +13,15 @@ import { VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { theoryOf } from '../../../src/experiment/predict/theory.js';
-import type { FinishedRun } from '../../../src/experiment/run/job.js';
-import { seedsOf } from '../../../src/experiment/run/simulate.js';
-import { runOne } from '../../../src/experiment/run-one.js';
 import { groupedBy } from '../../../src/kernel/collect.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
 import { effort } from '../../support/effort.js';
-import { parsed } from '../../support/evaluated.js';
 import { once } from '../../support/once.js';
 import { models } from '../../support/small-scenario.js';
+import { type Population, populationOf, withLimit, withOnlyBound } from './population.js';
 import { DISTURBED, STEADY, type System } from './systems.js';
 
 const SYSTEMS = effort([STEADY[3]!, DISTURBED[0]!], [...STEADY, ...DISTURBED]);
@@ -48,18 +44,8 @@ interface Trial {
   readonly runs: number;
 }
 
-function populationOf({ text }: System, bounds: readonly string[]) {
-  const read = parsed(text, { expect: JSON.stringify(bounds) });
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { scenario } = read;
-  const runs = seedsOf('1', POPULATION).map((seed) =>
-    runOne(scenario, models, seed, { histories: 'needed' }),
-  );
-  return { scenario, runs };
-}
-
 function truthsOf(system: System): readonly MetricResult[] {
-  const { scenario, runs } = populationOf(system, system.bounds);
+  const { scenario, runs } = populationOf(system, system.bounds, POPULATION);
   const evaluator = createEvaluator(scenario);
   for (const run of runs) evaluator.add(run);
   return evaluator.expectations().map(({ metric, observed }, i) => {
@@ -86,20 +72,11 @@ function limitAt({ value, unit, better }: MetricResult, margin: number): string 
   return `${limit.toFixed(4)}${unit === 'ms' ? 'ms' : '/s'}`;
 }
 
-/** Runs one experiment on the scenario with only one of its bounds. */
-function experiment(scenario: Scenario, index: number, draw: () => FinishedRun, truth: Verdict) {
-  const bound = scenario.expect[index]!;
-  const evaluator = createEvaluator(
-    { ...scenario, expect: [bound] },
-    { loads: theoryOf(scenario, models, []).loads },
-  );
-  while (evaluator.runs.length < evaluator.wanted) {
-    const run = draw();
-    evaluator.add({
-      ...run,
-      summary: { ...run.summary, evaluations: [run.summary.evaluations[index]!], disturbed: [] },
-    });
-  }
+/** Runs one experiment on a scenario with one bound. */
+function experiment({ scenario, runs }: Population, uniform: () => number, truth: Verdict) {
+  const bound = scenario.expect[0]!;
+  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
+  while (evaluator.runs.length < evaluator.wanted) evaluator.add(runs[Math.floor(uniform() * runs.length)]!);
   const { verdict } = evaluator.expectations()[0]!;
   const isDecided = verdict !== 'inconclusive';
   const isFirstWrong =
@@ -113,20 +90,20 @@ function trialsOf(system: System): readonly Trial[] {
     margins.map((margin) => ({
       subject: `${system.name}: ${truth.name}`,
       margin,
-      text: system.bounds[i]!.replace(/(?<=[<>] )\S+/, limitAt(truth, margin)),
+      text: withLimit(system.bounds[i]!, limitAt(truth, margin)),
     })),
   );
-  const { scenario, runs } = populationOf(
+  const population = populationOf(
     system,
     cases.map(({ text }) => text),
+    POPULATION,
   );
   const uniform = createStreams('verdicts').named(system.name);
-  const draw = () => runs[Math.floor(uniform() * runs.length)]!;
   const trials = cases.flatMap(({ subject, margin }, i) =>
     Array.from({ length: EXPERIMENTS }, () => ({
       subject,
       distance: Math.abs(margin),
-      ...experiment(scenario, i, draw, margin > 0 ? 'pass' : 'fail'),
+      ...experiment(withOnlyBound(population, i), uniform, margin > 0 ? 'pass' : 'fail'),
     })),
   );
   for (const [subject, own] of groupedBy(trials, (trial) => trial.subject)) print(subject, own);

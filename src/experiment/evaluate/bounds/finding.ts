@@ -3,7 +3,7 @@
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { MetricResult, Row } from '../../../analysis/results/result.js';
-import type { Interval } from '../../../analysis/stats/interval.js';
+import { CONFIDENCE, type Interval } from '../../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../../analysis/stats/share-interval.js';
 import type { Verdict } from '../../../analysis/verdict.js';
 import { type Compared, holds } from '../../../scenario/expectations/holds.js';
@@ -37,6 +37,8 @@ export interface Finding {
   readonly value: number | undefined;
   /** The 95 % confidence interval of the value. */
   readonly interval?: Interval | undefined;
+  /** Set if `interval` is the one on which the runs stopped; see {@link reportedInterval}. */
+  readonly isSequential?: boolean;
   /** Absent if more runs cannot change the verdict. */
   readonly test?: Test | undefined;
   /** Why `test` is inconclusive, if the reason is not the width of the interval. */
@@ -82,21 +84,58 @@ type Limit = Pick<BoundedMetric, 'comparison' | 'bound' | 'unit'>;
 export const scaleOf = ({ unit, bound }: { readonly unit: string; readonly bound: number }): number =>
   unit === 'ratio' && bound <= 1 ? Math.min(bound, 1 - bound) : Math.abs(bound);
 
+type IntervalAt = (confidence: number) => Interval | undefined;
+
+/** The interval that must decide a bound by this standard. */
+function intervalBy(
+  { confidence, isEarly }: Standard,
+  { unit }: Limit,
+  value: number,
+  intervalAt: IntervalAt,
+) {
+  const interval = intervalAt(confidence);
+  if (interval === undefined || !isEarly || unit !== 'duration' || interval.high <= value) return interval;
+  // Durations that vary much are skewed: runs that happen to be fast also differ little, and hide the slow ones.
+  const reach = interval.high - value;
+  return { low: interval.low, high: interval.high + reach * Math.min(1, (2 * reach) / value) };
+}
+
 /** Confirms the verdict of a value if its whole interval has the same verdict, apart from the tolerance. */
 export const intervalTest =
-  (limit: Limit, value: number, intervalAt: (confidence: number) => Interval | undefined): Test =>
-  ({ confidence, tolerance, isEarly }) => {
-    const interval = intervalAt(confidence);
+  (limit: Limit, value: number, intervalAt: IntervalAt): Test =>
+  (standard) => {
+    const interval = intervalBy(standard, limit, value, intervalAt);
     if (interval === undefined) return undefined;
-    const slack = tolerance * scaleOf(limit);
-    const reach = interval.high - value;
-    // Durations that vary much are skewed: runs that happen to be fast also differ little, and hide the slow ones.
-    const skew =
-      isEarly && limit.unit === 'duration' && reach > 0 ? reach * Math.min(1, (2 * reach) / value) : 0;
-    const ends = [Math.min(value, interval.low + slack), Math.max(value, interval.high + skew - slack)];
+    const slack = standard.tolerance * scaleOf(limit);
+    const ends = [Math.min(value, interval.low + slack), Math.max(value, interval.high - slack)];
     if (ends.every((end) => holds(limit, end))) return 'pass';
     return ends.some((end) => holds(limit, end)) ? 'inconclusive' : 'fail';
   };
+
+/**
+ * The interval of a result. Runs that agree by chance stop first, so the usual interval is too narrow after stopping. The
+ * interval of the stopping rule replaces it if that decides the bound. It holds at all checks together, so also at the last.
+ *
+ * Source: Jennison and Turnbull, "Interim analyses: the repeated confidence interval approach", J. R. Statist. Soc. B 51
+ * (1989).
+ *
+ * @param early the standard for stopping, or `undefined` if the number of runs is fixed
+ * @param otherwise the interval that the stopping rule uses if the metric has none of its own
+ */
+export function reportedInterval(
+  limit: Limit,
+  value: number,
+  intervalAt: IntervalAt,
+  early: Standard | undefined,
+  otherwise?: IntervalAt,
+): { readonly interval: Interval | undefined; readonly isSequential: boolean } {
+  const interval =
+    early && intervalBy(early, limit, value, (level) => intervalAt(level) ?? otherwise?.(level));
+  return interval &&
+    intervalTest(limit, value, () => interval)({ ...early, isEarly: false }) !== 'inconclusive'
+    ? { interval, isSequential: true }
+    : { interval: intervalAt(CONFIDENCE), isSequential: false };
+}
 
 /** Whether a share is exactly 0 or 100 %. */
 export const isUniform = ({ part, count }: ShareSample): boolean => part === 0 || part === count;

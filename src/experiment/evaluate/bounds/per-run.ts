@@ -30,6 +30,7 @@ import {
   findingOf,
   finiteValuesOf,
   intervalTest,
+  reportedInterval,
   type SeedEvaluation,
   type Standard,
   scaleOf,
@@ -44,7 +45,11 @@ import {
 const FEW_OF_THE_RUNS = { comparison: '<=', bound: VIOLATING_SHARE_MAX } as const;
 
 /** Returns `undefined` if some run could not be checked. The worst run then decides. */
-export function findPerRun(expectation: Expectation, all: readonly SeedEvaluation[]): Finding | undefined {
+export function findPerRun(
+  expectation: Expectation,
+  all: readonly SeedEvaluation[],
+  early?: Standard,
+): Finding | undefined {
   const metric = boundedBy(expectation)!;
   // A rare event, such as a failover, need not be measured in every run.
   const bySeed = all.filter(({ evaluation }) => !isMetric(expectation) || evaluation.checked > 0);
@@ -62,14 +67,7 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
   const hasFailed = evaluations.some(({ verdict }) => verdict === 'fail');
   // No other run can make up for a violation of a bound such as 0 pages or 100 %.
   const isFinal = hasFailed && scaleOf(metric) === 0 && holds(metric, metric.bound);
-  if (bySeed.length === 1) {
-    const found = findingOf(typical.evaluation);
-    return {
-      ...found,
-      observed: found.observed + lengthenedNote(typical),
-      test: isFinal ? undefined : () => undefined,
-    };
-  }
+  if (bySeed.length === 1) return findInOneRun(typical, isFinal);
 
   const isMet =
     !isFinal && (value === Infinity ? typical.evaluation.verdict === 'pass' : holds(metric, value));
@@ -92,7 +90,12 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
       ? verdict
       : 'inconclusive';
   };
-  const interval = value === Infinity ? undefined : intervalAround(value, values, CONFIDENCE);
+  const { interval, isSequential } = reportedInterval(
+    metric,
+    value,
+    (confidence) => (value === Infinity ? undefined : intervalAround(value, values, confidence)),
+    early,
+  );
   const observed = describe(expectation, bySeed, typical, { value, interval, violating });
   const ofMean: Finding = {
     verdict: isMet ? 'pass' : 'fail',
@@ -107,11 +110,18 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
         ),
     value,
     interval,
+    isSequential,
     ...counted,
     test: isFinal ? undefined : test,
   };
   return isFinal ? ofMean : withLowerBounds(withViolatingRuns(ofMean, metric, bySeed), bySeed);
 }
+
+const findInOneRun = (run: SeedEvaluation, isFinal: boolean): Finding => ({
+  ...findingOf(run.evaluation),
+  observed: run.evaluation.observed + lengthenedNote(run),
+  test: isFinal ? undefined : () => undefined,
+});
 
 const shareOfRuns = (part: number, count: number): ShareSample => ({
   part,

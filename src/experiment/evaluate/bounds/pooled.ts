@@ -18,7 +18,7 @@ import { isShare } from '../../../analysis/metrics/share-counts.js';
 import type { Row } from '../../../analysis/results/result.js';
 import type { MeasureRecord } from '../../../analysis/run-record.js';
 import { roughRange, shareError } from '../../../analysis/stats/independent.js';
-import { CONFIDENCE, type Interval, sectionedInterval } from '../../../analysis/stats/interval.js';
+import { type Interval, sectionedInterval } from '../../../analysis/stats/interval.js';
 import { pooledQuantileInterval, type Tail } from '../../../analysis/stats/pooled-quantile.js';
 import { type Counts, shareInterval, shareSample } from '../../../analysis/stats/share-interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
@@ -47,7 +47,9 @@ import {
   finiteValuesOf,
   intervalTest,
   isUniform,
+  reportedInterval,
   type SeedEvaluation,
+  type Standard,
   shareTest,
   type Test,
   unanimous,
@@ -71,26 +73,38 @@ export function exceedanceOf(bound: Bound, run: Metrics, scenario: Scenario): Ex
   return { part, count, failed: count - finiteCountOf(times), excess: excessOf(bound, run, scenario) };
 }
 
+interface Runs extends PooledRuns {
+  /** The standard for stopping, if the stopping rule has chosen the number of runs. */
+  readonly early?: Standard | undefined;
+}
+
 /** A bound on a metric of clients or of a resource. */
 export function findPooled(
   bound: Bound,
   bySeed: readonly SeedEvaluation[],
   exceedances: readonly Exceedance[],
-  all: PooledRuns,
+  all: Runs,
 ): Finding {
   const measured = measure(all.merged, bound);
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };
   const sample = all.shares.sample(bound, isSteady(all.steadiness));
   const intervalAt = (confidence: number) =>
     measured.kind === 'measured' ? intervalOf(bound, measured.value, perRun, all, confidence) : undefined;
-  const interval = intervalAt(CONFIDENCE);
+  const reported =
+    measured.kind === 'measured'
+      ? reportedInterval(boundedBy(bound)!, measured.value, intervalAt, all.early, (confidence) =>
+          bound.metric.kind === 'quantile' && perRun.values.length === perRun.runs
+            ? intervalAround(measured.value, perRun.values, confidence)
+            : undefined,
+        )
+      : undefined;
   const isShown = whyUnreliable(bound, all.steadiness) === undefined && !(sample && isUniform(sample));
-  const evaluation = evaluateBound(bound, all.merged, () => (isShown ? interval : undefined));
+  const evaluation = evaluateBound(bound, all.merged, () => (isShown ? reported?.interval : undefined));
   const busiest = bound.station?.among && { resource: busiestOf(all.merged, bound).station!.resource };
   const found = {
     ...findingOf(evaluation),
     ...busiest,
-    interval,
+    ...reported,
     sample,
     qualifiers: qualifiersOf(measured),
   };
@@ -134,13 +148,13 @@ export function findMaximum(
   bound: Bound,
   bySeed: readonly SeedEvaluation[],
   exceedances: readonly Exceedance[],
-  { merged }: PooledRuns,
+  { merged, early }: Runs,
 ): Finding | undefined {
   const byValue = bySeed.map(({ seed, evaluation }): SeedEvaluation => {
     const isMet = bySeed.length > 1 && holds(bound, evaluation.value ?? Infinity);
     return { seed, evaluation: isMet ? { ...evaluation, verdict: 'pass' } : evaluation };
   });
-  const own = findPerRun(bound, byValue);
+  const own = findPerRun(bound, byValue, early);
   const qualifiers = qualifiersOf((own?.value === Infinity ? measureBounded : measure)(merged, bound));
   const { succeeded = 1 } = qualifiers;
   if (own?.verdict !== 'pass' || succeeded === 1 || bySeed.length === 1) return own && { ...own, qualifiers };
@@ -164,7 +178,7 @@ export function findMeasured(
   bound: Measured,
   bySeed: readonly SeedEvaluation[],
   measures: readonly (readonly MeasureRecord[])[],
-  all: PooledRuns,
+  all: Runs,
   isOpenLoop = false,
 ): Finding {
   const { steadiness } = all;
@@ -178,8 +192,10 @@ export function findMeasured(
       ? undefined
       : sectionedInterval(value, perRun.values, confidence);
   };
+  const reportedAt = (value: number) =>
+    reportedInterval(boundedBy(bound)!, value, (confidence) => around(value, confidence), all.early);
   const evaluation = evaluateMeasured(bound, metricsIn(bound, measures.flat()), (value) =>
-    sample && isUniform(sample) ? undefined : around(value, CONFIDENCE),
+    sample && isUniform(sample) ? undefined : reportedAt(value).interval,
   );
   const { value, verdict, idle } = evaluation;
   if (value === undefined)
@@ -190,7 +206,7 @@ export function findMeasured(
   if (verdict === 'inconclusive') return findingOf(evaluation);
 
   const intervalAt = (confidence: number) => (value === Infinity ? undefined : around(value, confidence));
-  const found = { ...findingOf(evaluation), interval: intervalAt(CONFIDENCE), sample };
+  const found = { ...findingOf(evaluation), ...(value < Infinity && reportedAt(value)), sample };
   if (bound.metric.kind !== 'quantile')
     return value === Infinity
       ? found
@@ -368,7 +384,7 @@ function inSteadyState(
   bound: Bound | Measured,
   found: Finding,
   intervalAt: (confidence: number) => Interval | undefined,
-  all: PooledRuns,
+  all: Runs,
 ): Finding {
   // The measures of a client group, such as the errors of one region, have no correlation time of their own.
   if (bound.kind === 'measured' && all.merged.clients.has(bound.group)) return found;
@@ -394,7 +410,8 @@ function inSteadyState(
     const verdict = byRange(standard);
     return verdict === 'inconclusive' && isTooHigh ? (test(standard) ?? verdict) : verdict;
   };
-  return { ...found, interval: rangeAt(CONFIDENCE), test: combined, isRough: true };
+  const reported = reportedInterval(boundedBy(bound)!, value, rangeAt, all.early);
+  return { ...found, ...reported, test: combined, isRough: true };
 }
 
 const judgedBy = (bound: Bound | Measured): Judged =>

@@ -1,5 +1,6 @@
 /** Decides a finding, and converts it to the result of its expectation. */
 
+import { isShare } from '../../../analysis/metrics/share-counts.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
 import { countNeeded, shareInterval } from '../../../analysis/stats/share-interval.js';
@@ -13,7 +14,6 @@ import { type Expectation, groupOf, isMetric } from '../../../scenario/expectati
 import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { isAbsolute } from '../statistics/shares.js';
 import { FEW_RUNS, type Metric } from '../statistics/statistics.js';
 import { roundUp } from '../steadiness.js';
 import { type Finding, finiteValuesOf, isUniform, type SeedEvaluation, type Standard } from './finding.js';
@@ -28,6 +28,29 @@ export function verdictOf({ verdict, test }: Finding, standard: Standard): Verdi
   // Within the tolerance, it does not matter that the value and the bound share a bucket of the histogram.
   if (tested === undefined || (verdict === 'inconclusive' && standard.tolerance > 0)) return tested;
   return tested === verdict ? verdict : 'inconclusive';
+}
+
+/**
+ * For a share of exactly 0 or 100 % that the runs meet, the share of independent violations that they could have missed
+ * (the rule of three). Returns `undefined` for any other bound.
+ */
+export function undetectedShareOf(
+  expectation: Expectation,
+  { verdict, checked, sample }: Finding,
+  { sequential }: Standard,
+): number | undefined {
+  const metric = boundedBy(expectation);
+  if (verdict !== 'pass' || metric?.unit !== 'ratio' || !countsEvents(expectation)) return undefined;
+  if (metric.bound !== (isLowerBetter(metric) ? 0 : 1)) return undefined;
+  const count = sample?.count ?? checked;
+  return shareInterval({ part: 0, count, effect: 0, batches: count }, 2 * sequential - 1).high;
+}
+
+/** Whether a ratio is a share of operations or other events. A utilisation is not. */
+function countsEvents(expectation: Expectation): boolean {
+  if ('inner' in expectation) return countsEvents(expectation.inner);
+  if (expectation.kind === 'bound') return isShare(expectation);
+  return expectation.kind === 'measured' ? !expectation.isAmount : expectation.kind === 'series';
 }
 
 /** What the results of all expectations of a scenario share. */
@@ -57,19 +80,18 @@ export function expectationResultOf(
     ? (found.doubt ?? whyOpen(expectation, found, runs, circumstances))
     : (found.reason ?? { kind: 'check', explanation: found.observed });
   const metric = boundedBy(expectation);
-  // No sample proves a share of exactly 0 or 100 %.
-  const isOfTheseRuns =
-    verdict === 'pass' && found.sample !== undefined && isUniform(found.sample) && isAbsolute(metric!);
+  const undetectedShare = undetectedShareOf(expectation, { ...found, verdict }, circumstances.standard);
   const isAgainst = ({ evaluation }: SeedEvaluation) =>
     isMetric(expectation) ? evaluation.verdict === 'fail' : evaluation.verdict !== 'pass';
   return {
     text: expectation.text,
     verdict,
-    observed: found.observed + (isOfTheseRuns ? `, in ${runs === 1 ? 'this run' : 'these runs'} only` : ''),
+    observed: found.observed,
     ...(found.brief && { brief: found.brief }),
     ...(found.opensWith && { opensWith: found.opensWith }),
     ...(verdict !== 'pass' && { reason }),
     ...(tested === undefined && verdict !== 'inconclusive' && { isUnconfirmed: true }),
+    ...(undetectedShare !== undefined && { undetectedShare }),
     checked: found.checked,
     seeds: verdict === 'pass' ? [] : bySeed.filter(isAgainst).map(({ seed }) => seed),
     ...(metric && { metric: metricResultOf(expectation, found, bySeed, circumstances) }),
@@ -159,6 +181,7 @@ function metricResultOf(
     ...(chart && { chart }),
     ...estimateIn(metric, found, finiteValuesOf(bySeed)),
     ...(found.isRough && { isRough: true }),
+    ...(found.isSequential && { isSequential: true }),
     row: shared ?? { metric: name, of: groupOf(expectation), operation: 'all' },
     ...measureOf(expectation),
     ...(window && { window: { from_s: window.from / SECOND, to_s: window.to / SECOND, text: window.when } }),

@@ -145,6 +145,12 @@ function countRows(runs: readonly (readonly Count[])[]): readonly Row[] {
   });
 }
 
+/** Gives a row the interval on which the runs stopped, if a bound on its metric has one. */
+export function withSequentialInterval(row: Row, metrics: readonly MetricResult[]): Row {
+  const bounded = metrics.find((metric) => metric.isSequential && !metric.isRough && isRowOf(metric, row));
+  return bounded === undefined ? row : { ...row, ciLow: bounded.ciLow, ciHigh: bounded.ciHigh };
+}
+
 /** Creates rows for the metrics that have a bound but are not in `rows` yet. */
 export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row[], runs: number): Row[] {
   const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));

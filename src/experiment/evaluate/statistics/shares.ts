@@ -53,9 +53,7 @@ export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): S
   return runs.every((run) => run !== undefined) ? sampleOf(runs, isSteady) : undefined;
 }
 
-/**
- * Whether the bound is exactly 0 or 100 %. No sample can prove such a bound, so it describes only the simulated runs.
- */
+/** Whether the bound is exactly 0 or 100 %. No sample can prove such a bound. */
 export const isAbsolute = ({ bound }: Compared): boolean => bound <= 0 || bound >= 1;
 
 function sampleOf(runs: readonly RunCounts[], isSteady: boolean): ShareSample | undefined {
