@@ -134,8 +134,8 @@ export function caveatText({
 }: ExpectationResult): string {
   if (verdict === 'pass' && undetectedShare !== undefined)
     return undetectedShare > 0.5
-      ? ' (could miss even frequent violations)'
-      : ` (could miss 1 violation in ${formatCount(Math.floor(Number((1 / undetectedShare).toPrecision(2))))})`;
+      ? ', could miss even frequent violations'
+      : `, could miss 1 violation in ${formatCount(Math.floor(Number((1 / undetectedShare).toPrecision(2))))}`;
   if (isUnconfirmed) return ' (one run, no interval)';
   if (reason?.kind === 'too short') return ', runs too short';
   if (reason?.kind === 'too few') return ', too few to decide';

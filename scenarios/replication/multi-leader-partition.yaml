@@ -9,6 +9,7 @@
 name: Two regions write while cut off
 question: How many acknowledged writes does last-write-wins lose in a partition, and how many more with skewed clocks?
 duration: 40s
+runs: 3
 nodes:
   in-step: { model: replication/multi-leader, count: 2 }
   behind-100ms: { model: replication/multi-leader, count: 2 }

@@ -9,6 +9,7 @@
 name: Charged twice
 question: Is a customer charged twice if the response to a payment is lost and the shop retries?
 duration: 30s
+runs: 3
 nodes:
   accounts: { model: replication/multi-leader, params: { object: counter, conflicts: crdt } }
   shop:

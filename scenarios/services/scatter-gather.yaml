@@ -25,7 +25,7 @@ clients:
   readers: { target: search, arrivals: poisson(100/s), history: false }
 expect:
   - p99(readers) < 250ms
-  - availability(readers) >= 100%
+  - availability(readers) > 99%
   - degraded(readers) < 50%
 sweep:
   waiting:

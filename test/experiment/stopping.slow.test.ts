@@ -126,7 +126,7 @@ test('a bound and its row have the interval on which the runs stopped', () => {
 test('a bound of 100 % keeps a stated number of runs, and its line says what they could miss', () => {
   const { verdict, runs, output } = run(service('availability(users) >= 100%', 'runs: 2'));
   expect([verdict, runs]).toEqual(['pass', 2]);
-  expect(output).toMatch(/100 % \(could miss 1 violation in [23]\d0\)/);
+  expect(output).toMatch(/, could miss 1 violation in 300\b/);
 });
 
 test('the line of a bound says if a single run gives no interval', () => {

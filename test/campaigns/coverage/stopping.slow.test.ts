@@ -23,7 +23,7 @@ const SMALL: System = {
   bounds: ['max(users) < 1s'],
   text: `duration: 1s
 warmUp: 0s
-nodes: { api: { model: service, params: { cores: 1, operations: [ compute exponential(10ms) ] } } }
+nodes: { api: { model: service, params: { cores: 1, operations: [ "compute lognormal(p50=5ms, p99=50ms)" ] } } }
 clients: { users: { target: api, arrivals: poisson(30/s), timeout: 10s } }
 faults: [ { at: 200ms, for: 500ms, slow: api, by: 2 } ]
 `,
@@ -106,7 +106,7 @@ for (const system of SYSTEMS)
     expect(coverageOf(system, DISTANCES).reported).toBeGreaterThanOrEqual(COVERAGE_MIN);
   });
 
-const small = once(() => coverageOf(SMALL, [4]));
+const small = once(() => coverageOf(SMALL, [3]));
 
 test('intervals cover the truth if only runs that agree stop early', () => {
   expect(small().reported).toBeGreaterThanOrEqual(COVERAGE_MIN);
