@@ -70,6 +70,7 @@ const runner = {
   executor: async () => createInProcess({}),
   progress: () => ({ update() {}, end() {} }),
   report() {},
+  within: () => () => true,
 };
 
 /** Pilot runs use the seed of the file, so each experiment chooses its own times. */
@@ -86,11 +87,13 @@ async function resultOf(queue, seeds) {
 }
 
 const totals = new Map();
-for (const queue of QUEUES) {
+for (const [index, queue] of QUEUES.entries()) {
   const held = new Map();
   const durations = [];
   for (let i = 0; i < experiments; i++) {
-    const { rows, period } = await resultOf(queue, seedsOf(String(1 + i * runs), runs));
+    // Queues with the same seeds have the same arrivals, so their intervals would miss together.
+    const first = 1 + (index * experiments + i) * runs;
+    const { rows, period } = await resultOf(queue, seedsOf(String(first), runs));
     durations.push(period.duration_s);
     for (const { metric, of, operation, quantile, theory, ciLow, ciHigh } of rows) {
       if (theory === undefined || ciLow === null || theory === 0) continue;
