@@ -113,6 +113,7 @@ export function* confirm(suspect: Trial, models: Models, variant = suspect.scena
   if (deciding.length < reasons.length) return yield* trialOf({ ...variant, expect }, models, [seed]);
   return yield* trialOf({ ...variant, expect }, models, seedsOf(seedAt(seed, FRESH_FROM), BUDGET.runsMax), {
     deciding,
+    seeksRareViolations: true,
   });
 }
 

@@ -3,13 +3,17 @@
  *
  *     npm run campaign -- coverage            100 experiments of 10 runs of each queue: about ten minutes
  *     npm run campaign -- coverage 400 20     400 experiments of 20 runs
+ *     npm run campaign -- coverage chosen     the same for files without duration and warmUp; it takes the same numbers
  *     npm run campaign -- coverage one-run    coverage of single runs (see one-run.mjs)
  *     npm run campaign -- coverage until-ci   coverage of --until-ci (see one-run.mjs)
  *
  * Each experiment runs a whole scenario through to its result rows, with its own seeds. Correct intervals give a
  * coverage between the bounds printed last in 99.9 % of cases.
  */
-import { builtinModels, createExperiment, parseScenario, runOne, seedsOf } from '../../../dist/src/index.js';
+import { runVariant } from '../../../dist/src/experiment/run/variants.js';
+import { createInProcess } from '../../../dist/src/host/executors/in-process.js';
+import { builtinModels, createExperiment, parseScenario, seedsOf } from '../../../dist/src/index.js';
+import { NO_MODEL_FILES } from '../../../dist/src/scenario/source.js';
 import { singleRuns, untilCi } from './one-run.mjs';
 
 const campaign = { 'one-run': singleRuns, 'until-ci': untilCi }[process.argv[2]];
@@ -18,7 +22,8 @@ if (campaign !== undefined) {
   campaign(many && Number(many), other && Number(other), only);
   process.exit();
 }
-const [experiments = 100, runs = 10] = process.argv.slice(2).map(Number);
+const isChosen = process.argv[2] === 'chosen';
+const [experiments = 100, runs = 10] = process.argv.slice(isChosen ? 3 : 2).map(Number);
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 
 /** The columns are name, station parameters, arrivals, operations, and further keys of the client group. */
@@ -48,11 +53,11 @@ const QUEUES = [
   ],
 ];
 
-const scenario = ([name, params, arrivals, operations = 'request: 100%', more = '']) => `
+const scenario = ([name, params, arrivals, operations = 'request: 100%', more = ''], seed) => `
 name: ${name}
 question: Do the intervals hold?
-duration: 25s
-warmUp: 5s
+seed: ${seed}
+${isChosen ? '' : 'duration: 25s\nwarmUp: 5s'}
 network: { latency: 0ms }
 nodes:
   server: { model: queueing/station, params: { ${params} } }
@@ -60,24 +65,44 @@ clients:
   users: { target: server, arrivals: ${arrivals.includes(',') ? `"${arrivals}"` : arrivals}, operations: { ${operations} }, timeout: 1000s, history: false${more} }
 `;
 
-const totals = new Map();
-for (const queue of QUEUES) {
-  const parsed = parseScenario(scenario(queue), { file: queue[0], models, readFile: () => undefined });
+const runner = {
+  options: {},
+  executor: async () => createInProcess({}),
+  progress: () => ({ update() {}, end() {} }),
+  report() {},
+  within: () => () => true,
+};
+
+/** Pilot runs use the seed of the file, so each experiment chooses its own times. */
+async function resultOf(queue, seeds) {
+  const [file] = queue;
+  const parsed = parseScenario(scenario(queue, seeds[0]), { file, models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  let experiment;
+  const collect = (timed) =>
+    (experiment = createExperiment(timed.scenario, models, { seeds, version: '0', file }));
+  const point = { name: file, scenario: parsed.scenario, models, modelFiles: NO_MODEL_FILES };
+  await runVariant(point, { seeds, collect }, runner);
+  return experiment.result();
+}
+
+const totals = new Map();
+for (const [index, queue] of QUEUES.entries()) {
   const held = new Map();
+  const durations = [];
   for (let i = 0; i < experiments; i++) {
-    const seeds = seedsOf(String(1 + i * runs), runs);
-    const experiment = createExperiment(parsed.scenario, models, { seeds, version: '0', file: queue[0] });
-    for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));
-    for (const { metric, of, operation, quantile, theory, ciLow, ciHigh } of experiment.conclude().result
-      .rows) {
+    // Queues with the same seeds have the same arrivals, so their intervals would miss together.
+    const first = 1 + (index * experiments + i) * runs;
+    const { rows, period } = await resultOf(queue, seedsOf(String(first), runs));
+    durations.push(period.duration_s);
+    for (const { metric, of, operation, quantile, theory, ciLow, ciHigh } of rows) {
       if (theory === undefined || ciLow === null || theory === 0) continue;
       const name = [of, operation === 'all' ? '' : operation, metric, quantile].filter(Boolean).join(' ');
       const known = held.get(name) ?? [0, 0, 0];
       held.set(name, [known[0] + (theory >= ciLow && theory <= ciHigh), known[1] + 1, known[2]]);
     }
   }
-  console.log(`\n${queue[0]}`);
+  console.log(`\n${queue[0]}, runs of ${Math.min(...durations)} to ${Math.max(...durations)} s`);
   for (const [name, [inside, all]] of held) {
     console.log(`  ${name.padEnd(34)} ${((100 * inside) / all).toFixed(1).padStart(6)} %  of ${all}`);
     const total = totals.get(name.replace(/^(users|server) /, '')) ?? [0, 0];
