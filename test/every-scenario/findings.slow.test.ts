@@ -77,9 +77,7 @@ const FINDINGS: readonly Finding[] = [
     expect: ['p50(batch) > 5s', 'mean(server.wait.person) < 16ms', 'utilisation(server) > 99%'],
     overload: {
       group: 'server',
-      isAtPeak: false,
-      offered_per_s: expect.closeTo(110, 0),
-      completed_per_s: expect.closeTo(100, 0),
+      growth_per_s: expect.closeTo(10, -1),
     },
   },
   {

@@ -14,7 +14,7 @@ nodes:
   second: { model: messaging/queue, params: { consumers: mailer, prefetch: 1 } }
   mailer: { model: service, params: { operations: [ wait 1ms ] } }
 clients:
-  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 1s, history: false }
+  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 5min, history: false }
 expect: [ lag(resizer) < 1h, lag(second) < 1h, max(second.end-to-end) < 1h ]
 `;
 
@@ -26,7 +26,7 @@ nodes:
   log: { model: streaming/log }
   indexer: { model: streaming/consumer, params: { log: log, handlers: 1, operations: [ wait 1ms ] } }
 clients:
-  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 1s, history: false }
+  users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 5min, history: false }
 expect: [ lag(indexer) < 1h, lag(log) < 1h, lag(indexer) < 1h from db ]
 `;
 

@@ -61,7 +61,7 @@ test.each([
 // The limit admits 12.5 % of the requests, and the large burst another 25 % of the first 20 s.
 test.each([
   [20, '10%', 'pass'],
-  [2000, '10%', 'pass'],
+  [20, '25%', 'fail'],
   [2000, '25%', 'fail'],
 ])(
   'behind a rate limit with an initial burst of %d, an availability of %s is a %s',

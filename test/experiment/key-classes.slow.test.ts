@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
-import { createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { decided } from '../support/decided.js';

@@ -7,6 +7,10 @@
 import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import { mean } from './interval.js';
 
+type Lengths = readonly number[];
+
+/** More runs would hardly improve the standard error. */
+export const SAMPLES_MAX = 20;
 /** Shorter spans would add no information. */
 const LEVELS = { min: 5, max: 20 };
 /** The minimum rise of a growing backlog, in standard errors. Fewer than 1 in 200 stable queues exceed it. */
@@ -24,20 +28,31 @@ export const RISE_MIN = 3;
  * significant. The threshold therefore increases with their number, as fast as the evidence from filling can.
  *
  * @param lengths the mean lengths in equal time windows, over `runs` runs with `queues` independent queues each
+ * @param samples the lengths in some of those runs. They give a steadier standard error than their mean does.
  */
-export function rises(lengths: readonly number[], runs = 1, queues = 1): boolean {
+export function rises(
+  lengths: Lengths,
+  runs = 1,
+  queues = 1,
+  samples: readonly Lengths[] = [lengths],
+): boolean {
   if (lengths.length < LEVELS.min) return false;
-  const count = Math.min(LEVELS.max, lengths.length);
-  const start = (level: number) => Math.floor((level * lengths.length) / count);
-  const levels = numbersFrom(0, count).map((level) => mean(lengths.slice(start(level), start(level + 1))));
-  const changes = levels.slice(1).map((level, i) => level - levels[i]!);
-  const rise = sumOf(changes);
+  const rise = sumOf(changesIn(lengths));
+  const changes = samples.flatMap(changesIn);
+  const centre = mean(changes);
   const error = Math.sqrt(
-    Math.max(0, sumOf(changes, (change) => change * change) - (rise * rise) / changes.length),
+    sumOf(changes, (each) => (each - centre) * (each - centre)) / samples.length / runs,
   );
   return (
     rise > (GROWTH_MIN + FILLING * Math.sqrt(queues) * (Math.sqrt(runs) - 1)) * error && rise >= RISE_MIN
   );
+}
+
+function changesIn(lengths: Lengths): number[] {
+  const count = Math.min(LEVELS.max, lengths.length);
+  const start = (level: number) => Math.floor((level * lengths.length) / count);
+  const levels = numbersFrom(0, count).map((level) => mean(lengths.slice(start(level), start(level + 1))));
+  return levels.slice(1).map((level, i) => level - levels[i]!);
 }
 
 /**

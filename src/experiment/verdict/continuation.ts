@@ -5,6 +5,7 @@
  */
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
+import { RISE_MIN } from '../../analysis/stats/growth.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
@@ -138,10 +139,11 @@ function wishesOf(
   const longer = aligned(duration * Math.max(2, Math.min(GROWTH, Math.floor(reach / duration))));
   if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
   const isChecked = scenario.expect.length > 0;
-  const isDrifting = driftsOf(last).some((drift) => !isKnown(drift, measured, last));
+  const isDrifting =
+    driftsOf(last).some((drift) => !isKnown(drift, measured, last)) || isLingering(measured, last);
   const mayMislead =
     last === measured &&
-    scenario.expect.some(isStatistical) &&
+    (scenario.expect.some(isStatistical) || repeatingIn(scenario).length > 0) &&
     (evaluator.steadiness.stocks.endsWorse() ||
       coverageOf(repeatingIn(scenario), { from: scenario.warmUp, to: duration }).least < COVERAGE_MIN);
   return [
@@ -190,6 +192,22 @@ function isKnown({ reachedAt, kind }: Drift, { scenario }: Trial, last: Trial): 
   if (last.scenario.duration < (isPlain ? GROWTH : GROWTH * GROWTH) * scenario.duration) return false;
   if (kind === 'queue' && exempt.length > 0) return true;
   return reachedAt === Infinity ? steadiness.kind === 'growing' : reachedAt > last.scenario.duration + DAY;
+}
+
+/** Whether a queue that drifted in the measured period has not emptied since. Chance can hide a slight overload for a while. */
+function isLingering(measured: Trial, { scenario, evaluator }: Trial): boolean {
+  const { stocks, steadiness } = evaluator.steadiness;
+  if (steadiness.kind === 'growing' || scenario.duration >= GROWTH * GROWTH * measured.scenario.duration)
+    return false;
+  const suspects = driftsOf(measured).filter(({ limit }) => limit === Infinity);
+  return stocks
+    .all()
+    .some(
+      (stock) =>
+        suspects.some(
+          ({ kind, group, name }) => kind === stock.kind && group === stock.group && name === stock.name,
+        ) && stocks.examined(stock).every((level) => level > RISE_MIN),
+    );
 }
 
 /** The resources that the estimate overloads, although no work has waited or was rejected in their group. */

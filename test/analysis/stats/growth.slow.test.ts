@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fallsBehind, rises } from '../../../src/analysis/stats/growth.js';
+import { fallsBehind, rises, SAMPLES_MAX } from '../../../src/analysis/stats/growth.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
 import type { Stream } from '../../../src/kernel/random.js';
 import { stream, times } from './experiments.js';
@@ -8,7 +8,7 @@ import { late, levels } from './queue-levels.js';
 const runsOf = (next: Stream, load: number, span: number, runs: number) =>
   times(runs, () => late(levels(next, load, span)));
 const meanOf = (runs: readonly number[][]) => runs[0]!.map((_, i) => mean(runs.map((run) => run[i]!)));
-const grows = (runs: readonly number[][]) => rises(meanOf(runs), runs.length);
+const grows = (runs: readonly number[][]) => rises(meanOf(runs), runs.length, 1, runs.slice(0, SAMPLES_MAX));
 
 describe('growth', () => {
   test.each([0.5, 0.8, 0.95])('is reported in fewer than 1 of 100 steady queues at load %d', (load) => {
@@ -32,7 +32,7 @@ describe('growth', () => {
       const next = stream(`filling/${load}`);
       for (const span of [3, 10, 30]) {
         const runs = runsOf(next, load, span, 200);
-        expect(runs.filter((_, i) => grows(runs.slice(0, i + 1)))).toEqual([]);
+        expect(runs.findIndex((_, i) => grows(runs.slice(0, i + 1)))).toBe(-1);
       }
     },
   );

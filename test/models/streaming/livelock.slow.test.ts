@@ -31,8 +31,8 @@ const verdictOf = async (settings: Record<string, string>, text = BACKLOG) =>
   (await advised(text, settings, { advice: false, runs: 1 })).result.verdict;
 
 test('transactions that always time out fail the run, and the remedy lets them commit', async () => {
-  expect(await verdictOf({})).toBe('fail');
   const data = await advised(BACKLOG);
+  expect(data.result).toMatchObject({ verdict: 'fail', reasons: [{ backlog: { group: 'billing' } }] });
   expect(remedyPaths(data)[0]!.join()).toMatch(/maxPollRecords|transactionTimeout/);
 });
 

@@ -1,8 +1,6 @@
 /** The measure `end-to-end`, against arithmetic. The pipeline is: api, outbox, log, consumer. */
 import { expect, test } from 'vitest';
-import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
-import { runOne } from '../../../src/experiment/run-one.js';
 import { decided } from '../../support/decided.js';
 import { evaluated } from '../../support/evaluated.js';
 import { MS, S } from '../../support/scenario.js';
@@ -40,13 +38,6 @@ expect:
 
 const measureOf = ({ record }: ReturnType<typeof evaluated>, group: string) =>
   record.measures.find((each) => each.group === group && each.key === 'end-to-end');
-
-function ofPeriod(text: string, settings: Settings) {
-  const { scenario } = evaluated(text, settings);
-  const evaluator = createEvaluator(scenario);
-  for (const seed of ['1', '2']) evaluator.add(runOne(scenario, models, seed));
-  return evaluator.expectations();
-}
 
 test('the time runs from the request through the outbox and the log, and not to the response', () => {
   const [whole, last] = evaluated(PIPELINE).evaluations.map(({ value }) => value! / MS);

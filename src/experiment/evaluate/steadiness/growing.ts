@@ -32,7 +32,13 @@ export function findGrowth(observed: Observed): readonly Backlog[] {
     const isDrifting = drifts.some(
       (each) => each.kind === 'queue' && each.group === group && each.name === name,
     );
-    return isDrifting && rises(stocks.examined(queue), runs, stations.get(stationKey(group, name))?.nodes);
+    const samples = observed.samples.filter((each) => each.group === group && each.name === name);
+    const { nodes } = stations.get(stationKey(group, name)) ?? {};
+    return (
+      isDrifting &&
+      samples.length > 0 &&
+      rises(stocks.examined(queue), runs, nodes, samples.map(stocks.examined))
+    );
   };
   return queues
     .filter((queue) => certain.includes(queue) || grows(queue))

@@ -7,7 +7,9 @@ import {
   resourcesIn,
 } from '../../../analysis/metrics/resource.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
+import type { Stock } from '../../../analysis/record/stocks.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
+import { SAMPLES_MAX } from '../../../analysis/stats/growth.js';
 import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { changeOf, changeWith } from '../../run/constant-load.js';
@@ -30,10 +32,11 @@ export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, St
     isClosed: clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed'),
     asynchronous: new Map(clients.map((group) => [group.name, behindQueues(scenario, group)])),
     stocks: trackStocks(scenario),
+    /** The queues of each of the first runs. */
+    samples: [] as Stock[],
     resources: new Map<string, ResourceMetrics & { readonly queueLimit: number }>(),
     stations: new Map<string, StationSums>(),
     clients: trackClients(clients, loads, keyClasses),
-
     runs: 0,
   };
 }
@@ -44,6 +47,8 @@ export function observeRun(observed: Observed, run: RunSummary): void {
   observed.runs += 1;
   observeChanges(observed, deployments);
   observed.stocks.add(run);
+  if (observed.runs <= SAMPLES_MAX && run.stopped === undefined)
+    observed.samples.push(...run.stocks.filter(({ kind }) => kind === 'queue'));
   for (const each of resourcesIn(metrics)) {
     const key = stationKey(each.group, each.name);
     const { queueLimit = Infinity } = metrics.stations.get(key) ?? each;
