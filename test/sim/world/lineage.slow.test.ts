@@ -4,7 +4,7 @@ import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { decided } from '../../support/decided.js';
 import { evaluated } from '../../support/evaluated.js';
 import { MS, S } from '../../support/scenario.js';
-import { models, type Settings, textOf } from '../../support/small-scenario.js';
+import { models, textOf } from '../../support/small-scenario.js';
 
 const PIPELINE = `
 duration: 40s
