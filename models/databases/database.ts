@@ -47,7 +47,6 @@ import { arbiterOf, hasArbiter } from './database/arbiter.js';
 import { onConnectionCheck, onStatementTimeout } from './database/cancel.js';
 import { recordsIn, rowsOf } from './database/contents.js';
 import { recoveryHandlers, withDroppedTables } from './database/dropped-table.js';
-import { HoldMeter } from './database/migration/holds.js';
 import { onMigrationTimer, onMigrationWorked } from './database/migration/job.js';
 import { migrationResources } from './database/migration/table.js';
 import { migrationTool, type Tool } from './database/migration/types.js';
@@ -267,12 +266,10 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
   const seenSteps = new Map<NodeId, number>();
   let latest: State['contents'] | undefined;
   let tool: Tool | undefined;
-  const holds = group.params().migration?.alter && new HoldMeter();
   return {
     hasNoRules: group.members.length === 1,
     after(node, state, now) {
       const { log, relay, contents, migration } = state;
-      holds?.after(node, state, now);
       tool ??= migration?.tool;
       if (relay !== undefined) latest = contents;
       if (!(log instanceof StreamingLog) || seenSteps.get(node) === log.steps) return undefined;
@@ -281,12 +278,10 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
     },
     crashed(node, now) {
       seenSteps.delete(node);
-      holds?.crashed(node, now);
       protocol.crashed?.(node, now);
     },
     ended(now) {
       protocol.ended?.(now);
-      if (tool !== undefined) tool.holds = holds?.ended(now);
       if (tool?.isDone === false) group.measure('migration-time', tool.elapsed(), { isUndecided: true });
       for (const { id } of latest?.outbox ?? []) group.measure('end-to-end', 0, { message: id });
     },

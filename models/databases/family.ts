@@ -1,7 +1,6 @@
 /** The family `databases`: a primary with replicas, as applications use it, and a connection pooler. */
 import { defineFamily } from '../../src/plugin.js';
 import { database } from './database.js';
-import { creditWarnings } from './plugin/credits.js';
 import { gentlerMigration, migrate, migrationWarnings } from './plugin/migrate.js';
 import { noRows } from './plugin/no-rows.js';
 import { products } from './plugin/products.js';
@@ -20,5 +19,5 @@ export const databases = defineFamily({
   products,
   proposals: [localPrimary, recoverTable, gentlerMigration],
   doubts: [youngCopy],
-  warnings: [shortLogWarnings, creditWarnings, migrationWarnings],
+  warnings: [shortLogWarnings, migrationWarnings],
 });

@@ -25,7 +25,6 @@ import { puller } from '../messaging/api.js';
 import { consumerDefaults } from './consumer/defaults.js';
 import { fetchFrom, findLeaders, RESPONSE_TIMEOUT } from './consumer/fetch.js';
 import { checkPolls, isMember, isSilent, join, memberId, tell, uncommitted } from './consumer/membership.js';
-import { OpenTime } from './consumer/open-time.js';
 import {
   appliesWhen,
   CLIENTS,
@@ -96,20 +95,16 @@ const progressOf = (ctx: Ctx) =>
 /** Records the work that is unfinished at the end of the run, because a stalled group would otherwise look fast. */
 function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
   const states = new Map<NodeId, State>();
-  const open = group.params().commitOffsets === 'in-transaction' ? new OpenTime() : undefined;
   return {
     began: subscriptionOf,
-    after(node, state, now) {
-      open?.after(node, state, now);
+    after(node, state) {
       if (state.lanes.length > 0 && !states.has(node)) states.set(node, state);
       return undefined;
     },
     crashed(node, now) {
       for (const { progress } of states.get(node)?.lanes ?? []) progress.revoked(node, now);
       states.delete(node);
-      open?.crashed(node, now);
     },
-    missedByCrash: (nodes, at, end) => open?.missedBy(nodes, at, end),
     ended(now) {
       const subscription = subscriptionAt(group.members);
       group.measure('rebalances', Math.max(0, (subscription?.coordinator.generation ?? 0) - 1));

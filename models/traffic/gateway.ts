@@ -26,7 +26,7 @@ import {
 import { createLimiter, type Decision, type Key, type Limiter } from '../kit/limiters.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { checkParams, DEFAULTS_LIKE, holds, params } from './gateway/params.js';
-import { type Rule, shareOf, timeFor } from './gateway/rule.js';
+import { isWindow, type Rule, shareOf, timeFor } from './gateway/rule.js';
 
 interface State {
   readonly rule: Rule;
@@ -165,6 +165,9 @@ function* callStore(state: State, request: Request, ctx: Ctx): Process {
 function applyDecision(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
   if (decision.allowed) state.meter!.completed(1, meterKeyOf(request, ctx));
   else state.meter!.rejected();
+  // A window fills at any load, and its end restores it.
+  if (!isWindow(state.rule.algorithm))
+    state.meter!.spent(1 - decision.remaining / decision.limit, decision.reset);
   if (decision.delay > 0) return hold(state, request, decision.delay, ctx);
   if (decision.allowed) forward(state, request, ctx);
   else {

@@ -224,8 +224,6 @@ export interface FaultRecord {
   readonly isolations?: readonly Isolation[];
   /** Set if the fault starts a job, which ends when its work is done. */
   readonly job?: JobRecord;
-  /** Set if a crash interrupted no work of a kind that its group had for this share of the run. */
-  readonly missed?: { readonly what: string; readonly share: number };
 }
 
 export interface JobRecord {
@@ -233,16 +231,6 @@ export interface JobRecord {
   readonly isUnfinished?: true;
   /** What the job was still waiting for at the end of the run, if it never began its work: `its table lock`. */
   readonly waitsFor?: string;
-  /** Set if the job would have waited much longer, had it started at another time. */
-  readonly missed?: {
-    /** What it would have waited for, such as `long query of its table`. */
-    readonly what: string;
-    /** The share of the run in which there was one. */
-    readonly share: number;
-    /** One of the longest. */
-    readonly from: Instant;
-    readonly to: Instant;
-  };
 }
 
 export interface Isolation {

@@ -9,7 +9,7 @@ import { firstFew, listed } from '../kernel/text.js';
 import { SECOND } from '../kernel/time.js';
 import { printMemory } from '../language/pod-quantity.js';
 import { durationNotation } from '../language/quantity-format.js';
-import { formatCount, formatDuration, formatNumber, formatRatio } from './format.js';
+import { formatCount, formatDuration, formatRatio } from './format.js';
 import { leakText } from './pod-text.js';
 import type { ReadonlyDeep } from './results/definition.js';
 
@@ -34,8 +34,6 @@ const time = (seconds: number) => formatDuration(Math.round(seconds * SECOND));
 const setting = (seconds: number) => durationNotation(Math.round(seconds * SECOND));
 const someRuns = (count: number, runs: number) =>
   runs === 1 ? 'the run' : `${formatCount(count)} of ${formatCount(runs, 'run')}`;
-
-const HUNT = 'To try other times and nodes, run foretell hunt';
 
 export const WARNINGS = {
   // Mistakes in the file.
@@ -127,23 +125,6 @@ export const WARNINGS = {
   ),
 
   // Passes that may be luck.
-  'lucky fault': entry(
-    'In every run, a fault missed the work that it could have harmed.',
-    { fault: 'crash billing', missed: 'open transaction', share: 0.33 },
-    ({ fault, missed, share }) =>
-      `The fault "${fault}" may pass by luck. It met no ${missed}, although its group had one ${formatRatio(share)} of the time. ${HUNT}`,
-  ),
-  'lucky job': entry(
-    'In every run, a job missed the work for which it would have had to wait.',
-    { fault: 'migrate db', missed: 'long query', share: 0.2, longest_s: 4, sweep: 'faults.0.at=10s..13s:5' },
-    ({ fault, missed, share, longest_s, sweep }) =>
-      `The job "${fault}" may pass by luck. It met no ${missed}, although one was active ${formatRatio(share)} of the time, for up to ${time(longest_s)}. To vary its start, run foretell sweep with --set ${sweep}`,
-  ),
-  'unprovoked check': entry(
-    'No run reached the situation in which an expectation could fail. The explanation is that of the checker.',
-    { expectation: 'exactly-once(billing)', explanation: 'no message was delivered again' },
-    ({ expectation, explanation }) => `${expectation} may pass by luck, because ${explanation}. ${HUNT}`,
-  ),
   'lucky placement': entry(
     'Few, long-lived connections can load the nodes unevenly in other runs.',
     { runs: 3, runsNeeded: 20 },
@@ -152,20 +133,6 @@ export const WARNINGS = {
   ),
 
   // Results that depend on where the run begins or ends.
-  'growth during job': entry(
-    'A bounded metric rises for as long as a job works. Run the job at its real size. A duration rises in seconds.',
-    {
-      expectation: 'p99(users) < 1s',
-      fault: 'migrate db',
-      rise_per_s: 0.02,
-      isDuration: true,
-      isUnfinished: false,
-    },
-    ({ expectation, fault, rise_per_s, isDuration, isUnfinished }) => {
-      const end = isUnfinished ? 'run' : 'job';
-      return `${expectation} passes only because the ${end} ends. The metric grows steadily during "${fault}", by ${(isDuration ? time : formatNumber)(rise_per_s)} each second, so a longer ${end} can fail`;
-    },
-  ),
   'few periods': entry(
     'A scheduled operation has too large or too small a share of the measured time.',
     { job: 'cron.report', period_s: 60, warmUpNeeded_s: 60, durationNeeded_s: 180 },
@@ -176,12 +143,6 @@ export const WARNINGS = {
     'A leak has no effect within the runs. Compare the time until it has with the time between restarts.',
     { node: 'api/1', bytes_per_s: 1024, exhausted_s: 360_000 } as Parameters<typeof leakText>[0],
     leakText,
-  ),
-  'falling credits': entry(
-    'The latencies hold only while burst credits remain. Provision the sustained `iops` for this load.',
-    { group: 'db', exhausted_s: 9000 },
-    ({ group, exhausted_s }) =>
-      `At this load, the disks of ${group} use up their burst credits after ${time(exhausted_s)}`,
   ),
   'inexact warm start': entry(
     'The steady state of a cache could not be computed, or only approximately.',

@@ -38,13 +38,13 @@ export interface Meter {
   completed(count?: number, key?: string | number): void;
   /** Records work that was rejected, dropped or expired. */
   rejected(count?: number): void;
+  /** Sets the current queue length at this node. Do not count work that has no consumer or is scheduled for later. */
+  queued(length: number): void;
   /**
-   * Sets the current queue length at this node. Do not count work that has no consumer or is scheduled for later.
-   *
-   * Set `isOnCredit` if nothing waits yet, because burst credits have paid for this work. It is then no backlog, but a
-   * run still fails if it keeps growing.
+   * Sets the spent share, from 0 to 1, of the tokens or credits that allow bursts above the sustained rate. Without further
+   * work they are full again after `restoredIn`. If each key has its own, report them all: the meter keeps the emptiest.
    */
-  queued(length: number, isOnCredit?: boolean): void;
+  spent(share: number, restoredIn: Duration): void;
   /** Sets how many units are in use at this node now. */
   inUse(units: number): void;
   /**

@@ -81,15 +81,6 @@ export interface Monitor<T extends ModelTypes> {
   >;
   /** Called when a node crashes. */
   crashed?(node: NodeId, now: Instant): void;
-  /**
-   * Called after the run, for each fault that crashed `nodes` at the time `at`. If that crash interrupted none of the
-   * work that it could harm, returns a noun for such work, and the share of the run in which the group had some.
-   */
-  missedByCrash?(
-    nodes: readonly NodeId[],
-    at: Instant,
-    end: Instant,
-  ): { readonly what: string; readonly share: number } | undefined;
   /** Called when a node is paused. */
   paused?(node: NodeId, now: Instant): void;
   /** Called when a paused node resumes, before it handles any message. */

@@ -12,7 +12,6 @@ import {
   type WarningCheck,
 } from '../../../src/plugin.js';
 import { structuredIn } from '../../kit/structured.js';
-import { missedHolds } from '../database/migration/holds.js';
 import type { Alter, Backfill, MigrationSettings } from '../database/migration/settings.js';
 import { migrationTool, type Tool } from '../database/migration/types.js';
 import { database } from '../database.js';
@@ -39,8 +38,7 @@ export const migrate = hitsNodes<Migrate>({
     const tool: Tool = {
       elapsed: () => world.kernel.now - from,
       queries: 0,
-      lockedAfter: undefined,
-      holds: undefined,
+      awaitsLock: (first!.ctx.params.migration as MigrationSettings | undefined)?.alter !== undefined,
       isDone: false,
       isReplaying: false,
       finish() {
@@ -60,14 +58,10 @@ export const migrate = hitsNodes<Migrate>({
           ? `${first!.group.name} has no parameter migration`
           : 'no query used the table after the migration began',
       period: () => ({ from, to }),
-      job() {
-        const { holds, lockedAfter, isDone, isReplaying } = tool;
-        const ending = isDone && !isReplaying ? {} : ({ isUnfinished: true } as const);
-        if (holds === undefined) return ending;
-        if (lockedAfter === undefined) return { ...ending, waitsFor: 'its table lock' };
-        const missed = missedHolds(holds, { from, to: from + lockedAfter }, world.kernel.now);
-        return { ...ending, ...(missed && { missed }) };
-      },
+      job: () => ({
+        ...((!tool.isDone || tool.isReplaying) && { isUnfinished: true }),
+        ...(tool.awaitsLock && { waitsFor: 'its table lock' }),
+      }),
     };
   },
   isDrawnByDefault: false,

@@ -171,15 +171,12 @@ export class EngineNode implements Host {
   }
 }
 
-/** A disk that is this many seconds behind its burst rate makes work wait, even if it has credits. */
-const BEHIND_MAX = 1;
-
 /**
  * The resource `disk`. It reports the long-term demand rather than the current transfers, which depend on the phase of
  * checkpoints and compactions. Each record is charged on arrival for all the I/O that it will cause.
  *
  * The backlog is the work that exceeds the sustained rates, including the work that burst credits pay for. It grows
- * only under overload, but then from the first second. While credits pay for all of it, nothing waits.
+ * only under overload, but then from the first second. Only the part that credits cannot pay for is reported as a queue.
  */
 class Demand {
   /** The number of records that arrived and of log writes that began since the last report. */
@@ -208,7 +205,7 @@ class Demand {
 
   report(meter: Meter, elapsed: Duration, { logBytes, transfers }: WriteCost): void {
     const { backlog, records } = this;
-    const { iops, burstCredits } = this.disk;
+    const { iops, burstIops, burstCredits } = this.disk;
     for (const { operations, bytes } of transfers) this.add(records * operations, records * bytes);
     // On a busy disk, group commit makes each log write full-sized. A bursting disk is not busy, so each write counts.
     const full = (records * logBytes) / OPERATION_MAX;
@@ -225,7 +222,10 @@ class Demand {
     this.behind = Math.max(0, this.behind + this.seconds - interval);
     meter.offered(this.operations);
     meter.completed(completed);
-    meter.queued(backlog.operations, this.credits > 0 && this.behind < BEHIND_MAX);
+    const beyondBurstRate = Math.min(backlog.operations, this.behind * burstIops);
+    meter.queued(Math.max(backlog.operations - burstCredits, beyondBurstRate));
+    const spent = burstCredits - this.credits;
+    if (spent > 0) meter.spent(spent / burstCredits, (spent / iops) * SECOND);
     meter.inUse(used / interval);
     this.records = this.logWrites = this.operations = this.seconds = 0;
   }

@@ -50,7 +50,6 @@ export function evaluateDelivery(
   name: DeliveryName,
   options: DeliveryCheckOptions,
   record: DeliveryRecord,
-  isHunt = false,
 ): Evaluation {
   const flows = flowsOfGroup(options, record);
   if (flows.length === 0) return noFlow(options);
@@ -86,9 +85,7 @@ export function evaluateDelivery(
   const observed = [formatCount(checked, 'message'), ...descriptions].join(', ');
   // Of several passing runs, the one with the highest `value` (the most unacknowledged messages) is shown.
   const value = sumOf(unacknowledged, ([count]) => count);
-  // Only `run` warns of a pass by luck, and the search takes another pass over all deliveries.
-  const unprovoked = isHunt ? undefined : checker.unprovoked?.(flows.flatMap(({ messages }) => messages));
-  return evaluation('pass', observed, checked, { opensWith: 'checked', value, unprovoked });
+  return evaluation('pass', observed, checked, { opensWith: 'checked', value });
 }
 
 const UNACKNOWLEDGED_LABELS = [

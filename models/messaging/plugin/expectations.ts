@@ -70,8 +70,8 @@ const expectation = (
     andThen(readClauses(subject.rest, clauses), (read) =>
       ok({ kind: name, text: subject.text, ...selected(subject), ...read }),
     ),
-  evaluate: (options, { record, scenario, isHunt }) =>
-    evaluateDelivery(name, options, ofKeyClass(options, record, scenario), isHunt),
+  evaluate: (options, { record, scenario }) =>
+    evaluateDelivery(name, options, ofKeyClass(options, record, scenario)),
   summary: 'one run',
   ...(name === 'no-duplicates' && { countsWrites: true }),
   needsSharedKeys: name === 'in-order',

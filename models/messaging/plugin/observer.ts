@@ -255,7 +255,7 @@ function furtherEffectsOf({ delivery }: Cause, receiver: Node): string[] | undef
 }
 
 /** A consumer that also reads uncommitted messages may have received such a publish, so its outcome is unknown. */
-function rollBack({ transfer, effect, isDelivery, cause }: Seen): void {
+function rollBack({ transfer, effect, isDelivery }: Seen): void {
   if (isDelivery) transfer.isRolledBack = true;
   if (transfer.status !== 'ok') return;
   transfer.status = isDelivery ? 'fail' : 'unknown';
@@ -263,7 +263,6 @@ function rollBack({ transfer, effect, isDelivery, cause }: Seen): void {
   transfer.error = 'the transaction was not committed';
   if (effect === undefined) return;
   effect.of.splice(0, Infinity, ...effect.of.filter((name) => name !== effect.name));
-  if (cause) cause.delivery.undoneEffects = [...(cause.delivery.undoneEffects ?? []), effect.name];
 }
 
 /** Records a write twice if two attempts of one call succeeded and the callee could not deduplicate the second. */

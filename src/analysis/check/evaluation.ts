@@ -61,8 +61,6 @@ export interface Evaluation {
   readonly mistake?: string;
   /** Rules that were never tested. */
   readonly untested: readonly string[];
-  /** For a pass, one clause for each situation that could have violated the expectation, but did not arise. */
-  readonly unprovoked?: readonly string[] | undefined;
   /**
    * Set if the run had nothing to check or was too short, and the verdict is inconclusive for that reason alone. Random
    * faults can cause either case, so neither counts as a failure.

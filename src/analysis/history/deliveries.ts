@@ -32,8 +32,6 @@ export interface Transfer {
   readonly effects: readonly string[] | undefined;
   /** The changes that the consumer's callees made for this message. They remain even if the consumer's own call fails. */
   readonly furtherEffects?: readonly string[];
-  /** The changes that the consumer made within a transaction that was never committed. */
-  readonly undoneEffects?: readonly string[];
 }
 
 /** The changes that the consumer and its callees made for a delivery, or `undefined` if they attempted none. */

@@ -74,8 +74,6 @@ export interface ResourceMetrics {
   spare?: number;
   /** For a batcher in one run, the number of items needed to fill the next batch on every node. */
   readonly filling?: number;
-  /** Whether `waiting` counts only spent credits throughout one run; see `Meter.queued`. */
-  isOnCredit?: boolean;
   /** For a resource per key: `busiest` among the keys of each class. */
   busiestByClass?: ReadonlyMap<string, number>;
   /**

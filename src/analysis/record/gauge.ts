@@ -81,7 +81,7 @@ export class Gauge implements Member {
       const area = (last - (slope * (until - at)) / 2) * (until - at);
       cell.busy += area;
       cell.present += area;
-      if (last > cell.busyMax) cell.busyMax = last;
+      cell.busyMax = Math.max(cell.busyMax, slope < 0 ? level + slope * (at - from) : last);
       at = until;
     }
   }

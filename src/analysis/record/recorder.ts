@@ -2,6 +2,7 @@
 
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import { Allowance } from './allowance.js';
 import { addBatch, addDurations, BATCH_MAX, durationCount } from './durations.js';
 import { type Clock, Gauge } from './gauge.js';
 import { cellAt, emptyCells, type Grid } from './grid.js';
@@ -25,6 +26,7 @@ export class SeriesRecorder {
   private readonly flows = new Map<string, FlowRecorder>();
   private readonly resources = new Map<string, ResourceSpec & { readonly gauges: Gauge[] }>();
   private readonly levels = new Map<string, Map<string, Gauge>>();
+  private readonly allowances = new Map<string, Allowance>();
   private readonly measures: MeasureRecorder[] = [];
   private readonly undeclared = new Map<string, Map<string, MeasureRecorder>>();
   private readonly events = new Map<string, RecordedEvent[]>();
@@ -58,6 +60,13 @@ export class SeriesRecorder {
     const gauge =
       own.get(name) ?? put(own, name, this.gauge({ group: groupOfNode(of), name, kind: 'level' }, of));
     gauge.set(value);
+  }
+
+  /** Returns a burst allowance of a node. `instance` distinguishes those with the same name. */
+  allowance(node: string, name: string, instance = 0): Allowance {
+    const key = `${node} ${name} ${instance}`;
+    const createGauge = () => this.gauge({ group: groupOfNode(node), name, kind: 'burst' }, node, 1);
+    return this.allowances.get(key) ?? put(this.allowances, key, new Allowance(this.clock, createGauge));
   }
 
   measure(identity: Omit<Measure, 'cells'>): MeasureRecorder {
@@ -95,6 +104,7 @@ export class SeriesRecorder {
   /** Returns the record up to now. The periods of faults are known only after the run. */
   finish(faults: readonly RecordedEvent[] = []): TimeSeries {
     for (const flow of this.flows.values()) flow.flush();
+    for (const allowance of this.allowances.values()) allowance.flush();
     const resources = Array.from(this.resources.values(), ({ group, name, kind, gauges }) => {
       for (const gauge of gauges) gauge.shift(0, 0, 0);
       return {

@@ -74,12 +74,13 @@ export function resourceSeries(record: TimeSeries, resource: Resource): Series[]
     population,
   });
   const rate = (field: Field) => (period: Period) => rateIn(record, period, total(period, field));
+  const perNode = population > 1 ? ' per node' : '';
+  const byNode = (most: number) => (period: Period) =>
+    extremesOf(usesIn(record, resource, period).map(({ busy, time }) => Math.min(most, busy / time)));
+  if (kind === 'level') return [series('mean', `${name}${perNode}`, 'count', byNode(Infinity), 'level')];
+  if (kind === 'burst')
+    return [series('spent', `${name} spent${perNode}`, 'ratio', byNode(1), 'utilisation')];
   const limited = members[0]!.capacity < Infinity ? utilisationSeries(record, resource) : [];
-  if (kind === 'level') {
-    const byNode = (period: Period) =>
-      extremesOf(usesIn(record, resource, period).map(({ busy, time }) => busy / time));
-    return [series('mean', `${name}${population > 1 ? ' per node' : ''}`, 'count', byNode, 'level')];
-  }
   if (kind === 'memory')
     return [
       ...limited,

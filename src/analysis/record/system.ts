@@ -86,6 +86,7 @@ export const resourcesAt = ({ resources }: TimeSeries, name: string): Resource[]
       group === name &&
       kind !== 'nodes' &&
       kind !== 'level' &&
+      kind !== 'burst' &&
       members.some(({ capacity, cells }) =>
         cells.some((cell) => cell && (cell.queueMax > 0 || (capacity < Infinity && cell.busy > 0))),
       ),

@@ -71,9 +71,9 @@ export interface ResourceSpec {
   /**
    * What `busy` counts. `units` are servers or slots, `rate` is completions per second, and `memory` is bytes. A `level` is
    * any other quantity. For `nodes`, it is 1 while the node runs, `offered` counts the requests from other groups, and
-   * `completed` counts all requests.
+   * `completed` counts all requests. For `burst`, it is the spent share of the tokens or credits of the emptiest key.
    */
-  readonly kind: 'units' | 'rate' | 'memory' | 'level' | 'nodes';
+  readonly kind: 'units' | 'rate' | 'memory' | 'burst' | 'level' | 'nodes';
 }
 
 export interface Resource extends ResourceSpec {

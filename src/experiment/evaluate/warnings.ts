@@ -6,9 +6,7 @@ import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
 import { drainWarnings, placementWarnings } from './connections.js';
 import type { Evaluator } from './evaluator.js';
-import { jobWarnings } from './jobs.js';
 import { lostWorkWarnings } from './lost-work.js';
-import { luckyFaultWarnings } from './luck.js';
 import { memoryWarnings } from './pods.js';
 import { fewPeriodsWarnings } from './schedules.js';
 import { unmeasuredWarnings } from './unmeasured.js';
@@ -23,8 +21,6 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
           ...unmeasuredWarnings(scenario, merged),
           ...lostWorkWarnings(scenario, runs),
           ...fewPeriodsWarnings(scenario, evaluator),
-          ...jobWarnings(scenario, evaluator),
-          ...luckyFaultWarnings(evaluator),
         ]
       : []),
     ...memoryWarnings(scenario, runs),

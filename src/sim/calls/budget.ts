@@ -4,6 +4,7 @@
  * Budgets as a share of calls follow Beyer et al., "Site Reliability Engineering", 2016, chapter 21. Token budgets
  * follow the standard retry mode of the AWS SDKs. Throttling follows gRFC A6, "gRPC Retry Design".
  */
+import type { Allowance } from '../../analysis/record/allowance.js';
 import type { Variant } from '../../language/variants.js';
 import type { Budget as BudgetData, Cause } from '../../model/policy.js';
 
@@ -58,59 +59,63 @@ export interface Budget {
 }
 
 /** Creates a retry budget. Returns `undefined` if retries are not limited. */
-export function createBudget(data: BudgetData): Budget | undefined {
+export function createBudget(data: BudgetData, allowance: () => Allowance): Budget | undefined {
   if (data.kind === 'none') return undefined;
-  if (data.kind === 'throttling') return throttling(data.tokens, data.ratio);
+  if (data.kind === 'throttling') return throttling(data.tokens, data.ratio, allowance());
   if (data.kind === 'share') {
-    const most = data.saved * ONE;
+    const saved = new Balance(data.saved * ONE, allowance());
     const earned = Math.round(data.share * ONE);
-    let saved = most;
-    return {
-      began() {
-        saved = Math.min(most, saved + earned);
-      },
-      take() {
-        if (saved < ONE) return undefined;
-        saved -= ONE;
-        return ONE;
-      },
-      succeeded() {},
-    };
+    return { began: () => saved.add(earned), take: () => saved.take(ONE), succeeded() {} };
   }
-  const { tokens: most, retry, timeout, refund, throttled = 'same' } = data;
+  const { retry, timeout, refund, throttled = 'same' } = data;
   const costs: Partial<Record<Cause, number>> = {
     timeout,
     throttled: throttled === 'same' ? retry : throttled,
   };
-  let tokens = most;
+  const balance = new Balance(data.tokens, allowance());
   return {
     began() {},
-    take(cause) {
-      const cost = costs[cause] ?? retry;
-      if (tokens < cost) return undefined;
-      tokens -= cost;
-      return cost;
-    },
-    succeeded(paid) {
-      tokens = Math.min(most, tokens + (paid === 0 ? refund : paid));
-    },
+    take: (cause) => balance.take(costs[cause] ?? retry),
+    succeeded: (paid) => balance.add(paid === 0 ? refund : paid),
   };
 }
 
 /**
  * Retry throttling as in grpc-js, including its rounding errors: five successes at 0.2 earn slightly over one token.
  */
-function throttling(most: number, ratio: number): Budget {
-  let tokens = most;
+function throttling(most: number, ratio: number, allowance: Allowance): Budget {
+  const balance = new Balance(most, allowance, most / 2);
   return {
     began() {},
     take: () => 0,
-    failed() {
-      tokens = Math.max(0, tokens - 1);
-    },
-    allows: () => tokens > most / 2,
-    succeeded() {
-      tokens = Math.min(most, tokens + ratio);
-    },
+    failed: () => balance.add(-1),
+    allows: () => balance.tokens > most / 2,
+    succeeded: () => balance.add(ratio),
   };
+}
+
+/** The tokens of a budget, which starts full. Retries stop when `usable` of them are spent. */
+class Balance {
+  tokens: number;
+
+  constructor(
+    private readonly most: number,
+    private readonly allowance: Allowance,
+    private readonly usable = most,
+  ) {
+    this.tokens = most;
+    allowance.reset();
+  }
+
+  add(amount: number): void {
+    const tokens = Math.max(0, Math.min(this.most, this.tokens + amount));
+    if (tokens !== this.tokens) this.allowance.spent(Math.min(1, (this.most - tokens) / this.usable));
+    this.tokens = tokens;
+  }
+
+  take(cost: number): number | undefined {
+    if (this.tokens < cost) return undefined;
+    this.add(-cost);
+    return cost;
+  }
 }

@@ -5,6 +5,7 @@
  * The state is in the caller's memory, so a crash clears it. The three classes refer to each other: an attempt belongs
  * to an operation, an operation to an edge, and the edge's pool queues attempts.
  */
+import type { Allowance } from '../../analysis/record/allowance.js';
 import type { FlowRecorder } from '../../analysis/record/recorder.js';
 import { cached } from '../../kernel/cached.js';
 import { hashOf, mix } from '../../kernel/hash.js';
@@ -64,6 +65,7 @@ export interface EdgePort {
   /** The flow for each member, if the callee spans several groups. */
   readonly flows: ReadonlyMap<NodeId, FlowRecorder> | undefined;
   readonly onBreakerChange: () => void;
+  readonly retryAllowance: () => Allowance;
   readonly rankOf: BalancePort['rankOf'];
   /** Set if the callee is a name service. */
   readonly name?: NamePort<Edge> | undefined;
@@ -157,7 +159,7 @@ export class Edge {
     const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
     this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
     this.breaker = createBreaker(policy.breaker, port.onBreakerChange);
-    this.budget = createBudget(policy.budget);
+    this.budget = createBudget(policy.budget, port.retryAllowance);
     this.hedge = createHedge(policy.hedge);
     this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port);
     this.pool = createPool(policy.limit, balancing.uniform, port);

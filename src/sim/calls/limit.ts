@@ -70,7 +70,7 @@ export function createPool<W extends object>(
 export const poolNameOf = (callee: string, isAdaptive: boolean): string =>
   `${isAdaptive ? 'concurrency limit' : 'connections'} to ${callee}`;
 
-export type PoolMeter = Omit<Meter, 'held'>;
+export type PoolMeter = Omit<Meter, 'held' | 'spent'>;
 
 /** A pool of constant size with a FIFO queue. */
 export class FixedPool<W> implements Pool<W> {

@@ -1,5 +1,5 @@
 /** What all kinds of faults have in common: an action, its times, and its state while it is in progress. */
-import type { FaultRecord, Isolation, JobRecord, Leftovers } from '../../analysis/run-record.js';
+import type { Isolation, JobRecord, Leftovers } from '../../analysis/run-record.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 
@@ -36,8 +36,6 @@ export interface Active {
   isolations?(): readonly Isolation[];
   /** For a fault that starts a job, returns how the job fared. */
   job?(): JobRecord;
-  /** The work that it happened not to interrupt, in a run that ended at `end`. */
-  missed?(end: Instant): FaultRecord['missed'];
   end(): void;
   /** Whether its effect ended early because another fault restarted or crashed its nodes. */
   isOver?(): boolean;

@@ -45,7 +45,6 @@ export const crash = hitsNodes<Crash>({
       lost: crashNode(world, node, (disk ?? node.group.onCrash) === 'tear' ? draw() : 0),
     }));
     const crashed = remember(nodes);
-    const at = world.kernel.now;
     const stillDown = () =>
       crashed.filter(({ node, incarnation }) => node.mode === 'down' && node.incarnation === incarnation);
     return {
@@ -57,7 +56,6 @@ export const crash = hitsNodes<Crash>({
       },
       isOver: () => stillDown().length === 0,
       left: () => lostRecords(records),
-      missed: (end) => nodes[0]!.group.monitor?.missedByCrash?.(ids(nodes), at, end),
     };
   },
   isMarked: true,

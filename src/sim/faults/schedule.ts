@@ -171,7 +171,6 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
   const to = isWaiting ? from : (period?.to ?? limit);
   const settledAt = active?.settledAt?.() ?? 0;
   const doneAt = active?.doneAt?.();
-  const missed = active?.missed?.(end);
   const absent = endedAt === undefined ? stillAbsent(world, planned) : planned.absent;
   return {
     text: fault.text,
@@ -189,7 +188,6 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     ...(notReached && { notReached }),
     ...(left && { left }),
     ...(active?.job && { job: active.job() }),
-    ...(missed && { missed }),
     ...(active?.isolations && { isolations: active.isolations() }),
   };
 }

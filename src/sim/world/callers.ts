@@ -160,6 +160,7 @@ export class Callers {
         flow: flowTo(first.id),
         flows: isOneGroup ? undefined : new Map(members.map((id) => [id, flowTo(id)])),
         onBreakerChange: () => this.recordBreakers(node, group),
+        retryAllowance: () => world.recorder.allowance(node.name, `retry budget to ${group}`, first.id),
         poolFor: (policy) => this.handshakes.poolFor(edge, policy, first),
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>

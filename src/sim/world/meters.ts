@@ -2,6 +2,7 @@
 
 import { emptyResource, type ResourceMetrics } from '../../analysis/metrics/resource.js';
 import type { Windowed } from '../../analysis/metrics/windows.js';
+import type { Allowance } from '../../analysis/record/allowance.js';
 import { type Gauge, windowTotals } from '../../analysis/record/gauge.js';
 import { cellAt, type Grid } from '../../analysis/record/grid.js';
 import type { SeriesRecorder } from '../../analysis/record/recorder.js';
@@ -65,7 +66,10 @@ export class Meters {
       name: spec.partOf ?? spec.name,
       kind: isRate ? 'rate' : 'units',
     } as const;
-    const meter = new NodeMeter(total, this.recorder.gauge(series, spec.partOf ? spec.name : node, capacity));
+    const gauge = this.recorder.gauge(series, spec.partOf ? spec.name : node, capacity);
+    const meter = new NodeMeter(total, gauge, () =>
+      this.recorder.allowance(node, `${spec.name} burst`, instance),
+    );
     total.nodes.push(meter);
     return put(own, name, meter);
   }
@@ -221,12 +225,14 @@ export class NodeMeter implements Meter {
   /** The integral of the units in use over the measured time, up to `since`. */
   private area = 0;
   private since: Instant = 0;
+  private allowance: Allowance | undefined = undefined;
   /** When each piece of scheduled work ends. */
   private ends: Fifo<Instant> | undefined = undefined;
 
   constructor(
     readonly total: Total,
     readonly gauge: Gauge,
+    private readonly createAllowance: () => Allowance,
   ) {}
 
   offered(count = 1): void {
@@ -248,9 +254,12 @@ export class NodeMeter implements Meter {
     this.gauge.current().rejected += count;
   }
 
-  queued(length: number, isOnCredit?: boolean): void {
-    const { metrics } = this.total;
-    if (isOnCredit !== undefined) metrics.isOnCredit = isOnCredit && metrics.isOnCredit !== false;
+  spent(share: number, restoredIn: Duration): void {
+    this.allowance ??= this.createAllowance();
+    this.allowance.spent(share, restoredIn);
+  }
+
+  queued(length: number): void {
     if (length !== this.length) this.change(this.total.timing.clock.now, length, this.units);
   }
 
@@ -300,6 +309,7 @@ export class NodeMeter implements Meter {
   crash(): void {
     this.catchUp();
     this.ends?.clear();
+    this.allowance?.reset();
     this.change(this.total.timing.clock.now, 0, 0);
   }
 

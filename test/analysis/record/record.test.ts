@@ -86,6 +86,21 @@ test('a resource per key has the use of its busiest key', () => {
   expect(read('locks', 'busiest', 0, 4)!.value).toBe(0.5);
 });
 
+test('a burst allowance has the spent share of its emptiest key, and refills without further work', () => {
+  const { recorder, at, read } = rig();
+  const node = { id: 0, name: 'gateway/1', group: { name: 'gateway', members: [0] } };
+  const meter = new Meters(recorder).of(node, { name: 'limit', rate: 1 });
+  meter.spent(0.8, 8 * S);
+  at(1);
+  meter.spent(0.1, S);
+  at(20);
+  meter.spent(1, 10 * S);
+  at(22);
+  meter.crash();
+  const shares = [0, 4, 8, 20, 22].map((from) => read('limit burst', 'spent', from, from + 2)!.value);
+  expect(shares).toEqual([0.7, 0.3, 0, 0.9, 0].map((share) => expect.closeTo(share)));
+});
+
 test('a measure counts values in bulk, lost work, and the age of unfinished work', () => {
   const { recorder, read } = rig();
   const lag = recorder.measure({ group: 'worker', name: 'lag', description: 'lag', unit: 'duration' });

@@ -78,6 +78,7 @@ test('only keys with calls in progress have a pool', () => {
     queued: ignore,
     inUse: ignore,
     held: ignore,
+    spent: ignore,
   };
   const pools = new KeyPools<object>(
     { kind: 'pool', size: 1, queueLimit: 1, queueTimeout: Infinity },

@@ -83,7 +83,7 @@ function beginStatement({ settings, table, tool }: Migration, session: Session, 
 
 function alter(state: State, { settings, tool }: Migration, session: Session, ctx: Ctx): void {
   ctx.track('migration', 'holds table lock');
-  tool!.lockedAfter ??= tool!.elapsed();
+  tool!.awaitsLock = false;
   ctx.cancelTimer('migrationTimer');
   state.log.propose({ kind: 'migration', progress: { ...NOT_BEGUN, isLocked: true }, rows: 0 }, false);
   const ticket = ctx.serve('cores', settings.alter!.time, { kind: 'migrationWorked' })!;

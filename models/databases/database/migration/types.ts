@@ -36,22 +36,14 @@ export interface Table {
   hasOpened: boolean;
 }
 
-/** A period in which one query or transaction held the table. */
-export interface Hold {
-  readonly from: Instant;
-  readonly to: Instant;
-}
-
 /** The program that runs a migration. It is outside the database, so it survives a failover. */
 export interface Tool {
   /** The time since the migration began. */
   elapsed(): Duration;
   /** The queries of the table that arrived during the migration. */
   queries: number;
-  /** The time after which the ALTER first got its lock. */
-  lockedAfter: Duration | undefined;
-  /** The long holds of the whole run, once it has ended. `undefined` if the migration has no ALTER. */
-  holds: readonly Hold[] | undefined;
+  /** Whether the migration has an ALTER that has never got its lock. */
+  awaitsLock: boolean;
   isDone: boolean;
   /** Whether the replica that applied an entry last has more rows to fill. */
   isReplaying: boolean;

@@ -33,8 +33,6 @@ export interface DeliveryChecker {
   /** The reason to report if there was nothing to check. */
   readonly nothing: string;
   check(messages: readonly MessageHistory[], setting: Setting): Findings;
-  /** For a history that passes, see `Evaluation.unprovoked`. */
-  unprovoked?(messages: readonly MessageHistory[]): readonly string[];
 }
 
 /** Names a message, for example `message 17 of key 3`. */

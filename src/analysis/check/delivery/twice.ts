@@ -52,22 +52,7 @@ export const noDuplicates: DeliveryChecker = {
       return undefined;
     },
   ),
-  unprovoked: (messages) =>
-    neverRepeated(messages).map((change) => `no message was delivered again after it had led to ${change}`),
 };
-
-/** Only a later delivery of the same message shows whether a change is idempotent, or is undone by an abort. */
-function neverRepeated(messages: readonly MessageHistory[]): string[] {
-  const made = new Set<string>();
-  const repeated = new Set<string>();
-  for (const { deliveries } of messages) {
-    const last = deliveries.findLastIndex(({ receipts }) => receipts > 0);
-    for (const [i, delivery] of deliveries.entries())
-      for (const change of [...(changesOf(delivery) ?? []), ...(delivery.undoneEffects ?? [])])
-        (i < last || delivery.receipts > 1 ? repeated : made).add(change);
-  }
-  return [...made].filter((change) => !repeated.has(change));
-}
 
 export const duplicatesFlagged: DeliveryChecker = {
   offence: 'redelivered without the redelivered flag',

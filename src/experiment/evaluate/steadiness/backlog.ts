@@ -48,8 +48,6 @@ export interface BacklogSums
   readonly lengths: number[];
   /** For a rate limiter, the number of requests admitted above its rate because its token bucket started full. */
   beyondRate: number;
-  /** Whether the queue stands for spent credits, which are returning at the end of the period in every run. */
-  isRepaying: boolean;
   /** For an input, the longest time for which it was in a livelock at the end of a run, or 0. */
   livelock: Duration;
 }
@@ -79,7 +77,6 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     addWindows(sums.lengths, lengths);
     // Jobs that retry a full queue pile up outside it, so its limit does not bound them.
     if (station && lengths.at(-1)! > station.nodes * station.queueLimit) sums.queueLimit = Infinity;
-    sums.isRepaying &&= resource.isOnCredit === true && fallsAtEnd(lengths.slice(...windowsIn(period, step)));
     addLengths(sums.series, lengths, ...windowsIn(period, step), (period.disturbedAt ?? Infinity) / step);
     if (!resource.isInput) continue;
     addLengths(sums.together, totals.get(resource.group)!, ...windowsIn(period, step));
@@ -144,9 +141,6 @@ export function plainBacklog(sums: BacklogSums): Backlog {
   };
 }
 
-const fallsAtEnd = (lengths: readonly number[]): boolean =>
-  lengths.slice(-3).every((length, i, last) => i === 0 || length <= last[i - 1]!);
-
 function addWindows(totals: number[], lengths: readonly number[]): void {
   for (const [i, length] of lengths.entries()) totals[i] = (totals[i] ?? 0) + length;
 }
@@ -180,7 +174,6 @@ function createBacklog(
     series,
     together,
     lengths: [],
-    isRepaying: true,
     livelock: 0,
     ...counts,
   };

@@ -141,7 +141,7 @@ function growingAtEnd(observed: Observed): readonly BacklogSums[] {
   const { finals, scenario } = observed;
   const suspects = finals
     .flatMap(({ backlogs }) => [...backlogs.values()])
-    .filter((sums) => !sums.isRepaying && !isIgnored(observed, sums))
+    .filter((sums) => !isIgnored(observed, sums))
     .filter((sums) => measuredTrend(sums) !== 'none' && exceedsClosedLoop(observed, sums));
   const draining = suspects.filter((each) => drains(whenCalm(observed, each)));
   const isFed = ({ group }: BacklogSums) =>

@@ -1,6 +1,5 @@
 /** The resource `disk` reports the demand in the long run, including deferred work and all items of bulk calls. */
 import { expect, test } from 'vitest';
-import { creditWarnings } from '../../../../models/databases/plugin/credits.js';
 import { evaluated } from '../../../support/evaluated.js';
 import { metered } from '../../../support/metered.js';
 
@@ -37,17 +36,6 @@ test('a write spends credits on its read, its log record and its deferred page',
   ).record;
   const spent = 10_000 - measures.find(({ key }) => key === 'burst-credits')!.values.at(-1)!;
   expect(spent / (5 * (3 * 200 - 500))).toBeCloseTo(1, 1);
-});
-
-test.each([
-  [40, 1],
-  [0, 0],
-])('a noisy balance that falls by %d per window gives %d warnings', (fall, warnings) => {
-  const windows = Array.from({ length: 100 }, (_, i) => ({ count: 1, sum: 1e6 - fall * i - 60 * (i % 2) }));
-  const result = { runs: [{ measures: [{ group: 'db', key: 'burst-credits', windows }] }] };
-  expect(creditWarnings({ duration: 30e9, nodes: [{ name: 'db' }] } as never, result as never)).toHaveLength(
-    warnings,
-  );
 });
 
 const bulk = (model: string, operation: string, size: number) => `duration: 3s
