@@ -1,11 +1,5 @@
 /** The state and messages of a migration. */
-import {
-  type Duration,
-  defineFaultEffect,
-  type Instant,
-  type Request,
-  type Ticket,
-} from '../../../../src/model/index.js';
+import { type Duration, defineFaultEffect, type Request, type Ticket } from '../../../../src/model/index.js';
 import type { MigrationSettings } from './settings.js';
 
 /** The keys from `from` up to, but not including, `to`. */
