@@ -74,6 +74,8 @@ export interface ResourceSpec {
    * `completed` counts all requests. For `burst`, it is the spent share of the tokens or credits of the emptiest key.
    */
   readonly kind: 'units' | 'rate' | 'memory' | 'burst' | 'level' | 'nodes';
+  /** The longest queue that one member allows. */
+  readonly queueLimit?: number | undefined;
 }
 
 export interface Resource extends ResourceSpec {

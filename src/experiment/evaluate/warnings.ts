@@ -8,7 +8,6 @@ import { drainWarnings, placementWarnings } from './connections.js';
 import type { Evaluator } from './evaluator.js';
 import { lostWorkWarnings } from './lost-work.js';
 import { memoryWarnings } from './pods.js';
-import { fewPeriodsWarnings } from './schedules.js';
 import { unmeasuredWarnings } from './unmeasured.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: readonly Row[] = []): Warning[] {
@@ -16,13 +15,7 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
   const isComplete = runs.length > 0 && runs.every(({ aborted }) => aborted === undefined);
   return [
     ...modelWarnings(scenario, { runs, rows }),
-    ...(isComplete
-      ? [
-          ...unmeasuredWarnings(scenario, merged),
-          ...lostWorkWarnings(scenario, runs),
-          ...fewPeriodsWarnings(scenario, evaluator),
-        ]
-      : []),
+    ...(isComplete ? [...unmeasuredWarnings(scenario, merged), ...lostWorkWarnings(scenario, runs)] : []),
     ...memoryWarnings(scenario, runs),
     ...drainWarnings(scenario),
     ...placementWarnings(scenario, evaluator),

@@ -65,6 +65,7 @@ export class Meters {
       group: group.name,
       name: spec.partOf ?? spec.name,
       kind: isRate ? 'rate' : 'units',
+      queueLimit: spec.queueLimit,
     } as const;
     const gauge = this.recorder.gauge(series, spec.partOf ? spec.name : node, capacity);
     const meter = new NodeMeter(total, gauge, () =>
