@@ -43,6 +43,7 @@ export function notReachedText({ notReached: [first, ...others] = [] }: FollowUp
   const { kind, name, at_s = 0 } = first;
   const texts = {
     timer: `${name} (${roughly(at_s)})`,
+    plan: `the end of the ${name}`,
     limit: `the limit of the ${name} (after about ${roughly(at_s)})`,
     overload: `the overload of the ${name} that foretell estimate predicts`,
   };

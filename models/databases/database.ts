@@ -8,6 +8,7 @@ import {
   connectionLimit,
   type Demand,
   defaultRules,
+  followsPlan,
   delivers,
   demand,
   type Load,
@@ -167,6 +168,7 @@ const store: Model<Database> = {
   rules: RULES,
   resources,
   traits: [
+    followsPlan(() => ({ name: 'migration', starts: [], phases: ['migration-time'] })),
     defaultRules({
       events: () => ({
         failoverAfter: 'a replica is promoted',

@@ -9,6 +9,7 @@ import {
   type Demand,
   defaultRules,
   demand,
+  followsPlan,
   forwards,
   type Instant,
   type Json,
@@ -48,6 +49,7 @@ export const migration: Model<Migration> = {
   params,
   callees: ['named'],
   traits: [
+    followsPlan(({ startAt }) => ({ name: 'move', starts: [Number(startAt)], phases: ['migration-time'] })),
     defaultRules({ waitsFor: ['from', 'to'], needsKeys: () => ({ result: 'the backfill' }) }),
     forwards({ to: ['from', 'to'] }),
   ],

@@ -1,5 +1,6 @@
 /** A controller that releases new versions of a group. See docs/how-to/rollouts.md. */
-import { FIRST_VERSION, type Model, resizes, SECOND } from '../../src/model/index.js';
+import { FIRST_VERSION, followsPlan, type Instant, type Model, resizes, SECOND } from '../../src/model/index.js';
+import { structuredIn } from '../kit/structured.js';
 import { versionCounts } from './channels.js';
 import { appliesWhen, checkParams, FIRST_RELEASE, params } from './rollout/params.js';
 import { advance, begin, check, measure } from './rollout/release.js';
@@ -25,6 +26,11 @@ export const rollout: Model<Rollout> = {
   checkParams,
   measures,
   traits: [
+    followsPlan((params) => ({
+      name: 'release',
+      starts: structuredIn<Instant[]>({ params }, 'at') ?? FIRST_RELEASE,
+      phases: ['duration', 'time-to-detect', 'time-to-roll-back'],
+    })),
     resizes((_, groupOf) => {
       const group = groupOf('group');
       return group === undefined ? undefined : { group, max: 1, isRollout: true };

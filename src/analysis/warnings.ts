@@ -164,22 +164,10 @@ export const WARNINGS = {
     ({ alert, window_s, at_s }) =>
       `The first fault or release begins at ${setting(at_s)}, before the ${setting(window_s)} window of the alert ${alert} has filled. With so little history, the alert fires sooner than it would for an established service. Begin at ${setting(window_s)} or later`,
   ),
-  'unfinished migration': entry(
-    'The metrics cover only a part of a schema migration. Lengthen `duration`.',
-    { group: 'db', duration_s: 30 },
-    ({ group, duration_s }) => `The migration of ${group} was not complete after ${time(duration_s)}`,
-  ),
-  'unfinished move': entry(
-    'The metrics cover only the first stages of a move between stores. `needs_s` is null if the move was delayed.',
-    { group: 'move', stage: 'during the backfill', needs_s: 90 as number | null },
-    ({ group, stage, needs_s }) =>
-      `The run ended ${stage}, so ${group} did not retire the old store. ${needs_s === null ? 'Increase duration' : `Use --set duration=${needs_s}s`}`,
-  ),
-  'unfinished release': entry(
-    'A release was neither completed nor stopped. Lengthen `duration`.',
-    { version: 'v2', count: 2, runs: 3 },
-    ({ version, count, runs }) =>
-      `The release of ${version} is still in progress at the end of ${someRuns(count, runs)}. Its measures are incomplete until the duration is longer`,
+  'unfinished plan': entry(
+    'A release, a migration or a move between stores outlasts the measured period. Without `duration`, a run measures all of it.',
+    { plan: 'release', group: 'deploy' },
+    ({ plan, group }) => `The measured period ends during the ${plan} of ${group}, so the metrics cover only a part of it`,
   ),
   'lasting defect': entry(
     'Work failed, and a version with a defect stays in service. Bound rates instead of totals, or add a gate that stops it.',

@@ -149,6 +149,20 @@ export const followsSchedule =
     'follows a schedule',
   );
 
+/** A change that a model carries out once and that takes time, such as a release. */
+export interface Plan {
+  /** A noun, such as `release`. */
+  readonly name: string;
+  /** The times in ns at which it begins, in ascending order. The list is empty if a fault begins it. */
+  readonly starts: readonly number[];
+  /** The measures whose finite values add up to its length. While it is in progress, one of them is undecided. */
+  readonly phases: readonly string[];
+}
+
+/** Declares the plan of a group with these parameters. A run does not discard it as warm-up, and follows it to its end. */
+export const followsPlan =
+  defineTrait<(params: Readonly<Record<string, unknown>>) => Plan>('follows a plan');
+
 /** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
   /** The `operationSeed` of the original request, if this request replays one. It is kept under every call policy. */

@@ -52,6 +52,8 @@ export {
   delivers,
   electsLeader,
   enqueues,
+  followsPlan,
+  type Plan,
   followsSchedule,
   forwards,
   limitsDeliveries,

@@ -99,7 +99,7 @@ export interface Family extends OwnKeyword {
 /** Proposes changes that the search for a remedy tries in addition to those that parameters declare. */
 export type Proposer = (scenario: Scenario) => readonly Proposal[];
 
-/** Finds mistakes in a scenario, and results that depend on luck. Everything else is a measure, a counter or an event. */
+/** Finds mistakes in a scenario. Everything else is a measure, a counter or an event. */
 export type WarningCheck = (scenario: Scenario, found: RunFindings) => readonly Warning[];
 
 /** The data of all runs of a scenario. */

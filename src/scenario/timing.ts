@@ -3,6 +3,7 @@ import type { Period } from '../analysis/record/grid.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import { printArrivals } from '../language/arrivals/index.js';
 import { durationNotation } from '../language/quantity-format.js';
+import type { Plan } from '../model/extensions.js';
 import { type Fault, occurrencesOf } from '../sim/faults/index.js';
 import type { Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
@@ -20,8 +21,13 @@ export interface Timing {
   /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
   readonly outage?: Period | undefined;
   readonly timers: readonly Timer[];
+  readonly plans: readonly GroupPlan[];
   /** The client groups that state `until`. The others send for as long as a run lasts. */
   readonly ending: readonly string[];
+}
+
+export interface GroupPlan extends Plan {
+  readonly group: string;
 }
 
 /** A time that the file states for its nodes or connections. */
@@ -43,6 +49,10 @@ export interface Times {
 export const USUAL_DURATION: Duration = 60 * SECOND;
 /** The longest run. Simulated time ends after 104 days, and a run may go on for a while after its duration. */
 export const DURATION_MAX: Duration = 50 * 86_400 * SECOND;
+
+/** When the plans begin. One that begins at 0 s is a change too, unlike a fault that is present from the start. */
+export const startsOf = (plans: readonly Plan[] = []): Instant[] =>
+  plans.flatMap(({ starts }) => starts.map((at) => Math.max(1, at)));
 
 export const isMovable = ({ at, isPinned }: Fault): boolean => at > 0 && isPinned !== true;
 

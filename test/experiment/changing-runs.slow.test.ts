@@ -57,18 +57,6 @@ test('a queue that follows a load ramp is not a growing backlog', () => {
   );
 });
 
-test('a load that spends burst credits fails, and a warning says when they end', () => {
-  const result = resultOf(scenarioOf('storage/burst-credits', { duration: '15s' }), 1);
-  expect(result.verdict).toBe('fail');
-  expect(result.warnings).toEqual([
-    {
-      kind: 'falling credits',
-      group: 'db',
-      exhausted_s: expect.toSatisfy((s: number) => s > 7200 && s < 10_800),
-    },
-  ]);
-});
-
 test('the parameters that shrinking changed are listed with both values', () => {
   const [before, after] = ['7', '4'].map((min) =>
     scenarioOf('outages/slack-2021', { 'nodes.autoscaler.params.min': min }),

@@ -4,6 +4,7 @@ import { warningText } from '../../src/analysis/warnings.js';
 import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { decided } from '../support/advice.js';
 import { evaluated, parsed } from '../support/evaluated.js';
 import { valuesOf } from '../support/phases.js';
 import { models, type Settings } from '../support/small-scenario.js';
@@ -35,17 +36,23 @@ faults: [ { at: 2s, migrate: db } ]
 expect: [ max(db.replication-lag) < 1s ]`;
   const PATH = 'nodes.db.params.migration.backfill';
 
-  test('passes with a warning if the lag grows with every batch, and fails with twice the rows', () => {
-    const { verdict, warnings } = resultOf(BACKFILL);
-    expect(verdict).toBe('pass');
-    // Each batch adds 200 ms - 185 ms, and the replica applies five a second.
-    expect(warnings).toMatch(/lag\) < 1s passes only because the job ends.* by [78]\d\.\d ms each second/);
+  // Each batch adds 200 ms - 185 ms to the lag.
+  test('passes if it ends before the lag reaches the bound, and fails with twice the rows', async () => {
+    expect((await decided(BACKFILL)).verdict).toBe('pass');
     expect(resultOf(BACKFILL, { [`${PATH}.rows`]: '80k' }).verdict).toBe('fail');
   });
 
-  test('the warning blames the end of the run if the replica is still applying batches then', () => {
-    const { warnings } = resultOf(BACKFILL, { duration: '9.9s', 'expect.0': 'max(db.replication-lag) < 2s' });
-    expect(warnings).toMatch(/passes only because the run ends.*so a longer run can fail/);
+  test('fails later if the run ends before the lag reaches the bound', async () => {
+    const short = { duration: '9.9s', 'expect.0': 'max(db.replication-lag) < 2s', [`${PATH}.rows`]: '200k' };
+    expect(resultOf(BACKFILL, short).verdict).toBe('pass');
+    expect(await decided(BACKFILL, short)).toMatchObject({ verdict: 'fail', followUp: { heldUntil_s: expect.any(Number) } });
+  });
+
+  test('runs to its end without a duration', async () => {
+    const open = BACKFILL.replace('duration: 20s\nwarmUp: 1s', '').replace('at: 2s, ', '');
+    const { verdict, period, warnings } = await decided(open, { [`${PATH}.pause`]: '4s' });
+    expect([verdict, warnings]).toEqual(['pass', undefined]);
+    expect(period.duration_s).toBeGreaterThan(40 * 4);
   });
 
   test('the utilisation of the primary is not diluted by the time outside the backfill', () => {
@@ -84,20 +91,19 @@ faults: [ { at: 3.9s, migrate: db } ]
 expect: [ max(users) < 500ms ]`;
   const PATIENT = { 'faults.0.at': '5s', 'nodes.db.params.migration.alter.lockTimeout': '100ms' };
 
-  test('a start just before the report is called lucky, and the suggested start fails', () => {
-    const { verdict, warnings } = resultOf(ALTER);
-    expect(verdict).toBe('pass');
-    expect(warnings).toContain('met no long query of its table, although one was active 30.0 % of the time');
-    const [, at] = /--set faults\.0\.at=(\w+)\.\./.exec(warnings)!;
-    expect(resultOf(ALTER, { 'faults.0.at': at! })).toMatchObject({ verdict: 'fail', warnings: '' });
+  test('a start just before the report fails when it is moved, unless it is pinned', async () => {
+    const { verdict, followUp } = await decided(ALTER);
+    expect(verdict).toBe('fail');
+    expect(followUp!.moved!.to_s).toBeGreaterThan(4);
+    expect((await decided(ALTER, { 'faults.0.pinned': 'true' })).verdict).toBe('pass');
   });
 
   test.each([
     ['meets the report', PATIENT],
     ['has only short queries to wait for', { 'nodes.db.params.service.report': '10ms' }],
     ['does not share its table with the report', { 'nodes.db.params.migration.table': '[read, write]' }],
-  ])('it passes without a warning if it %s', (_, settings) => {
-    expect(resultOf(ALTER, settings)).toMatchObject({ verdict: 'pass', warnings: '' });
+  ])('it passes at any time if it %s', async (_, settings) => {
+    expect((await decided(ALTER, settings)).verdict).toBe('pass');
   });
 
   test('the result is inconclusive if it never gets its lock', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { warningText } from '../../src/analysis/warnings.js';
 import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
-import { advised, sourceOfText } from '../support/advice.js';
+import { advised, decided, sourceOfText } from '../support/advice.js';
 import { parsed } from '../support/evaluated.js';
 import { eventsNamed } from '../support/findings.js';
 import { textOf } from '../support/small-scenario.js';
@@ -73,26 +73,19 @@ faults: [ { at: 2s, migrate: db } ]`;
 describe('a crash of a consumer that charges a card in a transaction', () => {
   const EFFECT = textOf('streaming/side-effect.yaml');
 
-  test('passes with a warning between two transactions', async () => {
-    const { verdict, notes } = await notesOf(EFFECT, { 'faults.0.at': '1095ms' });
-    expect(verdict).toBe('pass');
-    // 19 orders of about 70 ms each, in 4 s.
-    expect(notes).toMatch(/met no open transaction, although its group had one 3\d\.\d % of the time.*hunt/);
+  test.each([
+    ['between two transactions', { 'faults.0.at': '1095ms' }],
+    ['before the charge', { 'nodes.billing.params.operations': '[ call kafka.invoices, wait 70ms, call cards.charge ]' }],
+  ])('is harmless %s, and fails when it is moved', async (_, settings) => {
+    expect((await decided(EFFECT, { ...settings, 'faults.0.pinned': 'true' })).verdict).toBe('pass');
+    expect(await decided(EFFECT, settings)).toMatchObject({ verdict: 'fail', followUp: { moved: expect.anything() } });
   });
 
-  test('has no warning if it interrupts a transaction without the charge', async () => {
+  test('passes at any time without the charge', async () => {
     const operations = '[ call kafka.invoices, wait 50ms ]';
-    const { verdict, notes } = await notesOf(EFFECT, { 'nodes.billing.params.operations': operations });
-    expect([verdict, notes.includes('luck')]).toEqual(['pass', false]);
-  });
-
-  test('has a warning if it interrupts a transaction before the charge', async () => {
-    const operations = '[ call kafka.invoices, wait 70ms, call cards.charge ]';
-    const { verdict, notes } = await notesOf(EFFECT, { 'nodes.billing.params.operations': operations });
+    const { verdict, followUp } = await decided(EFFECT, { 'nodes.billing.params.operations': operations });
     expect(verdict).toBe('pass');
-    expect(notes).toContain(
-      'by luck, because no message was delivered again after it had led to cards.charge',
-    );
+    expect(followUp!.faultTimes).toBeGreaterThan(10);
   });
 
   test('is explained by the abort, and not by work that could end before the crash', async () => {

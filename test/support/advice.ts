@@ -35,6 +35,10 @@ export async function advised(
   return ran!.report;
 }
 
+/** The result of `foretell run --no-advice`. */
+export const decided = async (text: string, set: Readonly<Record<string, string>> = {}, request: ScenarioRequest = {}) =>
+  (await advised(text, set, { advice: false, ...request })).result;
+
 /** The paths that each remedy sets, best first. */
 export const remedyPaths = ({ result }: ReportData): string[][] =>
   (result.advice ?? []).map(({ set }) => Object.keys(set).sort());

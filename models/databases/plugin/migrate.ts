@@ -1,6 +1,6 @@
 /** The fault `migrate`, which starts the migration of a database, and the warnings and proposals about migrations. */
 
-import { type Instant, MILLISECOND, SECOND } from '../../../src/model/index.js';
+import { type Instant, MILLISECOND } from '../../../src/model/index.js';
 import {
   applyEffect,
   durationNotation,
@@ -8,7 +8,6 @@ import {
   type NodeGroup,
   type OnNodes,
   type Proposer,
-  type Warning,
   type WarningCheck,
 } from '../../../src/plugin.js';
 import { structuredIn } from '../../kit/structured.js';
@@ -73,18 +72,11 @@ export const migrate = hitsNodes<Migrate>({
 const migrationOf = (group: NodeGroup): MigrationSettings | undefined =>
   group.model === database.name ? structuredIn(group, 'migration') : undefined;
 
-/** Warns of a migration that never starts, and of one whose end the run does not show. */
-export const migrationWarnings: WarningCheck = ({ nodes, faults, duration }, { rows }) =>
-  nodes.flatMap((group): Warning | [] => {
-    const { name } = group;
-    if (migrationOf(group) === undefined) return [];
-    if (!faults.some(({ action }) => action.kind === 'own' && action.of.kind === migrate.name))
-      return { kind: 'unstarted migration', group: name };
-    const time = rows.find(({ of, measured }) => of === name && measured === 'migration-time');
-    return time?.value === null
-      ? { kind: 'unfinished migration', group: name, duration_s: duration / SECOND }
-      : [];
-  });
+/** Warns of a migration that never starts. */
+export const migrationWarnings: WarningCheck = ({ nodes, faults }) =>
+  faults.some(({ action }) => action.kind === 'own' && action.of.kind === migrate.name)
+    ? []
+    : nodes.filter(migrationOf).map(({ name }) => ({ kind: 'unstarted migration', group: name }));
 
 type Step = readonly [subject: string, label: string, set: Readonly<Record<string, string>>, factor?: number];
 

@@ -120,7 +120,7 @@ function evaluateMet(
   if (overdue === 0) return passed;
   const waiting = `${formatCount(overdue, 'message')} had been waiting unusually long when the run ended`;
   const reason = `${waiting}. To see whether they finish in time, use --set duration=${Math.ceil((endedAt + limit) / SECOND)}s`;
-  return { ...passed, verdict: 'inconclusive', reason };
+  return { ...passed, verdict: 'inconclusive', reason, durationNeeded: endedAt + limit };
 }
 
 /**

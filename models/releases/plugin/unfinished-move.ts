@@ -36,24 +36,21 @@ export const unfinishedMove: Doubt = ({ group, isPerformance }, { scenario, reco
       isHunt && left <= Number(move.params.cutOverSteps) && plannedEnd(move) < scenario.duration;
     if (left > 0 && !isDelayed)
       return evaluation('inconclusive', 'not decided', 0, {
-        reason: clauseOf(stageReached(move, left, scenario)),
+        reason: stageReached(move, left),
+        // One more stepTime lets the clients use the new store alone.
+        durationNeeded: plannedEnd(move) + Number(move.params.stepTime),
         idle: 'too short',
       });
   }
   return undefined;
 };
 
-/** Bounds on performance keep their verdict, which then holds only for the stages that the run covered. */
-export const moveWarnings: WarningCheck = (scenario, { rows }) =>
+export const moveWarnings: WarningCheck = (scenario) =>
   scenario.nodes
     .filter(({ model }) => model === migration.name)
     .flatMap((move) => {
-      const left = rows.find(({ of, measured }) => of === move.name && measured === 'stages-left')?.value;
       const callers = scenario.clients.filter((clients) => movesOf(clients, scenario).includes(move));
-      return [
-        ...(left ? [stageReached(move, Math.ceil(left), scenario)] : []),
-        ...callers.flatMap((clients) => uncopiedKeys(move, clients) ?? []).slice(0, 1),
-      ];
+      return callers.flatMap((clients) => uncopiedKeys(move, clients) ?? []).slice(0, 1);
     });
 
 const clauseOf = (warning: Warning): string =>
@@ -72,17 +69,13 @@ function uncopiedKeys(
   return { kind: 'uncopied keys', group: name, clients, rows, keys: count };
 }
 
-function stageReached(move: NodeGroup, left: number, { duration }: EvidenceScenario): Warning {
-  const { name, params } = move;
+function stageReached({ name, params }: NodeGroup, left: number): string {
   const cutOverSteps = Number(params.cutOverSteps);
   const stage = lastStage({ cutOverSteps }) - left;
   const when =
     ['before the dual writes', 'during the backfill', 'during the shadow reads'][stage] ??
     `in step ${stage - STAGE.shadowing} of ${cutOverSteps} of the cut-over`;
-  // One more stepTime lets the clients use the new store alone.
-  const needed = plannedEnd(move) + Number(params.stepTime);
-  const needs_s = needed > duration ? Math.ceil(needed / SECOND) : null;
-  return { kind: 'unfinished move', group: name, stage: when, needs_s };
+  return `the run ended ${when}, so ${name} did not retire the old store`;
 }
 
 /** The time at which the old store is retired if nothing delays the move. */

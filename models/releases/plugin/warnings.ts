@@ -2,7 +2,6 @@
 import { SECOND } from '../../../src/model/index.js';
 import {
   greatest,
-  groupedBy,
   type NodeGroup,
   type Scenario,
   type Warning,
@@ -16,33 +15,26 @@ import { alertsOf, rolloutsOf } from './groups.js';
 const ROUNDING_MAX = 0.1;
 
 export const warnings: WarningCheck = (scenario, found) => [
-  ...lastReleases(scenario, found),
+  ...lastingDefects(scenario, found),
   ...youngService(scenario),
   ...roundedSteps(scenario),
 ];
 
-/** Warns if the measures of the last release depend on where the run ends. Each release records each measure once. */
-const lastReleases: WarningCheck = (scenario, { runs }) =>
+/** Warns if the last release leaves a defect in service. Each release records each measure once. */
+const lastingDefects: WarningCheck = (scenario, { runs }) =>
   rolloutsOf(scenario).flatMap(({ controller, target, versions }) => {
-    const ends = runs.flatMap(({ measures }) => {
+    const lasting = runs.flatMap(({ measures }) => {
       const [duration, rolledBack, failed] = ['duration', 'rolled-back', 'failed-requests'].map((key) =>
         measures.find((each) => each.group === controller.name && each.key === key),
       );
-      if (duration === undefined) return [];
+      if (duration === undefined || duration.undecided !== undefined) return [];
       const version = versions[duration.values.length + (duration.unfinished ?? 0) - 1]!;
-      const isOpen = duration.undecided !== undefined;
-      const isLasting = !isOpen && rolledBack?.values.at(-1) === 0 && (failed?.values.at(-1) ?? 0) > 0;
-      return isOpen || (isLasting && isDefective(target, version)) ? { version, isOpen } : [];
+      const isLasting = rolledBack?.values.at(-1) === 0 && (failed?.values.at(-1) ?? 0) > 0;
+      return isLasting && isDefective(target, version) ? version : [];
     });
-    return Array.from(
-      groupedBy(ends, ({ isOpen }) => isOpen),
-      ([isOpen, own]): Warning => {
-        const values = { version: own[0]!.version, count: own.length, runs: runs.length };
-        return isOpen
-          ? { kind: 'unfinished release', ...values }
-          : { kind: 'lasting defect', group: target.name, ...values };
-      },
-    );
+    const [version] = lasting;
+    if (version === undefined) return [];
+    return { kind: 'lasting defect', group: target.name, version, count: lasting.length, runs: runs.length };
   });
 
 function isDefective({ versions }: NodeGroup, version: string): boolean {

@@ -4,6 +4,7 @@ import type { Warning } from '../../analysis/warnings.js';
 import { gcWarnings } from '../../scenario/gc-notes.js';
 import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
+import { unfinishedPlans } from '../run/plans.js';
 import { drainWarnings, placementWarnings } from './connections.js';
 import type { Evaluator } from './evaluator.js';
 import { lostWorkWarnings } from './lost-work.js';
@@ -25,6 +26,7 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
 /** The warnings about models and their settings. A remedy must not add to them. */
 export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
   ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
+  ...unfinishedPlans(scenario, found.runs).map(({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group })),
   ...gcWarnings(scenario),
   ...unreceivedWarnings(scenario),
 ];

@@ -2,7 +2,7 @@
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { dayOf, entriesOf } from '../../scenario/timing.js';
+import { dayOf, entriesOf, startsOf } from '../../scenario/timing.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { rateOf } from './load.js';
@@ -11,7 +11,7 @@ import { schedulesOf } from './schedules.js';
 /** A fault with a longer interval stands for a rare event. */
 export const isCyclic = ({ repeats }: Fault): boolean => repeats?.until === Infinity && repeats.every < DAY;
 
-/** The instants at which a fault or a change of load begins or ends, in ascending order. Cycles are left out. */
+/** The instants at which a fault or a change of load begins or ends, or a plan begins, in ascending order. Cycles are left out. */
 export function changesOf(scenario: Scenario): Instant[] {
   const ofFaults = entriesOf(scenario.faults)
     .filter((fault) => !isCyclic(fault))
@@ -29,7 +29,7 @@ export function changesOf(scenario: Scenario): Instant[] {
       ...bends.map(({ at }) => Math.max(1, at)),
     ];
   });
-  return [...ofFaults, ...ofClients].filter((at) => at > 0 && at < Infinity).sort((a, b) => a - b);
+  return [...ofFaults, ...ofClients, ...startsOf(scenario.timing?.plans)].filter((at) => at > 0 && at < Infinity).sort((a, b) => a - b);
 }
 
 /** When a client group stops sending, or `Infinity`. If only a run can tell, it is the start of the group. */

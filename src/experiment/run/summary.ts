@@ -23,6 +23,7 @@ import { type Effects, effectsOf } from './acted.js';
 import { disturbedFrom } from './course.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 import { recoveryOf } from './outage.js';
+import { endOfPlans } from './plans.js';
 
 export interface RunSummary
   extends Pick<
@@ -126,7 +127,7 @@ export function summarise(
     outages,
     stocks: stocksOf(record.timeSeries),
     ...(scenario.timing?.isChosen &&
-      stopped === undefined && { recoveredAt: recoveryOf(record, disturbedFrom(scenario)) }),
+      stopped === undefined && { recoveredAt: Math.max(recoveryOf(record, disturbedFrom(scenario)), endOfPlans(scenario, record)) }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
     collected,
     evaluations,

@@ -20,6 +20,7 @@ import type { Drift } from '../evaluate/stocks.js';
 import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
 import { changesOf, endOf, longestCycle } from '../run/course.js';
+import { unfinishedPlans } from '../run/plans.js';
 import { schedulesOf } from '../run/schedules.js';
 import { dueAt, GROWTH, pendingIn } from './needs.js';
 import {
@@ -133,6 +134,11 @@ function wishesOf(
     ...(endsWorse ? [{ end: aligned(duration + length) }] : []),
     ...pending.map((each) => ({
       end: each.kind === 'leak' ? around(dueAt(each)!) : Math.max(dueAt(each)!, duration + length),
+    })),
+    // Any stage of a plan may do harm, so no period is skipped.
+    ...(isChecked ? unfinishedPlans(scenario, last.evaluator.runs) : []).map(({ name, group }) => ({
+      end: aligned(duration + length),
+      precaution: { kind: 'plan' as const, name: `${name} of ${group}` },
     })),
     ...(isChecked ? timersOf(scenario) : [])
       .filter(({ at }) => at > duration - length / 2)

@@ -14,7 +14,7 @@ import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
-import { DURATION_MAX, dayOf, USUAL_DURATION, windowsOf, withTimes } from '../../scenario/timing.js';
+import { DURATION_MAX, dayOf, startsOf, USUAL_DURATION, windowsOf, withTimes } from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
@@ -23,6 +23,7 @@ import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, endOf, hasLastingLoad, isCyclic, longestCycle } from '../run/course.js';
 import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
+import { unfinishedPlans } from '../run/plans.js';
 import { cycleOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, durationWanted, GROWTH, pendingIn } from './needs.js';
 import { costOf, isComplete, type Procedure, type Trial, trialOf } from './trials.js';
@@ -170,6 +171,7 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     const next = roundUp(Math.min(reach, last + GROWTH * (end - last)));
     const isHopeless =
       recoveredAt === Infinity &&
+      unfinishedPlans(stated, trial.evaluator.runs).length === 0 &&
       (end - last > RECOVERY_MAX || (faults.length === 0 && isOverloaded(earlier, trial)));
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
       return withOutage(
@@ -207,7 +209,7 @@ function withOutage(
   const { warmUp, duration, faults, timing } = scenario;
   const from = Math.max(
     warmUp,
-    Math.min(...faults.filter((each) => !isPermanent(each) && !isCyclic(each)).map(({ at }) => at)),
+    Math.min(...startsOf(timing!.plans), ...faults.filter((each) => !isPermanent(each) && !isCyclic(each)).map(({ at }) => at)),
   );
   const ends = evaluator.runs[0]!.faults.map(({ from, to }) => (to < piloted.duration ? to : from));
   const to = Math.min(duration, Math.max(recoveredAt, ...ends));

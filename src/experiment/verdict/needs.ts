@@ -31,6 +31,8 @@ export function durationWanted(reason: Reason, { scenario, evaluator }: Trial): 
     'evaluations',
     expect.findIndex((each) => each.text === text),
   );
+  const needed = Math.max(...bySeed.map(({ evaluation }) => evaluation.durationNeeded ?? 0));
+  if (needed > duration) return Math.ceil(needed / SECOND) * SECOND;
   const isCutOff = bySeed.some(({ evaluation }) => evaluation.idle === 'too short' || evaluation.lacksTime);
   return why?.kind === 'too short' || metric?.isLowerBound || isCutOff ? longer : 0;
 }

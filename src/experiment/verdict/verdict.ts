@@ -81,10 +81,10 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
   }
   const reasons = reasonsOf(measured).filter((each) => !isAboutLater(each));
-  if (reasons.length > 0) return decision(reasons);
+  if (!reasons.every(isDoubtedBound)) return decision(reasons);
   const { tried, missed } = yield* moveFaults(stated, measured, models);
   if (tried > 0) followUp = { ...followUp, faultTimes: tried };
-  if (missed === undefined) return decision([]);
+  if (missed === undefined) return decision(reasons);
   const [from_s, to_s] = [measured, missed].map(
     ({ scenario }) => scenario.faults.find(isMovable)!.at / SECOND,
   ) as [number, number];
@@ -100,6 +100,13 @@ function isAboutLater(reason: Reason): boolean {
   const cause = reason.kind === 'expectation' ? reason.expectation.reason : reason;
   return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
 }
+
+/** Whether a checker withholds the pass of a bound. At another time of the faults, the bound may plainly fail. */
+const isDoubtedBound = (reason: Reason): boolean =>
+  reason.kind === 'expectation' &&
+  reason.expectation.verdict === 'inconclusive' &&
+  reason.expectation.metric !== undefined &&
+  reason.expectation.reason?.kind === 'check';
 
 function repeated(
   { models, hasFixedRuns }: Question,

@@ -74,6 +74,10 @@ export function evaluateSeries(bound: SeriesBound, { record: { timeSeries } }: E
     return evaluation('fail', observed, checked, { value, reason: `observed ${observed}` });
   // Windows overlap, so they are joined to count each sample once.
   const totals = joined(periods).flatMap((period) => series.valueIn(period) ?? []);
+  if (quantile !== undefined && !holds(bound, Infinity) && totals.some((each) => each.isLowerBound)) {
+    const reason = 'the percentile depends on work that had not ended with the run';
+    return evaluation('inconclusive', observed, checked, { value, reason, idle: 'too short' });
+  }
   const reason = whyUnproven(bound, series, totals);
   return evaluation(reason === undefined ? 'pass' : 'inconclusive', observed, checked, { value, reason });
 }
@@ -124,8 +128,6 @@ function hasRecorded({ source, valueIn }: Series, { end }: TimeSeries): boolean 
 
 /** Returns why values that meet a bound do not prove it. */
 function whyUnproven(bound: SeriesBound, { source }: Series, values: readonly Value[]): string | undefined {
-  if (bound.quantile !== undefined && !holds(bound, Infinity) && values.some((each) => each.isLowerBound))
-    return 'the percentile depends on work that had not ended with the run; increase the duration';
   const share = holds(bound, 0) ? bound.bound : 1 - bound.bound;
   if (bound.unit !== 'ratio' || source === 'resource' || share === 0) return undefined;
   const count = sumOf(values, ({ population }) => population);

@@ -102,8 +102,9 @@ function evaluate({ text, inner }: WorstKey, { record, scenario }: Evidence): Ev
   );
   const tooFew = `${formatCount(keys.length - enough.length)} of ${formatCount(keys.length, 'key')} had fewer than the ${formatCount(needed, 'operation')} that the bound needs`;
   const advice = () => adviceOn(keys, needed, scenario);
+  const durationNeeded = enough.length < keys.length ? durationFor(keys, needed, scenario) : 2 * scenario.duration;
   if (worst === undefined)
-    return evaluation('inconclusive', tooFew, checked, { reason: `${tooFew}. ${advice()}` });
+    return evaluation('inconclusive', tooFew, checked, { reason: `${tooFew}. ${advice()}`, durationNeeded });
   const { key, value, count } = worst;
   const keyClass = classifier(scenario.keyClasses ?? [])(key);
   const shown =
@@ -128,6 +129,7 @@ function evaluate({ text, inner }: WorstKey, { record, scenario }: Evidence): Ev
     return evaluation('inconclusive', observed, checked, {
       value,
       reason: `observed ${observed}, but ${doubt}`,
+      ...(tally.untracked === 0 && { durationNeeded }),
     });
   const passed = evaluation('pass', observed, checked, { value });
   return inner.kind === 'measured' ? unlessOverdue(passed, inner, record.measures) : passed;
@@ -174,12 +176,17 @@ const RAREST = 0.1;
 /** The margin in standard deviations of a Poisson count, so that even an unlucky key gets enough operations. */
 const MARGIN = 3;
 
-/** Estimates the duration at which every key has `needed` operations, and suggests a class of the popular keys. */
-function adviceOn(keys: readonly Counted[], needed: number, scenario: Evidence['scenario']): string {
-  const { warmUp, duration, keyClasses = [] } = scenario;
+/** Estimates the duration at which every key has `needed` operations. */
+function durationFor(keys: readonly Counted[], needed: number, { warmUp, duration }: Evidence['scenario']): number {
   const rarest = keys.toSorted((a, b) => a.count - b.count).slice(0, Math.ceil(RAREST * keys.length));
   const mean = Math.min(needed, sumOf(rarest, ({ count }) => count) / rarest.length);
-  const needs = warmUp + ((duration - warmUp) * (needed + MARGIN * Math.sqrt(needed))) / mean;
+  return warmUp + ((duration - warmUp) * (needed + MARGIN * Math.sqrt(needed))) / mean;
+}
+
+/** Suggests a longer run, and a class of the popular keys. */
+function adviceOn(keys: readonly Counted[], needed: number, scenario: Evidence['scenario']): string {
+  const { keyClasses = [] } = scenario;
+  const needs = durationFor(keys, needed, scenario);
   const longer = `Increase the duration to about ${Number(Math.ceil(needs / SECOND).toPrecision(2))}s`;
   // A new `top` class starts after the keys of the existing `top` classes, so subtract those keys.
   const top = popularOf(keys, needed) - sumOf(keyClasses, (each) => (each.kind === 'top' ? each.count : 0));

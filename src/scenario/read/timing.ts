@@ -3,12 +3,13 @@ import { MILLISECOND } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { isNull } from '../../language/section.js';
+import { followsPlan, type Plan } from '../../model/extensions.js';
 import { occurrencesOf } from '../../sim/faults/index.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
 import { dailyIn } from '../time-of-day.js';
-import { type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
+import { startsOf, type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
 
 /** `read` has the longest possible duration if the file states none, and only the first occurrence of each fault then. */
 export function withTiming(read: Scenario, root: Node, models: Models, isContinued: boolean): Scenario {
@@ -16,7 +17,11 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
   const { warmUp, warmUpBy } = read;
   const hasDuration = isStated('duration');
   const lacksAt = read.faults.length > 0 && !isStated('faults.0.at');
-  const duration = hasDuration ? read.duration : provisionalDuration(read);
+  const plans = read.nodes.flatMap(({ name, model, params }) => {
+    const plan = followsPlan.of(models.get(model))?.(params);
+    return plan ? { ...plan, group: name } : [];
+  });
+  const duration = hasDuration ? read.duration : provisionalDuration(read, plans);
   const ending = read.clients.flatMap(({ name }) => (isStated(`clients.${name}.until`) ? name : []));
   const open: Timing['open'] = [
     'duration',
@@ -37,15 +42,17 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
       open: hasDuration || warmUpBy.kind === 'operations' ? [] : open,
       isContinued,
       timers: timersOf(read, root, models),
+      plans,
       ending,
     },
   };
 }
 
-function provisionalDuration(scenario: Scenario): number {
+function provisionalDuration(scenario: Scenario, plans: readonly Plan[]): number {
   const { warmUp, faults, clients } = scenario;
   const times = [
     warmUp,
+    ...startsOf(plans),
     ...faults.map(({ at }) => at),
     ...clients.flatMap(({ from, schedule, arrivals }) => [
       from,

@@ -1,5 +1,6 @@
 /** A dropped table: the RPO, RTO and lost writes of each strategy, against arithmetic and against what clients read. */
 import { describe, expect, test } from 'vitest';
+import { decided } from '../../support/advice.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { type Settings, textOf } from '../../support/small-scenario.js';
 
@@ -169,6 +170,15 @@ describe('a copy that is younger than it can be', () => {
     expect(verdict).toBe('inconclusive');
     expectNear(estimateIn('s', reason), 3.6, 0.2);
     expect(checked('rto(app) < 4s', every('8s')).verdict).toBe('pass');
+  });
+
+  test.each([
+    ['8s', 'rto(app) < 3s', 'fail'],
+    ['8s', 'rto(app) < 4s', 'pass'],
+    ['1h', 'rto(app) < 10s', 'inconclusive'],
+  ])('with a backup every %s, moved faults give %s the verdict %s', async (interval, bound, verdict) => {
+    const settings = { [P]: PITR, [`${P}.backupEvery`]: interval, expect: `[${bound}]` };
+    expect((await decided(FILE, settings)).verdict).toBe(verdict);
   });
 
   test('does not affect the RTO of a backup without a replay', () => {

@@ -119,7 +119,7 @@ describe('a release that is still in progress', () => {
     const { result, text } = await short(expectation);
     expect(result.verdict).toBe(verdict);
     expect(text.includes('Next: Lengthen the run')).toBe(verdict === 'inconclusive');
-    expect(result.warnings).toEqual([{ kind: 'unfinished release', version: 'v2', count: 2, runs: 2 }]);
+    expect(result.warnings).toEqual([{ kind: 'unfinished plan', plan: 'release', group: 'deploy' }]);
   });
 });
 
