@@ -1,5 +1,12 @@
 /** A controller that releases new versions of a group. See docs/how-to/rollouts.md. */
-import { FIRST_VERSION, followsPlan, type Instant, type Model, resizes, SECOND } from '../../src/model/index.js';
+import {
+  FIRST_VERSION,
+  followsPlan,
+  type Instant,
+  type Model,
+  resizes,
+  SECOND,
+} from '../../src/model/index.js';
 import { structuredIn } from '../kit/structured.js';
 import { versionCounts } from './channels.js';
 import { appliesWhen, checkParams, FIRST_RELEASE, params } from './rollout/params.js';

@@ -150,7 +150,7 @@ export const WARNINGS = {
     'A cache has not reached its steady state by the end of the warm-up.',
     { group: 'redis', first: 0.25, last: 0.6, continues: true, from_s: 2, to_s: 12, canStartWarm: true },
     ({ group, first, last, continues, from_s, to_s, canStartWarm }) =>
-      `The hit ratio of ${group} ${continues ? `is still ${last > first ? 'rising' : 'falling'}` : `${last > first ? 'rises' : 'falls'} after the warm-up`}: ${formatRatio(first)} in the first third of the time from ${setting(from_s)} to ${setting(to_s)}, and ${formatRatio(last)} in the last. The results ${last > first ? 'overstate' : 'understate'} the steady-state load behind the cache. ${canStartWarm ? `Set start: warm on ${group}, or increase warmUp` : 'Increase warmUp and duration'}`,
+      `The hit ratio of ${group} ${continues ? `is still ${last > first ? 'rising' : 'falling'}` : `${last > first ? 'rises' : 'falls'} after the warm-up`}: ${formatRatio(first)} in the first third of the time from ${setting(from_s)} to ${setting(to_s)}, and ${formatRatio(last)} in the last. The results ${last > first ? 'overstate' : 'understate'} the steady-state load behind the cache. ${canStartWarm ? `Set start: warm on ${group}, or let` : 'Let'} Foretell choose warmUp and duration by leaving them out`,
   ),
   'short log': entry(
     'A run starts with an empty log, so a delayed replica has too little to replay. Drop the table later.',
@@ -167,7 +167,8 @@ export const WARNINGS = {
   'unfinished plan': entry(
     'A release, a migration or a move between stores outlasts the measured period. Without `duration`, a run measures all of it.',
     { plan: 'release', group: 'deploy' },
-    ({ plan, group }) => `The measured period ends during the ${plan} of ${group}, so the metrics cover only a part of it`,
+    ({ plan, group }) =>
+      `The measured period ends during the ${plan} of ${group}, so the metrics cover only a part of it`,
   ),
   'lasting defect': entry(
     'Work failed, and a version with a defect stays in service. Bound rates instead of totals, or add a gate that stops it.',

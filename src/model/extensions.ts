@@ -160,8 +160,7 @@ export interface Plan {
 }
 
 /** Declares the plan of a group with these parameters. A run does not discard it as warm-up, and follows it to its end. */
-export const followsPlan =
-  defineTrait<(params: Readonly<Record<string, unknown>>) => Plan>('follows a plan');
+export const followsPlan = defineTrait<(params: Readonly<Record<string, unknown>>) => Plan>('follows a plan');
 
 /** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {

@@ -45,12 +45,15 @@ expect: [ max(db.replication-lag) < 1s ]`;
   test('fails later if the run ends before the lag reaches the bound', async () => {
     const short = { duration: '9.9s', 'expect.0': 'max(db.replication-lag) < 2s', [`${PATH}.rows`]: '200k' };
     expect(resultOf(BACKFILL, short).verdict).toBe('pass');
-    expect(await decided(BACKFILL, short)).toMatchObject({ verdict: 'fail', followUp: { heldUntil_s: expect.any(Number) } });
+    expect(await decided(BACKFILL, short)).toMatchObject({
+      verdict: 'fail',
+      followUp: { heldUntil_s: expect.any(Number) },
+    });
   });
 
   test('runs to its end without a duration', async () => {
     const open = BACKFILL.replace('duration: 20s\nwarmUp: 1s', '').replace('at: 2s, ', '');
-    const { verdict, period, warnings } = await decided(open, { [`${PATH}.pause`]: '4s' });
+    const { verdict, period, warnings } = await decided(open, { [`${PATH}.pause`]: '4s' }, { runs: 1 });
     expect([verdict, warnings]).toEqual(['pass', undefined]);
     expect(period.duration_s).toBeGreaterThan(40 * 4);
   });

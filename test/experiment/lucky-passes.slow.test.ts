@@ -75,10 +75,16 @@ describe('a crash of a consumer that charges a card in a transaction', () => {
 
   test.each([
     ['between two transactions', { 'faults.0.at': '1095ms' }],
-    ['before the charge', { 'nodes.billing.params.operations': '[ call kafka.invoices, wait 70ms, call cards.charge ]' }],
+    [
+      'before the charge',
+      { 'nodes.billing.params.operations': '[ call kafka.invoices, wait 70ms, call cards.charge ]' },
+    ],
   ])('is harmless %s, and fails when it is moved', async (_, settings) => {
     expect((await decided(EFFECT, { ...settings, 'faults.0.pinned': 'true' })).verdict).toBe('pass');
-    expect(await decided(EFFECT, settings)).toMatchObject({ verdict: 'fail', followUp: { moved: expect.anything() } });
+    expect(await decided(EFFECT, settings)).toMatchObject({
+      verdict: 'fail',
+      followUp: { moved: expect.anything() },
+    });
   });
 
   test('passes at any time without the charge', async () => {

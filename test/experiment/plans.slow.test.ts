@@ -31,7 +31,10 @@ expect: [ availability(users) > 90% ]`;
   });
 
   test('has an outage that the time after it does not dilute', async () => {
-    const recreated = { 'nodes.deploy.params': '{ group: api, version: v2, strategy: recreate }', 'expect.0': 'availability(users) > 30%' };
+    const recreated = {
+      'nodes.deploy.params': '{ group: api, version: v2, strategy: recreate }',
+      'expect.0': 'availability(users) > 30%',
+    };
     expect((await decided(RELEASE, recreated)).verdict).toBe('fail');
   });
 });
@@ -51,6 +54,8 @@ expect: [ p90(app) < 100ms ]`;
   });
 
   test('lengthens a run that checks the data', async () => {
-    expect(await decided(MOVE, { duration: '10s', 'expect.0': 'staleness(app) <= 0 versions' })).toMatchObject({ verdict: 'pass', followUp: { extendedFrom_s: 10 } });
+    expect(
+      await decided(MOVE, { duration: '10s', 'expect.0': 'staleness(app) <= 0 versions' }),
+    ).toMatchObject({ verdict: 'pass', followUp: { extendedFrom_s: 10 } });
   });
 });

@@ -1,4 +1,4 @@
-/** Tokens, credits and slots that run out after the measured period prevent a pass. What fills without harm does not. */
+/** Tokens and credits that run out after the measured period prevent a pass. What fills without harm does not. */
 import { describe, expect, test } from 'vitest';
 import { decided } from '../support/advice.js';
 
@@ -24,7 +24,9 @@ describe('a token bucket', () => {
   });
 
   test('is inconclusive if it lasts longer than a run can', async () => {
-    const { verdict, reasons } = await decided(limited('limit: 20, burst: 400000, limitPer: tenant'), { maxEvents: '30000' });
+    const { verdict, reasons } = await decided(limited('limit: 20, burst: 400000, limitPer: tenant'), {
+      maxEvents: '30000',
+    });
     expect(verdict).toBe('inconclusive');
     const reached_s = expect.toSatisfy((time: number) => time > 16_000 && time < 24_000);
     expect(reasons).toMatchObject([{ kind: 'drift', resource: 'rate limit burst', limit: { reached_s } }]);
@@ -45,19 +47,30 @@ describe('a token bucket', () => {
 test.each([
   ['5%', 'fail'],
   ['50%', 'pass'],
-])('a saved retry budget that earns %s gives a %s if a fifth of the attempts fail', async (share, verdict) => {
-  const text = fileOf(
-    'front: { model: service, params: { operations: [ { 20%: [ fail ] }, wait 1ms ] } }',
-    `attempts: 4, backoff: none, operations: { read: 100% }, budget: "share(${share}, saved=600)"`,
-  );
-  expect((await decided(text, { continue: 'false' })).verdict).toBe('pass');
-  expect((await decided(text)).verdict).toBe(verdict);
-});
+])(
+  'a saved retry budget that earns %s gives a %s if a fifth of the attempts fail',
+  async (share, verdict) => {
+    const text = fileOf(
+      'front: { model: service, params: { operations: [ fail 20%, wait 1ms ] } }',
+      `attempts: 4, backoff: none, operations: { read: 100% }, budget: "share(${share}, saved=600)"`,
+    );
+    expect((await decided(text, { continue: 'false' })).verdict).toBe('pass');
+    expect((await decided(text)).verdict).toBe(verdict);
+  },
+);
 
 test.each([
-  ['a filling cache', 'front: { model: caching/cache, params: { store: db, capacity: 1M, start: cold } }, db: { model: database }', 'keys: uniform(10M)'],
+  [
+    'a filling cache',
+    'front: { model: caching/cache, params: { upstream: db, capacity: 1M, start: cold } }, db: { model: database }',
+    'keys: uniform(10M)',
+  ],
   ['a retained log', 'front: { model: streaming/log, count: 3 }', 'operations: { write: 100% }'],
-  ['a collected heap', 'front: { model: service, resources: { limits: { memory: 512Mi } }, runtime: { memory: { base: 50Mi }, gc: { like: go@1.19, allocation: 20Ki } }, params: { operations: [ compute 1ms ] } }', ''],
+  [
+    'a collected heap',
+    'front: { model: service, resources: { limits: { memory: 512Mi } }, runtime: { memory: { base: 50Mi }, gc: { like: jvm-g1@17, heap: 256Mi, allocation: 20Ki } }, params: { operations: [ compute 1ms ] } }',
+    '',
+  ],
 ])('%s passes', async (_, nodes, client) => {
   const { verdict, followUp } = await decided(fileOf(nodes, client));
   expect([verdict, followUp?.notReached]).toEqual(['pass', undefined]);

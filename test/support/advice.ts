@@ -36,8 +36,11 @@ export async function advised(
 }
 
 /** The result of `foretell run --no-advice`. */
-export const decided = async (text: string, set: Readonly<Record<string, string>> = {}, request: ScenarioRequest = {}) =>
-  (await advised(text, set, { advice: false, ...request })).result;
+export const decided = async (
+  text: string,
+  set: Readonly<Record<string, string>> = {},
+  request: ScenarioRequest = {},
+) => (await advised(text, set, { advice: false, ...request })).result;
 
 /** The paths that each remedy sets, best first. */
 export const remedyPaths = ({ result }: ReportData): string[][] =>

@@ -2,7 +2,8 @@
  * Keeps `rpo` and `rto` from passing only because the copy that a recovery used was unusually young.
  *
  * A run starts with an empty log, so a delayed replica cannot be further behind than the run is old. A backup is as old
- * as the time of the fault happens to make it, but an objective must also hold just before the next backup.
+ * as the time of the fault happens to make it, but an objective must also hold just before the next backup. Moved
+ * faults cannot show that if the interval of the backups is longer than the run.
  */
 import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import {

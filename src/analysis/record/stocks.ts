@@ -13,12 +13,14 @@ export interface Stock {
   readonly kind: 'queue' | 'use' | 'failures' | 'latency';
   /** The level at which the fullest node runs out, or `Infinity`. */
   readonly limit: number;
-  /** A smaller change means nothing. It is one item, or 1 % of the limit for bytes and credits. */
+  /** A smaller change means nothing. It is one item, or a share of the limit for bytes and credits. */
   readonly grain: number;
   readonly levels: readonly number[];
 }
 
 const GRAIN_OF_SHARES = 0.01;
+/** Credits that last for a day lose this share in a tenth of a second, so even the shortest run shows their drift. */
+const GRAIN_OF_BURSTS = 1e-6;
 
 /** @param firstCells the first cell of each period, and then the end of the last. The default is the whole windows of the run. */
 export function stocksOf(
@@ -51,7 +53,8 @@ export function stocksOf(
     const levels = totals(members, read).map(
       (area, i) => area / (grid.borders[firstCells[i + 1]!]! - grid.borders[firstCells[i]!]!),
     );
-    const grain = kind === 'queue' ? 1 : Math.min(unit === 'units' ? 1 : Infinity, GRAIN_OF_SHARES * limit);
+    const share = unit === 'burst' ? GRAIN_OF_BURSTS : GRAIN_OF_SHARES;
+    const grain = kind === 'queue' ? 1 : Math.min(unit === 'units' ? 1 : Infinity, share * limit);
     return { group, name, kind, limit, grain, levels };
   };
   const ofClients = (group: string): Stock[] => {

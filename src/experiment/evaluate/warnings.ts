@@ -26,7 +26,9 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
 /** The warnings about models and their settings. A remedy must not add to them. */
 export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
   ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
-  ...unfinishedPlans(scenario, found.runs).map(({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group })),
+  ...unfinishedPlans(scenario, found.runs).map(
+    ({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group }),
+  ),
   ...gcWarnings(scenario),
   ...unreceivedWarnings(scenario),
 ];

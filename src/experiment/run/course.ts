@@ -29,7 +29,9 @@ export function changesOf(scenario: Scenario): Instant[] {
       ...bends.map(({ at }) => Math.max(1, at)),
     ];
   });
-  return [...ofFaults, ...ofClients, ...startsOf(scenario.timing?.plans)].filter((at) => at > 0 && at < Infinity).sort((a, b) => a - b);
+  return [...ofFaults, ...ofClients, ...startsOf(scenario.timing?.plans)]
+    .filter((at) => at > 0 && at < Infinity)
+    .sort((a, b) => a - b);
 }
 
 /** When a client group stops sending, or `Infinity`. If only a run can tell, it is the start of the group. */

@@ -17,5 +17,8 @@ export const endOfPlans = ({ timing }: Scenario, run: Run): Instant =>
 
 function endOf({ group, starts, phases }: GroupPlan, { measures }: Run): Instant {
   const own = measures.filter((each) => each.group === group && phases.includes(each.key));
-  return (starts.at(-1) ?? 0) + sumOf(own, ({ values, undecided }) => (undecided ? Infinity : (values.at(-1) ?? 0)));
+  return (
+    (starts.at(-1) ?? 0) +
+    sumOf(own, ({ values, undecided }) => (undecided ? Infinity : (values.at(-1) ?? 0)))
+  );
 }

@@ -127,7 +127,9 @@ export function summarise(
     outages,
     stocks: stocksOf(record.timeSeries),
     ...(scenario.timing?.isChosen &&
-      stopped === undefined && { recoveredAt: Math.max(recoveryOf(record, disturbedFrom(scenario)), endOfPlans(scenario, record)) }),
+      stopped === undefined && {
+        recoveredAt: Math.max(recoveryOf(record, disturbedFrom(scenario)), endOfPlans(scenario, record)),
+      }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
     collected,
     evaluations,

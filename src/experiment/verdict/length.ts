@@ -14,7 +14,14 @@ import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
-import { DURATION_MAX, dayOf, startsOf, USUAL_DURATION, windowsOf, withTimes } from '../../scenario/timing.js';
+import {
+  DURATION_MAX,
+  dayOf,
+  startsOf,
+  USUAL_DURATION,
+  windowsOf,
+  withTimes,
+} from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
@@ -209,7 +216,10 @@ function withOutage(
   const { warmUp, duration, faults, timing } = scenario;
   const from = Math.max(
     warmUp,
-    Math.min(...startsOf(timing!.plans), ...faults.filter((each) => !isPermanent(each) && !isCyclic(each)).map(({ at }) => at)),
+    Math.min(
+      ...startsOf(timing!.plans),
+      ...faults.filter((each) => !isPermanent(each) && !isCyclic(each)).map(({ at }) => at),
+    ),
   );
   const ends = evaluator.runs[0]!.faults.map(({ from, to }) => (to < piloted.duration ? to : from));
   const to = Math.min(duration, Math.max(recoveredAt, ...ends));

@@ -189,7 +189,11 @@ function evaluateDecided(
   if (!restsOnOverdue(expectation, metrics)) return evaluation('pass', observed, count, { value });
   const { ages, at } = metrics.overdue!;
   const reason = overdueText(ages.length, at, bound);
-  return evaluation('inconclusive', `at least ${observed}`, count, { value, reason, durationNeeded: at + bound });
+  return evaluation('inconclusive', `at least ${observed}`, count, {
+    value,
+    reason,
+    durationNeeded: at + bound,
+  });
 }
 
 /** Whether a bound that holds would be violated if the overdue work never finished. */
@@ -224,7 +228,12 @@ export function unlessOverdue(
   ).length;
   return count === 0
     ? passed
-    : { ...passed, verdict: 'inconclusive', reason: overdueText(count, at, inner.bound), durationNeeded: at + inner.bound };
+    : {
+        ...passed,
+        verdict: 'inconclusive',
+        reason: overdueText(count, at, inner.bound),
+        durationNeeded: at + inner.bound,
+      };
 }
 
 /** By the suggested time, the messages that were waiting at the instant `at` have finished or exceeded the bound. */

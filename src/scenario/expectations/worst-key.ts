@@ -102,7 +102,8 @@ function evaluate({ text, inner }: WorstKey, { record, scenario }: Evidence): Ev
   );
   const tooFew = `${formatCount(keys.length - enough.length)} of ${formatCount(keys.length, 'key')} had fewer than the ${formatCount(needed, 'operation')} that the bound needs`;
   const advice = () => adviceOn(keys, needed, scenario);
-  const durationNeeded = enough.length < keys.length ? durationFor(keys, needed, scenario) : 2 * scenario.duration;
+  const durationNeeded =
+    enough.length < keys.length ? durationFor(keys, needed, scenario) : 2 * scenario.duration;
   if (worst === undefined)
     return evaluation('inconclusive', tooFew, checked, { reason: `${tooFew}. ${advice()}`, durationNeeded });
   const { key, value, count } = worst;
@@ -177,7 +178,11 @@ const RAREST = 0.1;
 const MARGIN = 3;
 
 /** Estimates the duration at which every key has `needed` operations. */
-function durationFor(keys: readonly Counted[], needed: number, { warmUp, duration }: Evidence['scenario']): number {
+function durationFor(
+  keys: readonly Counted[],
+  needed: number,
+  { warmUp, duration }: Evidence['scenario'],
+): number {
   const rarest = keys.toSorted((a, b) => a.count - b.count).slice(0, Math.ceil(RAREST * keys.length));
   const mean = Math.min(needed, sumOf(rarest, ({ count }) => count) / rarest.length);
   return warmUp + ((duration - warmUp) * (needed + MARGIN * Math.sqrt(needed))) / mean;

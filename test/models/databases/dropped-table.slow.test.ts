@@ -177,7 +177,7 @@ describe('a copy that is younger than it can be', () => {
     ['8s', 'rto(app) < 4s', 'pass'],
     ['1h', 'rto(app) < 10s', 'inconclusive'],
   ])('with a backup every %s, moved faults give %s the verdict %s', async (interval, bound, verdict) => {
-    const settings = { [P]: PITR, [`${P}.backupEvery`]: interval, expect: `[${bound}]` };
+    const settings = { [P]: PITR, [`${P}.backupEvery`]: interval, expect: `[${bound}]`, continue: 'false' };
     expect((await decided(FILE, settings)).verdict).toBe(verdict);
   });
 

@@ -141,7 +141,7 @@ describe('a move that was not tested to its end', () => {
   ])('is inconclusive after %s, and names the stage', (duration, stage) => {
     const [staleness] = evaluated(FILE, { duration }).evaluations;
     expect(staleness).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining(stage) });
-    expect(staleness!.reason).toContain('duration=7s');
+    expect(staleness!.durationNeeded).toBe(7e9);
   });
 
   test('is inconclusive if the backfill leaves out keys of the clients', () => {

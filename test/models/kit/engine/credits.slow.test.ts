@@ -34,8 +34,11 @@ test('a load that keeps spending credits fails when they end', async () => {
   expect(Math.abs(followUp!.heldUntil_s! - 117)).toBeLessThan(20);
 });
 
-test.each([{ burstCredits: 300 }, { burstIops: 60 }])('work that credits cannot cover fails (%o)', async (disk) => {
-  const result = await decided(afterPeak(10, disk));
-  expect(eventsNamed(result, 'burst credits').length > 0).toBe('burstCredits' in disk);
-  expect(result.verdict).toBe('fail');
-});
+test.each([{ burstCredits: 300 }, { burstIops: 60 }])(
+  'work that credits cannot cover fails (%o)',
+  async (disk) => {
+    const result = await decided(afterPeak(10, disk));
+    expect(eventsNamed(result, 'burst credits').length > 0).toBe('burstCredits' in disk);
+    expect(result.verdict).toBe('fail');
+  },
+);
