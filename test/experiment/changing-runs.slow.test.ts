@@ -8,7 +8,7 @@ import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { resourceAt, scenarioWith, station } from '../sim/spans/followed.js';
 import { concluded, stepsOf } from '../support/charts.js';
-import { models, resultOf } from './queues.js';
+import { models } from './queues.js';
 
 function scenarioOf(name: string, set: Record<string, string> = {}) {
   const file = `scenarios/${name}.yaml`;

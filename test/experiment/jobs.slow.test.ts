@@ -55,7 +55,7 @@ expect: [ max(db.replication-lag) < 1s ]`;
     const open = BACKFILL.replace('duration: 20s\nwarmUp: 1s', '').replace('at: 2s, ', '');
     const { verdict, period, warnings } = await decided(open, { [`${PATH}.pause`]: '4s' }, { runs: 1 });
     expect([verdict, warnings]).toEqual(['pass', undefined]);
-    expect(period.duration_s).toBeGreaterThan(40 * 4);
+    expect(period!.duration_s).toBeGreaterThan(40 * 4);
   });
 
   test('the utilisation of the primary is not diluted by the time outside the backfill', () => {

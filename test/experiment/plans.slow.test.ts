@@ -14,8 +14,8 @@ expect: [ availability(users) > 90% ]`;
   test('is measured in full without a duration', async () => {
     const result = await decided(RELEASE);
     expect([result.verdict, warningKinds(result)]).toEqual(['pass', []]);
-    expect(result.period.warmUp_s).toBeLessThan(30);
-    expect(result.period.duration_s).toBeGreaterThan(350);
+    expect(result.period!.warmUp_s).toBeLessThan(30);
+    expect(result.period!.duration_s).toBeGreaterThan(350);
   });
 
   test('is continued to its end after a stated duration', async () => {
@@ -50,7 +50,7 @@ expect: [ p90(app) < 100ms ]`;
 
   test('is measured in full without a duration', async () => {
     const result = await decided(MOVE);
-    expect([result.verdict, result.period.warmUp_s, meanIn(result, 'stages-left')]).toEqual(['pass', 0, 0]);
+    expect([result.verdict, result.period!.warmUp_s, meanIn(result, 'stages-left')]).toEqual(['pass', 0, 0]);
   });
 
   test('lengthens a run that checks the data', async () => {
