@@ -23,6 +23,7 @@ import { published } from '../../src/host/cli/published.js';
 import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
 import { keywordsOf } from '../../src/scenario/family.js';
 import { validate } from '../scenario/json-schema-validator.js';
+import { decided } from '../support/advice.js';
 import { chartNames } from '../support/charts.js';
 import { effort } from '../support/effort.js';
 import { once } from '../support/once.js';
@@ -89,6 +90,10 @@ const FEWER: Readonly<Record<string, Settings>> = {
   'replication/quorum-visibility.yaml': { duration: '8s', 'clients.app.until': '6s' },
   'services/frontend.yaml': rate('visitors', 80),
   'services/lost-leader.yaml': rate('shoppers', 80),
+};
+/** These pass in their measured period, so they need the whole verdict. The settings keep its continuation short. */
+const CONTINUED: Readonly<Record<string, Settings>> = {
+  'storage/burst-credits.yaml': { duration: '5s', maxEvents: '200000' },
 };
 /** The last points of these sweeps are overloaded on purpose, and nothing else fails there. */
 const OVERLOADED = ['queueing/priority.yaml'];
@@ -187,7 +192,7 @@ function testScenario(file: string): void {
 
   test('has the stated verdict', async () => {
     const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
-    const { result } = (await asWritten()).report;
+    const result = CONTINUED[file] ? await decided(text, CONTINUED[file]) : (await asWritten()).report.result;
     expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
