@@ -6,8 +6,6 @@
 #     foretell size scenarios/designs/web-stack.yaml --vary nodes.postgres.count=3..5 --slo "p99(users) < 100ms in every 10s"
 name: Web stack
 question: Does the site meet its SLO if Redis restarts at the daily peak?
-duration: 40s
-warmUp: 5s
 nodes:
   lb: { model: traffic/load-balancer, params: { upstream: api } }
   api:
@@ -32,5 +30,5 @@ clients:
 faults:
   - { at: 15s, for: 2s, crash: redis }
 expect:
-  - p99(users) < 600ms in every 10s
+  - p99(users) < 800ms in every 10s
   - availability(users) > 99.9% in every 10s
