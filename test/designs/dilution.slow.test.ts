@@ -14,7 +14,7 @@ import { once } from '../support/once.js';
 import { models, type Settings, scenarioOf, shipped } from '../support/small-scenario.js';
 
 const EXAMPLE = 'designs/web-stack.yaml';
-const BUSIER: Settings = { 'clients.users.arrivals': 'daily(440/s, peak=3, at=20:00)' };
+const BUSIER: Settings = { 'clients.users.arrivals': 'daily(480/s, peak=3, at=20:00)' };
 
 /** A failing variant of each design, and the beginning of the bound that it violates. */
 const VARIANTS: readonly (readonly [file: string, bound: string, settings: Settings])[] = [
@@ -56,11 +56,11 @@ function resultsOf(scenario: Scenario, bound: string, runsMax = 16) {
 }
 
 describe.runIf(effort(false, true))(
-  'the example of the README with 10 % more load, in a run that is ten times as long',
+  'the example of the README with 20 % more load, in a run that is ten times as long',
   () => {
-    const WHOLE_RUN = 'p99(users) < 600ms';
+    const WHOLE_RUN = 'p99(users) < 800ms';
     /** No warning is given for a metric that also has a bound in every window. Reads are 98 % of the requests. */
-    const UNGUARDED = 'p99(users.read) < 600ms';
+    const UNGUARDED = 'p99(users.read) < 800ms';
     const results = once(() => {
       const bounds = [WHOLE_RUN, UNGUARDED, ...scenarioOf(EXAMPLE).expect.map(({ text }) => text)];
       const scenario = lengthened(EXAMPLE, 10, { ...BUSIER, expect: JSON.stringify(bounds) });
@@ -78,7 +78,7 @@ describe.runIf(effort(false, true))(
         verdict: 'pass',
         dilution: { faults: ['crash redis at 15s for 2s'] },
       });
-      expect(unguarded!.dilution!.value).toBeGreaterThan(600);
+      expect(unguarded!.dilution!.value).toBeGreaterThan(800);
     });
   },
 );

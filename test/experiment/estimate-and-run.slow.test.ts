@@ -10,7 +10,7 @@ import { type Settings, textOf } from '../support/small-scenario.js';
 const HEALTHY = { faults: '[]', expect: '[]' };
 const DESIGNS: Readonly<Record<string, Settings>> = {
   // The small cache makes the load of the database depend on the estimated hit ratio.
-  'web-stack': { duration: '12s', 'nodes.redis.params.capacity': '10k' },
+  'web-stack': { duration: '12s', warmUp: '5s', 'nodes.redis.params.capacity': '10k' },
   checkout: { duration: '30s' },
   'ticket-sale': { duration: '10s', 'clients.fans.arrivals': 'poisson(200/s)' },
 };
