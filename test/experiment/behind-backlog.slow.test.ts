@@ -1,8 +1,9 @@
 /** A backlog that grows at any stage of a pipeline fails the run, even if the bounds are far from their values. */
 import { expect, test } from 'vitest';
 import { decided } from '../support/decided.js';
-import { parsed } from '../support/evaluated.js';
+import { evaluated, parsed } from '../support/evaluated.js';
 import type { Settings } from '../support/small-scenario.js';
+import { resultOf } from './queues.js';
 
 const PIPELINE = `
 duration: 30s
@@ -81,4 +82,13 @@ test('the backlog of one subscription fails the run', () => {
 
 test('control: pipelines that keep up pass', () => {
   expect([overloaded(PIPELINE), overloaded(OUTBOX)]).toEqual([[], []]);
+});
+
+test('a bound fails with the run only if its own messages are overdue', () => {
+  const failures = (text: string, settings?: Settings) =>
+    resultOf(evaluated(text, settings).scenario, 1).expectations.map(({ verdict }) => verdict === 'fail');
+  expect(failures(FAN_OUT)).toEqual([false, true, true]);
+  expect(failures(PIPELINE, steps('store', 'wait 200ms'))).toEqual([true, false, true]);
+  expect(failures(PIPELINE, steps('mailer', 'wait 200ms'))).toEqual([false, true, true]);
+  expect(failures(OUTBOX, { 'nodes.db.params.maxBatch': '5' })).toEqual([false, false, true]);
 });

@@ -192,8 +192,17 @@ function withOutage(whole: Evidence, scenario: Scenario): Evidence {
 }
 
 /** A latency or a queue length that keeps growing exceeds any upper bound. */
-function behindBacklog(expectation: Expectation, found: Finding, { steadiness }: SteadinessTracker): Finding {
-  if (steadiness.kind !== 'growing' || found.qualifiers?.missing !== 'growing') return found;
+function behindBacklog(
+  expectation: Expectation,
+  found: Finding,
+  bySeed: readonly SeedEvaluation[],
+  { steadiness }: SteadinessTracker,
+): Finding {
+  if (steadiness.kind !== 'growing') return found;
+  const hasOverdueWork =
+    boundedBy(expectation)?.unit === 'duration' &&
+    bySeed.every(({ evaluation }) => evaluation.durationNeeded !== undefined);
+  if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork) return found;
   const { verdict, observed } = found;
   if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
   const reason = { kind: 'backlog', backlog: growingBacklogOf(steadiness), observed } as const;
@@ -262,7 +271,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
           test: undefined,
         };
       const whole = overWholePeriods(expectation, found, scenario, runs);
-      const complete = withUnpushed(expectation, behindBacklog(expectation, whole, steadiness), runs);
+      const complete = withUnpushed(expectation, behindBacklog(expectation, whole, bySeed, steadiness), runs);
       return withRareEvents(expectation, complete, runs, scenario);
     },
   };

@@ -2,7 +2,6 @@
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Stock } from '../../analysis/record/stocks.js';
 import { BATCHES, driftOf, shiftOf } from '../../analysis/stats/drift.js';
-import { RISE_MIN } from '../../analysis/stats/growth.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
@@ -63,7 +62,7 @@ export function trackStocks(scenario: Scenario) {
           // The troughs of a slight overload wander, so its slope may not be significant yet.
           const rise =
             (isShort ? undefined : driftOf(levels.slice(first()), grain, batches())) ??
-            (isShort || limit === Infinity ? buildUpOf(stock, RISE_MIN) : undefined);
+            (isShort || limit === Infinity ? buildUpOf(stock) : undefined);
           if (rise === undefined) return [];
           const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
           return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
@@ -76,7 +75,7 @@ export function trackStocks(scenario: Scenario) {
         const measured = stock.levels.slice(Math.ceil(warmUp / step));
         const last = measured.slice(-Math.min(windows - first(), Math.ceil(measured.length / 3)));
         return (
-          buildUpOf(stock, stock.grain) !== undefined ||
+          buildUpOf(stock) !== undefined ||
           (longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0)
         );
       }),
@@ -84,11 +83,11 @@ export function trackStocks(scenario: Scenario) {
 }
 
 /** The mean rise per window of a queue that stays twice as long in its last batch as it was in its first. */
-function buildUpOf({ kind, levels }: Stock, riseMin: number): number | undefined {
+function buildUpOf({ kind, levels, grain }: Stock): number | undefined {
   const size = Math.ceil(levels.length / BATCHES);
   const before = mean(levels.slice(0, size));
   const after = Math.min(...levels.slice(-size));
-  return kind === 'queue' && after >= 2 * before + riseMin
+  return kind === 'queue' && after >= 2 * before + grain
     ? (after - before) / (levels.length - size)
     : undefined;
 }

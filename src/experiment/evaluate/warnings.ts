@@ -4,11 +4,10 @@ import type { Warning } from '../../analysis/warnings.js';
 import { gcWarnings } from '../../scenario/gc-notes.js';
 import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
+import { unfinishedPlans } from '../run/plans.js';
 import { drainWarnings, placementWarnings } from './connections.js';
 import type { Evaluator } from './evaluator.js';
-import { jobWarnings } from './jobs.js';
 import { lostWorkWarnings } from './lost-work.js';
-import { luckyFaultWarnings } from './luck.js';
 import { memoryWarnings } from './pods.js';
 import { unmeasuredWarnings } from './unmeasured.js';
 
@@ -17,15 +16,7 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
   const isComplete = runs.length > 0 && runs.every(({ aborted }) => aborted === undefined);
   return [
     ...modelWarnings(scenario, { runs, rows }),
-    ...(isComplete
-      ? [
-          ...unmeasuredWarnings(scenario, merged),
-          ...lostWorkWarnings(scenario, runs),
-
-          ...jobWarnings(scenario, evaluator),
-          ...luckyFaultWarnings(evaluator),
-        ]
-      : []),
+    ...(isComplete ? [...unmeasuredWarnings(scenario, merged), ...lostWorkWarnings(scenario, runs)] : []),
     ...memoryWarnings(scenario, runs),
     ...drainWarnings(scenario),
     ...placementWarnings(scenario, evaluator),
@@ -35,6 +26,9 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
 /** The warnings about models and their settings. A remedy must not add to them. */
 export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
   ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
+  ...unfinishedPlans(scenario, found.runs).map(
+    ({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group }),
+  ),
   ...gcWarnings(scenario),
   ...unreceivedWarnings(scenario),
 ];

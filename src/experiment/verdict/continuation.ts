@@ -21,6 +21,7 @@ import type { Drift } from '../evaluate/stocks.js';
 import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
 import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
+import { unfinishedPlans } from '../run/plans.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, GROWTH, pendingIn } from './needs.js';
 import {
@@ -136,20 +137,32 @@ function wishesOf(
     cycle === 0 ? end : scenario.duration + Math.ceil((end - scenario.duration) / cycle) * cycle;
   const around = (at: Instant) =>
     aligned(Math.max(duration + Math.ceil(LEAD * length), at + length - roundUp(Math.ceil(LEAD * length))));
-  const longer = aligned(duration * Math.max(2, Math.min(GROWTH, Math.floor(reach / duration))));
+  // The lengths at which a drift is known are not overshot.
+  const factor =
+    duration < GROWTH * scenario.duration ? Math.ceil((GROWTH * scenario.duration) / duration) : GROWTH;
+  const longer = aligned(duration * Math.max(2, Math.min(factor, Math.floor(reach / duration))));
   if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
   const isChecked = scenario.expect.length > 0;
   const isDrifting =
     driftsOf(last).some((drift) => !isKnown(drift, measured, last)) || isLingering(measured, last);
   const mayMislead =
     last === measured &&
-    (scenario.expect.some(isStatistical) || repeatingIn(scenario).length > 0) &&
+    scenario.expect.some(isStatistical) &&
     (evaluator.steadiness.stocks.endsWorse() ||
       coverageOf(repeatingIn(scenario), { from: scenario.warmUp, to: duration }).least < COVERAGE_MIN);
   return [
-    ...(isDrifting ? [{ end: longer }] : mayMislead ? [{ end: aligned(duration + length) }] : []),
+    ...(isDrifting ? [{ end: longer }] : []),
+    // The effect of a change may be over before the end of a longer run.
+    ...(mayMislead && (!isDrifting || changesOf(scenario).length > 0)
+      ? [{ end: aligned(duration + length) }]
+      : []),
     ...pending.map((each) => ({
       end: each.kind === 'leak' ? around(dueAt(each)!) : Math.max(dueAt(each)!, duration + length),
+    })),
+    // Any stage of a plan may do harm, so no period is skipped.
+    ...(isChecked ? unfinishedPlans(scenario, last.evaluator.runs) : []).map(({ name, group }) => ({
+      end: aligned(duration + length),
+      precaution: { kind: 'plan' as const, name: `${name} of ${group}` },
     })),
     ...(isChecked ? timersOf(scenario) : [])
       .filter(({ at }) => at > duration - length / 2)
