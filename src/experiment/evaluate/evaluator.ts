@@ -203,7 +203,8 @@ function behindBacklog(
     boundedBy(expectation)?.unit === 'duration' &&
     bySeed.every(({ evaluation }) => evaluation.durationNeeded !== undefined);
   if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork) return found;
-  const { verdict, observed } = found;
+  const { verdict } = found;
+  const { observed } = hasOverdueWork ? bySeed[0]!.evaluation : found;
   if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
   const reason = { kind: 'backlog', backlog: growingBacklogOf(steadiness), observed } as const;
   return { ...found, test: undefined, verdict: 'fail', observed: `${observed}, and growing`, reason };

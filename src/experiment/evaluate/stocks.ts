@@ -2,6 +2,7 @@
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Stock } from '../../analysis/record/stocks.js';
 import { BATCHES, driftOf, shiftOf } from '../../analysis/stats/drift.js';
+import { RISE_MIN } from '../../analysis/stats/growth.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
@@ -36,6 +37,10 @@ export function trackStocks(scenario: Scenario) {
     Math.ceil(Math.max(calmFrom, BEGINNING * duration, timing?.isLater ? 0 : warmUp) / step);
   const batches = () =>
     Math.min(BATCHES, Math.floor(((windows - first()) * step) / Math.max(step, longestCycle(scenario))));
+  const isNeverIdle = ({ group, name }: Stock) => {
+    const use = sums.get(`use ${group} ${name}`);
+    return use?.levels.slice(first()).every((sum) => sum / runs > use.limit - use.grain) === true;
+  };
   return {
     add({ stocks, faults, stopped }: Pick<RunSummary, 'stocks' | 'faults' | 'stopped'>): void {
       if (stopped !== undefined) return;
@@ -62,7 +67,7 @@ export function trackStocks(scenario: Scenario) {
           // The troughs of a slight overload wander, so its slope may not be significant yet.
           const rise =
             (isShort ? undefined : driftOf(levels.slice(first()), grain, batches())) ??
-            (isShort || limit === Infinity ? buildUpOf(stock) : undefined);
+            (isShort || limit === Infinity ? buildUpOf(stock, !isShort && isNeverIdle(stock)) : undefined);
           if (rise === undefined) return [];
           const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
           return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
@@ -82,12 +87,15 @@ export function trackStocks(scenario: Scenario) {
   };
 }
 
-/** The mean rise per window of a queue that stays twice as long in its last batch as it was in its first. */
-function buildUpOf({ kind, levels, grain }: Stock): number | undefined {
+/**
+ * The mean rise per window of a queue that stays twice as long in its last batch as it was in its first. At a resource
+ * that is never idle, a fraction of a job counts too, because jobs may be few and large.
+ */
+function buildUpOf({ kind, levels }: Stock, isNeverIdle = false): number | undefined {
   const size = Math.ceil(levels.length / BATCHES);
   const before = mean(levels.slice(0, size));
-  const after = Math.min(...levels.slice(-size));
-  return kind === 'queue' && after >= 2 * before + grain
+  const after = isNeverIdle ? mean(levels.slice(-size)) : Math.min(...levels.slice(-size));
+  return kind === 'queue' && after > 2 * before + (isNeverIdle ? 0 : RISE_MIN)
     ? (after - before) / (levels.length - size)
     : undefined;
 }

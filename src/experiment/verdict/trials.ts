@@ -83,8 +83,9 @@ export function requirementsOf(scenario: Scenario): readonly Expectation[] {
 }
 
 /** By how much a value misses its bound, as a share of the bound. It is 0 if it holds, or if there was nothing to check. */
-function missOf({ verdict, checked, metric }: ExpectationResult): number {
-  if (verdict === 'pass' || checked === 0) return 0;
+function missOf({ verdict, checked, metric, reason }: ExpectationResult): number {
+  // A growing backlog only predicts a miss.
+  if (verdict === 'pass' || checked === 0 || reason?.kind === 'backlog') return 0;
   if (metric?.value == null) return verdict === 'fail' || metric?.at_least_ms !== undefined ? Infinity : 0;
   const excess = (metric.better === 'lower' ? 1 : -1) * (metric.value - metric.bound);
   return excess > 0 ? excess / scaleOf(metric) : Number(verdict === 'fail');
