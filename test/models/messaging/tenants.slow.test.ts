@@ -76,7 +76,7 @@ test('a bound on the worst key finds the customers that a percentile of all mess
     'nodes.senders.calls.customers.timeout': '1s',
   };
   expect(verdicts(bounds, settings)).toEqual(['fail', 'pass', 'fail', 'pass']);
-  const { json } = command('run', { expect: '[lag(events.healthy.worst-key) < 5s]' });
+  const { json } = command('run', { continue: 'false', expect: '[lag(events.healthy.worst-key) < 5s]' });
   expect(result.parse(json).expectations[0]!.observed).toMatch(/longest lag .* for key \d+/);
 });
 
