@@ -1,6 +1,9 @@
 /**
  * The public API for programs that run scenarios or check histories.
  *
+ * `runFile` gives the verdict of `foretell run`. `simulate`, `runOne` and `createExperiment` are its building blocks: they
+ * choose no times, and their verdict covers only the runs that they are given.
+ *
  * Models use `foretell/model` instead. `foretell/kit` and `foretell/theory` are separate libraries.
  * Anything that these entry points do not export may change without notice.
  */
@@ -22,5 +25,6 @@ export { createExperiment } from './experiment/experiment.js';
 export { seedsOf, simulate } from './experiment/run/simulate.js';
 export { runOne } from './experiment/run-one.js';
 export { parseScenario, renderReport } from './host/builtin.js';
+export { runFile } from './host/run-file.js';
 export { formatProblems } from './scenario/format-problems.js';
 export { printScenario } from './scenario/print.js';

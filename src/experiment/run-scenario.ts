@@ -1,7 +1,7 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
 
 import type { Remedy } from '../analysis/results/advice.js';
-import type { ReportData } from '../analysis/results/result.js';
+import type { ReportData, Result } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -29,9 +29,17 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly sensitivity?: boolean;
   /** Whether to search for the causes and remedies of a failure. */
   readonly advice?: boolean;
-  /** Receives the report before that search begins. */
+  /** Whether the verdict is that of the measured period alone. */
+  readonly isReplay?: boolean;
+  /** Receives an experiment after each of its runs. Its verdict is provisional. */
+  readonly onRun?: (experiment: Runs['experiment']) => void;
+  /** Receives the final verdict, if it is known before the report is prepared. */
+  readonly onDecision?: (result: Result) => Promise<void>;
+  /** Receives the report before the search for remedies begins. */
   readonly onVerdict?: (report: ReportData) => void;
 }
+
+export type Source = Pick<ScenarioFile, 'file' | 'load' | 'loadAgain' | 'values' | 'copies'>;
 
 /** The finished experiment, or `undefined` if it was interrupted too early for any result. */
 export type ScenarioOutcome = (Experiment & { readonly scenario: Scenario }) | undefined;
@@ -45,7 +53,7 @@ const LONGER_MAX = 4;
  * @param loaded the scenario file with settings applied
  */
 export async function runScenario(
-  source: ScenarioFile,
+  source: Source,
   loaded: LoadedScenario,
   request: ScenarioRequest,
   runner: Runner,
@@ -85,6 +93,7 @@ export async function runScenario(
       nominal.length === 0 || isCutShort
         ? undefined
         : ((await inputEffects(point, nominal, runner)) ?? 'incomplete');
+    if (decision && !inputs && shown === ran) await request.onDecision?.(experiment.result());
     // A pass is not final before its continuation, which counts as one more run.
     const requested = isCutShort ? seeds : decision ? undefined : done + 1;
     const concluded = await shown.experiment.concludeWithCause(runner, requested, inputs);
@@ -123,7 +132,11 @@ async function withDecision(
 ): Promise<{ readonly shown: Runs; readonly decision?: Decision }> {
   const measured = { scenario: ran.scenario, evaluator: ran.experiment.evaluator };
   const question = { ...stated, hasFixedRuns: !isOpenEnded(request, ran.scenario) };
-  const decision = await runProcedure(decide(question, measured), stated, runner);
+  const decision = await runProcedure(
+    decide({ ...question, isReplay: request.isReplay }, measured),
+    stated,
+    runner,
+  );
   if (decision === undefined) return { shown: ran };
   const {
     scenario,
@@ -148,7 +161,7 @@ async function withDecision(
 }
 
 interface Design {
-  readonly source: ScenarioFile;
+  readonly source: Source;
   readonly settings: readonly Setting[];
 }
 
@@ -268,6 +281,7 @@ function collectRuns(
     add(outcome) {
       experiment.add(outcome);
       if (outcome.kind === 'lost') return;
+      request.onRun?.(experiment);
       precision?.add(outcome.summary);
       if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
     },

@@ -31,6 +31,7 @@ const ORDER = [
   'question',
   'duration',
   'warmUp',
+  'continue',
   'runs',
   'unknown',
   'nodes',

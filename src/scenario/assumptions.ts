@@ -118,8 +118,10 @@ const faultsText = ({ faults }: Scenario): string =>
     FAULTS_MAX,
   ) || 'none';
 
-const durationText = ({ duration, warmUp }: Scenario): string =>
-  `${durationNotation(duration)} of simulated time${warmUp > 0 ? `, of which the first ${durationNotation(warmUp)} are not measured` : ''}`;
+const durationText = ({ duration, warmUp, timing }: Scenario): string =>
+  timing?.open.includes('duration')
+    ? 'chosen automatically'
+    : `${durationNotation(duration)} of simulated time${warmUp > 0 ? `, of which the first ${durationNotation(warmUp)} are not measured` : ''}`;
 
 const entriesOf = (tree: Tree): (readonly [string, Tree])[] =>
   Object.entries(tree ?? {}).filter(([, value]) => value !== undefined);

@@ -76,6 +76,12 @@ function spliced(text: string, keys: readonly string[], value: string): string |
   return insert(`${text}\n`.indexOf('\n', last.offset), newLine + entry);
 }
 
+/** States the time of a single fault that leaves it out, so that another fault can be added. */
+export const withFaultTime = (text: string, at: string): string =>
+  nodeAt(text, 'faults.0') && !nodeAt(text, 'faults.0.at')
+    ? withValue(text, { path: 'faults.0.at', value: at })
+    : text;
+
 /** Appends a fault such as `{ at: 1s, crash: db }`. Preserves comments and layout, unless `faults` is in flow style. */
 export function withFault(text: string, fault: string): string {
   const read = readDocument(text);

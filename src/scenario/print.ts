@@ -24,7 +24,7 @@ import { printPolicy } from '../sim/calls/policy.js';
 import { printDefects } from '../sim/deployments/defects.js';
 import { printLifecycle } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
-import { type Fault, printAction } from '../sim/faults/index.js';
+import { type Fault, occurrencesOf, printAction } from '../sim/faults/index.js';
 import { printPod } from '../sim/pods/resources.js';
 import { SESSION_DEFAULTS } from '../sim/sessions/spec.js';
 import { OTHER, printSteps } from '../sim/steps/index.js';
@@ -51,6 +51,7 @@ import { usedOperations } from './read/unsent.js';
 import { restartsAsPods, slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 import { withoutDefaultStart } from './time-of-day.js';
+import { entriesOf } from './timing.js';
 
 /** The data to write as YAML; `undefined` is omitted. */
 export type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };
@@ -59,7 +60,7 @@ type Fields = Readonly<Record<string, Tree>>;
 
 /** Prints a scenario. `models` provide the units of parameters. */
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
-  const { duration, network } = scenario;
+  const { network } = scenario;
   const slots = slotsOf(scenario.nodes, ({ model }) => models.get(model));
   const countOf = (name: string) =>
     slots.get(name) ?? scenario.nodes.find((group) => group.name === name)?.count;
@@ -73,9 +74,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
     question: unless(scenario.question, ''),
-    duration: scenario.timing?.open.includes('duration') ? undefined : durationNotation(duration),
-    continue: unless(scenario.timing?.isContinued ?? true, true),
-    warmUp: unless(printWarmUp(scenario), '0s'),
+    ...timesTree(scenario),
     seed: scenario.seed,
     runs: scenario.runs,
     maxEvents: unless(scenario.maxEvents, 100_000_000),
@@ -97,7 +96,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
         ]),
       ),
     ),
-    faults: unlessEmpty(scenario.faults.map(faultTree)),
+    faults: unlessEmpty(faultTrees(scenario)),
     expect: unlessEmpty(scenario.expect.map(({ text }) => text)),
     observe: unlessEmpty(scenario.observe.map(({ text }) => text)),
     report: unlessEmpty(scenario.report),
@@ -395,12 +394,31 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
   }
 }
 
-function faultTree({ at, duration, every, action, isPinned }: Fault): Tree {
+function timesTree(scenario: Scenario): Fields {
+  const { open = [], isContinued = true } = scenario.timing ?? {};
+  const isOpen = open.includes('duration');
+  const warmUp = printWarmUp(scenario);
   return {
-    at: durationNotation(at),
-    for: duration === undefined ? undefined : durationNotation(duration),
-    every: every === undefined ? undefined : durationNotation(every),
-    ...printAction(action),
-    pinned: isPinned,
+    duration: isOpen ? undefined : durationNotation(scenario.duration),
+    continue: unless(isContinued, true),
+    warmUp: isOpen && !open.includes('warmUp') ? warmUp : unless(warmUp, '0s'),
   };
+}
+
+/** Repetitions are listed one by one if some of them were changed or removed. */
+function faultTrees(scenario: Scenario): readonly Tree[] {
+  const { faults, timing, duration: end } = scenario;
+  const textOf = (all: readonly Fault[]) => all.map(({ text }) => text).join();
+  const isRegular = textOf(entriesOf(faults).flatMap((each) => occurrencesOf(each, end))) === textOf(faults);
+  const time = (ns = Infinity) => (ns === Infinity ? undefined : durationNotation(ns));
+  return (isRegular ? entriesOf(faults) : faults).map(
+    ({ at, duration, every, repeats, action, isPinned }) => ({
+      at: isRegular && timing?.open.includes('at') ? undefined : time(at),
+      for: time(duration),
+      every: time(every),
+      ...(isRegular && repeats && { every: time(repeats.every), until: time(repeats.until) }),
+      ...printAction(action),
+      pinned: isPinned,
+    }),
+  );
 }

@@ -7,6 +7,7 @@ import type {
   RunDetail,
 } from '../../../src/analysis/results/result.js';
 import { expectationReasonText } from '../../expectation-reason.js';
+import { lateFailureText } from '../../follow-up-text.js';
 import { reasonText } from '../../reason-text.js';
 import { seedList } from '../hunt-text.js';
 import { type Check, lineOf, type Problem, remedyLines, type Suite, withVerdict } from './suite.js';
@@ -19,9 +20,15 @@ export type ReportedRun = Pick<ReportData, 'result'> & {
 /** @param source text of the scenario file, to find line numbers */
 export function suiteOfRun(file: string, { result, detail }: ReportedRun, source?: string): Suite {
   const { scenario, version, seeds, digest, expectations, faults, reasons, verdict } = result;
+  const late = lateFailureText(result.followUp);
   const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'timeline'>): Problem => ({
     ...found,
-    timeline: [...found.timeline, ...(found.verdict === 'fail' ? remedyLines(result) : [])],
+    message: late ? `${found.message.replace(/\.$/, '')}; ${late}` : found.message,
+    timeline: [
+      ...found.timeline,
+      ...(late ? [`When: ${late}`] : []),
+      ...(found.verdict === 'fail' ? remedyLines(result) : []),
+    ],
     title,
     replay: verdict === 'fail' ? detail.failure?.replay : undefined,
     file,

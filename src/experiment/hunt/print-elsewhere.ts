@@ -5,9 +5,10 @@ import { printScenario } from '../../scenario/print.js';
 import { defaultSettings } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
+import { isMovable } from '../../scenario/timing.js';
 import { changedParams } from './candidates/measure.js';
 
-/** `modelPath` makes the path of a module of the user relative to the new file. */
+/** The file reproduces one run, so its times are pinned. `modelPath` makes the path of a module of the user relative to the new file. */
 export function printElsewhere(
   scenario: Scenario,
   models: Models,
@@ -23,7 +24,14 @@ export function printElsewhere(
   const clients = scenario.clients.map((group) =>
     group.driver ? { ...group, driver: modelPath(group.driver) } : group,
   );
-  return printScenario({ ...scenario, nodes, clients, plugins: scenario.plugins.map(modelPath) }, known);
+  const faults = scenario.faults.map((fault) =>
+    isMovable(fault) ? { ...fault, isPinned: true as const } : fault,
+  );
+  const timing = { open: [], isContinued: false, timers: [], ending: [] };
+  return printScenario(
+    { ...scenario, nodes, clients, faults, timing, plugins: scenario.plugins.map(modelPath) },
+    known,
+  );
 }
 
 /** Omits parameters that have their default values, unless a preset or a derived default would replace them. */

@@ -23,6 +23,8 @@ export interface Question {
   readonly models: Models;
   /** Whether the number of runs is fixed. Otherwise the stopping rule decides it. */
   readonly hasFixedRuns?: boolean;
+  /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
+  readonly isReplay?: boolean | undefined;
 }
 
 export interface Decision extends Outcome {
@@ -56,7 +58,7 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario);
     return { verdict: worst(reasons.map(verdictOfReason)), reasons, expectations, followUp, shown, settings };
   };
-  if (timing === undefined || !isComplete(first)) return decision(reasonsOf(first));
+  if (timing === undefined || question.isReplay || !isComplete(first)) return decision(reasonsOf(first));
   if (timing.isContinued) {
     measured = yield* extended(question, first);
     if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };

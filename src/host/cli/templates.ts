@@ -51,8 +51,6 @@ const BASICS: Readonly<Record<string, Omit<Template, 'section'>>> = {
 # Change any value. \`npx foretell models service\` lists the available steps.
 name: ${name}
 question: Do users notice when payments are slow?
-duration: 60s
-warmUp: 5s
 runs: 3
 
 nodes:
@@ -86,7 +84,7 @@ clients:
     operations: { browse: 90%, order: 10% }
 
 faults:
-  - { at: 20s, for: 10s, slow: payments, by: 3 }
+  - { for: 10s, slow: payments, by: 3 }
 
 expect:
   - p99(users) < 1s
@@ -99,8 +97,6 @@ expect:
     text: (name) => `# Requests fail until health checks find the dead server. Try attempts: 2.
 name: ${name}
 question: Do users notice when one of three servers dies?
-duration: 60s
-warmUp: 2s
 runs: 3
 
 nodes:
@@ -128,7 +124,7 @@ clients:
     operations: { read: 100% }
 
 faults:
-  - { at: 15s, for: 30s, crash: api/2 }
+  - { for: 30s, crash: api/2 }
 
 expect:
   - availability(users) > 99%
@@ -142,8 +138,6 @@ expect:
     ) => `# Raft elects a new leader when the old one is partitioned. Set the parameter reads: stale to see a stale read.
 name: ${name}
 question: Does the store stay correct when its leader is cut off?
-duration: 20s
-warmUp: 1s
 runs: 3
 
 nodes:
@@ -167,7 +161,7 @@ clients:
     timeout: 1s
 
 faults:
-  - { at: 5s, for: 5s, partition: isolate(leader(db)) }
+  - { for: 5s, partition: isolate(leader(db)) }
 
 expect:
   - linearizable(app)
@@ -179,7 +173,6 @@ expect:
     text: (name) => `# A worker dies while it holds unacknowledged messages. Try ack: auto, or like: bullmq.
 name: ${name}
 question: Is every order billed when a worker dies, and how late?
-duration: 20s
 runs: 3
 
 nodes:
@@ -200,7 +193,7 @@ clients:
     operations: { publish: 100% }
 
 faults:
-  - { at: 5s, for: 5s, crash: billing/1 }
+  - { for: 5s, crash: billing/1 }
 
 expect:
   - at-least-once(orders)
@@ -215,7 +208,6 @@ expect:
 # Try isolation: serializable-snapshot, two-phase-locking or optimistic, and compare the aborts.
 name: ${name}
 question: Is snapshot isolation enough for these transactions?
-duration: 10s
 runs: 3
 
 nodes:
@@ -250,7 +242,6 @@ expect:
     ) => `# Retries keep the service overloaded after the fault. Set budget: share(10%) to limit the retries.
 name: ${name}
 question: Does a service recover from five slow seconds if its clients retry?
-duration: 60s
 runs: 3
 
 nodes:
@@ -272,7 +263,7 @@ clients:
     budget: none
 
 faults:
-  - { at: 10s, for: 5s, slow: api, by: 3 }
+  - { for: 5s, slow: api, by: 3 }
 
 expect:
   - recovers(users) within 15s
@@ -284,8 +275,6 @@ expect:
 # \`npx foretell models caching/cache\` lists the caching patterns and stampede protections.
 name: ${name}
 question: Do users notice when a cache node restarts?
-duration: 40s
-warmUp: 10s
 
 nodes:
   cache:
@@ -309,7 +298,7 @@ clients:
     keys: zipf(2000, 0.9)
 
 faults:
-  - { at: 20s, for: 100ms, crash: cache/1 }
+  - { for: 100ms, crash: cache/1 }
 
 expect:
   - availability(users) > 99%

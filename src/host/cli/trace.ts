@@ -6,6 +6,8 @@ import { formatInstant } from '../../analysis/format.js';
 import { writeLog } from '../../experiment/explain/chain/log.js';
 import type { Runner } from '../../experiment/run/runs.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
+import { runProcedureHere } from '../../experiment/run-one.js';
+import { chooseTimes } from '../../experiment/verdict/length.js';
 import type { Instant } from '../../kernel/time.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -43,7 +45,7 @@ export async function printTrace(file: string, options: TraceOptions, runner: Ru
   for (const name of nodes) checkNode(name, loaded.scenario);
   const seed = options.seed ?? loaded.scenario.seed;
   const { models } = loaded;
-  const scenario = withWarmUp(loaded.scenario, models, [seed]);
+  const scenario = withWarmUp(runProcedureHere(chooseTimes(loaded.scenario, models), models), models, [seed]);
   let chunk = '';
   const flush = () => {
     const isOpen = write(chunk);

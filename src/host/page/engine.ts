@@ -25,7 +25,7 @@ export async function createEngine(receive: (reply: Reply) => void, advice = fal
   });
   const thorough = createWorker(spawn, TIMEOUT_MS, (reply) => {
     if (isOfParser(reply)) return;
-    if (reply.kind !== 'progress' && reply.kind !== 'answer') wantsPreview = false;
+    if (reply.kind === 'metrics' || reply.kind === 'ended') wantsPreview = false;
     receive(reply);
   });
   return {

@@ -5,7 +5,7 @@
  */
 
 import { withMix } from '../../experiment/search/sensitivity/inputs.js';
-import { withFault, withValue } from '../../scenario/edit.js';
+import { withFault, withFaultTime, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 import { byId, html, notify, runScript } from './dom.js';
@@ -35,8 +35,8 @@ let latest: Answer | Metrics | undefined;
 const results = createResults();
 const showRemedies = createRemedies((text) => load({ ...design, text }));
 const status = createStatus(() => load(design), stop);
-const system = createSystem(change, (fault) => {
-  const text = withFault(design.text, fault);
+const system = createSystem(change, (fault, firstAt) => {
+  const text = withFault(withFaultTime(design.text, firstAt), fault);
   const isAdded = text !== design.text;
   load({ ...design, text });
   notify(
@@ -107,6 +107,7 @@ function receive(reply: Reply): void {
     const { isOfFile, done, total } = reply;
     status.running(`${isOfFile ? 'Running' : 'Refining'}: ${done} of ${total}`, done / total);
   } else if (reply.kind === 'searching') status.running(`Searching for a remedy: run ${reply.done + 1}`);
+  else if (reply.kind === 'checking') status.running(`Checking the result: run ${reply.done + 1}`);
   else if (reply.kind === 'metrics') showMetrics(reply);
   else if (reply.kind === 'answer') {
     latest = reply;

@@ -36,8 +36,10 @@ export type Reply =
   | { readonly kind: 'invalid'; readonly problems: readonly Problem[] }
   /** The first reply for a valid scenario. */
   | { readonly kind: 'read'; readonly outline: Outline }
-  /** Sent after each run. `isOfFile` is false for the runs that the page adds to refine the result. */
+  /** Sent before each run. `isOfFile` is false for the runs that the page adds to refine the result. */
   | { readonly kind: 'progress'; readonly done: number; readonly total: number; readonly isOfFile: boolean }
+  /** Sent before each further run that the verdict needs, such as a continuation or a run with moved faults. */
+  | { readonly kind: 'checking'; readonly done: number }
   /** Sent before each run of the search for a remedy. The `complete` metrics are then sent again, with its result. */
   | { readonly kind: 'searching'; readonly done: number }
   | Answer
@@ -52,6 +54,8 @@ export interface Outline {
   /** The client groups, the node groups, the calls between them, and the network. */
   readonly parts: readonly Part[];
   readonly faults: readonly ParameterGroup[];
+  /** The duration, if the file states it. */
+  readonly duration_s: number | undefined;
   /** The values that the load slider scales: all arrival rates or, if there are none, the numbers of clients. */
   readonly load: readonly Setting[];
   /** With daily traffic, the combined rate at the daily peak divided by its mean. */
@@ -85,7 +89,7 @@ export interface Parameter extends Setting {
   readonly examples?: readonly string[] | undefined;
 }
 
-/** The verdict of some or all of the file's runs. It precedes their metrics, which need a trace, a cause and charts. */
+/** The provisional or the final verdict of the file's runs. It precedes their metrics, which need a trace, a cause and charts. */
 export interface Answer {
   readonly kind: 'answer';
   readonly stage: 'partial' | 'complete';
@@ -97,8 +101,8 @@ export interface Answer {
 export interface Metrics {
   readonly kind: 'metrics';
   /**
-   * How far the runs have progressed. `preview` covers the start of one run. `partial` and `complete` cover
-   * some or all of the file's runs. `refined` covers more or longer runs.
+   * How far the runs have progressed. `preview` covers the start of one run. `partial` is provisional, and
+   * `complete` is the result of `foretell run`. `refined` covers more runs.
    */
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;

@@ -9,6 +9,7 @@ import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { bySeedOf } from '../../experiment/evaluate/evaluator.js';
 import { unrepeatable } from '../../experiment/run/determinism/unrepeatable.js';
 import { simulate } from '../../experiment/run/simulate.js';
+import { checking, type Trial } from '../../experiment/verdict/trials.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
@@ -25,6 +26,8 @@ export interface EvaluatedExpectation {
   readonly observed: string;
   /** Why the expectation failed or is undecided. */
   readonly reason: string | undefined;
+  /** Set if the runs are those of a later period or of moved faults. */
+  readonly when?: string | undefined;
   readonly runs: readonly Run[];
   /** The first run whose verdict equals the pooled verdict. */
   readonly run: Run;
@@ -49,22 +52,37 @@ export function expectationOf(written: string, { scenario, models }: Runnable): 
   throw new UsageError(formatProblems([problem]).replace(/\n+1 problem\n$/, ''));
 }
 
-export function evaluateRuns(runs: readonly Run[], expectation: Expectation): EvaluatedExpectation {
+export const evaluateRuns = (runs: readonly Run[], expectation: Expectation): EvaluatedExpectation =>
+  evaluatedIn(trialOfRuns(runs, expectation), runs, 0);
+
+/** Pools the runs, for the expectations of their scenario or for `only`. */
+export function trialOfRuns(runs: readonly Run[], only?: Expectation): Trial {
+  const checked = (run: Run) =>
+    only ? { ...withNeeds(only, run), scenario: checking(run.scenario, [only]) } : run;
   const [first] = runs;
   if (first === undefined) throw new UsageError('there is no run to check: the list is empty');
-  const only = { expect: [expectation], observe: [] };
-  const evaluator = evaluatorOf({ ...first, scenario: { ...first.scenario, ...only } });
-  for (const run of runs)
-    evaluator.add(outcomeOfRun({ ...withNeeds(expectation, run), scenario: { ...run.scenario, ...only } }));
-  const result = evaluator.expectations()[0]!;
+  const scenario = only ? checking(first.scenario, [only]) : first.scenario;
+  const evaluator = evaluatorOf({ ...first, scenario });
+  for (const run of runs) evaluator.add(outcomeOfRun(checked(run)));
+  return { scenario, evaluator };
+}
+
+/** @param index the position of the expectation in the trial's scenario */
+export function evaluatedIn(
+  { scenario, evaluator }: Trial,
+  runs: readonly Run[],
+  index: number,
+  result = evaluator.expectations()[index]!,
+): EvaluatedExpectation {
+  const expectation = scenario.expect[index]!;
   const reason = expectationReasonText(result);
-  const evaluations = bySeedOf(evaluator.runs, 'evaluations', 0);
+  const evaluations = bySeedOf(evaluator.runs, 'evaluations', index);
   const representative = evaluations.findIndex(({ evaluation }) => evaluation.verdict === result.verdict);
   const at = Math.max(0, representative);
   const { evaluation } = evaluations[at]!;
   const evaluated = { expectation, observed: result.observed, runs, run: runs[at]!, evaluation };
   if (result.verdict === 'fail' && result.checked > 0) return { ...evaluated, finding: 'broken', reason };
-  const stopped = runs.find(({ record }) => record.stopped !== undefined);
+  const stopped = runs.find((_, i) => evaluator.runs[i]!.stopped !== undefined);
   if (result.verdict !== 'pass' || result.checked === 0)
     return { ...evaluated, finding: 'undecided', reason };
   if (stopped === undefined) return { ...evaluated, finding: 'holds', reason: undefined };

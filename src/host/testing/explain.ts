@@ -5,7 +5,9 @@
  */
 
 import { operationText, processName, seconds } from '../../../reports/charts/text.js';
+import { lateFailureText } from '../../../reports/follow-up-text.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
+import { reasonText } from '../../../reports/reason-text.js';
 import { uncontrolledTexts } from '../../../reports/uncontrolled-text.js';
 import { formatCount } from '../../analysis/format.js';
 import type { OperationRow } from '../../analysis/results/result.js';
@@ -19,6 +21,7 @@ import { isCorrectness, isStatistical } from '../../scenario/expectations/bounde
 import { isMetric } from '../../scenario/expectations/index.js';
 import { pasteable } from '../files/pasteable.js';
 import type { EvaluatedExpectation } from './evaluate.js';
+import type { Decided } from './verdict.js';
 
 export const WIDTH = 80;
 const INDENT = '  ';
@@ -49,8 +52,9 @@ export function explain(
 ): string {
   const { expectation, finding, observed, reason, run, evaluation } = evaluated;
   const { text } = expectation;
+  const when = lines(evaluated.when ? `When: ${evaluated.when}.` : '');
   if (finding === 'undecided')
-    return compose([lines(`${text} could not be checked`, ''), lines(reason ?? observed), last]);
+    return compose([lines(`${text} could not be checked`, ''), lines(reason ?? observed), when, last]);
   const timeline = isMetric(expectation) ? undefined : timelineOf(evaluated);
   const many =
     evaluated.runs.length > 1 && !isStatistical(expectation)
@@ -61,9 +65,23 @@ export function explain(
   return compose([
     lines(title, ''),
     lines(cause),
+    when,
     lines(timeline?.context ?? ''),
     listsEvents ? eventLines(run.record, evaluation.window) : [],
     last,
+  ]);
+}
+
+/** Explains the reasons for a verdict other than expectations. The text is empty if there are none. */
+export function explainOthers({ decision: { reasons, followUp }, shown }: Decided): string {
+  const texts = reasons.flatMap((reason) => (reason.kind === 'expectation' ? [] : reasonText(reason)));
+  if (texts.length === 0) return '';
+  const { file, settings = [], record } = shown[0]!;
+  const when = lateFailureText(followUp);
+  return compose([
+    ...texts.map((text) => lines(text, '')),
+    lines(when ? `When: ${when}.` : ''),
+    file ? [`${INDENT}Reproduce: ${runCommand(file, record.seed, shown.length, { settings })}`] : [],
   ]);
 }
 

@@ -4,9 +4,10 @@
  * If there was nothing to check, a matcher fails even when it is negated with `.not`.
  */
 
-import { type EvaluatedExpectation, evaluateRuns, expectationOf, textsOf } from './evaluate.js';
+import { type EvaluatedExpectation, expectationOf, textsOf } from './evaluate.js';
 import { explain, explainHolds } from './explain.js';
 import type { Run } from './run.js';
+import { decideExpectation } from './verdict.js';
 
 /** The parts of vitest's matcher state that are used. */
 interface State {
@@ -61,7 +62,9 @@ export const matchers = {
 function verdictOn(received: unknown, expectation: string, isNot: boolean): Outcome {
   const runs = runsIn(received);
   const [first] = runs;
-  const all = textsOf(expectation, first!).map((text) => evaluateRuns(runs, expectationOf(text, first!)));
+  const all = textsOf(expectation, first!).map((text) =>
+    decideExpectation(runs, expectationOf(text, first!)),
+  );
   const broken = all.find(({ finding }) => finding === 'broken');
   const undecided = all.find(({ finding }) => finding === 'undecided');
   if (!isNot) {

@@ -7,7 +7,10 @@ import { theoryOf } from '../../experiment/predict/theory.js';
 import type { FinishedRun } from '../../experiment/run/job.js';
 import { seedsOf, simulate } from '../../experiment/run/simulate.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
-import { evaluateRecord } from '../../experiment/run-one.js';
+import { evaluateRecord, runProcedureHere } from '../../experiment/run-one.js';
+import { chooseTimes } from '../../experiment/verdict/length.js';
+import type { Question } from '../../experiment/verdict/verdict.js';
+import { cached } from '../../kernel/cached.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Loaded } from './load.js';
@@ -32,7 +35,7 @@ export interface RunOneOptions extends Parts {
 }
 
 /**
- * Runs the scenario once.
+ * Runs the scenario once. Matchers check this run alone, as `foretell replay` does.
  *
  *     const run = runScenario(loaded, { seed: 7 });
  *     expect(run).toBeLinearizable();
@@ -44,15 +47,31 @@ export function runScenario(what: Runnable, { seed, ...parts }: RunOneOptions = 
 
 /**
  * Runs the scenario as `foretell run` does: until its bounds are decided, unless `runs` fixes the number. Pass all runs
- * to a matcher to check metrics over all of them.
+ * to a matcher to get the verdict of `foretell run`: before it passes, the matcher continues a run and moves the faults.
  */
 export function runScenarios(
   what: Runnable,
   { seed, runs = what.scenario.runs, ...parts }: RunOneOptions & { readonly runs?: number } = {},
 ): readonly Run[] {
-  const first = String(seed ?? what.scenario.seed);
-  if (runs !== undefined || !addsRuns(what.scenario))
-    return [...runAll(what, parts, seedsOf(first, runs ?? 1))];
+  const { scenario, models } = what;
+  const first = String(seed ?? scenario.seed);
+  const hasFixedRuns = runs !== undefined || !addsRuns(scenario);
+  const all = hasFixedRuns
+    ? [...runAll(what, parts, seedsOf(first, runs ?? 1))]
+    : untilDecided(what, parts, first);
+  // Scenarios with generated parts have no timing.
+  if (all[0]?.scenario.timing) questions.set(all, { scenario, models, hasFixedRuns });
+  return all;
+}
+
+/** The results of `runScenarios` whose verdict may need further runs. */
+export const questions = new WeakMap<readonly Run[], Question>();
+
+const withChosenTimes = cached(({ scenario, models }: Runnable) =>
+  runProcedureHere(chooseTimes(scenario, models), models),
+);
+
+function untilDecided(what: Runnable, parts: Parts, first: string): readonly Run[] {
   const done: Run[] = [];
   let evaluator: Evaluator | undefined;
   for (const run of runAll(what, parts, seedsOf(first, BUDGET.runsMax))) {
@@ -74,7 +93,7 @@ function* runAll(what: Runnable, parts: Parts, seeds: readonly string[]): Iterab
   const { models, file, settings } = what;
   const own = Object.keys(parts).length === 0;
   if (own && what.missing !== undefined) throw what.missing;
-  const stated = own ? what.scenario : withHuntDefaults(what.scenario);
+  const stated = own ? withChosenTimes(what) : withHuntDefaults(what.scenario);
   const scenario = withWarmUp({ ...stated, ...parts }, models, seeds);
   // If parts of the scenario were replaced, the file is omitted, because no command could reproduce the run from it.
   const origin = own && file !== undefined ? { file, settings: settings ?? [] } : {};

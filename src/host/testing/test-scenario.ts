@@ -4,12 +4,10 @@
  * The file is read when the tests are collected. The simulation runs once, before the first test.
  */
 import { beforeAll, describe, test } from 'vitest';
-import { reasonText } from '../../../reports/reason-text.js';
-import { outcomeOf } from '../../experiment/evaluate/reasons.js';
-import { evaluateRuns } from './evaluate.js';
-import { compose, explain, lines } from './explain.js';
+import { explain, explainOthers } from './explain.js';
 import { type LoadOptions, loadScenario } from './load.js';
-import { type Run, runScenarios } from './run.js';
+import { runScenarios } from './run.js';
+import { type Decided, decideRuns } from './verdict.js';
 
 export interface TestScenarioOptions extends LoadOptions {
   /** Number of runs with different seeds; default as in the file. */
@@ -22,7 +20,7 @@ export interface TestScenarioOptions extends LoadOptions {
 const TIMEOUT_MS = 600_000;
 
 /**
- * Creates tests from a scenario file. Expectations are checked over all runs, like in `foretell run`.
+ * Creates tests from a scenario file. They all pass if the verdict of `foretell run` is PASS.
  *
  *     testScenario('scenarios/register.yaml', { runs: 5 });
  */
@@ -31,23 +29,21 @@ export function testScenario(file: string | URL, options: TestScenarioOptions = 
   const loaded = loadScenario(file, options);
   const { scenario } = loaded;
   describe(scenario.name, () => {
-    let runs: readonly Run[] = [];
+    let decided: Decided;
     beforeAll(() => {
       const overrides = { ...(count !== undefined && { runs: count }), ...(seed !== undefined && { seed }) };
-      runs = runScenarios(loaded, overrides);
+      decided = decideRuns(runScenarios(loaded, overrides));
     }, timeout);
 
-    for (const expectation of scenario.expect)
+    for (const [index, expectation] of scenario.expect.entries())
       test(expectation.text, { timeout }, () => {
-        const evaluated = evaluateRuns(runs, expectation);
+        const evaluated = decided.evaluated(index);
         if (evaluated.finding !== 'holds') throw new Error(explain(evaluated));
       });
 
-    test('no rule was violated, every fault had an effect, and every run completed', () => {
-      const records = runs.map(({ record }) => record);
-      const { reasons } = outcomeOf(runs[0]!.scenario, [], records, []);
-      if (reasons.length > 0)
-        throw new Error(compose(reasons.map((reason) => lines(reasonText(reason), ''))));
+    test('no rule was violated, every fault had an effect, and every run completed', { timeout }, () => {
+      const message = explainOthers(decided);
+      if (message !== '') throw new Error(message);
     });
   });
 }

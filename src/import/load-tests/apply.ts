@@ -101,6 +101,7 @@ function setArrivals(draft: Draft, measurement: Measurement, rate: number): void
       draft.set([...path, 'arrivals'], `profile(${points.join(', ')})`, `the changing load of ${from}`);
       draft.set(['duration'], `${rounded(profile.at(-1)!.seconds)}s`);
       draft.set(['warmUp'], '0s');
+      draft.set(['continue'], false, 'the load test ended here');
       if (isSummary)
         draft.guess(
           [...path, 'arrivals'],

@@ -11,11 +11,13 @@ export const withUnstated = (scenario: Scenario, unstated: readonly Unstated[]):
 
 /**
  * Replaces the ordinary defaults with those that expose bugs: sticky clients, ten keys, timeouts of one second and
- * empty caches. They then count as stated, and so do the times.
+ * empty caches. They then count as stated, and so do the times. Each repetition of a fault becomes a fault of its own.
  */
 export const withHuntDefaults = cached((scenario: Scenario): Scenario => {
-  const { unstated, timing: _, ...rest } = scenario;
-  return unstated === undefined ? scenario : withValues(rest, unstated, 'hunt');
+  const { unstated, timing, ...rest } = scenario;
+  if (unstated === undefined && timing === undefined) return scenario;
+  const faults = rest.faults.map(({ repeats: _, ...fault }) => fault);
+  return withValues({ ...rest, faults }, unstated ?? [], 'hunt');
 });
 
 /** Gives a variant the unstated timeouts of the scenario that it varies, so that only the varied values differ. */

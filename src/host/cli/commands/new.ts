@@ -37,7 +37,6 @@ const head = (name: string, model: AnyModel, prompt: string): string => `# ${mod
 # Change any value. \`npx foretell models ${model.name}\` describes the parameters.
 name: ${name}
 question: ${prompt}
-duration: 30s
 runs: 3
 `;
 
@@ -72,8 +71,7 @@ clients:
     timeout: 10s
 `;
   const measured = isSource ? 'worker' : 'users';
-  return `${head(name, model, 'How long do requests take?')}warmUp: 3s
-
+  return `${head(name, model, 'How long do requests take?')}
 nodes:
   app:
     model: ${model.name}
@@ -112,7 +110,7 @@ clients:
     timeout: 1s
 
 faults:
-  - { at: 10s, for: 3s, crash: ${victim} }
+  - { for: 3s, crash: ${victim} }
 
 expect:
   - linearizable(app)

@@ -23,7 +23,9 @@ export async function replay(path: string, options: RunOptions & TraceOptions): 
     await withRunner(options, (runner) => printTrace(file, options, runner));
     return EXIT.pass;
   }
-  const data = await withRunner(options, (runner) => runFile(file, { ...options, runs: 1 }, runner));
+  const data = await withRunner(options, (runner) =>
+    runFile(file, { ...options, runs: 1, isReplay: true }, runner),
+  );
   if (data === undefined) return EXIT.interrupted;
   const { verdict, digest, uncontrolled, notRepeated } = data.result;
   const [, before] = options.seed === undefined ? (DIGEST_LINE.exec(readFileSync(file, 'utf8')) ?? []) : [];

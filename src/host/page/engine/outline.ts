@@ -65,6 +65,7 @@ export function outlineOf(scenario: Scenario, text: string, models: Models): Out
       ...nodes.flatMap((group) => nodeParts(group, modelOf, written)),
       { name: 'All links', about: 'network', groups: [{ title: 'Network', parameters: links }] },
     ],
+    duration_s: written.has('duration') ? scenario.duration / 1e9 : undefined,
     faults: [...faults].map((path, i) => ({ title: `Fault ${i + 1}`, parameters: below(written, path) })),
     load: rates.length > 0 ? rates : counts,
     ...peakOf(scenario),

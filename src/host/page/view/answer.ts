@@ -51,7 +51,7 @@ export function showAnswer(
       check(shown(each.verdict), checkText(each), isDecided ? observedText(each) : each.observed),
     ),
   );
-  // Remedies are buttons, and warnings about short runs are premature while the page is still extending the runs.
+  // Remedies are buttons, and warnings are premature while more runs may decide the verdict.
   const remarks = blocksOf(blocks, 'remark').filter(
     ({ isCommand, options }) => isDecided && !isCommand && !options,
   );

@@ -1,5 +1,6 @@
 /** The table of phases, the charts, and the sections of the report. */
 import { seconds } from '../../../../reports/charts/text.js';
+import { periodText } from '../../../../reports/follow-up-text.js';
 import { writeBlocks } from '../../../../reports/pages/html.js';
 import { sectionsOf } from '../../../../reports/pages/page.js';
 import { formatCount } from '../../../analysis/format.js';
@@ -17,7 +18,10 @@ export function createResults() {
     outdate: figures.outdate,
     show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
       const runs = formatCount(result.seeds.length, 'run');
-      const length = seconds(detail.duration_s, 2);
+      const length =
+        stage !== 'preview' && result.period
+          ? periodText(result.period, result.followUp)
+          : seconds(detail.duration_s, 2);
       showPhases(blocks);
       if (stage === 'complete') ofFile = result.verdict;
       const differs = stage === 'refined' && result.verdict !== ofFile;

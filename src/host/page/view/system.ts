@@ -13,15 +13,13 @@ import { showTab } from './panels.js';
 import { createStepper } from './stepper.js';
 import { createTimeline } from './timeline.js';
 
-/** @param add called with each new fault, in the notation of scenario files */
-export function createSystem(change: Change, add: (fault: string) => void) {
+/** @param add called with each new fault and the time of the file's first fault, in the notation of scenario files */
+export function createSystem(change: Change, add: (fault: string, firstAt: string) => void) {
   const graph = createGraph();
   let latest: ReportData | undefined;
-  /**
-   * The run shown on the timeline. Faults are added to the file, so the timeline keeps the file's duration even if the
-   * runs are extended.
-   */
-  let timed: ReportData | undefined;
+  /** The time of the first fault in the run that the timeline shows. */
+  let firstFault_s: number | undefined;
+  let end_s = Infinity;
   let at_s: number | undefined;
   let isPreview = true;
   const timeline = createTimeline((time_s) => {
@@ -38,10 +36,9 @@ export function createSystem(change: Change, add: (fault: string) => void) {
 
   function draw(): void {
     const moment = isPreview ? undefined : at_s;
-    const report = moment === undefined ? latest : timed;
-    if (report === undefined) return;
-    const { seed, duration_s } = report.detail;
-    const { diagram } = report;
+    if (latest === undefined) return;
+    const { seed, duration_s } = latest.detail;
+    const { diagram } = latest;
     const period = diagram && `, ${periodText(diagram)}`;
     graph.show(diagram, moment);
     byId('graph-about').textContent = isPreview
@@ -62,7 +59,10 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     graph.highlight([]);
   }
 
-  offerFaults(timeline.now, add, (part) => {
+  // The timeline may show a continuation, but a fault must begin within the file's duration.
+  const now = () => (timeline.now() < end_s ? timeline.now() : end_s / 2);
+  const addFault = (fault: string) => add(fault, `${firstFault_s ?? now()}s`);
+  offerFaults(now, addFault, (part) => {
     if (part === undefined) return deselect();
     select(part);
     byId('inspector').focus();
@@ -74,6 +74,7 @@ export function createSystem(change: Change, add: (fault: string) => void) {
   };
   return {
     showOutline(outline: Outline): void {
+      end_s = outline.duration_s ?? Infinity;
       showLoad(outline);
       showFaults(outline.faults);
       inspector.showOutline(outline);
@@ -81,11 +82,11 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     show({ stage, report }: Metrics): void {
       latest = report;
       isPreview = stage === 'preview';
-      if (!isPreview && report.result.settings === undefined) {
-        timed = report;
+      if (!isPreview) {
+        firstFault_s = report.detail.faults[0]?.from_s;
         timeline.show(report);
+        stepper.show(report, report.result.seeds.length > 1);
       }
-      if (!isPreview) stepper.show(report, report.result.seeds.length > 1);
       inspector.showResult(report.result);
       draw();
     },
