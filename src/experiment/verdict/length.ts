@@ -25,7 +25,7 @@ import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
 import { cycleOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, durationWanted, GROWTH, pendingIn } from './needs.js';
-import { costOf, isComplete, type Procedure, type Trial, trialOf } from './trials.js';
+import { costOf, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
 
 /** A run measures a minute, but less if that has more operations than `usual`, and more if it has fewer than `min`. */
 const OPERATIONS = { min: 1000, usual: 20_000 };
@@ -170,7 +170,8 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     const next = roundUp(Math.min(reach, last + GROWTH * (end - last)));
     const isHopeless =
       recoveredAt === Infinity &&
-      (end - last > RECOVERY_MAX || (faults.length === 0 && isOverloaded(earlier, trial)));
+      (end - last > RECOVERY_MAX ||
+        (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
       return withOutage(
         recoveredAt + window > end && recoveredAt < end
@@ -182,6 +183,13 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     end = next;
   }
 }
+
+/** Whether an expectation has failed, and a queue still grows after the last fault has ended. More time only adds to that. */
+const hasCollapsed = (trial: Trial): boolean =>
+  trial.scenario.faults.every((each) => isPermanent(each) || each.duration !== undefined) &&
+  trial.evaluator.steadiness.stocks.drifts().some(({ kind }) => kind === 'queue') &&
+  pendingIn(trial).length === 0 &&
+  missesOf(trial).verdict === 'fail';
 
 /** Whether a job, the operations of a client group that ends, or a check have not finished. */
 function lacksTime(trial: Trial): boolean {
