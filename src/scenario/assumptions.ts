@@ -6,6 +6,7 @@ import { groupRepeated } from '../analysis/results/repeated.js';
 import { firstFew } from '../kernel/text.js';
 import { LINK_DEFAULTS, printLink } from '../language/links/link.js';
 import { durationNotation } from '../language/quantity-format.js';
+import type { Fault } from '../sim/faults/index.js';
 import { rttBetween } from '../sim/places/regions.js';
 import { gcOmissions } from './gc-notes.js';
 import { clientTree, nodeTree, type Tree } from './print.js';
@@ -13,6 +14,7 @@ import { defaultSettings } from './read/params.js';
 import { slotsOf } from './resized.js';
 import type { NodeGroup, Scenario } from './scenario.js';
 import type { LoadedScenario } from './source.js';
+import { entriesOf as faultEntriesOf } from './timing.js';
 
 const FAULTS_MAX = 8;
 
@@ -112,11 +114,17 @@ function networkOf({ network }: Scenario): Assumption {
   };
 }
 
-const faultsText = ({ faults }: Scenario): string =>
+const faultsText = ({ faults, timing }: Scenario): string =>
   firstFew(
-    groupRepeated(faults).map(({ text }) => text),
+    timing?.open.includes('duration')
+      ? faultEntriesOf(faults).map((each) => entryText(each, timing.open.includes('at')))
+      : groupRepeated(faults).map(({ text }) => text),
     FAULTS_MAX,
   ) || 'none';
+
+/** Describes a fault whose number of repetitions, and perhaps whose start, are not known yet. */
+const entryText = ({ text, at, repeats }: Fault, isOpen: boolean): string =>
+  `${isOpen ? text.replace(` at ${durationNotation(at)}`, '') : text}${repeats ? ` every ${durationNotation(repeats.every)}` : ''}`;
 
 const durationText = ({ duration, warmUp, timing }: Scenario): string =>
   timing?.open.includes('duration')

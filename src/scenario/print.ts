@@ -324,7 +324,7 @@ const withoutDefaults = (network: Link): Tree & object =>
 
 export function clientTree(
   group: ClientGroup,
-  { nodes, duration }: Scenario,
+  { nodes, duration, timing }: Scenario,
   models: ReadonlyMap<string, AnyModel>,
 ): Fields {
   const target = models.get(nodes.find(({ name }) => name === group.target)?.model ?? '');
@@ -352,7 +352,10 @@ export function clientTree(
     ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target)),
     priority: group.priority,
     from: unless(durationNotation(group.from), '0s'),
-    until: group.until === duration ? undefined : durationNotation(group.until),
+    until:
+      group.until === duration && !timing?.ending.includes(group.name)
+        ? undefined
+        : durationNotation(group.until),
     maxInFlight: unless(group.maxInFlight, 10_000),
     maxOperations: unless(amount(group.maxOperations), 'unlimited'),
     history: unless(group.history, true),

@@ -15,7 +15,7 @@ import { ROOT } from '../support/repository.js';
 import { runnerOf } from '../support/runner.js';
 import { capacityOf, isAbout } from './decoys.js';
 import { bottleneckOf } from './estimated.js';
-import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js';
+import { bottlenecks, faultySystemOf, type System, systemOf, withOtherTiming } from './systems.js';
 
 /** Outside campaigns, the systems are a sample of one for each kind of bottleneck, and no miss is allowed. */
 const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
@@ -81,7 +81,7 @@ async function runOf(system: System, faults: readonly unknown[]) {
 
 test('run names the harmful fault, and neither of two harmless ones', async () => {
   const misses: string[] = [];
-  for (const system of faulty.map(faultySystemOf)) {
+  for (const system of faulty.map((number) => withOtherTiming(faultySystemOf(number), number))) {
     const faults = system.scenario.faults as readonly unknown[];
     const harmless = await runOf(system, faults.toSpliced(system.harmful, 1));
     expect.soft(harmless.result.verdict, `${system.title}: ${JSON.stringify(faults)}`).toBe('pass');

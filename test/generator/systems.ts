@@ -177,6 +177,19 @@ export function faultySystemOf(number: number): System & { readonly harmful: num
   return { ...withFaults({ ...system, scenario: { ...system.scenario, duration } }, timed), harmful };
 }
 
+/** Lets some systems pin their faults, limit the question to their period, or leave their times to Foretell. */
+export function withOtherTiming<S extends System>(system: S, number: number): S {
+  const { duration: _, warmUp: _warmUp, ...open } = system.scenario;
+  const faults = (open.faults as object[]).map((fault) => ({ ...fault, pinned: true }));
+  const variants = [
+    system.scenario,
+    { ...system.scenario, faults },
+    open,
+    { ...system.scenario, continue: false },
+  ];
+  return { ...system, scenario: variants[number % variants.length]! };
+}
+
 /** Puts faults before the events that the system has. */
 export const withFaults = (system: System, faults: readonly object[]): System => ({
   ...system,

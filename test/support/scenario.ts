@@ -61,4 +61,4 @@ export const scenario = (parts: Partial<Scenario>): Scenario => ({
 });
 
 /** The scenario without the record of what its file left out. A printed file states more than the original. */
-export const valuesOf = ({ unstated: _, ...values }: Scenario): Scenario => values;
+export const valuesOf = ({ unstated: _, timing: _timing, ...values }: Scenario): Scenario => values;

@@ -51,7 +51,6 @@ const BASICS: Readonly<Record<string, Omit<Template, 'section'>>> = {
 # Change any value. \`npx foretell models service\` lists the available steps.
 name: ${name}
 question: Do users notice when payments are slow?
-runs: 3
 
 nodes:
   api:
@@ -88,7 +87,7 @@ faults:
 
 expect:
   - p99(users) < 1s
-  - availability(users) > 99.9%
+  - availability(users) > 99%
   - recovers(users) within 10s
 `,
   },
@@ -138,7 +137,6 @@ expect:
     ) => `# Raft elects a new leader when the old one is partitioned. Set the parameter reads: stale to see a stale read.
 name: ${name}
 question: Does the store stay correct when its leader is cut off?
-runs: 3
 
 nodes:
   db:
@@ -165,7 +163,7 @@ faults:
 
 expect:
   - linearizable(app)
-  - availability(app) > 90%
+  - availability(app) > 80%
 `,
   },
   'work-queue': {
@@ -208,6 +206,7 @@ expect:
 # Try isolation: serializable-snapshot, two-phase-locking or optimistic, and compare the aborts.
 name: ${name}
 question: Is snapshot isolation enough for these transactions?
+duration: 10s # A short history is quick to check.
 runs: 3
 
 nodes:

@@ -8,9 +8,9 @@ import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
 import { dailyIn } from '../time-of-day.js';
-import { type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
+import { entriesOf, type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
 
-/** `read` has the longest possible duration if the file states none, and only the first occurrence of each fault then. */
+/** `read` has the longest possible duration if the file states none. */
 export function withTiming(read: Scenario, root: Node, models: Models, isContinued: boolean): Scenario {
   const isStated = (path: string) => [nodeIn(root, path)].some((node) => node !== undefined && !isNull(node));
   const { warmUp, warmUpBy } = read;
@@ -24,11 +24,12 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
     ...(lacksAt ? (['at'] as const) : []),
   ];
   const at = warmUp + Math.floor((duration - warmUp) / 3 / MILLISECOND) * MILLISECOND;
-  const entries = lacksAt ? [{ ...read.faults[0]!, at }] : read.faults;
+  const entries = lacksAt ? [{ ...read.faults[0]!, at }] : entriesOf(read.faults);
   return {
     ...read,
     duration,
-    faults: hasDuration && !lacksAt ? entries : entries.flatMap((fault) => occurrencesOf(fault, duration)),
+    faults:
+      hasDuration && !lacksAt ? read.faults : entries.flatMap((fault) => occurrencesOf(fault, duration)),
     clients: read.clients.map((group) =>
       group.until === read.duration && !ending.includes(group.name) ? { ...group, until: duration } : group,
     ),
@@ -46,7 +47,7 @@ function provisionalDuration(scenario: Scenario): number {
   const { warmUp, faults, clients } = scenario;
   const times = [
     warmUp,
-    ...faults.map(({ at }) => at),
+    ...entriesOf(faults).map(({ at }) => at),
     ...clients.flatMap(({ from, schedule, arrivals }) => [
       from,
       schedule?.at(-1)?.at ?? 0,

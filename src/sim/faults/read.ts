@@ -1,5 +1,6 @@
 /** Reads the `faults` list. A key names the kind of each entry, and repeated faults are expanded. */
 
+import { SECOND } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
 import { field } from '../../language/field.js';
 import { withKeyword } from '../../language/keyword.js';
@@ -41,7 +42,8 @@ export function readFaults(
     const times = readTimes(read, duration, items.length === 1);
     const action = readAction(read, keyword);
     if (times === undefined || action === undefined) continue;
-    for (const fault of occurrencesOf({ ...times, action }, duration ?? 0)) {
+    // Without a duration, the repetitions of the first minute show whether there are too many.
+    for (const fault of occurrencesOf({ ...times, action }, duration ?? times.at + 60 * SECOND)) {
       if (faults.length >= FAULTS_MAX) {
         const expected = `at most ${FAULTS_MAX} faults, including repetitions`;
         context.report(item, path, {
@@ -157,7 +159,12 @@ function readTimes(
   const isPinned = section.values.pinned === true;
   if (section.node('at') !== undefined && section.values.at === undefined) return undefined;
   if (section.node('at') === undefined && (!isAlone || isPinned || until !== undefined)) {
-    const hint = 'only a single fault without "pinned" and "until" may leave out its time';
+    const subject = isAlone
+      ? isPinned
+        ? 'a pinned fault'
+        : 'a fault with "until"'
+      : 'each of several faults';
+    const hint = `${subject} needs its time; add:\nat: 10s`;
     return context.report(item, join(path, 'at'), {
       expected: 'a duration such as 10s',
       received: 'nothing',

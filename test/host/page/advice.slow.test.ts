@@ -2,8 +2,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { createLocalRunner } from '../../../src/experiment/local-runner.js';
-import { searchInSteps, withEarlierAdvice } from '../../../src/host/page/engine/advice.js';
 import { replies } from '../../../src/host/page/engine/replies.js';
+import { sendRuns, withEarlierAdvice } from '../../../src/host/page/engine/runs.js';
+import { inSteps } from '../../../src/host/page/engine/steps.js';
 import type { Reply } from '../../../src/host/page/messages.js';
 import { advised, sourceOfText } from '../../support/advice.js';
 
@@ -58,7 +59,8 @@ test.each([
   'with a timeout of %s, the verdict %s precedes the metrics and agrees with them',
   async (timeout, verdict) => {
     const { all } = await untilRefined(HASTY.replace('6ms', timeout), false);
-    const [first, final, metrics] = all.filter((each) => 'stage' in each);
+    const [first, measured, final, metrics] = all.filter((each) => 'stage' in each);
+    expect(measured).toMatchObject({ stage: 'partial', report: { result: { seeds: ['1', '2'] } } });
     expect(first).toMatchObject({ kind: 'answer', stage: 'partial' });
     expect(final).toMatchObject({ kind: 'answer', stage: 'complete', report: { result: { verdict } } });
     expect(metrics).toMatchObject({ kind: 'metrics', report: final!.report });
@@ -78,13 +80,24 @@ test('there is no search if it is off, or if the scenario passes', async () => {
   expect((await untilRefined(HASTY.replace('6ms', '1s'), true)).steps).not.toContain('searching');
 });
 
-test('the search starts no run after its caller stops reading replies', async () => {
-  const source = sourceOfText(HASTY);
-  const runner = createLocalRunner('0');
-  const run = vi.spyOn(await runner.executor(1), 'run');
-  const report = await advised(source, {}, { advice: false });
-  for await (const reply of searchInSteps(report, { source, settings: [] }, runner))
-    if (reply.kind === 'searching' && reply.done === 2) break;
-  await setTimeout(10);
-  expect(run).toHaveBeenCalledTimes(2);
+test.each(['checking', 'searching'])(
+  'no run starts after the caller stops reading replies while %s',
+  async (kind) => {
+    const moved = `${HASTY.replace('6ms', '1s').replace('poisson(50/s)', 'constant(40/s)')}faults: [{ at: 1s, for: 1s, slow: db, by: 2 }]`;
+    const source = sourceOfText(kind === 'checking' ? moved : HASTY);
+    await source.load();
+    const runner = createLocalRunner('0');
+    const run = vi.spyOn(await runner.executor(1), 'run');
+    let last: Reply | undefined;
+    for await (last of inSteps((send) => sendRuns(source, { advice: true }, runner, send)))
+      if (last.kind === kind && 'done' in last && last.done === 2) break;
+    run.mockClear();
+    await setTimeout(10);
+    expect(last!.kind).toBe(kind);
+    expect(run).not.toHaveBeenCalled();
+  },
+);
+
+test('an error of the work reaches the reader', async () => {
+  await expect(inSteps(() => Promise.reject(new Error('broken'))).next()).rejects.toThrow('broken');
 });

@@ -279,20 +279,15 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await waitForText(where, why);
   });
 
-  test('runs that are too short get longer, and their command gives the same result', async () => {
+  test('a file without a duration gets more runs, and their command gives the same result', async () => {
     writeFileSync(join(folder, 'times.txt'), '1ms\n2ms\n15ms\n');
     writeFileSync(
       join(folder, 'short.yaml'),
-      `duration: 1s
-nodes: { server: { model: queueing/station, params: { service: 'empirical("times.txt")' } } }
-clients: { users: { target: server, arrivals: poisson(100/s), operations: { request: 100% } } }`,
+      `nodes: { server: { model: queueing/station, params: { service: 'empirical("times.txt")' } } }
+clients: { users: { target: server, arrivals: poisson(20/s), operations: { request: 100% } } }`,
     );
-    expect(foretell('run', 'short.yaml', '--no-report').stdout).toContain('too short');
     await open('short.yaml');
-    await page
-      .locator('#section-reproduce code', { hasText: 'duration=' })
-      .first()
-      .waitFor({ state: 'attached' });
+    await page.waitForSelector('[data-stage=refined]');
     await stop();
     const command = (await page.textContent('#section-reproduce code'))!.split(' ').slice(2);
     expect(await page.textContent('#section-reproduce table')).toContain(
@@ -305,7 +300,7 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
   test('the page shows no inconclusive verdict while more runs can decide it', async () => {
     writeFileSync(
       join(folder, 'rare.yaml'),
-      SHOP.replace('4s', '1s').replace(/availability.*/, 'p99(users) < 90ms'),
+      SHOP.replace('4s', '1s\ncontinue: false').replace(/availability.*/, 'p99(users) < 90ms'),
     );
     expect(resultOfCommand('rare.yaml')).toMatch(/^INCONCLUSIVE/);
     await page.addInitScript(`window.seen = new Set();

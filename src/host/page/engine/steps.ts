@@ -9,7 +9,7 @@ export async function* inSteps(work: (send: Send) => Promise<void>): AsyncGenera
   const [reader, writer] = [readable.getReader(), writable.getWriter()];
   work((reply) => new Promise((resume) => writer.write([reply, resume]))).then(
     () => writer.close(),
-    (error) => writer.ready.then(() => writer.abort(error)),
+    (error) => writer.abort(error),
   );
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     const [reply, resume] = next.value;
