@@ -1,7 +1,6 @@
 /** The times that a file may leave out or pin, and the same scenario at other times. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { builtinModels } from '../../models/index.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { SECOND } from '../../src/kernel/time.js';
@@ -13,8 +12,8 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Setting } from '../../src/scenario/settings.js';
 import { timeSettings, withTimes } from '../../src/scenario/timing.js';
 import { effort } from '../support/effort.js';
+import { models } from '../support/small-scenario.js';
 
-const models = builtinModels();
 
 const textOf = (top: string, faults = '', load = 'arrivals: poisson(0.1/s)') => `${top}
 nodes: { api: { model: service, params: { operations: [ wait 5ms ] } } }
