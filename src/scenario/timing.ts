@@ -9,7 +9,10 @@ import type { Setting } from './settings.js';
 import { dailyIn, onOneClock, varies, withConstantRates, withoutDefaultStart } from './time-of-day.js';
 
 export interface Timing {
-  /** The times that a pilot run has yet to choose. Until then they have fixed values, which hunts and estimates use. */
+  /**
+   * The times that a pilot run has yet to choose. Until then they have fixed values, which hunts and estimates use.
+   * An `at` that is open alone needs no pilot run, because it follows from the other two.
+   */
   readonly open: readonly ('duration' | 'warmUp' | 'at')[];
   /** Set once a pilot run has chosen the duration. */
   readonly isChosen?: true | undefined;

@@ -35,7 +35,7 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
     ),
     timing: {
       // A warm-up of a number of operations has its own pilot runs, which need a fixed duration.
-      open: hasDuration || warmUpBy.kind === 'operations' ? [] : open,
+      open: hasDuration || warmUpBy.kind === 'operations' ? open.filter((time) => time === 'at') : open,
       isContinued,
       timers: timersOf(read, root, models),
       ending,
