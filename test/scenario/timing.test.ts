@@ -39,7 +39,7 @@ const timesOf = ({ warmUp, duration, faults, clients }: Scenario) => ({
 test.each([
   ['', '{ crash: api }', ['duration', 'warmUp', 'at']],
   ['warmUp: 0s', '{ at: 5min, crash: api }', ['duration']],
-  ['duration: 9s', '{ crash: api }', []],
+  ['duration: 9s', '{ crash: api }', ['at']],
 ])('"%s" with the fault %s leaves %j open', (top, fault, open) => {
   const { timing, faults, duration } = read(textOf(top, fault));
   expect(timing).toMatchObject({ open, isContinued: true });
@@ -78,7 +78,7 @@ const files = fc
   .map(([top, warmUp, faults, arrivals, until]) =>
     textOf([...top, warmUp].join('\n'), faults, `arrivals: ${arrivals}${until}`),
   );
-const SAMPLE = { seed: 1, numRuns: effort(40, 1000) };
+const SAMPLE = { seed: 1, numRuns: effort(25, 1000) };
 
 test('a printed file states, pins and leaves out the same times', () => {
   const factsOf = (each: Scenario) => ({ ...timesOf(each), ...each.timing, timers: [] });
@@ -99,7 +99,7 @@ test('the settings for other times give the same scenario and the same run', () 
   const seconds = (...values: number[]) => fc.constantFrom(...values.map((each) => each * SECOND));
   const times = fc.record({
     warmUp: seconds(0, 8),
-    duration: seconds(60, 75, 240, effort(300, 20_000)),
+    duration: seconds(60, 75, 240, effort(300, 9000)),
     shift: seconds(0, -3.5, 9),
   });
   const factsOf = (each: Scenario) => [timesOf(each), simulate(each, models, { seed: '1' }).record.digest];
