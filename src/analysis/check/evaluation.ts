@@ -47,6 +47,8 @@ export interface Evaluation {
   readonly onset?: { readonly at: Instant; readonly node: string };
   /** Set if nothing was checked, because the faults left too little time before the end of the run. */
   readonly lacksTime?: true;
+  /** For an inconclusive verdict, a duration of the run that would decide it. Foretell tries it if the budget allows. */
+  readonly durationNeeded?: Duration | undefined;
   /** The smallest set of operations that shows the violation. */
   readonly window: readonly OperationRef[];
   /** The events of the messages involved in the violation, in time order. */
@@ -61,8 +63,6 @@ export interface Evaluation {
   readonly mistake?: string;
   /** Rules that were never tested. */
   readonly untested: readonly string[];
-  /** For a pass, one clause for each situation that could have violated the expectation, but did not arise. */
-  readonly unprovoked?: readonly string[] | undefined;
   /**
    * Set if the run had nothing to check or was too short, and the verdict is inconclusive for that reason alone. Random
    * faults can cause either case, so neither counts as a failure.

@@ -103,10 +103,10 @@ test('a hunt needs no times, and its minimal file pins those that it found', () 
   billing: { model: service, params: { threads: 1, operations: [ wait 900ms ] } }
 clients: { shop: { target: orders, arrivals: poisson(1/s) } }
 faults: [{ for: 1s, every: 7s, crash: billing }]
-hunt: { network: false, kinds: [crash] }
+hunt: { network: as-is, kinds: [crash] }
 expect: [ at-least-once(orders) ]`,
   );
-  expect(foretell('hunt', 'lossy.yaml', '--seeds', '20', '--no-report')).toMatchObject({ status: 1 });
+  expect(foretell('hunt', 'lossy.yaml', '--runs', '20', '--no-report')).toMatchObject({ status: 1 });
   const minimal = read('out/lossy/latest/minimal.yaml');
   expect(minimal).toMatch(/^duration: .*^continue: false.*pinned: true/ms);
   expect(minimal).not.toContain('every:');
