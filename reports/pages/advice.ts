@@ -17,14 +17,13 @@ type Closest = NonNullable<Diagnosis['closest']>;
 
 const SHORTFALLS: Readonly<Record<Closest['shortfall'], string>> = {
   misses: 'That is not enough.',
-  harms: 'However, it breaks another expectation, lowers the success rate or causes a warning.',
+  harms: 'However, it breaks another expectation or lowers the success rate.',
   unconfirmed: 'However, other seeds did not confirm a pass.',
   postpones: 'However, a longer run fails again.',
   hunt: 'However, a hunt with random faults still finds a violation.',
   rare: 'However, hunts find the failure too rarely to confirm this change.',
   needless: 'However, these seeds do about as well without it.',
   timing: 'However, the failure returns if the faults begin at another time.',
-  undecided: 'Nothing fails then, but the runs are too short to show a pass.',
 };
 
 export function causeRemarks({ diagnosis, cause }: Pick<Result, 'diagnosis' | 'cause'>): Remark[] {
@@ -53,24 +52,21 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   });
   if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete
-    ? `No remedy was ${closest?.shortfall === 'undecided' ? 'confirmed' : 'found'} in ${formatCount(runs, 'run')}.`
+    ? `No remedy was found in ${formatCount(runs, 'run')}.`
     : 'The search for a remedy was interrupted.';
   if (tried.length === 0) return complete ? [] : [remark('Next', ended)];
   return [remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`), ...partial];
 }
 
-function shortfallText({ shortfall, verdict, unmet = [], backlog, explanation, moved }: Closest): string {
-  if (moved) {
-    const shift = `${formatDuration(Math.abs(moved.shift_s) * SECOND)} ${moved.shift_s < 0 ? 'earlier' : 'later'}`;
-    return `However, ${unmet[0]} fails again if the faults begin ${shift} (seed ${moved.seeds[0]}).`;
-  }
-  if (explanation !== undefined) {
-    const finding =
-      shortfall === 'hunt'
-        ? `However, a hunt still finds a violation of ${unmet[0]}`
-        : `Nothing fails then, but ${unmet[0]} is inconclusive`;
-    return `${finding}: ${explanation.replace(/\.$/, '')}.`;
-  }
+function shortfallText(closest: Closest): string {
+  const { shortfall, verdict, unmet = [], backlog, explanation, moved, heldUntil_s } = closest;
+  const [missed = 'an invariant'] = unmet;
+  if (moved)
+    return `However, ${missed} does not hold if the faults begin at ${formatDuration(moved.to_s * SECOND)}.`;
+  if (heldUntil_s)
+    return `However, ${missed} holds for ${formatDuration(heldUntil_s * SECOND)}, but not in a longer run.`;
+  if (explanation !== undefined)
+    return `However, a hunt still finds a violation of ${missed}: ${explanation.replace(/\.$/, '')}.`;
   if (shortfall === 'unconfirmed' && verdict === 'fail')
     return 'That is not enough: the scenario still fails.';
   const remaining = [

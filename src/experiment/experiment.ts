@@ -36,8 +36,8 @@ import { hasRealServer, unrepeatable } from './run/determinism/unrepeatable.js';
 import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
 import { isSystem, isTraceable } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
+import { evaluationsOf } from './run/outage.js';
 import type { Runner } from './run/runs.js';
-import { settingText } from './run/seeds.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
 import { firstFaultAt } from './run/simulate/needs.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './run/simulate.js';
@@ -249,7 +249,8 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
       return repeated.again.record;
     },
     keep({ seed, span, subject, summary }: FinishedRun): void {
-      const { evaluations, informational, digest } = summary;
+      const { informational, digest } = summary;
+      const evaluations = evaluationsOf(scenario, summary);
       const isIncorrect =
         summary.violations.length > 0 ||
         scenario.expect.some((each, i) => isCorrectness(each) && evaluations[i]!.verdict === 'fail');
@@ -353,11 +354,11 @@ function experimentOf(
   };
   const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
   const { evaluations, informational } = summary;
-  const flags = { shuffleTies, settings: [...settings, ...(decision?.settings ?? []).map(settingText)] };
   const marked = explained?.record ?? record;
   const detail = detailOf(scenario, marked, {
     file,
-    flags,
+    flags: { shuffleTies, settings },
+    decision,
     why,
     evaluations,
     informational,

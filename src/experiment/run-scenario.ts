@@ -11,6 +11,7 @@ import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { addsRuns, BUDGET } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
+import type { Failing } from './explain/interventions/advise.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
@@ -104,7 +105,7 @@ export async function runScenario(
     }
     const report = await advise(
       { ...concluded.report, result, detail },
-      { source, settings: [...settings, ...(decision?.settings ?? [])] },
+      { source, settings, shown: scenario },
       request,
       runner,
     );
@@ -147,9 +148,8 @@ async function withDecision(
   };
 }
 
-interface Design {
+interface Design extends Failing {
   readonly source: ScenarioFile;
-  readonly settings: readonly Setting[];
 }
 
 async function advise(

@@ -32,7 +32,7 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const ran = await runScenario(source, loadAgain(settings), { settings, runs: 1 }, runner);
   if (runner.stopped || ran?.result.expectations[0]?.verdict !== 'fail') return undefined;
   const { advice = [], diagnosis } = (
-    await withAdvice(ran.report, { source, settings }, runner, undefined, breaksLoop)
+    await withAdvice(ran.report, { source, settings, shown: ran.scenario }, runner, undefined, breaksLoop)
   ).result;
   const survives = async (set: Readonly<Record<string, string>>) => {
     const design = lab.designAt(

@@ -15,6 +15,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { followUp } from './follow-up.js';
 import { circumstances } from './statistic.js';
 import { movedInputs } from './uncertainty.js';
 
@@ -106,17 +107,15 @@ export const diagnosis = record('What the search for a remedy has found and trie
     {
       ...remedy.shape,
       shortfall: oneOf(
-        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation. "rare": the failure is too rare for a hunt to confirm the change. "needless": fresh seeds do about as well without it. "timing": the failure returns if the faults begin at another time. "undecided": nothing fails, but the runs are too short to show a pass.',
-        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt', 'rare', 'needless', 'timing', 'undecided'],
+        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, or fewer operations succeed. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation. "rare": the failure is too rare for a hunt to confirm the change. "needless": fresh seeds do about as well without it. "timing": the failure returns if the faults begin at another time.',
+        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt', 'rare', 'needless', 'timing'],
       ),
       unmet: texts(
-        'With "misses", "hunt" and "timing": the expectations that still fail. With "undecided": the one that is inconclusive.',
+        'With "misses", "postpones", "hunt" and "timing": the expectations that are still missed.',
       ).exactOptional(),
-      explanation: text('With "hunt": the violation. With "undecided": what the runs lack.').exactOptional(),
-      moved: record('With "timing": the runs that fail.', {
-        shift_s: number('How much later the faults begin. It is negative if they begin earlier.'),
-        seeds: texts('The seeds of the runs.'),
-      }).exactOptional(),
+      explanation: text('With "hunt": the violation.').exactOptional(),
+      moved: followUp.shape.moved,
+      heldUntil_s: followUp.shape.heldUntil_s,
       backlog: record('With "misses": a backlog that still grows.', {
         group: text('The node group.'),
         resource: text('The resource for which the work waits.'),

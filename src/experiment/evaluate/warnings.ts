@@ -32,7 +32,7 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: reado
   ];
 }
 
-/** The warnings about models and their settings. A remedy must not add to them. */
+/** The warnings about models and their settings. */
 export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
   ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
   ...gcWarnings(scenario),

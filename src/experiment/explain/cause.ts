@@ -20,6 +20,7 @@ import { theoryOf } from '../predict/theory.js';
 import { disturbanceOf } from '../run/disturbance.js';
 import type { Point } from '../run/job.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
+import { evaluationsOf } from '../run/outage.js';
 import type { Runner } from '../run/runs.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
@@ -199,7 +200,11 @@ async function trialOf(
   const scenario = { ...original.scenario, ...changes };
   const collect = () =>
     collectFinished(({ summary }): Trial => {
-      const trial = { summary, evaluations: summary.evaluations, violations: summary.violations };
+      const trial = {
+        summary,
+        evaluations: evaluationsOf(scenario, summary),
+        violations: summary.violations,
+      };
       return isOverloaded ? withOverload(scenario, original.models, trial, summary) : trial;
     });
   const plan = { label: `${original.name}: testing a cause`, seeds: [seed], isPart: true, collect };

@@ -10,7 +10,8 @@ import type { Failure, Result, RunDetail } from '../../analysis/results/result.j
 import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CONNECTIONS_SERIES } from '../../sim/sessions/spec.js';
-import { type Flags, runCommand } from '../run/seeds.js';
+import { type Flags, runCommand, settingText } from '../run/seeds.js';
+import type { Decision } from '../verdict/verdict.js';
 import { evidenceOf } from './detail/failure.js';
 import { operationRows } from './detail/operations.js';
 import { seriesRows } from './detail/series.js';
@@ -28,6 +29,8 @@ export interface DetailOptions {
   readonly why: string;
   /** Options of the run, for the command that reproduces it. */
   readonly flags?: Flags;
+  /** The seeds of the command, and the further settings of this run, if its times are not those of the file. */
+  readonly decision?: Pick<Decision, 'seeds' | 'settings'> | undefined;
   /** The traced messages and marks for the space-time diagram. */
   readonly window: RunDetail['window'];
   /** The causal chain of the violation of `expectation`, or else of the run's main failure. */
@@ -38,7 +41,14 @@ const NS_PER_S = 1e9;
 
 export function detailOf(scenario: Scenario, record: RunRecord, options: DetailOptions): RunDetail {
   const { file, evaluations, informational, result, flags = {} } = options;
-  const replay = result.notRepeated ? undefined : runCommand(file, record.seed, 1, flags);
+  const { seeds, settings: times } = options.decision?.settings.length
+    ? options.decision
+    : { ...result, settings: [] };
+  const others = (flags.settings ?? []).filter(
+    (each) => !times.some(({ path }) => each.startsWith(`${path}=`)),
+  );
+  const settings = [...others, ...times.map(settingText)];
+  const replay = result.notRepeated ? undefined : runCommand(file, record.seed, 1, { ...flags, settings });
   const { failure, failing, violated } = evidenceOf(scenario, record, {
     evaluations,
     informational,
@@ -56,7 +66,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
   return {
     seed: record.seed,
     why: options.why,
-    rerun: runCommand(file, result.seeds[0]!, result.seeds.length, flags),
+    rerun: runCommand(file, seeds[0]!, seeds.length, flags),
     duration_s: Math.min(record.endedAt, scenario.duration) / NS_PER_S,
     faults: record.faults.map(faultRow),
     operations: rows,

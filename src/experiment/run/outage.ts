@@ -9,6 +9,7 @@ import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { canBeDiluted } from './disturbed-bounds.js';
+import type { RunSummary } from './summary.js';
 
 /** The scenario that measures only the outage, with the bounds that apply to it. It is `undefined` if there are none. */
 export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
@@ -25,6 +26,16 @@ export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
     timing: { ...timing, outage: undefined, isContinued: false },
   };
 });
+
+/** The evaluations of a run that count: those of the outage, unless the whole run already violates a bound. */
+export const evaluationsOf = (
+  scenario: Scenario,
+  { evaluations, duringOutage }: RunSummary,
+): RunSummary['evaluations'] =>
+  evaluations.map((whole, i) => {
+    const own = duringOutage?.evaluations[outageOf(scenario)!.expect.indexOf(scenario.expect[i]!)];
+    return own?.checked && whole.verdict !== 'fail' ? own : whole;
+  });
 
 /**
  * When failures, latencies and queues are back at their levels from before the instant `from`, or have settled at

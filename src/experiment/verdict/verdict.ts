@@ -29,6 +29,8 @@ export interface Decision extends Outcome {
   /** One result for each expectation of the file. */
   readonly expectations: readonly ExpectationResult[];
   readonly followUp: FollowUp;
+  /** The seeds of the measured period. */
+  readonly seeds: readonly string[];
   /** The runs that show the verdict. If they have other times, they may check fewer expectations than the file has. */
   readonly shown: Trial;
   /** The settings with which the file has the times of those runs. */
@@ -54,7 +56,16 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
             .map((each) => own.find((other) => other.text === each.text && isKept(other)) ?? each);
     const settings =
       shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario);
-    return { verdict: worst(reasons.map(verdictOfReason)), reasons, expectations, followUp, shown, settings };
+    const seeds = measured.evaluator.runs.map(({ seed }) => seed);
+    return {
+      verdict: worst(reasons.map(verdictOfReason)),
+      reasons,
+      expectations,
+      followUp,
+      seeds,
+      shown,
+      settings,
+    };
   };
   if (timing === undefined || !isComplete(first)) return decision(reasonsOf(first));
   if (timing.isContinued) {

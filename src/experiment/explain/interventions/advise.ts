@@ -4,22 +4,22 @@ import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
 import { isCost } from '../../../analysis/results/subject.js';
-import { greatest, sumOf } from '../../../kernel/collect.js';
+import { greatest } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
-import { durationNotation } from '../../../language/quantity-format.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
+import { laterPeriod } from '../../verdict/continuation.js';
+import type { Decision } from '../../verdict/verdict.js';
 import { type Bench, createBench } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
-import { type FaultTimes, faultTimesOf, type Relapse } from './fault-times.js';
-import { totalDuration } from './ladder.js';
 import { remedyAtEnd } from './measured-inputs.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
@@ -56,16 +56,24 @@ export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'rea
   return verdict === 'fail' && !reasons.some(isMistake) && !reasons.every(isEmpty);
 }
 
+/** A design that fails. */
+export interface Failing extends Editable {
+  /** The scenario of the runs that the report shows. */
+  readonly shown: Scenario;
+}
+
 /** Adds causes and remedies to the report of a repairable failure. `isWanted` restricts the changes to try. */
 export async function withAdvice(
   report: ReportData,
-  design: Editable,
+  design: Failing,
   runner: Runner,
   hunt: ShortHunt | undefined,
   isWanted: (candidate: Candidate) => boolean = () => true,
 ): Promise<ReportData> {
   const { result, detail, diagram } = report;
-  const bench = createBench(design, 'searching for a remedy', runner);
+  const times = timesOfFailure(design.shown, result);
+  const benchOf = (own: Editable, label: string) => createBench(own, label, runner, times);
+  const bench = benchOf(design, 'searching for a remedy');
   const clues = cluesOf(bench.load([])!, report);
   const screen = await screenOf(bench, clues, [
     ...new Set([detail.seed, ...result.seeds, ...seedsOf(result.seeds[0]!, SCREEN_SEEDS_MAX)]),
@@ -75,7 +83,16 @@ export async function withAdvice(
   const advised = await searchRemedies(
     candidatesOf(design).filter(isWanted),
     clues,
-    trialsOf({ design, bench, clues, screen, result, runner, safety: hunt?.(bench, clues, detail.seed) }),
+    trialsOf({
+      design,
+      bench,
+      benchOf,
+      clues,
+      screen,
+      result,
+      runner,
+      safety: hunt?.(bench, clues, detail.seed),
+    }),
   );
   const [cause] = advised.diagnosis.causes;
   return {
@@ -85,15 +102,38 @@ export async function withAdvice(
   };
 }
 
+/** The scenario in which the failure shows, or `undefined` if the file states its times. */
+function timesOfFailure(
+  shown: Scenario,
+  { followUp = {}, reasons, steadiness }: Result,
+): Scenario | undefined {
+  const { continuedTo_s, heldUntil_s, extendedFrom_s, moved } = followUp;
+  if (
+    continuedTo_s &&
+    steadiness.kind !== 'growing' &&
+    reasons.some(({ kind }) => kind === 'growing backlog')
+  )
+    return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
+  return shown.timing?.isChosen || heldUntil_s || extendedFrom_s || moved ? shown : undefined;
+}
+
+/** Runs at other times may check fewer expectations than the result lists. */
+const checkedIn = ({ expect }: Scenario, { expectations }: Result): readonly ExpectationResult[] =>
+  expectations.filter(({ text }) => expect.some((each) => each.text === text));
+
+/** A growing backlog can leave a bound undecided that it would violate in the end. */
+const isAtRisk = ({ verdict, metric }: ExpectationResult, { steadiness }: Result): boolean =>
+  verdict === 'inconclusive' &&
+  steadiness.kind === 'growing' &&
+  metric?.unit === 'ms' &&
+  metric.missing !== 'too few';
+
 export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }: ReportData): Clues {
-  const { expectations, reasons, cause, system } = result;
-  // A growing backlog can leave a bound undecided that it would violate in the end.
-  const isAtRisk = ({ verdict, metric }: ExpectationResult) =>
-    verdict === 'inconclusive' &&
-    result.steadiness.kind === 'growing' &&
-    metric?.unit === 'ms' &&
-    metric.missing !== 'too few';
-  const failed = expectations.flatMap((each, i) => (each.verdict === 'fail' || isAtRisk(each) ? i : []));
+  const { reasons, cause, system } = result;
+  const expectations = checkedIn(scenario, result);
+  const failed = expectations.flatMap((each, i) =>
+    each.verdict === 'fail' || isAtRisk(each, result) ? i : [],
+  );
   const needed = [...(cause?.faults ?? []), ...(cause?.alternatives ?? [])];
   // A repeated fault has another text in the cause than in the run.
   const named = detail.faults.filter(({ text }) => needed.includes(text));
@@ -144,6 +184,7 @@ const isMeasurable = (bound: Expectation, { metric, checked }: ExpectationResult
 interface Setup {
   readonly design: Editable;
   readonly bench: Bench;
+  benchOf(design: Editable, label: string): Bench;
   readonly clues: Clues;
   readonly screen: Screen;
   readonly result: Result;
@@ -157,9 +198,10 @@ function trialsOf(setup: Setup): Trials {
   const { events, seeds } = base;
   const { runsMin, runsMax } = SEARCH_BUDGET;
   const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
+  const expectations = checkedIn(clues.scenario, result);
   // A growing backlog leaves bounds undecided that it does not affect. Their metrics say nothing about a remedy.
-  const missed = clues.failed.filter((i) => usedBy(result.expectations[i]!) > 1);
-  const subject = subjectOf(result.expectations, missed);
+  const missed = clues.failed.filter((i) => usedBy(expectations[i]!) > 1);
+  const subject = subjectOf(expectations, missed);
   const growing = result.reasons.find((each) => each.kind === 'growing backlog')?.backlog;
   const compared = (before: Observation, after: Observation, evidence?: Effect['metric']): Effect => {
     const { metric: own, ...effect } = effectOf(before, after, {
@@ -174,33 +216,25 @@ function trialsOf(setup: Setup): Trials {
       ...(growing && isSettled && { settles: growing.group }),
     };
   };
-  let relapses = 0;
-  const times = faultTimesOf(bench, clues, events);
   const trials: Trials = {
-    ...(times ? withReplays(screen, times, clues) : screen),
+    ...screen,
     isOfProperty: clues.isOfSafety || clues.failed.some((i) => isSafety(clues.scenario.expect[i]!)),
     effectOf: (after) => compared(base, after, improvedMetric(base, after, subject, missed)),
     ...(safety && { mayPass: safety.mayPass }),
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
-      const after = await observeFresh(changes, relapses > 0, hasLarger, setup);
-      // The new seeds may be easier or harder, so they are also run without the change.
-      const [before] = after ? await bench.observe([[]], after.seeds) : [];
-      if (after === undefined || before === undefined) return undefined;
-      const effect = compared(before, after);
-      const shortfall = shortfallOf(before, after, setup) ?? (await laterShortfallOf(changes, after, setup));
+      const tested = await testFresh(changes, hasLarger, setup);
+      if (tested === undefined) return undefined;
+      const { before, after, verdict, ...found } = tested;
+      const effect = { ...compared(before, after), verdict };
       const { tightness } = scorerOf(before, clues.failed, clues.isOfSafety)(after);
-      relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
-      if (shortfall !== undefined) return { effect, shortfall, tightness };
-      const relapse = await times?.test(changes, rarityOf(result));
-      if (times && runner.stopped) return undefined;
-      if (relapse) return { effect, shortfall: 'timing', remaining: remainingAfter(relapse) };
-      if (safety === undefined) return { effect, tightness };
-      const found = clues.isOfSafety ? await safety.test(changes) : undefined;
-      const checked = { ...effect, ...found?.effect, ...(await safety.costsOf(changes)) };
-      if (found === undefined) return { effect: checked, tightness };
-      return runner.stopped
-        ? undefined
-        : { effect: checked, shortfall: found.shortfall, remaining: found.remaining };
+      // A hunt also moves faults, and its counterexample leads to a stronger change.
+      const isHunted = clues.isOfSafety && (found.shortfall ?? 'timing') === 'timing';
+      if (safety === undefined || (found.shortfall && !isHunted)) return { ...found, effect, tightness };
+      const hunted = isHunted ? await safety.test(changes) : undefined;
+      const checked = { ...effect, ...hunted?.effect, ...(await safety.costsOf(changes)) };
+      if (hunted === undefined) return { effect: checked, tightness };
+      const { shortfall, remaining } = hunted.shortfall === 'hunt' || !found.shortfall ? hunted : found;
+      return runner.stopped ? undefined : { effect: checked, shortfall, remaining };
     },
     uncertaintyOf: (moves) =>
       remedyAtEnd(moves, {
@@ -209,38 +243,17 @@ function trialsOf(setup: Setup): Trials {
         runner,
         trials,
         async passes(changes, moved) {
-          const there = { ...setup, bench: moved };
-          const after = await observeFresh(changes, false, false, there);
-          const [before] = after ? await moved.observe([[]], after.seeds) : [];
-          return (
-            after !== undefined && before !== undefined && shortfallOf(before, after, there) === undefined
-          );
+          const there = { ...setup, bench: setup.benchOf(moved, 'input uncertainty') };
+          const tested = await testFresh(changes, false, there);
+          return tested !== undefined && tested.shortfall === undefined;
         },
       }),
-    runs: () => bench.runs + (safety?.runs() ?? 0),
-    spent: () => (bench.runs - (times?.runs ?? 0)) / budget,
+    runs: () => bench.runs + bench.followUps.runs + (safety?.runs() ?? 0),
+    spent: () => bench.runs / budget + bench.followUps.events / SEARCH_BUDGET.events,
     isStopped: () => runner.stopped,
   };
   return trials;
 }
-
-/** A variant that passes with the seeds of the screen must also pass the runs that have exposed others as lucky. */
-const withReplays = (screen: Screen, times: FaultTimes, { failed }: Clues): Screen => ({
-  ...screen,
-  async score(variants) {
-    const scores = [...(await screen.score(variants))];
-    for (const [i, changes] of variants.entries()) {
-      const relapse = scores[i]?.isMet && (await times.replay(changes));
-      if (relapse) scores[i] = scorerOf(screen.base.observation, failed, false)(relapse.observation);
-    }
-    return scores;
-  },
-});
-
-const remainingAfter = ({ unmet, shift, seeds }: Relapse): Confirmation['remaining'] => ({
-  unmet,
-  moved: { shift_s: shift / SECOND, seeds },
-});
 
 /** The number of runs for one occurrence of the rarest failure. */
 function rarityOf({ reasons, seeds }: Result): number {
@@ -254,52 +267,71 @@ function rarityOf({ reasons, seeds }: Result): number {
   return seeds.length / Math.min(...failing.map(({ length }) => length || seeds.length));
 }
 
-/**
- * Runs a change as `foretell run` would, but often enough that the failure would have recurred several times.
- *
- * @param isErratic whether another change passed with one seed and failed by far with others
- */
-async function observeFresh(
-  changes: readonly Setting[],
-  isErratic: boolean,
-  hasLarger: boolean,
-  { bench, clues, result }: Setup,
-): Promise<Observation | undefined> {
+const isClose = ({ reason }: ExpectationResult): boolean => reason?.kind === 'close';
+
+/** The stopping rule of `foretell run`, with fewer runs at most, but enough that the failure would have recurred several times. */
+function runsWanted(evaluator: Evaluator, hasLarger: boolean, { clues, result }: Setup): number {
   const { min, usual, close, max } = CONFIRMATION_RUNS;
-  const least = Math.ceil((isErratic ? 3 * min : min) * rarityOf(result));
-  const wanted = (evaluator: Evaluator) => {
-    const { length } = evaluator.runs;
-    if (length < min) return min;
-    const results = evaluator.expectations();
-    if (results.some(({ verdict }) => verdict === 'fail')) return length;
-    const isClose = ({ reason }: ExpectationResult) =>
-      reason?.kind === 'close' || reason?.kind === 'too short';
-    const isTooSmall = hasLarger && clues.failed.some((i) => isClose(results[i]!));
-    const most = isTooSmall ? usual : results.some(isClose) ? close : max;
-    return Math.max(least, Math.min(evaluator.wanted, most, Math.max(usual, clues.scenario.runs ?? max)));
-  };
-  return (await bench.observe([changes], bench.freshSeeds(max), wanted))[0];
+  const { length } = evaluator.runs;
+  if (length < min) return min;
+  const results = evaluator.expectations();
+  if (results.some(({ verdict }) => verdict === 'fail')) return length;
+  const isOpen = results.some((each) => isClose(each) || each.reason?.kind === 'too short');
+  const isTooSmall = hasLarger && results.some((each) => isClose(each) && !wasOpen(each, result));
+  const most = Math.min(
+    isTooSmall ? usual : isOpen ? close : max,
+    Math.max(usual, clues.scenario.runs ?? max),
+  );
+  return Math.max(Math.ceil(min * rarityOf(result)), Math.min(evaluator.wanted, most));
 }
 
-function shortfallOf(
-  before: Observation,
-  after: Observation,
-  { clues, screen, result }: Setup,
-): Confirmation['shortfall'] {
-  const { expectations, reasons, verdict } = after;
-  if (
-    reasons.some(({ kind }) => kind !== 'expectation') ||
-    clues.failed.some((i) => expectations[i]!.verdict !== 'pass')
-  )
-    return 'unconfirmed';
-  // If the failure depends on what a fault happens to hit, one run with a violation shows that it is still possible.
-  if (clues.faulted && clues.failed.some((i) => expectations[i]!.metric?.violating)) return 'unconfirmed';
-  if (verdict === 'fail') return 'harms';
-  if (expectations.some((each, i) => each.verdict !== 'pass' && result.expectations[i]!.verdict === 'pass'))
-    return 'unconfirmed';
+/** Whether an expectation was inconclusive without the change too, and not because of an overload. */
+const wasOpen = ({ text }: ExpectationResult, result: Result): boolean =>
+  result.expectations.some(
+    (each) => each.text === text && each.verdict === 'inconclusive' && !isAtRisk(each, result),
+  );
+
+type Objection = Pick<Confirmation, 'shortfall' | 'remaining'>;
+
+/** Compares a change with the failure on fresh seeds, and then decides the file with it. */
+async function testFresh(
+  changes: readonly Setting[],
+  hasLarger: boolean,
+  setup: Setup,
+): Promise<(Objection & Pick<Effect, 'verdict'> & Record<'before' | 'after', Observation>) | undefined> {
+  const { bench, clues, screen, result } = setup;
+  const seeds = bench.freshSeeds(CONFIRMATION_RUNS.max);
+  const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
+  const [after] = await bench.observe([changes], seeds, wanted);
+  // The new seeds may be easier or harder, so they are also run without the change.
+  const [before] = after ? await bench.observe([[]], after.seeds) : [];
+  if (after === undefined || before === undefined) return undefined;
+  const seen = { before, after, verdict: after.verdict };
+  if (after.verdict === 'fail' || clues.failed.some((i) => isClose(after.expectations[i]!)))
+    return { ...seen, ...objectionTo({ ...after, followUp: {} }, result) };
+  if (isNeedless(before, after, clues)) return { ...seen, shortfall: 'needless' };
   if ([screen.base.observation, before].every((each) => losesTooMany(each, after, clues.isOfSafety)))
-    return 'harms';
-  return isNeedless(before, after, clues) ? 'needless' : undefined;
+    return { ...seen, shortfall: 'harms' };
+  const decision = await bench.decide(changes, seeds, wanted);
+  return decision && { ...seen, verdict: decision.verdict, ...objectionTo(decision, result) };
+}
+
+/** Why a change with this verdict is no remedy for the failure in `result`, if it is none. */
+function objectionTo(
+  { verdict, reasons, followUp }: Pick<Decision, 'verdict' | 'reasons' | 'followUp'>,
+  result: Result,
+): Objection {
+  const { moved, heldUntil_s } = followUp;
+  const open = reasons.flatMap((each) => (each.kind === 'expectation' ? each.expectation : []));
+  const unmet = open.map(({ text }) => text);
+  if (moved) return { shortfall: 'timing', remaining: { unmet, moved } };
+  if (heldUntil_s) return { shortfall: 'postpones', remaining: { unmet, heldUntil_s } };
+  const remains = result.expectations.some(
+    (each) => unmet.includes(each.text) && (each.verdict === 'fail' || isAtRisk(each, result)),
+  );
+  if (remains || open.length < reasons.length) return { shortfall: 'unconfirmed' };
+  if (verdict === 'fail') return { shortfall: 'harms' };
+  return open.every((each) => wasOpen(each, result)) ? {} : { shortfall: 'unconfirmed' };
 }
 
 /** Whether the same seeds meet the bounds without the change too, and it brings no clear gain. */
@@ -313,37 +345,6 @@ export function isNeedless(before: Observation, after: Observation, { failed, is
     if (now.metric?.violating) return true;
     return !old.metric.violating && usedBy(now) > (1 - GAIN_MIN) * usedBy(old);
   });
-}
-
-/** A resource that is this busy may be using up a buffer. One run that is this many times as long shows whether it is. */
-const LASTING = { utilisation: 0.97, factor: 5 };
-/** A wait of this share of the run can move a violation beyond its end. The run is lengthened by at most `factorMax`. */
-const WAITING = { share: 0.1, factorMax: 20 };
-
-/** Tests whether a change only postpones the failure beyond the end of the run, as a larger burst, queue or backoff can. */
-async function laterShortfallOf(
-  changes: readonly Setting[],
-  { pressures, seeds }: Observation,
-  { bench, clues, screen }: Setup,
-): Promise<Confirmation['shortfall']> {
-  const { duration } = clues.scenario;
-  const wait = sumOf(changes, ({ value }) => totalDuration(value));
-  const mayPostpone = clues.isOfSafety
-    ? wait >= WAITING.share * duration
-    : pressures.some(({ utilisation }) => utilisation >= LASTING.utilisation);
-  if (!mayPostpone) return undefined;
-  const length = clues.isOfSafety
-    ? Math.min(duration + 2 * wait, WAITING.factorMax * duration)
-    : LASTING.factor * duration;
-  const longer = [...changes, { path: 'duration', value: durationNotation(length) }];
-  const [later] = screen.accepts(longer) ? await bench.observe([longer], seeds.slice(0, 1)) : [];
-  if (clues.isOfSafety)
-    return clues.failed.some((i) => later?.expectations[i]?.verdict === 'fail') ? 'postpones' : undefined;
-  // A rate or a count may change with the duration alone.
-  const bounds = later?.expectations.filter(
-    ({ metric }, i) => clues.failed.includes(i) && (metric?.unit === 'ms' || metric?.unit === 'ratio'),
-  );
-  return bounds?.some((each) => usedBy(each) > 1) ? 'postpones' : undefined;
 }
 
 export function effectOf(

@@ -1,14 +1,19 @@
 /** Runs changed scenarios for a search, and counts what that costs. */
 
 import { numbersFrom, put } from '../../../kernel/collect.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
+import { isMovable, withTimes } from '../../../scenario/timing.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
+import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
-import type { Point } from '../../run/job.js';
+import type { Collector, Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedAt } from '../../run/seeds.js';
-import { runVariants } from '../../run/variants.js';
+import { runProcedure, runVariant, runVariants } from '../../run/variants.js';
+import { checking, type Procedure } from '../../verdict/trials.js';
+import { type Decision, decide } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
 import { type Observation, observationOf } from './observation.js';
 
@@ -18,19 +23,30 @@ export interface Bench {
   /**
    * Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail.
    *
-   * @param wanted returns the number of runs that a variant needs; by default it uses all seeds
-   * @param shift moves the faults by this many ns, except those that are present from the start
+   * @param wanted returns the number of runs that a variant needs; by default it uses all seeds, with a limit on events
    */
   observe(
     variants: readonly (readonly Setting[])[],
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
-    shift?: number,
   ): Promise<readonly (Observation | undefined)[]>;
+  /** The verdict of the file with these changes, at its own times. There is none if the runs do not finish. */
+  decide(
+    changes: readonly Setting[],
+    seeds: readonly string[],
+    wanted?: (evaluator: Evaluator) => number,
+  ): Promise<Decision | undefined>;
   /** Seeds that no earlier call has returned, and that an ordinary experiment does not reach. */
   freshSeeds(count: number): readonly string[];
-  /** The number of runs of changed scenarios so far. */
+  /** The number of observed runs of changed scenarios so far. */
   readonly runs: number;
+  /** What verdicts have needed beyond their measured periods. */
+  readonly followUps: Readonly<Effort>;
+}
+
+interface Effort {
+  runs: number;
+  events: number;
 }
 
 /** A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed. */
@@ -45,9 +61,18 @@ const outlastsGracePeriod = (variant: LoadedScenario, base: LoadedScenario): boo
     );
   });
 
-/** `label` starts the progress line. */
-export function createBench({ source, settings }: Editable, label: string, runner: Runner): Bench {
+/**
+ * @param label starts the progress line
+ * @param shown the design at other times than its file states; all variants are then observed at those times
+ */
+export function createBench(
+  { source, settings }: Editable,
+  label: string,
+  runner: Runner,
+  shown?: Scenario,
+): Bench {
   const loaded = new Map<string, LoadedScenario | undefined>();
+  const followUps = { runs: 0, events: 0 };
   let runs = 0;
   let batches = 0;
   let eventsMax = Infinity;
@@ -57,26 +82,25 @@ export function createBench({ source, settings }: Editable, label: string, runne
       if (loaded.has(key)) return loaded.get(key);
       const variant = source.loadAgain([...settings, ...changes]);
       const isVoid = changes.length > 0 && outlastsGracePeriod(variant, load([])!);
-      return put(loaded, key, isVoid ? undefined : variant);
+      return put(loaded, key, isVoid ? undefined : atTimesOf(shown, variant));
     } catch (error) {
       return put(loaded, key, ifMistake(undefined)(error));
     }
   };
-  const pointOf = (changes: readonly Setting[], index: number, shift: number) => {
+  const pointOf = (changes: readonly Setting[], index: number, isLimited: boolean) => {
     const { scenario, models, modelFiles } = load(changes)!;
-    const maxEvents = changes.length === 0 ? scenario.maxEvents : Math.min(scenario.maxEvents, eventsMax);
-    const faults = scenario.faults.map((each) => (each.at > 0 ? { ...each, at: each.at + shift } : each));
-    return { name: source.file, scenario: { ...scenario, maxEvents, faults }, models, modelFiles, index };
+    const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
+    return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
   };
   const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
   const progress: Progress = {
     update: (_, before, clocks) => line.update(runs, before, clocks),
     end: line.end,
   };
-  const observe: Bench['observe'] = async (variants, seeds, wanted, shift = 0) => {
+  const observe: Bench['observe'] = async (variants, seeds, wanted) => {
     const observations = variants.map((): Observation | undefined => undefined);
     const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-    const points = variants.map((changes, i) => pointOf(changes, i, shift));
+    const points = variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted));
     const plan = { variants: points, seeds, collect, isPart: true, progress };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
@@ -93,6 +117,18 @@ export function createBench({ source, settings }: Editable, label: string, runne
     // Some mistakes in a variant show only when it runs. They must not cost the user the verdict.
     observe: (variants, ...rest) =>
       observe(variants, ...rest).catch(ifMistake(variants.map(() => undefined))),
+    decide(changes, seeds, wanted) {
+      const stated = { ...source.loadAgain([...settings, ...changes]), name: source.file };
+      const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
+      const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario) };
+      return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)
+        .then(
+          (measured) =>
+            measured && runProcedure(counted(decide(question, measured), followUps), stated, runner),
+        )
+        .catch(ifMistake(undefined));
+    },
+    followUps,
     freshSeeds(count) {
       batches += 1;
       return numbersFrom(0, count).map((i) => seedAt(`confirm-${batches}`, i));
@@ -103,6 +139,42 @@ export function createBench({ source, settings }: Editable, label: string, runne
   };
 }
 
+/** Gives a variant the times of `shown`, and the expectations that apply then. */
+function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario): LoadedScenario {
+  if (shown?.timing === undefined) return variant;
+  const { scenario } = variant;
+  const { warmUp, warmUpBy, duration, timing } = shown;
+  const faultAt = ({ faults }: Scenario) => faults.find(isMovable)?.at ?? 0;
+  const times = {
+    ...(warmUpBy.kind === 'time' && { warmUp }),
+    duration,
+    shift: faultAt(shown) - faultAt(scenario),
+  };
+  const expect = scenario.expect.filter(({ text }) => shown.expect.some((each) => each.text === text));
+  return { ...variant, scenario: checking(withTimes(scenario, times, timing), expect) };
+}
+
+function* counted<T>(procedure: Procedure<T>, effort: Effort): Procedure<T> {
+  for (let step = procedure.next(); ; step = procedure.next()) {
+    if (step.done === true) return step.value;
+    const { collector } = step.value;
+    const add: Collector['add'] = (outcome) => {
+      effort.runs += 1;
+      if (outcome.kind === 'finished') effort.events += outcome.summary.events;
+      collector.add(outcome);
+    };
+    yield {
+      ...step.value,
+      collector: {
+        add,
+        get wanted() {
+          return collector.wanted;
+        },
+      },
+    };
+  }
+}
+
 function collectorOf(
   { scenario, models }: Point,
   runsMax: number,
@@ -110,6 +182,7 @@ function collectorOf(
 ) {
   const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, runsMax });
   return {
+    scenario,
     evaluator,
     add: evaluator.add,
     get wanted() {

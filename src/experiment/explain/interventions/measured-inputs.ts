@@ -5,7 +5,6 @@ import type { Setting } from '../../../scenario/settings.js';
 import type { Runner } from '../../run/runs.js';
 import { type End, movedBy, strainsOfPass, unfavourableEnd } from '../uncertainty/ends.js';
 import { measuredInputs } from '../uncertainty/inputs.js';
-import { type Bench, createBench } from './bench.js';
 import type { Editable } from './candidate.js';
 import { enlarged, namesOf, type Trials } from './remedies.js';
 import { type Move, settingsOf } from './search.js';
@@ -15,8 +14,8 @@ interface Study {
   readonly seeds: readonly string[];
   readonly runner: Runner;
   readonly trials: Trials;
-  /** Confirms changes on a bench whose inputs have moved. */
-  passes(changes: readonly Setting[], bench: Bench): Promise<boolean>;
+  /** Confirms changes of a design whose inputs have moved. */
+  passes(changes: readonly Setting[], moved: Editable): Promise<boolean>;
 }
 
 /** The factors by which a remedy is enlarged. The first one gives the next round value. */
@@ -37,10 +36,7 @@ export async function remedyAtEnd(moves: readonly Move[], study: Study): Promise
       ...source,
       loadAgain: (all: readonly Setting[]) => movedBy(shift, source.loadAgain(all)),
     };
-    return study.passes(
-      settingsOf(some),
-      createBench({ ...design, source: moved }, 'input uncertainty', runner),
-    );
+    return study.passes(settingsOf(some), { ...design, source: moved });
   };
   const end = await endOf(moves);
   if (end === undefined) return undefined;

@@ -11,7 +11,6 @@ import type { Evaluator } from '../../evaluate/evaluator.js';
 import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
-import { modelWarnings } from '../../evaluate/warnings.js';
 import { relevantResources } from '../../run/key-classes.js';
 
 export interface Observation extends Outcome {
@@ -21,8 +20,6 @@ export interface Observation extends Outcome {
   readonly valuesByRun: readonly (readonly number[])[];
   /** Whether a queue grows, or settles too slowly for runs of this length. */
   readonly isUnsettled: boolean;
-  /** The number of the families' warnings, such as that a release did not finish within the run. */
-  readonly warnings: number;
   readonly operations: number;
   /** The share of all client operations that did not succeed. */
   readonly failed: number;
@@ -72,7 +69,6 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
       steadiness.kind === 'growing' ||
       evaluator.steadiness.stocks.drifts().length > 0 ||
       expectations.some(({ reason }) => reason?.kind === 'too short'),
-    warnings: modelWarnings(scenario, { runs, rows: [] }).length,
     operations,
     failed: shareWithout('succeeded'),
     disconnected: disconnectedIn(scenario, runs),

@@ -67,7 +67,10 @@ interface Tested extends Confirmation {
   readonly moves: readonly Move[];
 }
 
-type Remaining = Pick<NonNullable<Diagnosis['closest']>, 'unmet' | 'backlog' | 'explanation' | 'moved'>;
+type Remaining = Pick<
+  NonNullable<Diagnosis['closest']>,
+  'unmet' | 'backlog' | 'explanation' | 'moved' | 'heldUntil_s'
+>;
 
 const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
@@ -173,7 +176,7 @@ async function testPassing(search: Search, trials: Trials, onPass: () => void): 
         tested.push(...(await test(attempt, search, trials)));
     }
   }
-  return tested;
+  return tested.length > 0 ? tested : testUndecided(search, trials);
 }
 
 /** Advances the search until variants pass and their alternatives have been tried, or until the budget is spent. */
@@ -406,8 +409,6 @@ async function closestOf(
   const isUseless = (each: Tested) =>
     preventsWork(each) || (clues.isOfSafety && each.shortfall === 'postpones');
   if (tested.length > 0) return tested.find(provesCause) ?? tested.find((each) => !isUseless(each));
-  const undecided = undecidedOf(search, trials);
-  if (undecided) return undecided;
   const helpOf = helpIn(clues, trials);
   const helpful = search.attempts.filter(
     (each) => each.isMet || (!each.isHarmful && helpOf(each) >= GAIN_MIN),
@@ -452,32 +453,18 @@ function helpIn({ scenario, failed }: Clues, { base }: Trials): (attempt: Attemp
   };
 }
 
-/** The best variant in which nothing fails any more, but whose runs are too short to decide an expectation that failed. */
-function undecidedOf({ attempts }: Search, trials: Trials): Tested | undefined {
-  const openIn = ({ expectations }: Observation) =>
-    expectations.find(
-      ({ verdict, metric }, i) =>
-        verdict === 'inconclusive' &&
-        (metric === undefined || metric.missing === 'too few') &&
-        trials.base.observation.expectations[i]!.verdict === 'fail',
-    );
+/** Tests the best variant in which nothing fails, but whose runs are too short for a pass. A verdict can lengthen them. */
+async function testUndecided({ attempts }: Search, trials: Trials): Promise<Tested[]> {
   const open = attempts.filter(
-    ({ isHarmful, observation }) =>
+    ({ isMet, isHarmful, observation: { verdict, expectations } }) =>
+      !isMet &&
       !isHarmful &&
-      observation.verdict === 'inconclusive' &&
-      observation.reasons.every(({ kind }) => kind === 'expectation') &&
-      openIn(observation),
+      verdict === 'inconclusive' &&
+      expectations.every((each) => each.metric?.value == null || usedBy(each) <= 1),
   );
   const best = greatest(open, (each) => gainOf(each, trials.base) - each.moves.length);
-  if (best === undefined || trials.isStopped()) return undefined;
-  const { text, reason, observed } = openIn(best.observation)!;
-  const explanation = reason && 'explanation' in reason ? reason.explanation : observed;
-  return {
-    moves: best.moves,
-    effect: trials.effectOf(best.observation),
-    shortfall: 'undecided',
-    remaining: { unmet: [text], explanation },
-  };
+  const confirmation = best && (await trials.confirm(settingsOf(best.moves)));
+  return confirmation ? [{ ...confirmation, moves: best.moves }] : [];
 }
 
 function remainingIn({ expectations, reasons }: Observation): Remaining {

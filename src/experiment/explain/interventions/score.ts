@@ -14,7 +14,7 @@ export interface Score {
   readonly isMet: boolean;
   /** How much of their allowance the failed bounds use. At 1 or below, they hold with a clear margin. */
   readonly tightness: number;
-  /** Whether something fails that did not fail before, fewer operations succeed or sessions connect, or the result gets a new warning. */
+  /** Whether something fails that did not fail before, or fewer operations succeed or sessions connect. */
   readonly isHarmful: boolean;
   /** How far the variant is from passing. It serves only to compare variants. */
   readonly distance: number;
@@ -44,10 +44,7 @@ export const scorerOf =
     return {
       isMet: !isBroken && failed.every((i) => used[i]! <= 1),
       tightness: isBroken ? USED_MAX : Math.max(0, ...tight),
-      isHarmful:
-        used.some(isWorse) ||
-        observation.warnings > base.warnings ||
-        losesTooMany(base, observation, isOfSafety),
+      isHarmful: used.some(isWorse) || losesTooMany(base, observation, isOfSafety),
       distance:
         sumOf([...tight, ...used], (each) => log(Math.max(1, each))) / 2 +
         log1p(100 * missed) +
