@@ -26,7 +26,8 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const settings = lab.settingsAt(load);
   const loadAgain = (all: readonly Setting[]): LoadedScenario => {
     const design = lab.designAt(load, all.slice(settings.length));
-    return { ...design, scenario: withTrial(design.scenario, outlasting(trial, design)) };
+    // A trial has its own times, which a verdict must not change.
+    return { ...design, scenario: { ...withTrial(design.scenario, outlasting(trial, design)), timing: undefined } };
   };
   const source: ScenarioFile = { ...lab.source, loadAgain };
   const ran = await runScenario(source, loadAgain(settings), { settings, runs: 1 }, runner);

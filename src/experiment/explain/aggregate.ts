@@ -5,6 +5,7 @@
  * in memory.
  */
 
+import { evaluationsOf } from '../run/outage.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
@@ -96,6 +97,7 @@ export function createAggregate(
   const { runs, merged } = evaluator;
   const statistics = trackStatistics(scenario, evaluator);
   const collected = new Map<string, unknown[]>();
+  const evaluations: RunSummary['evaluations'][] = [];
   const sizes = trackSizes(scenario);
   const traffic = describeTraffic(scenario);
   const tracked = { scenario, version, theory, evaluator, statistics, sizes, traffic };
@@ -107,6 +109,7 @@ export function createAggregate(
     add(run) {
       statistics.add(run);
       sizes.add(run);
+      evaluations.push(evaluationsOf(scenario, run));
       for (const [name, data] of run.collected) pushTo(collected, name, data);
     },
     throughput: () => throughputOverTime(scenario, merged),
@@ -133,7 +136,8 @@ export function createAggregate(
     },
     runToShow() {
       invariant(runs.length > 0, 'there is a run to show');
-      return mostInformative(scenario.expect, evaluator.expectations(), runs);
+      const checked = runs.map((run, i) => ({ ...run, evaluations: evaluations[i]! }));
+      return mostInformative(scenario.expect, evaluator.expectations(), checked);
     },
   };
 }

@@ -134,7 +134,8 @@ test('a burst allowance that lasts only as long as the run is not advice', async
   api: { model: traffic/gateway, params: { upstream: app, limit: 30, burst: 100 } }
   app: { model: service }`;
   const text = system(nodes, 'availability(users) > 99%');
-  expect((await advised(text, { 'nodes.api.params.burst': '500' })).result.verdict).toBe('pass');
+  const brief = { 'nodes.api.params.burst': '500', continue: 'false' };
+  expect((await advised(text, brief)).result.verdict).toBe('pass');
   const paths = remedyPaths(await advised(text));
   expect(paths[0]).toEqual(['nodes.api.params.limit']);
   expect(paths).not.toContainEqual(['nodes.api.params.burst']);

@@ -1,10 +1,8 @@
-/** A change that passes only at the stated time of a fault is no remedy, and a partial one says what it lacks. */
+/** A change that passes only at the stated time of a fault is no remedy. */
 import { describe, expect, test } from 'vitest';
-import { adviceRemarks } from '../../../reports/pages/advice.js';
 import { cluesOf } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
 import { candidatesOf } from '../../../src/experiment/explain/interventions/candidates.js';
-import { faultTimesOf } from '../../../src/experiment/explain/interventions/fault-times.js';
 import { priorityIn } from '../../../src/experiment/explain/interventions/priority.js';
 import { advised, remedyPaths, sourceOfText } from '../../support/advice.js';
 import { runnerOf } from '../../support/runner.js';
@@ -13,7 +11,7 @@ async function studied(text: string) {
   const design = { source: sourceOfText(text), settings: [] };
   const clues = cluesOf(await design.source.load(), await advised(text, {}, { advice: false }));
   const bench = createBench(design, 'test', runnerOf());
-  return { design, clues, bench, times: faultTimesOf(bench, clues, 1000) };
+  return { design, clues, bench };
 }
 
 /** The ALTER waits for a report that began 1 s earlier, and all reads wait behind it. */
@@ -39,12 +37,11 @@ describe('a fault that meets other work', () => {
     ['a single report', ONCE],
     ['periodic reports', migration('arrivals: constant(15/min)')],
   ])('is moved to the start of %s, which only a real remedy survives', async (_, text) => {
-    const { bench, times } = await studied(text);
+    const { bench } = await studied(text);
     expect((await bench.observe([SHORTER_REPORT], ['1']))[0]!.verdict).toBe('pass');
-    expect(await times!.replay(SHORTER_REPORT)).toBeUndefined();
-    expect(await times!.test(SHORTER_REPORT, 1)).toMatchObject({ unmet: ['max(users) < 500ms'] });
-    expect(await times!.replay(SHORTER_REPORT)).toBeDefined();
-    expect(await times!.test(LOCK_TIMEOUT, 1)).toBeUndefined();
+    const seeds = ['1', '2', '3'];
+    expect(await bench.decide(SHORTER_REPORT, seeds)).toMatchObject({ verdict: 'fail', followUp: { moved: { from_s: 5 } } });
+    expect((await bench.decide(LOCK_TIMEOUT, seeds))!.verdict).toBe('pass');
   });
 
   test('gets only remedies that hold at another time', async () => {
@@ -54,10 +51,6 @@ describe('a fault that meets other work', () => {
       expect((await advised(ONCE, { ...set, 'faults.0.at': '4.1s' }, { advice: false })).result.verdict).toBe(
         'pass',
       );
-  });
-
-  test('is not moved if the failure does not need it', async () => {
-    expect((await studied(ONCE.replace('< 500ms', '< 1ms'))).times).toBeUndefined();
   });
 });
 
@@ -115,15 +108,10 @@ clients:
 faults: [ { at: 1s, for: 2s, pause: api } ]
 expect: [ recovers(users) within 1s ]`;
 
-  test('that the run is too short to show is called inconclusive, and not insufficient', async () => {
-    const { result } = await advised(BACKLOG);
-    expect([result.verdict, result.diagnosis!.closest?.shortfall]).toEqual(['fail', 'undecided']);
-    expect(JSON.stringify(adviceRemarks(result))).toMatch(
-      /is inconclusive: only \d+ operations .* would be long enough/,
-    );
-  });
-
-  test('has a remedy in a run that is long enough', async () => {
-    expect((await advised(BACKLOG, { duration: '10s' })).result.advice).not.toEqual([]);
+  test('that the run is too short to show has a remedy, unless the run may not be lengthened', async () => {
+    const [remedy] = (await advised(BACKLOG)).result.advice!;
+    expect((await advised(BACKLOG, remedy!.set)).result).toMatchObject({ verdict: 'pass', followUp: { extendedFrom_s: 7 } });
+    const { advice, diagnosis } = (await advised(BACKLOG, { continue: 'false' })).result;
+    expect([advice, diagnosis!.closest!.verdict]).toEqual([[], 'inconclusive']);
   });
 });

@@ -1,7 +1,6 @@
 /** Runs the search for remedies one run at a time, so that an edit can cancel it. */
 import type { ReportData } from '../../../analysis/results/result.js';
-import { withAdvice } from '../../../experiment/explain/interventions/advise.js';
-import type { Editable } from '../../../experiment/explain/interventions/candidate.js';
+import { type Failing, withAdvice } from '../../../experiment/explain/interventions/advise.js';
 import { shortHuntOf } from '../../../experiment/hunt/remedies.js';
 import type { Executor, Runner } from '../../../experiment/run/runs.js';
 import type { Reply } from '../messages.js';
@@ -9,7 +8,7 @@ import type { Reply } from '../messages.js';
 /** Replies before each run, and starts that run only when the caller asks for the next reply. */
 export async function* searchInSteps(
   report: ReportData,
-  design: Editable,
+  design: Failing,
   local: Runner,
 ): AsyncGenerator<Reply, ReportData, void> {
   const executor = await local.executor(undefined);

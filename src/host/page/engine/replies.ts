@@ -116,7 +116,8 @@ async function* runs(
     const stage = settings || done > least ? 'refined' : done < least ? 'partial' : 'complete';
     yield metricsOf(stage, variant.scenario, withEarlierAdvice(report, advised));
     if (stage === 'complete' && request.advice && isRepairable(report.result)) {
-      advised = yield* searchInSteps(report, { source: sourceOf(request), settings: [] }, runner);
+      const design = { source: sourceOf(request), settings: [], shown: variant.scenario };
+      advised = yield* searchInSteps(report, design, runner);
       yield metricsOf(stage, variant.scenario, advised);
     }
     if (done < least) continue;
