@@ -131,7 +131,11 @@ export const caveatText = (result: ExpectationResult): string =>
 const outageText = (period: MetricResult['period']): string =>
   period ? `, from the fault at ${timeText(period.from_s)} to the recovery at ${timeText(period.to_s)}` : '';
 
-function doubtText({ reason, metric, isUnconfirmed }: ExpectationResult): string {
+function doubtText({ verdict, reason, metric, isUnconfirmed, undetectedShare }: ExpectationResult): string {
+  if (verdict === 'pass' && undetectedShare !== undefined)
+    return undetectedShare > 0.5
+      ? ', could miss even frequent violations'
+      : `, could miss 1 violation in ${formatCount(Math.floor(Number((1 / undetectedShare).toPrecision(2))))}`;
   if (isUnconfirmed) return ' (one run, no interval)';
   if (reason?.kind === 'too short') return ', runs too short';
   if (reason?.kind === 'too few') return ', too few to decide';

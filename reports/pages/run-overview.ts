@@ -124,6 +124,8 @@ function intervalOf(
   if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null) return {};
   const { value, ciLow, ciHigh, bound, resource, violating } = metric;
   const format = (each: number) => formatBeside(each, bound, formatterOf(metric));
+  if (expectation.undetectedShare !== undefined)
+    return { besideAnswer: format(value) + caveatText(expectation) };
   const parts = [
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,

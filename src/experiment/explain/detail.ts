@@ -49,6 +49,8 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
   );
   const settings = [...others, ...times.map(settingText)];
   const replay = result.notRepeated ? undefined : runCommand(file, record.seed, 1, { ...flags, settings });
+  // A fixed number of runs would not reproduce the intervals on which the runs stopped.
+  const isSequential = result.expectations.some(({ metric }) => metric?.isSequential);
   const { failure, failing, violated } = evidenceOf(scenario, record, {
     evaluations,
     informational,
@@ -66,7 +68,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
   return {
     seed: record.seed,
     why: options.why,
-    rerun: runCommand(file, seeds[0]!, seeds.length, flags),
+    rerun: runCommand(file, seeds[0]!, isSequential ? undefined : seeds.length, flags),
     duration_s: Math.min(record.endedAt, scenario.duration) / NS_PER_S,
     faults: record.faults.map(faultRow),
     operations: rows,

@@ -180,7 +180,8 @@ function collectorOf(
   runsMax: number,
   wanted?: (evaluator: Evaluator) => number,
 ) {
-  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, runsMax });
+  const { loads } = theoryOf(scenario, models, []);
+  const evaluator = createEvaluator(scenario, { loads, runsMax, seeksRareViolations: true });
   return {
     scenario,
     evaluator,

@@ -252,6 +252,8 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   );
   let last: Tested[] = [];
   for (const [i, moves] of [...sizes.values()].entries()) {
+    // A slightly larger size would only postpone the failure a little more.
+    if (last[0]?.shortfall === 'postpones' && i < sizes.size - 1) continue;
     const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
     const shortfall = confirmation?.shortfall;
@@ -259,6 +261,7 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
     const mayBeTooSmall =
       shortfall === 'unconfirmed' ||
       shortfall === 'timing' ||
+      (shortfall === 'postpones' && moves.every(({ candidate }) => addsCapacity(candidate))) ||
       (shortfall === 'needless' && shrunk !== generous);
     if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
   }
