@@ -4,6 +4,7 @@ import type { Node } from '../../language/document.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { isNull } from '../../language/section.js';
 import { occurrencesOf } from '../../sim/faults/index.js';
+import { isCorrectness } from '../expectations/bounded.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
@@ -61,10 +62,12 @@ function provisionalDuration(scenario: Scenario): number {
 
 /** A limit on waiting starts no work. The work that waits shows as a stock. */
 const WITHOUT_TIMERS = /timeout$|^(deadline|backoff|price|clock|env|code|model)$/i;
+/** After such a wait, a model acts again, as by a redelivery. No stock shows a single item, but it can violate a property. */
+const WAIT_OF_MODEL = /Timeout$|^backoff$/;
 const DURATION = /(?<![\w.])\d[\d.]*(?:ms|s|min|h|d)\b/g;
 const KINDS_OF_WORK: readonly string[] = ['steps', 'delay', 'delays'];
 
-function timersOf({ nodes, clients }: Scenario, root: Node, models: Models): Timer[] {
+function timersOf({ nodes, clients, expect }: Scenario, root: Node, models: Models): Timer[] {
   const ofNodes = nodes.flatMap(({ name, model }) =>
     timesIn(nodeIn(root, `nodes.${name}`), `nodes.${name}`).map((timer) => {
       const [, , section, key = ''] = timer.path.split('.');
@@ -75,7 +78,12 @@ function timersOf({ nodes, clients }: Scenario, root: Node, models: Models): Tim
   const ofClients = clients
     .flatMap(({ name }) => ['connection', 'keys'].map((key) => `clients.${name}.${key}`))
     .flatMap((path) => timesIn(nodeIn(root, path), path));
-  return [...ofNodes, ...ofClients].sort((a, b) => a.length - b.length);
+  const waits = (expect.some(isCorrectness) ? nodes : [])
+    .flatMap(({ name, params }) =>
+      Object.keys(params).flatMap((key) => (WAIT_OF_MODEL.test(key) ? `nodes.${name}.params.${key}` : [])),
+    )
+    .flatMap((path) => timesIn(nodeIn(root, path), path));
+  return [...ofNodes, ...ofClients, ...waits].sort((a, b) => a.length - b.length);
 }
 
 function timesIn(node: Node | undefined, path: string): Timer[] {
