@@ -456,7 +456,9 @@ function helpIn({ scenario, failed }: Clues, { base }: Trials): (attempt: Attemp
   };
 }
 
-/** Tests the best variant in which nothing fails, but whose runs are too short for a pass. A verdict can lengthen them. */
+const UNDECIDED_MAX = 6;
+
+/** Tests the best variants in which nothing fails, but whose runs are too short for a pass. A verdict can lengthen them. */
 async function testUndecided({ attempts }: Search, trials: Trials): Promise<Tested[]> {
   const open = attempts.filter(
     ({ isMet, isHarmful, observation: { verdict, expectations } }) =>
@@ -465,9 +467,14 @@ async function testUndecided({ attempts }: Search, trials: Trials): Promise<Test
       verdict === 'inconclusive' &&
       expectations.every((each) => each.metric?.value == null || usedBy(each) <= 1),
   );
-  const best = greatest(open, (each) => gainOf(each, trials.base) - each.moves.length);
-  const confirmation = best && (await trials.confirm(settingsOf(best.moves)));
-  return confirmation ? [{ ...confirmation, moves: best.moves }] : [];
+  open.sort((a, b) => a.moves.length - b.moves.length || a.distance - b.distance);
+  const tested: Tested[] = [];
+  for (const { moves } of open.slice(0, UNDECIDED_MAX)) {
+    if (tested.some(isRemedy) || trials.spent() >= OVERDRAFT.first) break;
+    const confirmation = await trials.confirm(settingsOf(moves));
+    if (confirmation) tested.push({ ...confirmation, moves });
+  }
+  return tested;
 }
 
 function remainingIn({ expectations, reasons }: Observation): Remaining {
