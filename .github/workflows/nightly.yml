@@ -27,6 +27,7 @@ jobs:
           - fencing
           - generator
           - log
+          - metamorphic
           - node-versions
           - page
           - postgres

@@ -7,6 +7,9 @@ import { BUILD, INSTALL_PROGRAMS, runByName } from '../support/by-name.mjs';
 
 const VITEST = 'CAMPAIGN=1 vitest run --config test/vitest.config.ts';
 const INSTALL_REDIS_LIBRARIES = 'node test/support/install.mjs test/campaigns/redis';
+/** `test/support/node-flags.ts` and `test/vitest.config.ts` give the reasons for these flags. */
+const NODE_FOR_SHORT_RUNS =
+  'node --min-semi-space-size=32 --max-semi-space-size=32 --single-threaded-gc --no-allocation-site-pretenuring --no-turbo-inlining';
 const ZOO = 'node test/zoo/zoo.mjs';
 const hunt = (file) => `node dist/bundle/cli.js hunt scenarios/${file} --runs 10000`;
 
@@ -17,6 +20,7 @@ const CAMPAIGNS = {
   collapse: [BUILD, `${VITEST} test/experiment/collapse`],
   conformance: ['node test/campaigns/conformance/run.mjs'],
   coverage: [BUILD, 'node test/campaigns/coverage/intervals.mjs'],
+  'design-events': [BUILD, 'node test/campaigns/metamorphic/design-events.mjs'],
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
   full: [
@@ -30,6 +34,7 @@ const CAMPAIGNS = {
   generator: [BUILD, `${VITEST} test/generator`],
   'hunt-speed': [BUILD, 'node test/zoo/speed.mjs'],
   log: [BUILD, hunt('streaming/log-hunt.yaml')],
+  metamorphic: [BUILD, `${NODE_FOR_SHORT_RUNS} test/campaigns/metamorphic/run.mjs`],
   'node-versions': ['npm run -s compile', 'node test/determinism/node-versions.mjs'],
   page: [BUILD, `${VITEST} test/host/page -t digest`],
   postgres: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/postgres`],

@@ -1,0 +1,86 @@
+/** Loads the compiled modules of a checkout into this process, so that one campaign can measure several builds. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { parse, stringify } from 'yaml';
+
+export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+
+const MODULES = `experiment/experiment experiment/local-runner experiment/run-one experiment/run-scenario
+  experiment/run/constant-load experiment/run/load experiment/run/simulate host/cli/commands/limit
+  host/cli/commands/size host/files/scenario-file
+  kernel/kernel scenario/edit scenario/expectations/bounded scenario/print`.split(/\s+/);
+
+/** A design is the YAML of a scenario as plain data. */
+export const yamlOf = (design) => stringify(design, { aliasDuplicateObjects: false, lineWidth: 0 });
+
+export const settingsOf = (set) => Object.entries(set).map(([path, value]) => ({ path, value }));
+
+/** `folder` receives temporary files. */
+export async function openBuild(checkout, folder) {
+  const api = {};
+  for (const path of MODULES)
+    Object.assign(api, await import(pathToFileURL(resolve(checkout, `dist/src/${path}.js`)).href));
+  const fileOf = (design) => {
+    if (typeof design === 'string') return design;
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'design.yaml'), yamlOf(design));
+    return join(folder, 'design.yaml');
+  };
+  const open = (design) => api.openScenario(fileOf(design), () => {});
+  return {
+    api,
+    checkout,
+    /** Parses a design or a file. Returns `undefined` if it is invalid. */
+    load: (design) =>
+      open(design)
+        .load()
+        .catch((error) => {
+          if (!(error instanceof api.ScenarioError)) throw error;
+        }),
+    withSettings: (design, settings) => parse(api.rewritten(yamlOf(design), settings)),
+    /** The result of `foretell run`. */
+    async run(design, advice = false) {
+      const source = open(design);
+      const runner = api.createLocalRunner('campaign', { histories: 'needed' });
+      return (await api.runScenario(source, await source.load(), { advice, report: false }, runner)).result;
+    },
+    /** The result of `foretell size` or `foretell limit`. */
+    async search(command, design, options) {
+      const common = { json: true, report: false, advice: false, jobs: 1, out: folder };
+      return JSON.parse(await stdoutOf(() => api[command](fileOf(design), { ...common, ...options })));
+    },
+    /** Counts in the kernel, which includes pilot runs, baselines and replays whatever the result reports. */
+    async countEvents(work) {
+      const { prototype } = api.Kernel;
+      const { run } = prototype;
+      let events = 0;
+      prototype.run = function (until, maxEvents) {
+        const before = this.events;
+        const reason = run.call(this, until, maxEvents);
+        events += this.events - before;
+        return reason;
+      };
+      try {
+        return { value: await work(), events };
+      } finally {
+        prototype.run = run;
+      }
+    },
+  };
+}
+
+async function stdoutOf(work) {
+  const { write } = process.stdout;
+  let text = '';
+  process.stdout.write = (chunk) => {
+    text += chunk;
+    return true;
+  };
+  try {
+    await work();
+  } finally {
+    process.stdout.write = write;
+  }
+  return text;
+}
