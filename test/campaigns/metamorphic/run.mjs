@@ -25,6 +25,7 @@ const {
     before: { type: 'string' },
     mutants: { type: 'string', default: '0-199' },
     'no-searches': { type: 'boolean' },
+    'no-twins': { type: 'boolean' },
     resume: { type: 'boolean' },
     out: { type: 'string', default: 'out/metamorphic' },
   },
@@ -64,7 +65,8 @@ async function outcomeOf(index) {
     mutantOf(tools, files, `${set}/${index}`, isSearched),
   );
   // The turns shift with each search, so that searches get both twins too.
-  const twins = ['bound', (index + Math.floor(index / SEARCH_EVERY)) % 2 ? 'renaming' : 'unrelated system'];
+  const turn = (index + Math.floor(index / SEARCH_EVERY)) % 2 ? 'renaming' : 'unrelated system';
+  const twins = options['no-twins'] ? [] : ['bound', turn];
   const outcome = { index, ...mutant, answers: [], findings: [] };
   try {
     Object.assign(outcome, await checkRun(tools, mutant, twins));
