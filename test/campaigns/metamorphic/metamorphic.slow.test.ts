@@ -122,12 +122,13 @@ test('the campaign fails if over 2 % of the mutants break, or of the correct pas
     ]);
 });
 
-test.each(['trial-2/10-ads-fallback', 'trial-2/15-worker-outage', 'trial-4/case-09'])(
-  'a mutant of %s is decided, and breaks no relation',
-  async (name) => {
-    const mutant = await mutantOf(tools, [`test/corpus/${name}.yaml`], name);
-    const { verdict, findings } = await checkRun(tools, mutant, TWINS);
-    expect(verdict).not.toBe('inconclusive');
-    expect(findings.filter(({ isBreak }) => isBreak)).toEqual([]);
-  },
-);
+test.each([
+  ['trial-4/case-06', 'development/38', TWINS],
+  ['defaults/slow-answers', 'development/19', []],
+  ['trial-2/24-label-limit', 'development/42', []],
+])('a mutant of %s is decided, and breaks no relation', async (name, seed, twins) => {
+  const mutant = await mutantOf(tools, [`test/corpus/${name}.yaml`], seed);
+  const { verdict, findings } = await checkRun(tools, mutant, twins);
+  expect(verdict).not.toBe('inconclusive');
+  expect(findings.filter(({ isBreak }) => isBreak)).toEqual([]);
+});
