@@ -28,6 +28,7 @@ jobs:
           - fencing
           - generator
           - log
+          - metamorphic
           - node-versions
           - page
           - postgres
