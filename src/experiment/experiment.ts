@@ -195,11 +195,12 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   };
 }
 
-const isElsewhere = ({ followUp }: Decision): boolean =>
+/** Whether an expectation is missed after the measured period, or at another time of the faults. */
+export const isElsewhere = ({ followUp }: Decision): boolean =>
   followUp.moved !== undefined || followUp.heldUntil_s !== undefined;
 
 /** The uncertainty of measured inputs can leave an expectation open that the decision passes. */
-function decided(result: Result, decision: Decision | undefined): Result {
+export function decided(result: Result, decision: Decision | undefined): Result {
   if (decision === undefined) return result;
   const { followUp } = decision;
   const isOwn = ({ kind }: Reason) => kind === 'expectation' || kind === 'inputs incomplete';

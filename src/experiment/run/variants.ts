@@ -130,7 +130,8 @@ export async function runProcedure<T>(
   }
 }
 
-async function withChosenTimes<P extends Point>(
+/** Chooses the times that the scenarios leave out. */
+export async function withChosenTimes<P extends Point>(
   points: readonly P[],
   areEqual: boolean,
   runner: Runner,

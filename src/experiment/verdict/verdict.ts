@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX, isMovable, timeSettings, withTimes } from '../../scenario/timing.js';
+import type { EvaluatorOptions } from '../evaluate/evaluator.js';
 import { type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
 import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
@@ -23,6 +24,10 @@ export interface Question {
   readonly models: Models;
   /** Whether the number of runs is fixed. Otherwise the stopping rule decides it. */
   readonly hasFixedRuns?: boolean;
+  /** The stopping rule of a search, for runs that replace the measured ones. */
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax'>;
+  /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
+  readonly isApart?: (reason: Reason) => boolean;
 }
 
 export interface Decision extends Outcome {
@@ -56,20 +61,20 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario);
     return { verdict: worst(reasons.map(verdictOfReason)), reasons, expectations, followUp, shown, settings };
   };
-  if (timing === undefined || !isComplete(first)) return decision(reasonsOf(first));
+  if (timing === undefined || !isComplete(first)) return decision(reasonsOf(question, first));
   if (timing.isContinued) {
     measured = yield* extended(question, first);
     if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
   }
-  if (reasonsOf(measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
-    return decision(reasonsOf(measured));
+  if (reasonsOf(question, measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
+    return decision(reasonsOf(question, measured));
   if (timing.isContinued && hasLastingLoad(measured.scenario)) {
     const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
     const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
     if (missed) return decision(missesOf(missed).reasons, missed);
-    if (isGrowing && staysGrowing) return decision(reasonsOf(measured));
+    if (isGrowing && staysGrowing) return decision(reasonsOf(question, measured));
     // The backlog was no overload, so the measured period counts as it is.
     if (isGrowing)
       measured = yield* repeated(
@@ -78,9 +83,9 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
         withTimes(measured.scenario, {}, { isContinued: false }),
       );
     if (unsettled.length > 0)
-      return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
+      return decision([...unsettled, ...reasonsOf(question, measured).filter((each) => !isAboutLater(each))]);
   }
-  const reasons = reasonsOf(measured).filter((each) => !isAboutLater(each));
+  const reasons = reasonsOf(question, measured).filter((each) => !isAboutLater(each));
   if (reasons.length > 0) return decision(reasons);
   const { tried, missed } = yield* moveFaults(stated, measured, models);
   if (tried > 0) followUp = { ...followUp, faultTimes: tried };
@@ -92,17 +97,17 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   return decision(missesOf(missed).reasons, missed);
 }
 
-const reasonsOf = ({ scenario, evaluator }: Trial): readonly Reason[] =>
-  outcomeOfPeriod(scenario, evaluator).reasons;
+const reasonsOf = ({ isApart }: Question, { scenario, evaluator }: Trial): readonly Reason[] =>
+  outcomeOfPeriod(scenario, evaluator).reasons.filter((each) => !isApart?.(each));
 
 /** Whether a reason only predicts what will happen after the measured period. The continuation tests that. */
-function isAboutLater(reason: Reason): boolean {
+export function isAboutLater(reason: Reason): boolean {
   const cause = reason.kind === 'expectation' ? reason.expectation.reason : reason;
   return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
 }
 
 function repeated(
-  { models, hasFixedRuns }: Question,
+  { models, hasFixedRuns, stopping = {} }: Question,
   { evaluator: { runs } }: Trial,
   scenario: Scenario,
 ): Procedure<Trial> {
@@ -112,7 +117,7 @@ function repeated(
         models,
         runs.map(({ seed }) => seed),
       )
-    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), {});
+    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), stopping);
 }
 
 const EXTENSIONS_MAX = 4;
@@ -122,7 +127,7 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
   let trial = first;
   for (let i = 0; i < EXTENSIONS_MAX; i++) {
     const { scenario, evaluator } = trial;
-    const reasons = reasonsOf(trial);
+    const reasons = reasonsOf(question, trial);
     const wanted = reasons.filter((each) => !isAboutLater(each)).map((each) => durationWanted(each, trial));
     const duration = Math.max(0, ...wanted);
     const runs = question.hasFixedRuns ? evaluator.runs.length : RUNS_FOR_SPREAD;
