@@ -43,7 +43,9 @@ export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.incl
 export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
   if (!hasOpenTimes(stated)) return stated;
   const { open } = stated.timing!;
-  const planned = open.includes('at') ? { ...stated, faults: [] } : stated;
+  const planned = open.includes('at')
+    ? { ...stated, faults: stated.faults.filter(({ at }) => at === 0) }
+    : stated;
   const starts = [
     ...changesOf(planned),
     ...planned.faults.filter((each) => !isPermanent(each)).map(({ at }) => at),

@@ -57,7 +57,7 @@ const expecting = (texts: readonly string[]): readonly Setting[] => [
 
 /** Appends permanent faults to those of the file. */
 function addingFaults(values: readonly Setting[], surviving: readonly string[]): readonly Setting[] {
-  const { length } = values.filter(({ path }) => /^faults\.\d+\.at$/.test(path));
+  const length = new Set(values.flatMap(({ path }) => /^faults\.(\d+)\./.exec(path)?.[1] ?? [])).size;
   const added = surviving.map((text, i) => ({
     path: `faults.${length + i}`,
     value: faultOf(text),

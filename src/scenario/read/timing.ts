@@ -8,7 +8,7 @@ import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
 import { dailyIn } from '../time-of-day.js';
-import { type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
+import { entriesOf, type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
 
 /** `read` has the longest possible duration if the file states none, and only the first occurrence of each fault then. */
 export function withTiming(read: Scenario, root: Node, models: Models, isContinued: boolean): Scenario {
@@ -24,7 +24,7 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
     ...(lacksAt ? (['at'] as const) : []),
   ];
   const at = warmUp + Math.floor((duration - warmUp) / 3 / MILLISECOND) * MILLISECOND;
-  const entries = lacksAt ? [{ ...read.faults[0]!, at }] : read.faults;
+  const entries = lacksAt ? entriesOf(read.faults).with(0, { ...read.faults[0]!, at }) : read.faults;
   return {
     ...read,
     duration,

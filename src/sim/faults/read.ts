@@ -38,7 +38,7 @@ export function readFaults(
     const fields = { ...keyword.fields(context), ...timeFields(keyword) };
     const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
     const read: Reading = { context, section, groups, path, item };
-    const times = readTimes(read, duration, items.length === 1);
+    const times = readTimes(read, duration, index === 0 && items.slice(1).every(isFromStart));
     const action = readAction(read, keyword);
     if (times === undefined || action === undefined) continue;
     for (const fault of occurrencesOf({ ...times, action }, duration ?? 0)) {
@@ -56,6 +56,12 @@ export function readFaults(
   }
   return faults;
 }
+
+/** Faults that begin with the run, such as those of `--surviving`, leave the time of the first one free. */
+const isFromStart = (item: Node): boolean =>
+  item.kind !== 'scalar' &&
+  item.kind !== 'list' &&
+  item.entries.some(({ key, value }) => key === 'at' && value.kind === 'scalar' && value.text === '0s');
 
 const at = field({
   is: 'duration',
