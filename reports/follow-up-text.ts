@@ -38,6 +38,23 @@ export function lateFailureText({ heldUntil_s, moved }: FollowUp = {}): string |
   return `the expectations hold for ${timeText(heldUntil_s)}, but not if the load lasts longer. If it does not, set continue: false`;
 }
 
+/** The same in a few words, for one of several variants. */
+export function whenText({ heldUntil_s, moved }: FollowUp = {}): string | undefined {
+  if (moved) return `with the fault at ${timeText(moved.to_s)}`;
+  return heldUntil_s === undefined ? undefined : `after ${timeText(heldUntil_s)} of load`;
+}
+
+/** Appends the periods of several variants to the seeds, if any period was chosen. */
+export function withPeriods(basis: string, variants: readonly { readonly period?: RunPeriod }[]): string {
+  const periods = variants.flatMap(({ period }) => period ?? []);
+  if (!periods.some(({ isChosen }) => isChosen)) return basis;
+  const lengths = periods.map(lengthOf);
+  const [low, high] = [Math.min(...lengths), Math.max(...lengths)].map(timeText);
+  return `${basis}, ${low === high ? low : `${low} to ${high}`} measured (automatic)`;
+}
+
+export const lengthOf = ({ warmUp_s, duration_s }: RunPeriod): number => duration_s - warmUp_s;
+
 export function notReachedText({ notReached: [first, ...others] = [] }: FollowUp = {}): string | undefined {
   if (first === undefined) return undefined;
   const { kind, name, at_s = 0 } = first;

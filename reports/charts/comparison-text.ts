@@ -5,6 +5,7 @@ import type { ExpectationResult, MetricResult } from '../../src/analysis/results
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
+import { whenText } from '../follow-up-text.js';
 import { allInputsText, conditionText, decisiveInputText } from '../measured-inputs-text.js';
 import {
   brief,
@@ -212,8 +213,17 @@ export function comparisonHeadline(result: ComparisonResult): {
     };
   const inA = a && `${a.text} ${FINDINGS[a.verdict]} in A`;
   const inB = b && `${b.text === a?.text ? '' : `${b.text} `}${FINDINGS[b.verdict]} in B`;
-  const verdicts = [inA, inB].filter((text) => text !== undefined).join(' and ');
-  const stated = row === rowOf(result, subject.metric) ? row : undefined;
+  const [whenA, whenB] = [a, b].map((each, i) =>
+    each?.verdict === 'pass' ? undefined : whenText(result[i === 0 ? 'a' : 'b'].followUp),
+  );
+  const verdicts = [
+    [inA, whenA],
+    [inB, whenB],
+  ]
+    .flatMap(([text, when]) => (text && when ? `${text} ${when}` : (text ?? [])))
+    .join(' and ');
+  // The rows describe the measured period, and not a failure at another time.
+  const stated = !whenA && !whenB && row === rowOf(result, subject.metric) ? row : undefined;
   const metric = stated === undefined ? [] : [metricFinding(result, stated)];
   return { text: [verdicts, ...metric, ...otherFailures(sides, subject)].join('. '), row: stated };
 }
@@ -280,11 +290,11 @@ function lowerBoundFinding(result: ComparisonResult, row: ComparedRow, what: str
 /** The duration belongs in the file, because `--set` changes only design B. */
 function tooShortFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
   const needs = Math.max(
-    ...[result.a, result.b].map(({ steadiness }) =>
-      steadiness?.kind === 'too short' ? steadiness.needs_s : 0,
+    ...[result.a, result.b].map(({ steadiness, period }) =>
+      period?.isChosen && steadiness?.kind === 'too short' ? steadiness.needs_s : 0,
     ),
   );
-  const advice = `${needs > 0 ? `Set duration to ${needs}s` : 'Increase duration'} in ${result.a.file === result.b.file ? 'the file' : 'both files'}`;
+  const advice = `${needs > 0 ? `Set duration to ${needs}s` : 'Leave out duration'} in ${result.a.file === result.b.file ? 'the file' : 'both files'}`;
   const known = (['a', 'b'] as const).find((side) => row[`${side}_missing`] !== 'too short');
   if (known === undefined) return `The runs are too short to compare the ${what}. ${advice}`;
   const [letter, other] = known === 'a' ? 'AB' : 'BA';

@@ -6,11 +6,12 @@ import type { MetricResult } from '../../src/analysis/results/result.js';
 import { isOftenViolated, isViolated } from '../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { causeText, dilutionTexts } from '../expectation-reason.js';
+import { notReachedText, whenText } from '../follow-up-text.js';
 import { reasonFact, reasonText } from '../reason-text.js';
 import { growthText } from '../steadiness-text.js';
 import { short } from './text.js';
 
-type Step = Pick<SizingStep, 'reasons' | 'observed' | 'expectations'>;
+type Step = Pick<SizingStep, 'reasons' | 'observed' | 'expectations' | 'followUp'>;
 
 /** A violation explains all other reasons, and so does an invalid run or a growing backlog. */
 const mainReason = ({ reasons }: Step): Reason | undefined =>
@@ -27,7 +28,10 @@ export const isOverBudget = ({ reasons: [first], expectations }: Step): boolean 
   expectations.every(({ text }) => text !== first.expectation.text);
 
 /** The reason for the verdict, or what was observed if the value passes. */
-export function stepText(step: Step): string {
+export const stepText = (step: Step): string =>
+  [whenText(step.followUp) ?? [], factOf(step)].flat().join(', ');
+
+function factOf(step: Step): string {
   const main = mainReason(step);
   if (main === undefined) return step.observed;
   if (main.kind === 'growing backlog')
@@ -50,6 +54,8 @@ export function briefReason(
 ): string | undefined {
   const main = mainReason(step);
   const shown = step.expectations.find(({ text }) => text === deciding);
+  const when = whenText(step.followUp);
+  if (when !== undefined) return when;
   if (main?.kind === 'pending') return `nodes of ${main.group} stay pending`;
   if (main === undefined || shown?.metric?.missing === 'growing') return undefined;
   if (isOverBudget(step)) return 'over budget';
@@ -63,6 +69,7 @@ export function briefReason(
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
+  if (main.kind === 'drift') return `${main.group} has not settled`;
   if (main.kind === 'no success') return `no operation of ${main.client} succeeds`;
   if (main.kind === 'overcommitted') return 'a machine runs out of memory';
   if (main.kind === 'leak') return 'runs end before a leak fills the memory';
@@ -95,8 +102,8 @@ export const isTabulated = (
 export const verdictNote = (text: string | undefined): { small?: string } =>
   text === undefined ? {} : { small: `(${short(text, 40)})` };
 
-/** Warns if the runs of the answer hide an outage. Without an answer, warns if the first value had an invalid run. */
+/** Warns if the runs of the answer hide an outage, or did not reach something. Without an answer, warns if the first value had an invalid run. */
 export const stepWarnings = (answer: Step | null, [first]: readonly Step[]): string[] =>
   answer === null
     ? (first?.reasons.filter(isOfInvalidRun).map(reasonText) ?? []).slice(0, 1)
-    : dilutionTexts(answer.expectations);
+    : [dilutionTexts(answer.expectations), notReachedText(answer.followUp) ?? []].flat();

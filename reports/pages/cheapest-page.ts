@@ -15,22 +15,13 @@ import {
   verdictNote,
 } from '../charts/step-text.js';
 import { capital, counted, listed, quantity } from '../charts/text.js';
+import { withPeriods } from '../follow-up-text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
 import { assumedTexts } from './assumed.js';
 import { columnsFor } from './csv.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { aside, basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
-import {
-  type Drawn,
-  left,
-  note,
-  questionText,
-  type Remark,
-  right,
-  table,
-  titled,
-  verdictCell,
-} from './page.js';
+import { basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
+import { type Drawn, left, note, questionText, right, table, titled, verdictCell } from './page.js';
 import { reproduce } from './reproduce.js';
 import { printed } from './terminal.js';
 
@@ -82,8 +73,8 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
     checks: [],
     numbers: { table: designTable(near, result), noun: 'design' },
     findings,
-    steps: pasteSteps(result),
-    basis: basisOf(result),
+    steps: pods?.lines.map((line, i) => command(i === 0 ? 'Paste' : '', line)) ?? [],
+    basis: withPeriods(basisOf(result), answer ? [answer] : designs),
     rerun,
     files,
   };
@@ -97,12 +88,6 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
     reproduce: reproduce(result, { rerun, digests: [], files }),
   });
 }
-
-/** A run of the pasted design is inconclusive unless it lasts as long as the runs that the search needed. */
-const pasteSteps = ({ pods, answer }: CheapestResult): Remark[] => [
-  ...(pods?.lines.map((line, i) => command(i === 0 ? 'Paste' : '', line)) ?? []),
-  ...(pods && answer?.duration_s ? [aside('Check', `Run it with --set duration=${answer.duration_s}s`)] : []),
-];
 
 /** Terminal output. */
 export const cheapestSummary = printed(composeCheapest);

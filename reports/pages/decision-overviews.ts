@@ -45,6 +45,7 @@ import {
 import { collapseOf, stabilityFinding } from '../charts/stability-text.js';
 import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/step-text.js';
 import { quantity } from '../charts/text.js';
+import { notReachedText, whenText, withPeriods } from '../follow-up-text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { assumedTexts, assumedTextsOfVariants } from './assumed.js';
@@ -126,16 +127,17 @@ export function comparisonOverview(result: ComparisonResult): Overview {
       result.seeds.length > 1
         ? []
         : [{ label: 'Next', ...hinted('One run gives no interval', 'Compare again with --runs 3 or more') }],
-    basis: basisOf(result),
+    basis: withPeriods(basisOf(result), [a, b]),
     rerun,
     files,
   };
 }
 
-/** The families' warnings about both designs. */
+/** The families' warnings about both designs, and what their runs did not reach. */
 function familyWarnings({ a, b }: ComparisonResult): string[] {
-  const ofA = warningTexts(a);
-  const ofB = warningTexts(b);
+  const [ofA = [], ofB = []] = [a, b].map((side) =>
+    [warningTexts(side), notReachedText(side.followUp) ?? []].flat(),
+  );
   return [
     ...ofA.map((text) => `${ofB.includes(text) ? 'A and B' : 'A'}: ${text}`),
     ...ofB.filter((text) => !ofA.includes(text)).map((text) => `B: ${text}`),
@@ -177,7 +179,9 @@ function comparedChecks(result: ComparisonResult, stated: readonly (ComparedRow 
     const row = metric && result.rows.find((each) => isRowOf(metric, each));
     const sides = (['a', 'b'] as const).map((side) => {
       const { verdict } = result[side].expectations?.find((each) => each.text === text) ?? {};
-      return verdict === undefined ? null : { verdict, observed: row ? sideText(row, side) : '' };
+      // The row has the value of the measured period, which does not show a failure at another time.
+      const when = verdict === 'pass' ? undefined : whenText(result[side].followUp);
+      return verdict === undefined ? null : { verdict, observed: when ?? (row ? sideText(row, side) : '') };
     });
     return { ...checkOfBoth(text, sides), besideAnswer: sidesText(sides, !stated.includes(row)) };
   });
@@ -326,7 +330,7 @@ function searchOverview(result: SizingResult | LimitResult): Omit<Overview, 'top
     checks: [],
     numbers: { table: table(columns, rows), noun: 'value', keyRows },
     steps: searchSteps(result),
-    basis: basisOf(result),
+    basis: withPeriods(basisOf(result), answer ? [answer] : steps),
     rerun,
     files,
   };

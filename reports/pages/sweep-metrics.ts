@@ -1,7 +1,6 @@
 /** The metrics of a sweep's points in tables: load, utilisation, latency and theory. */
 
 import { currencyOf } from '../../src/analysis/cost.js';
-import { formatDuration } from '../../src/analysis/format.js';
 import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
 import type { ExpectationResult, Row } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
@@ -46,20 +45,22 @@ export interface PointMetrics {
 /** Explains why some points have no latency values, and how to get them. */
 export function steadinessNotes(points: readonly SweepPoint[]): readonly string[] {
   const kinds = new Set(points.map(({ steadiness }) => steadiness?.kind));
-  const longest = Math.max(
-    0,
-    ...points.map(({ steadiness }) => (steadiness?.kind === 'too short' ? steadiness.needs_s : 0)),
-  );
   return [
     ...(kinds.has('growing')
       ? ['growing: at these points a backlog keeps growing, so the results depend on the run length']
       : []),
     ...(kinds.has('too short')
-      ? [
-          `too short: to measure latency at every point, runs must last up to ${formatDuration(longest * 1e9)}: --set duration=${longest}s`,
-        ]
+      ? [`too short: to measure latency at every point, ${longerRunsText(points)}`]
       : []),
   ];
+}
+
+/** An automatic length is too short only where the budget of events has ended it. */
+export function longerRunsText(points: readonly SweepPoint[]): string {
+  const needs = points.flatMap(({ steadiness, period }) =>
+    steadiness?.kind === 'too short' && period?.isChosen ? steadiness.needs_s : [],
+  );
+  return needs.length === 0 ? 'leave out duration' : `use --set duration=${Math.max(...needs)}s`;
 }
 
 /** Maximum number of operations with a column of their own. */

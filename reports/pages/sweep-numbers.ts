@@ -6,6 +6,7 @@ import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.j
 import { comparedExpectations, failsAt, outcomeText, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { valueText, varyingParameters } from '../charts/sweep-variants.js';
 import { listed } from '../charts/text.js';
+import { lengthOf, timeText } from '../follow-up-text.js';
 import { measuredCell } from './metric-cells.js';
 import { type Overview, SIGNS } from './overview.js';
 import { type Cell, left, right, type Table, table, verdictCell } from './page.js';
@@ -37,10 +38,25 @@ const notable = (
   isNotable: (point: SweepPoint) => boolean,
 ): readonly SweepPoint[] => (points.length > LISTED_MAX ? points.filter(isNotable) : points);
 
-const namesOf = (result: SweepResult) => ({
-  columns: namingParameters(result).map((i) => left(result.parameters[i]!.label, 20)),
-  cellsOf: ({ at }: SweepPoint) => namingParameters(result).map((i) => valueText(result, i, at[i])),
-});
+/** A maximum depends on the length of the runs, so chosen lengths that differ are part of the name of a point. */
+function namesOf(result: SweepResult) {
+  const lengthAt = ({ period }: SweepPoint) => (period ? timeText(lengthOf(period)) : '–');
+  const hasLengths =
+    new Set(result.points.map(lengthAt)).size > 1 &&
+    result.points.some(
+      ({ period, expectations }) => period?.isChosen && expectations?.some(({ metric }) => metric?.maximum),
+    );
+  return {
+    columns: [
+      ...namingParameters(result).map((i) => left(result.parameters[i]!.label, 20)),
+      ...(hasLengths ? [right('measured', 20)] : []),
+    ],
+    cellsOf: (point: SweepPoint) => [
+      ...namingParameters(result).map((i) => valueText(result, i, point.at[i])),
+      ...(hasLengths ? [lengthAt(point)] : []),
+    ],
+  };
+}
 
 function pointTable(result: SweepResult): Table {
   const { statistics, main } = pointMetrics(result);

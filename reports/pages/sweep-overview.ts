@@ -9,11 +9,13 @@ import { guarantees } from '../charts/guarantees.js';
 import { findings } from '../charts/index.js';
 import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
-import { counted, listed } from '../charts/text.js';
+import { capital, counted, listed } from '../charts/text.js';
+import { lateFailureText, notReachedText } from '../follow-up-text.js';
 import { firstReasonText, warningTexts } from '../reason-text.js';
 import { assumedTextsOfVariants } from './assumed.js';
 import { command, hinted, type Overview, remark, sentence, worstFirst } from './overview.js';
 import type { Check } from './page.js';
+import { longerRunsText } from './sweep-metrics.js';
 import { namingParameters, numbersOf } from './sweep-numbers.js';
 
 const NAMED_MAX = 2;
@@ -61,7 +63,8 @@ export function sweepOverview(
     isOfMetric || ofVariants !== undefined || (failed === undefined && failure !== undefined);
   // Also report why a point is inconclusive, because the reason for a failure at another point does not explain that.
   const doubts = verdict.doubt === undefined ? [] : [verdict.doubt];
-  const texts = new Set([...(isExplained ? [] : verdict.reasons.slice(0, 1)), ...doubts]);
+  const late = textsOfPoints(result, ({ followUp }) => [lateFailureText(followUp) ?? []].flat());
+  const texts = new Set([...late, ...(isExplained ? [] : verdict.reasons.slice(0, 1)), ...doubts]);
   const reasons = [...texts].map((text) => remark('Reason', text));
   return {
     verdict: result.verdict,
@@ -76,7 +79,8 @@ export function sweepOverview(
         : []),
 
       ...steadinessWarnings(result),
-      ...familyWarnings(result),
+      ...textsOfPoints(result, warningTexts),
+      ...textsOfPoints(result, ({ followUp }) => [notReachedText(followUp) ?? []].flat()),
     ].map((each) => (typeof each === 'string' ? sentence(each) : each)),
     checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? answered : undefined),
     numbers: points.length === 0 ? undefined : numbersOf(result),
@@ -114,28 +118,24 @@ function steadinessWarnings(result: SweepResult): Overview['warnings'] {
     hasVariantsOnly(result) && count(kind) === 1
       ? `${leadOf(result, points.find(({ steadiness }) => steadiness?.kind === kind)!)},`
       : `At ${counted(count(kind), 'point')}`;
-  const needs = points.reduce(
-    (most, { steadiness }) => Math.max(most, steadiness?.kind === 'too short' ? steadiness.needs_s : 0),
-    0,
-  );
   return [
     count('growing') > 0 &&
       `${at('growing')} a backlog keeps growing, so the results depend on the run length`,
     count('too short') > 0 &&
-      hinted(`${at('too short')} the runs are too short to measure latency`, `Use --set duration=${needs}s`),
+      hinted(`${at('too short')} the runs are too short to measure latency`, capital(longerRunsText(points))),
   ].filter((text) => text !== false);
 }
 
-/** The families' warnings about the first point that has any, and the number of other such points. */
-function familyWarnings(result: SweepResult): string[] {
-  const [first, ...others] = result.points.filter((point) => warningTexts(point).length > 0);
+/** The texts about the first point that has any, and the number of other such points. */
+function textsOfPoints(result: SweepResult, textsOf: (point: SweepPoint) => readonly string[]): string[] {
+  const [first, ...others] = result.points.filter((point) => textsOf(point).length > 0);
   if (first === undefined) return [];
   const place = settingsText(result, namingParameters(result), first.at, true);
   const lead =
     others.length === 0
       ? leadOf(result, first)
       : `At ${counted(others.length + 1, 'point')}, for example at ${place}`;
-  return warningTexts(first).map((text) => `${lead}: ${text}`);
+  return textsOf(first).map((text) => `${lead}: ${text}`);
 }
 
 function assumedAtPoints(result: SweepResult): string[] {

@@ -5,6 +5,7 @@ import type { Verdict } from '../../src/analysis/verdict.js';
 import { findings, sweepChartsFor } from '../charts/index.js';
 import { parameterTitle, pointsDone, settingsText, valueText } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
+import { withPeriods } from '../follow-up-text.js';
 import { reasonText } from '../reason-text.js';
 import { informationalTables } from './informational-tables.js';
 import { measuredCell, withKey } from './metric-cells.js';
@@ -51,7 +52,7 @@ export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
     topic: `How do the results depend on ${listed(namingParameters(result).map((i) => result.parameters[i]!.label))}?`,
     question: questionText(result, fixedSettings(result)),
     ...sweepOverview(result, charts, outcome),
-    basis: basisOf(result),
+    basis: withPeriods(basisOf(result), result.points),
     rerun,
     files,
   };

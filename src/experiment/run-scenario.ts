@@ -91,7 +91,7 @@ export async function runScenario(
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./explain/yearly.js');
-      const yearly = await lossPerYear(point, result.seeds, runner);
+      const yearly = await lossPerYear({ ...point, scenario: ran.scenario }, result.seeds, runner);
       result = { ...result, ...(yearly && { yearly }) };
     }
     if (request.sensitivity) {

@@ -68,11 +68,13 @@ export const files = z
 /** How to repeat the command, and which files were written. */
 export const outcome = { rerun: text('The command that reproduces this result.'), files };
 
-type List = z.ZodArray | z.ZodObject;
+type List = z.ZodArray | z.ZodObject | z.ZodExactOptional<z.ZodObject>;
 type ColumnOf<S> = { [K in keyof S]: S[K] extends List ? never : K }[keyof S] & string;
 
 /** The keys that can be table columns, because their values are neither lists nor objects. */
 export const columnsOf = <S extends z.ZodRawShape>({ shape }: z.ZodObject<S>): readonly ColumnOf<S>[] =>
-  Object.keys(shape).filter(
-    (key): key is ColumnOf<S> => !(shape[key] instanceof z.ZodArray || shape[key] instanceof z.ZodObject),
-  );
+  Object.keys(shape).filter((key): key is ColumnOf<S> => !isList(shape[key]));
+
+const isList = (field: unknown): boolean =>
+  field instanceof z.ZodArray ||
+  (field instanceof z.ZodExactOptional ? field.unwrap() : field) instanceof z.ZodObject;

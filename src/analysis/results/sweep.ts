@@ -26,6 +26,7 @@ import {
   verdict,
 } from './definition.js';
 import { expectation } from './expectation.js';
+import { followUp, period } from './follow-up.js';
 import { interruption, reasons } from './reason.js';
 import { evaluated, row } from './result.js';
 import { sensitivity } from './sensitivity.js';
@@ -40,6 +41,8 @@ const traffic = text('The time of day that was simulated. Present only with dail
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
 
 const expectations = list('The expectations, in scenario order.', expectation).exactOptional();
+
+const times = { period: period.exactOptional(), followUp: followUp.exactOptional() };
 
 const parameter = {
   path: text('Path of the parameter, such as nodes.server.params.servers.'),
@@ -75,6 +78,7 @@ const point = record('A point of the grid.', {
   expectations,
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
+  ...times,
   steadiness: steadiness.exactOptional(),
   warnings,
   assumed,
@@ -163,6 +167,7 @@ const side = record('One of the two designs.', {
     'Expectations that only the other design states. They do not affect this design’s verdict.',
   ).exactOptional(),
   digest: digest('Digest of all runs of the design.'),
+  ...times,
   steadiness: steadiness.exactOptional(),
   warnings,
   assumed,
@@ -242,6 +247,7 @@ export const sizingStep = record('A value that was tried.', {
   cost: number('The mean cost of the whole system, in costUnit, if the scenario has prices.').exactOptional(),
   runs: count('Number of runs.'),
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
+  ...times,
   observed: text('The value as text.'),
   ...circumstances,
 });

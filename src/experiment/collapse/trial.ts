@@ -88,6 +88,7 @@ export function withSteadyLoad(
     ...design,
     duration,
     warmUpBy: { kind: 'time' },
+    ...(design.timing && { timing: { ...design.timing, open: [], isChosen: undefined, outage: undefined } }),
     stopsIfHopeless: false,
     runs: 1,
     clients,

@@ -22,6 +22,9 @@ import type { InputEffects } from '../explain/uncertainty/effects.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { RunOutcome } from '../run/job.js';
 import type { RunSummary } from '../run/summary.js';
+import type { Trial } from '../verdict/trials.js';
+import type { Decision } from '../verdict/verdict.js';
+import { withDecision } from './variant-verdict.js';
 
 /** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
 export type ScenarioPair<T> = readonly [T, T];
@@ -41,6 +44,8 @@ export interface Comparison {
   take(pair: ScenarioPair<RunOutcome>): void;
   /** The number of pairs that are known to be needed, if `untilCi` is set. */
   readonly wanted: number | undefined;
+  /** The runs of each side. */
+  readonly trials: readonly Trial[];
   /** Seeds of the complete pairs. */
   readonly seeds: readonly string[];
   /** Precision of both sides' means, if `untilCi` is set. */
@@ -52,7 +57,10 @@ export interface Comparison {
    *
    * @param inputs the effects of each side's measured inputs. They apply to `results`, but not to the differences.
    */
-  result(inputs?: readonly (InputEffects | 'incomplete' | undefined)[]): {
+  result(
+    inputs?: readonly (InputEffects | 'incomplete' | undefined)[],
+    decisions?: readonly (Decision | undefined)[],
+  ): {
     readonly results: ScenarioPair<Result>;
     readonly rows: readonly ComparedRow[];
     /** The group sizes over time for each scenario, if either scenario has a group that changes size. */
@@ -98,6 +106,7 @@ export function createComparison(
       const [a, b] = trackers;
       return a && b && Math.max(a.wanted, b.wanted) + taken - paired.length;
     },
+    trials: aggregates.map(({ evaluator }, side) => ({ scenario: scenarios[side]!, evaluator })),
     seeds: paired,
     get precision() {
       if (untilCi === undefined) return undefined;
@@ -110,10 +119,13 @@ export function createComparison(
       const of = (side: PerRun) => mean(paired.map((seed) => side.get(keyOf(row))?.get(seed) ?? Infinity));
       return [of(perRun[0]), of(perRun[1])];
     },
-    result(inputs = []) {
+    result(inputs = [], decisions = []) {
       invariant(paired.length > 0, 'a comparison has at least one pair');
       const resultOf = (side: number, effects?: (typeof inputs)[number]) =>
-        withBorrowed(aggregates[side]!.result(effects), extended[side]?.result());
+        withBorrowed(
+          withDecision(aggregates[side]!.result(effects), decisions[side]),
+          extended[side]?.result(),
+        );
       const exact = [resultOf(0), resultOf(1)] as const;
       const widened = (side: 0 | 1) => (inputs[side] ? resultOf(side, inputs[side]) : exact[side]);
       const results = [widened(0), widened(1)] as const;

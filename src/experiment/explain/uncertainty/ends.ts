@@ -152,7 +152,7 @@ async function simulated(
   const collect = () => collectFinished((run) => run);
   const plan = { label: `${points[0]?.name}: input uncertainty`, variants, seeds, collect, isPart: true };
   const found: (Simulated | undefined)[] = points.map(() => undefined);
-  for await (const { variant, collector } of runVariants(plan, runner))
+  for await (const { variant, collector } of runVariants({ ...plan, isInterleaved: true }, runner))
     if (collector.values.length === seeds.length)
       found[variant.index] = { ...variant, runs: collector.values };
   return found.every((each) => each !== undefined) ? found : undefined;

@@ -6,7 +6,6 @@ import { isPending } from '../../../analysis/results/reason-kinds.js';
 import { meanInterval } from '../../../analysis/stats/interval.js';
 import { greatest } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
-import type { Duration } from '../../../kernel/time.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -15,27 +14,22 @@ import { trafficOf } from '../../evaluate/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
+import { decideValue, isProvisional } from '../size/decide.js';
 import { evaluateValue } from '../size/find.js';
 import {
   assumedAround,
   decidingBound,
   lengthNote,
+  likelyVerdict,
   overBudget,
   step,
   type TestedValue,
   unevaluatedIn,
 } from '../size/outcome.js';
-import {
-  durationSettings,
-  type Loss,
-  RUNS_MAX,
-  rerunOf,
-  type Sizing,
-  sloFields,
-  TOLERANCE,
-} from '../size/run.js';
+import { type Loss, RUNS_MAX, rerunOf, type Sizing, sloFields, TOLERANCE } from '../size/run.js';
 import { requireHardware } from '../size/unstated-hardware.js';
 import { createValueRuns } from '../size/value-runs.js';
+import { withPeriod } from '../variant-verdict.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import type { PodPlan, SizedMemory } from './pods.js';
 import { createDesignSearch, type Design, type DesignSearch, type Exclusion, type Trial } from './search.js';
@@ -65,23 +59,28 @@ export async function findCheapest(
 
   const designs = plan?.designs ?? designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf, plan?.prior);
-  const { run, end } = createValueRuns(file, base, (index) => designName(axes, designs[index]!), runner);
+  const { run, decide, end } = createValueRuns(
+    file,
+    base,
+    (index) => designName(axes, designs[index]!),
+    runner,
+  );
   const trials: DesignTrial[] = [];
-  const evaluation = { seeds, confidence, tolerance, isCostApart: true, run };
+  const evaluation = { seeds, confidence, tolerance, isCostApart: true, run, decide };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
-  const testLosses = async (design: Design, more: readonly Setting[]) => {
+  const testLosses: TestLosses = async (design, more, isFinal) => {
     const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
     const all: DesignTrial[] = [];
     for (const loss of losses) {
-      const scenarioAt = (index: number, duration?: Duration) =>
+      const scenarioAt = (index: number) =>
         source.loadAgain([
           ...loss.fixed,
           ...(plan?.fixed ?? []),
-          ...durationSettings(duration),
           ...settingsOf(axes, designs[index]!.at),
           ...more,
         ]).scenario;
-      const tried = await evaluateValue(value, [], { ...evaluation, scenarioAt, loadsOf });
+      const measured = await evaluateValue(value, [], { ...evaluation, scenarioAt, loadsOf });
+      const tried = measured && isFinal(measured) ? await decideValue(measured, evaluation) : measured;
       if (tried === undefined) return undefined;
       const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
       all.push(trialOf(design, tried, loss, surcharge));
@@ -89,19 +88,11 @@ export async function findCheapest(
     }
     return all;
   };
-  try {
-    for (let design = search.next(); design !== undefined; design = search.next()) {
-      const trial = await testDesign(design, testLosses, plan);
-      if (trial === undefined) break;
-      if (trial.verdict === 'pass') requireHardware(file, designName(axes, design), trial.evaluation);
-      trials.push(trial);
-      search.add(trial);
-      if (lacksJob(trial, plan)) break;
-    }
-  } finally {
-    end();
-  }
-  const interrupted = search.next() !== undefined && !lacksJob(trials.at(-1), plan);
+  const interrupted = await followDesigns(search, trials, async (design, isFinal) => {
+    const trial = await testDesign(design, testLosses, plan, isFinal);
+    if (trial?.verdict === 'pass') requireHardware(file, designName(axes, design), trial.evaluation);
+    return trial;
+  }).finally(end);
   if (interrupted) runner.report(`interrupted after ${formatCount(trials.length, 'design')}`);
   if (trials.length === 0) return undefined;
   const searched = { scenario: base.scenario, axes, designs, trials, search, plan };
@@ -109,9 +100,8 @@ export async function findCheapest(
   const expected = expect.slice(slo.length).map(({ text }) => text);
   const left = [...unevaluated, ...unevaluatedIn(search.best())];
   // Report the zone or region whose loss rules out the next cheaper design.
-  const costMax = search.best()?.cost ?? Infinity;
-  const missed = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < costMax);
-  const worstPlace = greatest(missed, ({ cost }) => cost)?.place;
+  const worstPlace = nextCheaperIn(trials, search.best())?.place;
+  const outcome = outcomeOf(searched);
   return {
     kind: 'cheapest',
     scenario,
@@ -126,27 +116,52 @@ export async function findCheapest(
     ...(surviving && { surviving }),
     ...(worstPlace && { worstPlace }),
     ...(interrupted && { interrupted }),
-    ...outcomeOf(searched),
-    ...trafficOf(base.scenario),
+    ...outcome,
+    ...trafficOf(withPeriod(base.scenario, (outcome.answer ?? outcome.designs[0]!).period)),
     rerun: rerunOf('size', file, { ...request, vary: varied }, seeds, runner.options),
     files: {},
   };
 }
 
-/** No size of pods can pass in runs that end before a scheduled operation is due. Other searches may vary its period. */
-const lacksJob = (trial: DesignTrial | undefined, plan: PodPlan | undefined): boolean =>
-  plan !== undefined && trial?.evaluation.reasons.some(({ kind }) => kind === 'drift') === true;
+/**
+ * Tests designs until the answer and the next cheaper design have final verdicts. Once the measured period has misled
+ * the search, every further design is decided at once. Returns whether it was interrupted.
+ */
+async function followDesigns(
+  search: DesignSearch<DesignTrial>,
+  trials: DesignTrial[],
+  test: (design: Design, isFinal: boolean) => Promise<DesignTrial | undefined>,
+): Promise<boolean> {
+  const decided = new Set<Design>();
+  const openEnd = () =>
+    [search.best(), nextCheaperIn(trials, search.best())].find(
+      (each) => each && !decided.has(each.design) && isProvisional(each),
+    );
+  for (let isMisled = false; ; ) {
+    const design = search.next() ?? openEnd()?.design;
+    if (design === undefined) return false;
+    const earlier = trials.find((each) => each.design === design);
+    if (isMisled || earlier) decided.add(design);
+    const trial = await test(design, decided.has(design));
+    if (trial === undefined) return true;
+    if (earlier && (earlier.verdict === 'pass') !== (trial.verdict === 'pass')) isMisled = true;
+    trials[earlier ? trials.indexOf(earlier) : trials.length] = trial;
+    search.add(trial);
+  }
+}
 
-/** The duration in seconds without which no number of runs can decide a design, or 0. */
-const durationNeeded = ({ evaluation }: DesignTrial): number =>
-  Math.max(
-    0,
-    ...evaluation.reasons.map((each) => {
-      if (each.kind === 'too short') return each.needs_s ?? 0;
-      const cause = each.kind === 'expectation' ? each.expectation.reason : undefined;
-      return cause?.kind === 'rare pause' ? cause.durationNeeded_s : 0;
-    }),
+const nextCheaperIn = (trials: readonly DesignTrial[], best: DesignTrial | undefined) =>
+  greatest(
+    trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < (best?.cost ?? Infinity)),
+    ({ cost }) => cost,
   );
+
+/** `isFinal` says whether the runs of a loss get the verdict of `foretell run`. */
+type TestLosses = (
+  design: Design,
+  more: readonly Setting[],
+  isFinal: (measured: TestedValue) => boolean,
+) => Promise<readonly DesignTrial[] | undefined>;
 
 function trialOf(design: Design, tried: TestedValue, { place }: Loss, surcharge: number): DesignTrial {
   const { evaluation } = tried;
@@ -156,23 +171,28 @@ function trialOf(design: Design, tried: TestedValue, { place }: Loss, surcharge:
   const cost = surcharge === 0 ? bill : Number((bill + surcharge).toPrecision(12));
   const isOverBudget = overBudget(evaluation).length > 0;
   const pending = evaluation.reasons.some(isPending) ? 'alone' : undefined;
-  return { ...tried, design, pending, verdict: evaluation.verdict, cost, bill, costs, isOverBudget, place };
+  return { ...tried, design, pending, verdict: likelyVerdict(tried), cost, bill, costs, isOverBudget, place };
 }
 
 /** Returns the worst trial over all losses. If memory is sized, a design that passes is tested again with its limit. */
 async function testDesign(
   design: Design,
-  testLosses: (design: Design, more: readonly Setting[]) => Promise<readonly DesignTrial[] | undefined>,
+  testLosses: TestLosses,
   plan: PodPlan | undefined,
+  isFinal: boolean,
 ): Promise<DesignTrial | undefined> {
   const worstOf = (all?: readonly DesignTrial[]) => all?.reduce((a, b) => (worseOf(b, a) > 0 ? b : a));
-  const trials = await testLosses(design, []);
+  const trials = await testLosses(
+    design,
+    [],
+    ({ evaluation }) => isFinal && !(plan?.memory && evaluation.verdict === 'pass'),
+  );
   const worst = worstOf(trials);
   // More or larger pods do not fit either. With sized memory they might, because each of them may need less.
   if (plan !== undefined && worst?.pending) return { ...worst, pending: 'larger' };
   if (plan?.memory === undefined || worst?.verdict !== 'pass') return worst;
   const memory = plan.memory.sized(trials!.map(({ evaluation }) => evaluation));
-  const limited = worstOf(await testLosses(design, memory.settings));
+  const limited = worstOf(await testLosses(design, memory.settings, () => isFinal));
   return limited && { ...limited, memory };
 }
 
@@ -238,8 +258,7 @@ const designName = (axes: readonly GridAxis[], design: Design): string =>
 function outcomeOf(searched: Searched) {
   const { scenario, axes, designs, trials, search, plan } = searched;
   const best = search.best();
-  const cheaper = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < (best?.cost ?? Infinity));
-  const nearest = greatest(cheaper, ({ cost }) => cost);
+  const nearest = nextCheaperIn(trials, best);
   const deciding = decidingBound(nearest, trials);
   const { text, metric } = trials[0]!.evaluation.bounds[deciding]!;
   const describe = (number: number) => ({ number, text: designName(axes, designs[number]!) });
@@ -309,20 +328,8 @@ function doubtsOf({ scenario, axes, trials, search, plan }: Searched): string[] 
   const edges = (plan ? [] : search.edges()).filter(
     (i) => !axes[i]!.range.whole || axes[i]!.numbers[best!.design.at[i]!]! > 1,
   );
-  const tooShort = undecided.filter((each) => durationNeeded(each) > 0);
-  const longer = (those: readonly DesignTrial[]) =>
-    `--set duration=${Math.max(...those.map(durationNeeded))}s`;
-  if (lacksJob(trials.at(-1), plan))
-    return [
-      `The search stopped, because the runs end before a scheduled operation is due. Use ${longer(trials)}`,
-    ];
-  const claim = `may show that a ${best ? 'cheaper ' : ''}design meets the SLO`;
   return [
-    ...named(`Longer runs (${longer(tooShort)}) ${claim}`, tooShort),
-    ...named(
-      `More runs ${claim}`,
-      undecided.filter((each) => !tooShort.includes(each)),
-    ),
+    ...named(`More or longer runs may show that a ${best ? 'cheaper ' : ''}design meets the SLO`, undecided),
     ...named('Another design meets the SLO at a cost that is not significantly higher', close),
     ...(clash === undefined
       ? []

@@ -18,7 +18,9 @@ import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
 import type { RunSummary } from '../../run/summary.js';
 import { type Collector, type Plan, runVariants } from '../../run/variants.js';
+import type { Decision } from '../../verdict/verdict.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
+import { decideVariant, hasSettled } from '../variant-verdict.js';
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
 
@@ -54,11 +56,24 @@ export async function compareScenarios(
   const { precision, seeds: counted } = comparison;
   if (!runner.stopped && precision !== undefined && untilCi !== undefined)
     runner.report(precisionNote(name, counted.length, untilCi, precision));
-  const { results, rows, courses } = comparison.result(await effectsOf(firstRuns, runner));
-  const short = runner.stopped && done < all;
+  const { shown, decisions } = await decideSides(sides, comparison, runner);
+  const short = runner.stopped && (done < all || decisions.includes(undefined));
+  const { results, rows, courses } = shown.result(await effectsOf(firstRuns, runner), decisions);
   const resultOf = (
     { loaded, ...side }: Side,
-    { verdict, reasons, expectations, informational, digest, steadiness, warnings, assumed, sizes }: Result,
+    {
+      verdict,
+      reasons,
+      expectations,
+      informational,
+      digest,
+      steadiness,
+      warnings,
+      assumed,
+      sizes,
+      period,
+      followUp,
+    }: Result,
   ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'inconclusive']) : verdict,
@@ -69,6 +84,8 @@ export async function compareScenarios(
       borrowed: expectations.slice(loaded.scenario.expect.length).map(({ text }) => text),
     }),
     digest,
+    ...(period && { period }),
+    ...(followUp && { followUp }),
     steadiness,
     ...(warnings && { warnings }),
     ...(assumed && { assumed }),
@@ -83,11 +100,30 @@ export async function compareScenarios(
     a: { ...resultOf(sides[0], results[0]), ...systems[0], ...(courses[0] && { sizeCourse: courses[0] }) },
     b: { ...resultOf(sides[1], results[1]), ...systems[1], ...(courses[1] && { sizeCourse: courses[1] }) },
     rows,
-    ...(short && { interrupted: { kind: 'interrupted', done, requested: all } }),
-    ...trafficOf(...sides.map(({ loaded }) => loaded.scenario)),
+    ...(short && { interrupted: { kind: 'interrupted', done, requested: Math.max(all, done + 1) } }),
+    ...trafficOf(...comparison.trials.map(({ scenario }) => scenario)),
     rerun: rerunOf(sides, seeds, options, runner.options),
     files: {},
   };
+}
+
+/** Gives each side the verdict of `foretell run`. `shown` has the metrics of the common period. */
+async function decideSides(sides: ScenarioPair<Side>, comparison: Comparison, runner: Runner) {
+  const { trials, seeds } = comparison;
+  const varied = sides[1].settings.flatMap((text) =>
+    sides[0].settings.includes(text) ? [] : text.split('=')[0]!,
+  );
+  const decisions: (Decision | undefined)[] = [];
+  const variants: Point[] = [];
+  for (const [i, trial] of trials.entries()) {
+    const stated = { ...sides[i]!.loaded, name: sides[i]!.file };
+    const decision = await decideVariant(stated, trial, varied, runner);
+    decisions.push(decision);
+    variants.push({ ...stated, scenario: (hasSettled(trial, decision) ? decision.shown : trial).scenario });
+  }
+  const isSame = variants.every(({ scenario }, i) => scenario === trials[i]!.scenario);
+  const again = isSame ? undefined : await runPairs({ variants, seeds, isPart: true }, undefined, runner);
+  return { shown: (!runner.stopped && again?.comparison) || comparison, decisions };
 }
 
 /** Runs both variants seed by seed. There is no comparison before the first pair of runs. */

@@ -1,6 +1,7 @@
 /** What the tests for metastable failures share: the design at any load, a way to run trials, and their scenarios. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import type { RunPeriod } from '../../../analysis/results/follow-up.js';
 import { triggerText } from '../../../analysis/results/stability.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -11,6 +12,7 @@ import type { Design } from '../../collapse/triggers.js';
 import type { Load } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import { collectFinished, runVariant } from '../../run/variants.js';
+import { withPeriod } from '../variant-verdict.js';
 
 /** A scenario at its limit. */
 export interface AtLimit {
@@ -19,6 +21,8 @@ export interface AtLimit {
   readonly load: Load;
   /** The merged metrics of the runs at the limit. */
   readonly metrics: Metrics;
+  /** The period of those runs, if the file states none. */
+  readonly period?: RunPeriod | undefined;
   readonly seed: string;
 }
 
@@ -57,7 +61,7 @@ export function createLaboratory(limit: AtLimit, load: number, stated: number, r
     designAt(at, changes = []) {
       const loaded = source.loadAgain([...settingsAt(at), ...changes]);
       const scenario = {
-        ...loaded.scenario,
+        ...withPeriod(loaded.scenario, limit.period),
         seed,
         warmUp: metrics.warmUp,
         warmUpBy: { kind: 'time' },

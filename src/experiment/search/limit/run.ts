@@ -31,6 +31,7 @@ import { isCostly } from '../size/guide.js';
 import { searchAtEnd } from '../size/measured-inputs.js';
 import { type TestedValue, verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
+import { withPeriod } from '../variant-verdict.js';
 import { createLaboratory } from './laboratory.js';
 import { type StabilityRequest, stabilityOf } from './stability.js';
 
@@ -95,7 +96,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     notes: [
       ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),
-      ...(ofLoad ? loadNotes(base, load!) : sessionNotes(scenario, axis.parameter.path)),
+      ...(ofLoad ? loadNotes(base, found) : sessionNotes(scenario, axis.parameter.path)),
     ],
     load: load === undefined ? null : { unit: load.unit, stated: load.stated, held: null },
     ...(ofLoad && sessions > 0 && { sessions }),
@@ -104,6 +105,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   };
   let replays: Limited['replays'] = new Map();
   if (chosen !== undefined) {
+    const { period } = found.answer!;
     const { metrics, job } = chosen.evaluation;
     const settings = [...fixed, ...axis.settingsAt(chosen.number)];
     const loaded = source.loadAgain(settings);
@@ -116,10 +118,10 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
     if (daily) result = { ...result, daily };
     // The triggers need a load that the design sustains indefinitely.
-    const burst = held && burstOf(held.groups, loaded.scenario.duration);
+    const burst = held && burstIn(withPeriod(loaded.scenario, period));
     if (burst !== undefined) result = { ...result, burst_s: burst / SECOND };
     if (burst === undefined && load !== undefined && held !== undefined && !sized.interrupted) {
-      const atLimit = { source, settings, load: held, metrics, seed: found.seeds[0]! };
+      const atLimit = { source, settings, load: held, metrics, period, seed: found.seeds[0]! };
       // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
       const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
       const lab = createLaboratory(atLimit, tested, load.stated, runner);
@@ -138,6 +140,8 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
   return { result, replays, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
 }
+
+const burstIn = (scenario: Scenario) => burstOf(loadOf(scenario)?.groups ?? [], scenario.duration);
 
 const flagsOf = ({ margin, meanTime }: StabilityRequest): string =>
   `${margin ? ' --margin' : ''}${meanTime ? ' --mean-time' : ''}`;
@@ -190,7 +194,9 @@ function dailyLoadOf({ clients }: Scenario, load: Load | undefined): LimitResult
   return { mean: rounded(all.reduce((sum, { mean }) => sum + mean, 0)), peak: rounded(peak) };
 }
 
-function loadNotes({ scenario, models }: LoadedScenario, { groups }: Load): readonly string[] {
+function loadNotes({ scenario: stated, models }: LoadedScenario, { steps }: SizingResult): readonly string[] {
+  const scenario = withPeriod(stated, steps[0]!.period);
+  const { groups } = loadOf(scenario) ?? loadOf(stated)!;
   const names = (of: Scenario['clients']) => of.map(({ name }) => name).join(', ');
   const connected = scenario.clients.find(({ sessions }) => sessions !== undefined);
   const others = scenario.clients.filter((group) => !groups.includes(group) && !isListener(group));

@@ -5,7 +5,6 @@ import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { greatest } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
-import { SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { createBench } from '../../explain/interventions/bench.js';
 import { confirmBottleneck } from '../../explain/interventions/bottleneck.js';
@@ -28,12 +27,12 @@ export async function bottleneckOf(
   const failing = nearestFailure(sized);
   const hasPass = sized.tried.some(({ evaluation }) => evaluation.verdict === 'pass');
   if (!request.advice || !failing || runner.stopped || (hasPass && !isLoad(axis.parameter.path))) return {};
-  const { number, evaluation, duration, requestedDuration } = failing;
+  const { number, evaluation, times } = failing;
   const texts = violatedTexts(evaluation);
   const settings = [
     ...fixed,
-    ...(duration === requestedDuration ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }]),
     ...axis.settingsAt(number),
+    ...times,
     // Other expectations, such as a recovery, may be invalid without the faults.
     ...(hasPass || texts.length === 0 ? [] : [{ path: 'expect', value: JSON.stringify(texts) }]),
   ];

@@ -1,5 +1,5 @@
 /**
- * Evaluates one candidate value of a search.
+ * Evaluates the measured period of one candidate value of a search.
  *
  * The verdicts on the bounds are those of `foretell run`. A search adds two things. It checks the cost apart from the
  * other bounds, and it asks for longer runs if these end before the queues reach a steady state.
@@ -45,6 +45,7 @@ import type { Period } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf, type RunSummary } from '../../run/summary.js';
 import type { Collector } from '../../run/variants.js';
+import type { Trial } from '../../verdict/trials.js';
 
 export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads' | 'tolerance'> {
   /** All seeds that may be used. */
@@ -60,6 +61,8 @@ export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads' | '
 export type BoundResult = ExpectationResult & { readonly metric: MetricResult };
 
 export interface SizeEvaluation extends Busiest {
+  /** The runs of the measured period. */
+  readonly trial: Trial;
   readonly verdict: Verdict;
   readonly reasons: readonly Reason[];
   /** The results of the expectations that have a metric, in the scenario's order. */
@@ -142,7 +145,7 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
   };
 }
 
-function evaluationOf(
+export function evaluationOf(
   scenario: Scenario,
   deciding: readonly Expectation[],
   evaluator: Evaluator,
@@ -176,13 +179,11 @@ function evaluationOf(
   const reasons = found.filter((each) => concernsValue(each, scenario));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);
   const verdict = isInvalid ? 'inconclusive' : worst(reasons.map(verdictOfReason));
-  const longer =
-    verdict === 'fail' || isInvalid
-      ? undefined
-      : (longerRuns(scenario, evaluator) ?? durationToSettle(reasons));
+  const longer = verdict === 'fail' || isInvalid ? undefined : longerRuns(scenario, evaluator);
   const needsSample =
     verdict === 'inconclusive' && !isInvalid && longer === undefined && isSteady(steadiness);
   return {
+    trial: { scenario, evaluator },
     verdict: longer === undefined ? verdict : 'inconclusive',
     reasons:
       longer === undefined
@@ -214,10 +215,10 @@ function evaluationOf(
   };
 }
 
-const hasMetric = (result: ExpectationResult): result is BoundResult => result.metric !== undefined;
+export const hasMetric = (result: ExpectationResult): result is BoundResult => result.metric !== undefined;
 
 /** A timed fault may find nothing to hit at some values, and a search makes up for a late warm-up with longer runs. */
-const concernsValue = (reason: Reason, { faults }: Scenario): boolean =>
+export const concernsValue = (reason: Reason, { faults }: Scenario): boolean =>
   reason.kind === 'idle fault'
     ? faults.some((fault) => fault.text === reason.fault && isPermanent(fault) && !isOfPlace(fault))
     : reason.kind !== 'warm-up';
@@ -228,19 +229,6 @@ const idleFaultWarnings = (reasons: readonly Reason[], { faults }: Scenario): re
       ? `The fault "${each.fault}" affected nothing in some runs of this design, which foretell run reports as a failure`
       : [],
   );
-
-/** The duration that runs need if they end before an autoscaler, a back-off or sessions settle, or a defect begins. */
-function durationToSettle(reasons: readonly Reason[]): Duration | undefined {
-  const needs = reasons.flatMap((each) =>
-    each.kind === 'resizing' ||
-    each.kind === 'crash loop' ||
-    each.kind === 'dormant defect' ||
-    each.kind === 'moving sessions'
-      ? each.needs_s
-      : [],
-  );
-  return needs.length === 0 ? undefined : Math.max(...needs) * SECOND;
-}
 
 /** The duration that each run needs if starting with empty queues distorts the metrics, or `undefined` if it does not. */
 function longerRuns(

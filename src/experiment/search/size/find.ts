@@ -3,6 +3,7 @@
 import { isOfInvalidRun, isPending } from '../../../analysis/results/reason-kinds.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { timeSettings, withTimes } from '../../../scenario/timing.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
 import { scaleOf } from '../../evaluate/bounds/finding.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
@@ -13,10 +14,19 @@ import { changeOf } from '../../run/constant-load.js';
 import type { RunOutcome } from '../../run/job.js';
 import { collectFinished } from '../../run/variants.js';
 import { needsPilots } from '../../run/warm-up.js';
+import { hasOpenTimes } from '../../verdict/length.js';
 import { valuesLeft } from './bracket.js';
+import { type Decide, decideValue, isProvisional, needsTime } from './decide.js';
 import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
 import { guideOf, isCostly } from './guide.js';
-import { type Describe, outcomeOf, type SizingOutcome, type TestedValue, verdictsOf } from './outcome.js';
+import {
+  type Describe,
+  likelyVerdict,
+  outcomeOf,
+  type SizingOutcome,
+  type TestedValue,
+  verdictsOf,
+} from './outcome.js';
 import {
   bestSoFar,
   cheapestFirst,
@@ -47,12 +57,11 @@ export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'may
   readonly goal: Goal | undefined;
   /** The goal if both ends give the same result. */
   readonly goalByDefault: Goal;
-  /**
-   * Builds the scenario for a value, with the bounds as expectations. `duration` overrides a duration that is too
-   * short.
-   */
-  readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
+  /** Builds the scenario for a value, with the bounds as expectations. */
+  readonly scenarioAt: (number: number) => Scenario;
   readonly run: RunValue;
+  /** Without it, the verdicts of the measured period are final. */
+  readonly decide?: Decide;
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
   /** Predicts the value at which the busiest resource saturates. */
@@ -68,25 +77,8 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const { range, goal, goalByDefault, describe } = options;
   const tried: TestedValue[] = [];
   const guide = guideOf(tried, options.saturationOf);
-  let found = await follow(searchSize(range, goal, goalByDefault, guide), tried, options, true);
-  while (found !== undefined) {
-    const scouted = scoutedEnd(found, tried);
-    const number = scouted?.number ?? nearerFailure(found, tried, range);
-    if (number === undefined) break;
-    const value = await evaluateValue(positionOf(number, tried, options), tried, options);
-    if (value === undefined) {
-      found = undefined;
-      break;
-    }
-    tried[scouted ? tried.indexOf(scouted) : tried.length] = marked(value, options);
-    if (value.evaluation.verdict !== (scouted?.leaning ?? 'fail'))
-      found = await follow(
-        resumeSearch(range, found.goal, verdictsOf(tried), number, guide),
-        tried,
-        options,
-        false,
-      );
-  }
+  const first = await follow(searchSize(range, goal, goalByDefault, guide), tried, options, 'scout');
+  const found = first && (await confirmEnds(first, tried, options));
   if (found?.distant !== undefined && !isCostly(tried) && (await isSuspect(found.distant, tried, options))) {
     const value = await evaluateValue(positionOf(found.distant, tried, options), tried, options);
     if (value !== undefined) tried.push(value);
@@ -100,6 +92,51 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   return outcomeOf(found, tried.filter(isReported), describe, options);
 }
 
+/**
+ * Decides the values on which the result rests, and resumes the search if a verdict changes. Once the measured period
+ * has misled the search, every further value is decided at once.
+ */
+async function confirmEnds(
+  first: Found,
+  tried: TestedValue[],
+  options: SizingOptions,
+): Promise<Found | undefined> {
+  const { range } = options;
+  const { goal } = first;
+  const guide = guideOf(tried, options.saturationOf);
+  let found: Found | undefined = first;
+  let depth: Depth = 'measure';
+  while (found !== undefined) {
+    const end = openEnd(found, tried);
+    const number = end?.number ?? nearerFailure(found, tried, range);
+    if (number === undefined) break;
+    const measured =
+      end && !end.isScouted ? end : await evaluateValue(positionOf(number, tried, options), tried, options);
+    const value = measured && (await decideValue(measured, options));
+    if (measured === undefined || value === undefined) return undefined;
+    const { verdict } = value.evaluation;
+    if (verdict === 'pass') options.onPass?.(value);
+    tried[end ? tried.indexOf(end) : tried.length] = marked(value, options);
+    if ((verdict === 'pass') !== (likelyVerdict(measured) === 'pass')) {
+      depth = 'decide';
+      // The other passes rest on the same period, so they say nothing either.
+      if (verdict !== 'pass')
+        tried.splice(0, Infinity, ...tried.filter((each) => each.followUp || likelyVerdict(each) !== 'pass'));
+    }
+    if (verdict !== (end ? likelyVerdict(end) : 'fail'))
+      found = await follow(
+        resumeSearch(range, goal, verdictsOf(tried), number, guide),
+        tried,
+        { ...options, goal },
+        depth,
+      );
+  }
+  return found;
+}
+
+/** How thoroughly a value is tested: with a few runs if they are large, with all its runs, or as `foretell run` does. */
+type Depth = 'scout' | 'measure' | 'decide';
+
 /** One run of a system that changes over time has no interval. */
 const hasConfidence = ({ runs, isGrowing, bounds }: SizeEvaluation): boolean =>
   runs > 1 || isGrowing || bounds.some(({ metric }) => metric.ciLow !== null);
@@ -109,7 +146,7 @@ async function follow(
   search: ReturnType<typeof searchSize>,
   tried: TestedValue[],
   options: SizingOptions,
-  mayScout: boolean,
+  depth: Depth,
 ): Promise<Found | undefined> {
   for (let step = search.next(); ; step = search.next(verdictsOf(tried).at(-1)!.verdict)) {
     if (step.done === true) return step.value;
@@ -119,10 +156,11 @@ async function follow(
       return { ...best, nextCheaper: null };
     if (isWithinTolerance(best, tried, options) || isBlurred(best, tried, options)) return best;
     const position = positionOf(step.value, tried, options);
-    const scouted = mayScout && isCostly(tried) ? await scoutValue(position, options) : undefined;
-    const value = scouted ?? (await evaluateValue(position, tried, options));
+    const scouted = depth === 'scout' && isCostly(tried) ? await scoutValue(position, options) : undefined;
+    const measured = scouted ?? (await evaluateValue(position, tried, options));
+    const value = measured && depth === 'decide' ? await decideValue(measured, options) : measured;
     if (value === undefined) return undefined;
-    if ((value.leaning ?? value.evaluation.verdict) === 'pass') options.onPass?.(value);
+    if (likelyVerdict(value) === 'pass') options.onPass?.(value);
     tried.push(marked(value, options));
   }
 }
@@ -140,8 +178,8 @@ function marked(value: TestedValue, { scenarioAt, range, goal }: SizingOptions):
     : value;
 }
 
-/** A value on which the result rests, and which has only been scouted. */
-function scoutedEnd(
+/** A value on which the result rests, and whose verdict is not final. */
+function openEnd(
   { goal, answer, nextCheaper }: Found,
   tried: readonly TestedValue[],
 ): TestedValue | undefined {
@@ -154,9 +192,9 @@ function scoutedEnd(
           sorted.findIndex(({ number }) => number === answer),
         );
   const nearestFailure = cheaper.findLast(({ verdict }) => verdict === 'fail')?.number;
-  return [answer, nextCheaper, nearestFailure]
+  return [answer, nextCheaper ?? cheaper.at(-1)?.number, nearestFailure]
     .map((value) => tried.find(({ number }) => number === value))
-    .find((each) => each?.leaning !== undefined);
+    .find((each) => each && (each.leaning !== undefined || isProvisional(each)));
 }
 
 /** The nearest failure is located to within this share, even if the values before it are inconclusive. */
@@ -258,9 +296,10 @@ async function isSuspect(
   const whole = scenarioAt(number);
   const { warmUp, duration } = whole;
   // If neither load nor faults change during a run, simulating its beginning is enough.
-  const scenario = changeOf(whole)
-    ? whole
-    : { ...whole, duration: Math.ceil(warmUp + SAMPLE * (duration - warmUp)) };
+  const scenario =
+    changeOf(whole) || hasOpenTimes(whole)
+      ? whole
+      : { ...whole, duration: Math.ceil(warmUp + SAMPLE * (duration - warmUp)) };
   const trial = await run(scenario, seeds.slice(0, 1), value, () =>
     collectFinished(
       ({ summary: { evaluations, violations } }) =>
@@ -286,29 +325,43 @@ export async function evaluateValue(
   const all = isSpent ? options.seeds.slice(0, SPENT.runs) : options.seeds;
   const farthest = isSpent ? () => 1 : options.farthest;
   const { number } = value;
-  let scenario = scenarioAt(number);
-  const requestedDuration = scenario.duration;
+  const stated = scenarioAt(number);
+  let scenario = stated;
+  let requestedDuration: number | undefined;
   let longest: Duration | undefined;
   let seeds = all;
   let isForShares = false;
   const mayLengthen = (evaluated: SizeEvaluation) => farthest?.(evaluated, tried) !== 1;
   for (let wanted: Duration = 0; ; ) {
-    const { duration } = scenario;
     const evaluator = await run(scenario, seeds, value, (warm) =>
       createSizeEvaluator(warm, { ...options, seeds, loads: loadsOf?.(warm), mayLengthen }),
     );
     if (evaluator === undefined) return undefined;
     const evaluated = evaluator.evaluation();
-    const { longerForShares } = evaluated;
-    const longer = evaluated.longer ?? longerForShares ?? 0;
+    const { longerForShares, trial } = evaluated;
+    const { duration } = trial.scenario;
+    requestedDuration ??= duration;
+    const longer: number = evaluated.longer ?? longerForShares ?? 0;
     longest ??= requestedDuration * Math.min(FARTHEST, farthest?.(evaluated, tried) ?? FARTHEST);
-    // If the search varies the duration itself, the runs cannot be lengthened.
     const isTooLong = longerForShares === undefined && longer > longest;
-    if (longer <= wanted || isTooLong)
-      return { number, evaluation: evaluated, duration, requestedDuration, isForShares };
+    if (longer <= wanted || isTooLong) {
+      const times =
+        scenario === stated ? [] : timeSettings(stated, withTimes(scenario, {}, { isChosen: undefined }));
+      const leaning = lacksOnlyTime(evaluated) && { leaning: 'pass' as const };
+      return {
+        number,
+        evaluation: evaluated,
+        stated: scenario,
+        times,
+        duration,
+        requestedDuration,
+        isForShares,
+        ...leaning,
+      };
+    }
     wanted = longer;
     isForShares = longerForShares !== undefined;
-    scenario = scenarioAt(number, longer);
+    scenario = withTimes(hasOpenTimes(stated) ? trial.scenario : stated, { duration: longer });
     // Slowly settling queues need longer runs, not more operations. Use fewer runs to keep the total time the same.
     if (!isForShares)
       seeds = all.slice(
@@ -317,6 +370,13 @@ export async function evaluateValue(
       );
   }
 }
+
+/** Whether the bounds hold so far, and only longer runs are missing for a pass. Just the answer gets those. */
+const lacksOnlyTime = (evaluation: SizeEvaluation): boolean =>
+  evaluation.verdict === 'inconclusive' &&
+  evaluation.longer === undefined &&
+  evaluation.reasons.every((each) => needsTime(each, evaluation.trial)) &&
+  (usedIn(evaluation) ?? Infinity) <= 1;
 
 /** One run suffices if the tightest metric uses less or more of its bound than this. */
 const UNCLEAR = { from: 0.95, to: 1.1 };
@@ -339,7 +399,8 @@ async function scoutValue(
 ): Promise<TestedValue | undefined> {
   const { scenarioAt, run, seeds, loadsOf } = options;
   const scenario = scenarioAt(value.number);
-  const variant = { ...scenario, stopsIfHopeless: !needsPilots(scenario) };
+  // Pilot runs must reach their end.
+  const variant = { ...scenario, stopsIfHopeless: !needsPilots(scenario) && !hasOpenTimes(scenario) };
   const evaluator = await run(variant, seeds.slice(0, RUNS_FOR_SPREAD), value, (warm) => {
     const { add, evaluation } = createSizeEvaluator(warm, { ...options, loads: loadsOf?.(warm) });
     let wanted = 1;
@@ -358,12 +419,15 @@ async function scoutValue(
   const evaluation = evaluator?.evaluation();
   const used = evaluation && usedIn(evaluation);
   if (evaluation === undefined || used === undefined) return undefined;
-  const { duration } = scenario;
+  const { duration } = evaluation.trial.scenario;
   return {
     number: value.number,
     evaluation,
     duration,
     requestedDuration: duration,
+    stated: scenario,
+    times: [],
+    isScouted: true,
     leaning: used <= 1 ? 'pass' : 'fail',
   };
 }

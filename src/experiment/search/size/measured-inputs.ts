@@ -16,7 +16,7 @@ import { measuredInputs } from '../../explain/uncertainty/inputs.js';
 import type { Runner } from '../../run/runs.js';
 import { axisNear } from './axis.js';
 import type { TestedValue } from './outcome.js';
-import { durationSettings, runSizing, type Sized, type Sizing } from './run.js';
+import { runSizing, type Sized, type Sizing } from './run.js';
 
 /** The ends of an interval are rough, so a finer search would only cost runs. */
 const PRECISION_MIN = 0.03;
@@ -83,12 +83,8 @@ function endAt(
   { tried, result }: Sized,
   runner: Runner,
 ) {
-  const load = ({ number, duration, requestedDuration }: TestedValue) =>
-    source.loadAgain([
-      ...fixed,
-      ...durationSettings(duration === requestedDuration ? undefined : duration),
-      ...axis.settingsAt(number),
-    ]);
+  const load = ({ number, times }: TestedValue) =>
+    source.loadAgain([...fixed, ...axis.settingsAt(number), ...times]);
   const loaded = load(chosen);
   let inputs = measuredInputs(loaded.scenario);
   if (inputs.length === 0) return undefined;

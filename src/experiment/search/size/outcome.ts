@@ -2,10 +2,14 @@
 
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
+import type { FollowUp } from '../../../analysis/results/follow-up.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
 import { greatest } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Setting } from '../../../scenario/settings.js';
+import { periodOf } from '../../explain/aggregate.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { contradiction } from './bracket.js';
 import { conflictIn } from './conflict.js';
@@ -40,13 +44,20 @@ export type SizingOutcome = Pick<
 export interface TestedValue {
   readonly number: number;
   readonly evaluation: SizeEvaluation;
+  /** The scenario of the runs, before any times were chosen. */
+  readonly stated: Scenario;
+  /** The settings that give the file the times of the runs that show the verdict. */
+  readonly times: readonly Setting[];
+  /** Set once the verdict is that of `foretell run`. */
+  readonly followUp?: FollowUp;
   /** The duration of each run in ns. It exceeds `requestedDuration` if the runs were lengthened. */
   readonly duration: number;
   readonly requestedDuration: number;
   /** Whether the runs were last lengthened to get enough operations for a bound on a share. */
   readonly isForShares?: boolean;
-  /** Set if the value has only been scouted: the verdict that its first runs suggest. */
+  /** Set if the value has only been scouted, or its runs lacked time: the verdict that its first runs suggest. */
   readonly leaning?: 'pass' | 'fail';
+  readonly isScouted?: true;
   /** Set if its nodes stay pending because it requests too much. The search continues below it, as if it had passed. */
   readonly isTooLarge?: true;
 }
@@ -124,10 +135,12 @@ export function usedAt({ evaluation: { bounds, verdict, isGrowing } }: TestedVal
   return isGrowing || (verdict === 'fail' && used <= 1) ? Infinity : used;
 }
 
+export const likelyVerdict = ({ leaning, evaluation }: TestedValue) => leaning ?? evaluation.verdict;
+
 export const verdictsOf = (tried: readonly TestedValue[]) =>
-  tried.map(({ number, evaluation, leaning, isTooLarge }) => ({
-    number,
-    verdict: isTooLarge ? ('pass' as const) : (leaning ?? evaluation.verdict),
+  tried.map((each) => ({
+    number: each.number,
+    verdict: each.isTooLarge ? ('pass' as const) : likelyVerdict(each),
   }));
 
 /**
@@ -184,7 +197,7 @@ export const unevaluatedIn = (answer: TestedValue | undefined): readonly string[
   ) ?? [];
 
 export function step(
-  { number, evaluation, duration, requestedDuration }: TestedValue,
+  { number, evaluation, duration, requestedDuration, followUp = {} }: TestedValue,
   deciding: number,
   describe: Describe,
 ): SizingStep {
@@ -214,6 +227,10 @@ export function step(
     ...(bills.some((bill) => bill > 0) && { cost: estimateCost(bills).value }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
+    ...(evaluation.trial.scenario.timing?.isChosen && {
+      period: periodOf({ ...evaluation.trial.scenario, duration }),
+    }),
+    ...(Object.keys(followUp).length > 0 && { followUp }),
   };
 }
 
@@ -248,7 +265,11 @@ function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe):
 /** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */
 export function lengthNote(tried: readonly TestedValue[], describe: Describe): readonly string[] {
   const longest = tried.reduce<TestedValue | undefined>(
-    (most, each) => (each.duration > (most?.duration ?? each.requestedDuration) ? each : most),
+    (most, each) =>
+      !each.evaluation.trial.scenario.timing?.isChosen &&
+      each.duration > (most?.duration ?? each.requestedDuration)
+        ? each
+        : most,
     undefined,
   );
   if (longest === undefined) return [];
@@ -260,7 +281,7 @@ export function lengthNote(tried: readonly TestedValue[], describe: Describe): r
       `Runs of ${requested} have too few operations to decide the SLO, so they were lengthened (up to ${lasts}, for the value ${at})`,
     ];
   return [
-    `Runs of ${requested} end before the system reaches a steady state, so they were lengthened (up to ${lasts}, for the value ${at})`,
+    `Runs of ${requested} end before ${longest.followUp?.extendedFrom_s ? 'the SLO is decided' : 'the system reaches a steady state'}, so they were lengthened (up to ${lasts}, for the value ${at})`,
   ];
 }
 

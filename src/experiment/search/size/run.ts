@@ -3,7 +3,6 @@ import { costUnit } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { listed, quoted } from '../../../kernel/text.js';
-import { type Duration, SECOND } from '../../../kernel/time.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { AnyModel } from '../../../model/model.js';
 import { currencyIn } from '../../../scenario/price.js';
@@ -11,6 +10,7 @@ import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
+import { withTimes } from '../../../scenario/timing.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { seedsText } from '../../evaluate/until-ci.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -21,6 +21,8 @@ import { flagsText } from '../../run/seeds.js';
 import { type Models, seedsOf } from '../../run/simulate.js';
 import { fingerprintOf } from '../../run/summary.js';
 import { collectFinished } from '../../run/variants.js';
+import { hasOpenTimes } from '../../verdict/length.js';
+import { withPeriod, withVariedFaultsPinned } from '../variant-verdict.js';
 import type { Axis } from './axis.js';
 import { type EffortLimits, findSize, type SizingOptions } from './find.js';
 import { estimatedStart, saturationOf } from './guide.js';
@@ -96,7 +98,7 @@ export async function runSizing(
 
   const { parameter, describe } = axis;
   const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
-  const { run, end } = createValueRuns(file, base, nameOf, runner);
+  const { run, decide, end } = createValueRuns(file, base, nameOf, runner);
   const options: SizingOptions = {
     ...effortLimits,
     range: { ...axis.range, precision },
@@ -106,10 +108,13 @@ export async function runSizing(
     seeds,
     confidence,
     tolerance,
-    scenarioAt: (number, duration) =>
-      source.loadAgain([...fixed, ...durationSettings(duration), ...axis.settingsAt(number)]).scenario,
+    scenarioAt: (number) =>
+      withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
+        parameter.path,
+      ]),
     run,
-    saturationOf: (value) => saturationOf(parameter, base.scenario, value),
+    decide,
+    saturationOf: (value) => saturationOf(parameter, value.evaluation.trial.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
     onPass: ({ number, evaluation }) => isFollowUp || requireHardware(file, nameOf(number), evaluation),
@@ -120,10 +125,8 @@ export async function runSizing(
   if (interrupted && !isFollowUp) runner.report(after);
   if (outcome.steps.length === 0) return undefined;
   const { scenarioAt } = options;
-  const advice =
-    same !== undefined && adviceOnMinimum(scenarioAt(chosen!.number), scenarioAt(same), base.models);
   const cautions = [
-    ...(advice ? [advice] : []),
+    ...(same === undefined ? [] : adviceOnMinimum(scenarioAt(chosen!.number), scenarioAt(same), base.models)),
     ...(interrupted ? [`${after}, before the search finished`] : []),
     ...notes!,
     ...(axis.notes ?? []),
@@ -150,7 +153,7 @@ export async function runSizing(
     ...(same !== undefined && { identicalTo: describe(same).number }),
     ...(unevaluated.length > 0 && { unevaluated }),
     ...(cautions.length > 0 && { notes: cautions }),
-    ...trafficOf(base.scenario),
+    ...trafficOf(withPeriod(base.scenario, (outcome.answer ?? outcome.steps[0]!).period)),
     rerun: rerunOf(command, file, request, seeds, runner.options),
     files: {},
   };
@@ -167,10 +170,6 @@ export const sloFields = (slo: readonly string[], expected: readonly string[]) =
   ...(expected.length > 0 && { expected }),
   ...(slo.length + expected.length > 2 && { requirements: [...slo, ...expected] }),
 });
-
-/** The setting that replaces the duration of the scenario, if a value needs longer runs. */
-export const durationSettings = (duration: Duration | undefined): Setting[] =>
-  duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
 
 /** Starts near the estimate, if there is one. Also returns a neighbour of the answer that gives identical runs. */
 async function searchFromEstimate(options: SizingOptions, models: Models) {
@@ -240,7 +239,7 @@ function lossesIn({ nodes }: Scenario, downNodes: readonly string[]): ReadonlyMa
 interface Search {
   readonly range: Range;
   readonly seeds: readonly string[];
-  readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
+  readonly scenarioAt: (number: number) => Scenario;
   readonly run: RunValue;
 }
 
@@ -263,10 +262,12 @@ async function identicalNeighbour(
   const own = chosen.evaluation.fingerprints;
   if (nearest?.number === number)
     return nearest.evaluation.fingerprints.every((each, i) => each === (own[i] ?? each)) ? number : undefined;
-  const scenario = scenarioAt(
-    number,
-    chosen.duration > chosen.requestedDuration ? chosen.duration : undefined,
-  );
+  const stated = scenarioAt(number);
+  const { warmUp, duration } = chosen.stated;
+  const scenario =
+    stated.duration === duration
+      ? stated
+      : withTimes(stated, { duration, ...(hasOpenTimes(stated) && { warmUp }) }, { open: [] });
   const value = { number, tried: tried.length, left: 0 };
   const { add, values } = collectFinished(({ summary }) => fingerprintOf(summary));
   const isSame = () => values.every((each, i) => each === own[i]);
@@ -300,12 +301,14 @@ function adviceOnMinimum(
   answer: Scenario,
   neighbour: Scenario,
   models: ReadonlyMap<string, AnyModel>,
-): string | undefined {
+): string[] {
   const rangesOf = ({ nodes }: Scenario) =>
     nodes.flatMap(({ model, params }) => resizedBy(models.get(model), params) ?? []);
   const others = rangesOf(neighbour);
   const { group, min = Infinity } = rangesOf(answer).find(({ min }, i) => min !== others[i]?.min) ?? {};
   const { count = 0 } = answer.nodes.find(({ name }) => name === group) ?? {};
-  if (count <= min) return undefined;
-  return `${group} starts with ${count} nodes and never shrinks to the minimum. To test the minimum, set the group's count to ${min}`;
+  if (count <= min) return [];
+  return [
+    `${group} starts with ${count} nodes and never shrinks to the minimum. To test the minimum, set the group's count to ${min}`,
+  ];
 }

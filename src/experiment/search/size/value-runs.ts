@@ -7,7 +7,9 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { checkpointAfter } from '../../evaluate/stopping.js';
 import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
-import { type Collector, runVariant } from '../../run/variants.js';
+import { type Collector, runProcedure, runVariant } from '../../run/variants.js';
+import { decide } from '../../verdict/verdict.js';
+import type { Decide } from './decide.js';
 
 /** The number of values that a search has evaluated, and an estimate of how many will follow the current one. */
 export interface Values {
@@ -54,5 +56,11 @@ export function createValueRuns(
     const plan = { seeds, isPart: true, before, progress, collect: (warm: Point) => collect(warm.scenario) };
     return runVariant({ ...loaded, scenario, name: `${file}: ${nameOf(number)}` }, plan, runner);
   };
-  return { run, end: whole.end };
+  const decideAt: Decide = (question, measured, number) =>
+    runProcedure(
+      decide({ ...question, models: loaded.models }, measured),
+      { ...loaded, name: `${file}: ${nameOf(number)}` },
+      runner,
+    );
+  return { run, decide: decideAt, end: whole.end };
 }

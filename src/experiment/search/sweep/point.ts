@@ -14,8 +14,10 @@ import { createAggregate } from '../../explain/aggregate.js';
 import { withDatasets } from '../../explain/datasets.js';
 import type { ScenarioTheory } from '../../predict/theory.js';
 import type { LostRun } from '../../run/job.js';
-
 import type { Collector } from '../../run/variants.js';
+import type { Trial } from '../../verdict/trials.js';
+import type { Decision } from '../../verdict/verdict.js';
+import { withDecision } from '../variant-verdict.js';
 
 export interface PointOptions {
   readonly version: string;
@@ -32,8 +34,9 @@ export interface PointOptions {
 export interface PointRuns extends Collector {
   /** Precision of the means, if `untilCi` is set. */
   readonly precision: PrecisionTracker | undefined;
-  /** The result of the runs so far. */
-  result(at: readonly number[]): SweepPoint;
+  readonly trial: Trial;
+  /** The result of the runs so far. Without a decision, its verdict is that of the measured period. */
+  result(at: readonly number[], decision?: Decision): SweepPoint;
 }
 
 export function createPointRuns(
@@ -61,7 +64,8 @@ export function createPointRuns(
       return tracker && tracker.wanted + lost.length;
     },
     precision: tracker,
-    result(at) {
+    trial: { scenario, evaluator: aggregate.evaluator },
+    result(at, decision) {
       const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
       if (finished === 0) {
         return {
@@ -75,7 +79,15 @@ export function createPointRuns(
           rows: [],
         };
       }
-      const { verdict, reasons, digest, seeds: counted, rows, steadiness, ...result } = aggregate.result();
+      const {
+        verdict,
+        reasons,
+        digest,
+        seeds: counted,
+        rows,
+        steadiness,
+        ...result
+      } = withDecision(aggregate.result(), decision);
       const informational = result.informational.map((each) => {
         const [seed] = each.seeds;
         return each.finding === 'fail' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
@@ -90,6 +102,8 @@ export function createPointRuns(
         ...(result.expectations.length > 0 && { expectations: result.expectations }),
         informational,
         rows,
+        ...(result.period && { period: result.period }),
+        ...(result.followUp && { followUp: result.followUp }),
         steadiness,
         ...(result.assumed && { assumed: result.assumed }),
         ...(result.warnings && { warnings: result.warnings }),

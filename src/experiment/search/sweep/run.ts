@@ -2,6 +2,7 @@
 
 import { formatCount } from '../../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
+import { numbersFrom } from '../../../kernel/collect.js';
 import { quoted } from '../../../kernel/text.js';
 import { MILLISECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -12,13 +13,19 @@ import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText, runCommand, settingText } from '../../run/seeds.js';
-import { runVariants } from '../../run/variants.js';
+import { runVariant, runVariants, withChosenTimes } from '../../run/variants.js';
+import { hasOpenTimes, withEqualPeriods } from '../../verdict/length.js';
+import { GROWTH } from '../../verdict/needs.js';
 import { describePoint, sweepResult } from '../sweep.js';
+import { decideVariant, hasSettled, withPeriod } from '../variant-verdict.js';
 import { POINTS_HELD } from './grid.js';
 import type { PlannedPoint, SweepPlan } from './plan.js';
 import { createPointRuns, type PointRuns } from './point.js';
 
-interface GridPoint extends Point, Omit<PlannedPoint, 'loaded'>, Pick<PlannedPoint['loaded'], 'ignored'> {}
+interface GridPoint extends Point, Omit<PlannedPoint, 'loaded'>, Pick<PlannedPoint['loaded'], 'ignored'> {
+  /** The scenario before its times were chosen. */
+  readonly stated: Scenario;
+}
 
 /** The completed points, including those from before `--resume`. Iterates in the order of the grid. */
 export interface PointStore extends Iterable<SweepPoint> {
@@ -34,12 +41,20 @@ export async function runSweep(
   runner: Runner,
 ): Promise<SweepResult | undefined> {
   const { file, parameters, size, followed } = plan;
+  const timed = await commonTimes(plan, runner);
   for (let index = 0; index < size && !runner.stopped; ) {
     const batch: GridPoint[] = [];
     for (; index < size && batch.length < POINTS_HELD; index++) {
       if (store.has(index)) continue;
       const { loaded, ...point } = await plan.point(index);
-      batch.push({ ...loaded, ...point, followed, name: `${file}: ${describePoint(parameters, point.at)}` });
+      batch.push({
+        ...loaded,
+        ...point,
+        stated: loaded.scenario,
+        scenario: timed[index] ?? loaded.scenario,
+        followed,
+        name: `${file}: ${describePoint(parameters, point.at)}`,
+      });
     }
     if (batch.length > 0) await runPoints(batch, plan, store, runner);
   }
@@ -50,9 +65,26 @@ export async function runSweep(
   return store.size === 0 ? undefined : resultOf(plan, store, runner);
 }
 
+/** Equal periods need the pilot runs of all points before the first result, also after `--resume`. */
+const EQUAL_POINTS_MAX = 32;
+
+/** Chooses the times of a small sweep. Its points cover equal periods, unless that multiplies the length of some. */
+async function commonTimes({ file, size, point }: SweepPlan, runner: Runner): Promise<readonly Scenario[]> {
+  if (size > EQUAL_POINTS_MAX) return [];
+  const points = (await Promise.all(numbersFrom(0, size).map(point))).map(({ loaded }) => ({
+    ...loaded,
+    name: file,
+  }));
+  const stated = points.map(({ scenario }) => scenario);
+  if (!stated.every(hasOpenTimes)) return [];
+  const own = (await withChosenTimes(points, false, runner)).map(({ scenario }) => scenario);
+  const equal = withEqualPeriods(stated, own);
+  return equal.every(({ duration }, i) => duration <= GROWTH * own[i]!.duration) ? equal : own;
+}
+
 async function runPoints(
   variants: readonly GridPoint[],
-  { file, size, seeds, untilCi }: SweepPlan,
+  { file, size, seeds, untilCi, swept }: SweepPlan,
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
@@ -64,13 +96,28 @@ async function runPoints(
     const theory = theoryOf(scenario, models, ROW_QUANTILES);
     return createPointRuns(scenario, { version: runner.version, untilCi, theory, replay });
   };
+  const varied = swept.flatMap(({ path, values }) => (values.length > 1 ? path : []));
   const left = (size - store.size) * seeds.length;
   const progress = runner.progress({ label: file, runs: left, atMost: untilCi !== undefined });
   const before = () => `${store.size} of ${size} points, `;
   const plan = { variants, seeds, collect, progress, before };
   for await (const { variant, collector, runs, isComplete } of runVariants(plan, runner)) {
     if (!isComplete) continue;
-    store.add(collector.result(variant.at));
+    const decision = await decideVariant(
+      { ...variant, scenario: variant.stated },
+      collector.trial,
+      varied,
+      runner,
+    );
+    const shown = hasSettled(collector.trial, decision)
+      ? await runVariant(
+          { ...variant, scenario: decision.shown.scenario },
+          { seeds: seeds.slice(0, runs), collect, isPart: true },
+          runner,
+        )
+      : collector;
+    if (shown === undefined || (decision === undefined && runner.stopped)) return;
+    store.add(shown.result(variant.at, decision));
     const { precision } = collector;
     if (untilCi !== undefined && precision !== undefined && !precision.met)
       runner.report(precisionNote(variant.name, runs, untilCi, precision));
@@ -102,7 +149,10 @@ async function resultOf(
     points,
     ...(limits.length > 0 && { limits }),
   });
-  return { ...result, ...trafficOf(first, last) };
+  return {
+    ...result,
+    ...trafficOf(withPeriod(first, result.points[0]?.period), withPeriod(last, result.points.at(-1)?.period)),
+  };
 }
 
 /** The strictest bound on each client group's p99 latency. */

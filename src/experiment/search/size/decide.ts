@@ -1,0 +1,89 @@
+/** Gives a value the verdict of `foretell run`. Until then, it has only the verdict of its measured period. */
+import type { Reason } from '../../../analysis/results/reason.js';
+import { verdictOfReason } from '../../evaluate/reasons.js';
+import { isElsewhere } from '../../experiment.js';
+import { durationWanted } from '../../verdict/needs.js';
+import type { Trial } from '../../verdict/trials.js';
+import { type Decision, isAboutLater, type Question } from '../../verdict/verdict.js';
+import {
+  concernsValue,
+  evaluationOf,
+  hasMetric,
+  type SizeEvaluation,
+  type SizeEvaluatorOptions,
+} from './evaluate.js';
+import { overBudget, type TestedValue } from './outcome.js';
+
+/** Runs `decide` for a value. Returns `undefined` if it is interrupted. */
+export type Decide = (
+  question: Omit<Question, 'models'>,
+  measured: Trial,
+  number: number,
+) => Promise<Decision | undefined>;
+
+/** Whether only longer runs can confirm or dismiss a reason. */
+export const needsTime = (reason: Reason, trial: Trial): boolean =>
+  isAboutLater(reason) || durationWanted(reason, trial) > 0;
+
+/** Whether longer runs or other times of the faults may still change the verdict. */
+export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
+  const { verdict, reasons, longer, trial } = evaluation;
+  if (followUp !== undefined || longer !== undefined || overBudget(evaluation).length > 0) return false;
+  const firm = reasons.filter((each) => !needsTime(each, trial));
+  return (
+    verdict === 'pass' ||
+    (firm.length < reasons.length && firm.every((each) => verdictOfReason(each) !== 'fail'))
+  );
+}
+
+/** Returns a value that is not provisional, or `undefined` if it is interrupted. */
+export async function decideValue(
+  tested: TestedValue,
+  options: SizeEvaluatorOptions & { readonly decide?: Decide },
+): Promise<TestedValue | undefined> {
+  const { decide, confidence, tolerance, seeds } = options;
+  const { leaning: _, ...value } = tested;
+  if (!isProvisional(value)) return value;
+  if (decide === undefined) return { ...value, followUp: {} };
+  const { trial, budget, unevaluated } = value.evaluation;
+  const isApart = (reason: Reason) =>
+    reason.kind === 'expectation'
+      ? budget.some(({ text }) => text === reason.expectation.text) ||
+        (reason.expectation.verdict !== 'fail' &&
+          unevaluated.some(({ text }) => text === reason.expectation.text))
+      : !concernsValue(reason, trial.scenario);
+  const stopping = { confidence, tolerance, runsMax: seeds.length };
+  const decision = await decide({ scenario: value.stated, stopping, isApart }, trial, value.number);
+  if (decision === undefined) return undefined;
+  const { followUp, shown, settings } = decision;
+  return {
+    ...value,
+    evaluation: evaluationAfter(decision, value.evaluation),
+    followUp,
+    times: [...value.times, ...settings],
+    ...(!isElsewhere(decision) && { duration: shown.scenario.duration }),
+  };
+}
+
+/** The load and the warnings are those of the runs that show the verdict. Costs stay comparable between values. */
+function evaluationAfter(
+  { verdict, reasons, expectations, shown }: Decision,
+  own: SizeEvaluation,
+): SizeEvaluation {
+  const { budget, costs, billed, events, fingerprints, trial } = own;
+  return {
+    ...(shown === trial ? own : evaluationOf(shown.scenario, shown.scenario.expect, shown.evaluator)),
+    verdict,
+    reasons,
+    bounds: own.bounds.map(
+      (bound) => expectations.filter(hasMetric).find(({ text }) => text === bound.text) ?? bound,
+    ),
+    longer: undefined,
+    budget,
+    costs,
+    billed,
+    events,
+    fingerprints,
+    trial,
+  };
+}

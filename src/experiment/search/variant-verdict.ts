@@ -1,0 +1,67 @@
+/** The times and the verdict of one variant in a sweep, a comparison or a search. */
+import type { RunPeriod } from '../../analysis/results/follow-up.js';
+import type { Result } from '../../analysis/results/result.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { withTimes } from '../../scenario/timing.js';
+import { outcomeOfPeriod } from '../evaluate/reasons.js';
+import { decided } from '../experiment.js';
+import type { Point } from '../run/job.js';
+import type { Runner } from '../run/runs.js';
+import { runProcedure } from '../run/variants.js';
+import { hasOpenTimes } from '../verdict/length.js';
+import type { Trial } from '../verdict/trials.js';
+import { type Decision, decide } from '../verdict/verdict.js';
+
+/** If the time of a fault is among the varied paths, it is the subject of the question, and no fault moves. */
+export const withVariedFaultsPinned = (scenario: Scenario, varied: readonly string[]): Scenario =>
+  varied.some((path) => /^faults\W\d+\W+at$/.test(path))
+    ? { ...scenario, faults: scenario.faults.map((fault) => ({ ...fault, isPinned: true })) }
+    : scenario;
+
+/** Gives a scenario that states no duration the period that was chosen for one of its variants. */
+export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): Scenario =>
+  hasOpenTimes(scenario) && period
+    ? withTimes(
+        scenario,
+        { warmUp: Math.round(period.warmUp_s * SECOND), duration: Math.round(period.duration_s * SECOND) },
+        { open: [] },
+      )
+    : scenario;
+
+/**
+ * Decides a variant that has a fixed number of runs. A varied duration is neither lengthened nor continued.
+ * Returns `undefined` if the verdict of the measured period stands, or if the command is interrupted.
+ */
+export async function decideVariant(
+  stated: Point,
+  { scenario, evaluator }: Trial,
+  varied: readonly string[],
+  runner: Runner,
+): Promise<Decision | undefined> {
+  const isKept = varied.includes('duration');
+  if (evaluator.runs.length === 0 || (isKept && outcomeOfPeriod(scenario, evaluator).verdict !== 'pass'))
+    return undefined;
+  const limited = isKept ? withTimes(scenario, {}, { isContinued: false }) : scenario;
+  const measured = { scenario: withVariedFaultsPinned(limited, varied), evaluator };
+  return runProcedure(decide({ ...stated, hasFixedRuns: true }, measured), stated, runner);
+}
+
+/** Whether a backlog that grew in the measured period settled later. The metrics must then be read anew from the shown runs. */
+export const hasSettled = (
+  { scenario, evaluator }: Trial,
+  decision: Decision | undefined,
+): decision is Decision =>
+  decision !== undefined &&
+  decision.shown.evaluator !== evaluator &&
+  decision.shown.scenario.timing?.isContinued !== scenario.timing?.isContinued &&
+  decision.followUp.continuedTo_s !== undefined &&
+  decision.followUp.moved === undefined;
+
+/** The rows remain those of the measured period, so that variants can be compared. The expectations are the decided ones. */
+export function withDecision(result: Result, decision: Decision | undefined): Result {
+  if (decision === undefined) return result;
+  if (decision.settings.length === 0) return decided(result, decision);
+  const { reasons, expectations } = decision;
+  return decided({ ...result, reasons, expectations }, decision);
+}
