@@ -53,7 +53,7 @@ const FOLLOWED_MAX = 2;
 /** A timer lies this far into the period that checks it. */
 const LEAD = 0.1;
 
-export function* continueRun(measured: Trial, models: Models): Procedure<Continuation> {
+export function* continueRun(measured: Trial, models: Models, isScouting = false): Procedure<Continuation> {
   const { scenario, evaluator } = measured;
   const seeds = [evaluator.runs[0]!.seed];
   // Even the largest system may grow once.
@@ -80,6 +80,8 @@ export function* continueRun(measured: Trial, models: Models): Procedure<Continu
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
+    if (isScouting && missesOf(next).size > 0)
+      return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
     const missed = missesOf(next).size > 0 ? yield* confirm(next, models) : undefined;
     if (missed && isComplete(missed) && missesOf(missed).size > 0) {
       const heldUntil_s = (yield* heldUntil(scenario, duration, next, models)) / SECOND;

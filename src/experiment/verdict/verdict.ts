@@ -28,6 +28,8 @@ export interface Question {
   readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax'>;
   /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
   readonly isApart?: (reason: Reason) => boolean;
+  /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
+  readonly isScouting?: boolean;
 }
 
 export interface Decision extends Outcome {
@@ -69,7 +71,11 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   if (reasonsOf(question, measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
     return decision(reasonsOf(question, measured));
   if (timing.isContinued && hasLastingLoad(measured.scenario)) {
-    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
+    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(
+      measured,
+      models,
+      question.isScouting,
+    );
     const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
