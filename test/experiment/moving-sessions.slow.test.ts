@@ -4,7 +4,6 @@ import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { createSizeEvaluator } from '../../src/experiment/search/size/evaluate.js';
 import { evaluated } from '../support/evaluated.js';
-import { S } from '../support/scenario.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
 const SESSIONS = `
@@ -46,7 +45,7 @@ describe('a drain', () => {
     expect(reasons).toMatchObject([
       { kind: 'moving sessions', group: 'gateways', phase: 'drain', needs_s: 80 },
     ]);
-    expect(search).toMatchObject({ verdict: 'inconclusive', longer: 80 * S });
+    expect(search).toMatchObject({ verdict: 'inconclusive', reasons: [{ kind: 'moving sessions' }] });
     expect(judged({ ...slow, duration: '80s' }).verdict).toBe('fail');
   });
 

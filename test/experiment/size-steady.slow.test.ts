@@ -37,8 +37,8 @@ function size({
     confidence: 0.95,
     describe: (number) => ({ text: String(number), number }),
     ...(stated && { loadsOf: (scenario: Scenario) => theoryOf(scenario, models, []).loads }),
-    scenarioAt(number, duration = 5e9) {
-      const text = { ...at(number), warmUp: '0s', duration: `${duration / 1e9}s` };
+    scenarioAt(number) {
+      const text = { ...at(number), warmUp: '0s', duration: '5s' };
       return parsed(queueText({ ...text, more: `expect: [ "${slo}" ]` }));
     },
     run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),

@@ -97,10 +97,10 @@ test('size lengthens its runs until they decide the bound', async () => {
     seeds: seedsOf('1', 10),
     confidence: 0.95,
     describe: (number) => ({ text: String(number), number }),
-    scenarioAt: (threads, duration = 1e9) =>
+    scenarioAt: (threads) =>
       parsed(
         service('wait exponential(20ms)', 'availability(users) > 99.96%', {
-          duration: `${duration / 1e9}s`,
+          duration: '1s',
           params: `threads: ${threads}, queueLimit: 0,`,
         }).replace('constant', 'poisson'),
       ),

@@ -237,6 +237,6 @@ expect: [ p99(users) < 600ms ]`).load(),
   expect(result.rows.filter(({ of }) => of === 'api CPU limit')).toMatchObject([{ verdict: 'higher' }]);
   expect(JSON.stringify(comparisonOverview(result).numbers).match(/CPU limit was reached/g)).toHaveLength(1);
   expect(comparisonFinding(result)).toMatch(
-    /^The runs are too short to compare .* Set duration to \d+s in the file$/,
+    /^The runs are too short to compare .* Leave out duration in the file$/,
   );
 });

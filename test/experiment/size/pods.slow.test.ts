@@ -52,10 +52,9 @@ test('no design in the whole grid is cheaper than the answer, and few are tested
 });
 
 test('the pasted lines pass, with a quarter more memory than the peak', async () => {
-  const { pods, answer } = await sized(scenarioOf(MEMORY));
-  const duration = `${answer!.duration_s ?? 12}s`;
+  const { pods } = await sized(scenarioOf(MEMORY));
   const run = async (set = {}) =>
-    (await advised(scenarioOf(MEMORY, ...pods!.lines), { duration, ...set }, { advice: false })).result;
+    (await advised(scenarioOf(MEMORY, ...pods!.lines), set, { advice: false })).result;
   const { verdict, pods: used } = await run();
   const { peak_bytes, limit_bytes } = used![0]!.memory!;
   expect(verdict).toBe('pass');
@@ -65,13 +64,10 @@ test('the pasted lines pass, with a quarter more memory than the peak', async ()
   expect((await run({ 'nodes.api.count': String(pods!.count! - 1) })).verdict).toBe('fail');
 });
 
-test('the search stops and states the duration if a scheduled operation is never due', async () => {
-  const scheduled = scenarioOf().replace('cores: 1,', 'cores: 1, schedule: { rebuild: 1min },');
-  const short = await sized(scheduled);
-  const plain = await sized(scenarioOf());
-  expect([short.designs.length, short.interrupted]).toEqual([1, undefined]);
-  expect(JSON.stringify(short)).toContain('before a scheduled operation is due. Use --set duration=120s');
-  expect(JSON.stringify(plain)).not.toContain('The search stopped');
+test('the answer is continued until a scheduled operation has run', async () => {
+  const scheduled = await sized(scenarioOf().replace('cores: 1,', 'cores: 1, schedule: { rebuild: 1min },'));
+  expect(scheduled.answer!.followUp!.continuedTo_s).toBeGreaterThan(60);
+  expect((await sized(scenarioOf())).answer!.followUp?.continuedTo_s ?? 0).toBeLessThan(60);
 });
 
 test('memory that leaks keeps its stated amounts', async () => {

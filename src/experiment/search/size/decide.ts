@@ -36,10 +36,11 @@ export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
   );
 }
 
-/** Returns a value that is not provisional, or `undefined` if it is interrupted. */
+/** Returns `undefined` if it is interrupted. With `isScouting`, a value that misses a bound later counts as scouted. */
 export async function decideValue(
   tested: TestedValue,
   options: SizeEvaluatorOptions & { readonly decide?: Decide },
+  isScouting = false,
 ): Promise<TestedValue | undefined> {
   const { decide, confidence, tolerance, seeds } = options;
   const { leaning: _, ...value } = tested;
@@ -53,13 +54,18 @@ export async function decideValue(
           unevaluated.some(({ text }) => text === reason.expectation.text))
       : !concernsValue(reason, trial.scenario);
   const stopping = { confidence, tolerance, runsMax: seeds.length };
-  const decision = await decide({ scenario: value.stated, stopping, isApart }, trial, value.number);
+  const decision = await decide(
+    { scenario: value.stated, stopping, isApart, isScouting },
+    trial,
+    value.number,
+  );
   if (decision === undefined) return undefined;
   const { followUp, shown, settings } = decision;
   return {
     ...value,
     evaluation: evaluationAfter(decision, value.evaluation),
     followUp,
+    ...(isScouting && followUp.heldUntil_s !== undefined && { leaning: 'fail', isScouted: true }),
     times: [...value.times, ...settings],
     ...(!isElsewhere(decision) && { duration: shown.scenario.duration }),
   };

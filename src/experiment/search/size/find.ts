@@ -51,6 +51,8 @@ export interface EffortLimits {
 
 export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'mayLengthen'>, EffortLimits {
   readonly range: Range;
+  /** The precision once every value needs the runs beyond its measured period. */
+  readonly precisionIfMisled?: number;
   /**
    * Whether to find the smallest or the largest value. If `undefined`, the results at both ends of the range decide.
    */
@@ -101,7 +103,7 @@ async function confirmEnds(
   tried: TestedValue[],
   options: SizingOptions,
 ): Promise<Found | undefined> {
-  const { range } = options;
+  let { range } = options;
   const { goal } = first;
   const guide = guideOf(tried, options.saturationOf);
   let found: Found | undefined = first;
@@ -119,6 +121,7 @@ async function confirmEnds(
     tried[end ? tried.indexOf(end) : tried.length] = marked(value, options);
     if ((verdict === 'pass') !== (likelyVerdict(measured) === 'pass')) {
       depth = 'decide';
+      range = { ...range, precision: options.precisionIfMisled ?? range.precision };
       // The other passes rest on the same period, so they say nothing either.
       if (verdict !== 'pass')
         tried.splice(0, Infinity, ...tried.filter((each) => each.followUp || likelyVerdict(each) !== 'pass'));
@@ -127,7 +130,7 @@ async function confirmEnds(
       found = await follow(
         resumeSearch(range, goal, verdictsOf(tried), number, guide),
         tried,
-        { ...options, goal },
+        { ...options, range, goal },
         depth,
       );
   }
@@ -158,7 +161,7 @@ async function follow(
     const position = positionOf(step.value, tried, options);
     const scouted = depth === 'scout' && isCostly(tried) ? await scoutValue(position, options) : undefined;
     const measured = scouted ?? (await evaluateValue(position, tried, options));
-    const value = measured && depth === 'decide' ? await decideValue(measured, options) : measured;
+    const value = measured && depth === 'decide' ? await decideValue(measured, options, true) : measured;
     if (value === undefined) return undefined;
     if (likelyVerdict(value) === 'pass') options.onPass?.(value);
     tried.push(marked(value, options));

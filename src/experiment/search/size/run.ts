@@ -83,6 +83,7 @@ export interface Sizing extends EffortLimits {
 /** Default maximum number of runs per value. */
 export const RUNS_MAX = 100;
 export const TOLERANCE = 0.05;
+const PRECISION = 0.01;
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
@@ -102,6 +103,7 @@ export async function runSizing(
   const options: SizingOptions = {
     ...effortLimits,
     range: { ...axis.range, precision },
+    precisionIfMisled: request.precision ?? Math.max(precision, PRECISION),
     goal: request.goal,
     isCostApart: !isLoad(parameter.path),
     goalByDefault: parameter.unit === '1/s' ? 'largest' : 'smallest',
@@ -162,7 +164,7 @@ export async function runSizing(
 
 /** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */
 const precisionOf = ({ range, parameter: { unit } }: Axis): number =>
-  range.whole ? 0 : unit === 'cores' || unit === 'MiB' ? 0.1 : 0.01;
+  range.whole ? 0 : unit === 'cores' || unit === 'MiB' ? 0.1 : PRECISION;
 
 /** The fields of a result that say what a value must meet. */
 export const sloFields = (slo: readonly string[], expected: readonly string[]) => ({
