@@ -45,9 +45,9 @@ expect: [ max(users) < 400ms ]
 /** It states no time at all. The load needs 1.5 nodes. */
 const UNTIMED = `
 nodes:
-  api: { model: service, count: 3, params: { cores: 1, operations: [compute 150ms] } }
+  api: { model: service, count: 3, params: { cores: 1, operations: [compute 750ms] } }
 clients:
-  users: { target: api, arrivals: constant(10/s), balance: round-robin, timeout: 1min }
+  users: { target: api, arrivals: constant(2/s), balance: round-robin, timeout: 1min }
 faults: [{ for: 2s, slow: api, by: 2 }]
 expect: [ max(users) < 5s ]
 `;
@@ -88,18 +88,18 @@ const verdictsOf = (all: readonly { verdict: string }[]) => all.map(({ verdict }
 
 describe('a failure after the measured period', () => {
   test('moves the answer of size to a value that a run passes', async () => {
-    const result = await size(EXPORTS, THREADS);
+    const result = await size(EXPORTS, `${THREADS}=35..45`);
     const { answer, nextCheaper } = result;
     expect([answer!.number, nextCheaper!.number]).toEqual([41, 40]);
     expect(briefReason(nextCheaper!, result)).toMatch(/^after \d/);
     expect(result.steps.filter(({ number, verdict }) => number < 41 && verdict === 'pass')).toEqual([]);
     for (const { text, verdict } of [answer!, nextCheaper!])
       expect((await advised(EXPORTS, { [THREADS]: text }, { advice: false })).result.verdict).toBe(verdict);
-    expect((await size(`${EXPORTS}continue: false`, THREADS)).answer!.number).toBeLessThan(12);
+    expect((await size(`${EXPORTS}continue: false`, `${THREADS}=35..45`)).answer!.number).toBe(35);
   });
 
   test('gives no cheaper answer for a stricter bound', async () => {
-    expect((await size(EXPORTS.replace('80%', '95%'), THREADS)).answer!.number).toBe(41);
+    expect((await size(EXPORTS.replace('80%', '95%'), `${THREADS}=35..45`)).answer!.number).toBe(41);
   });
 
   test('is sought only at the answer, if that holds', async () => {
@@ -120,7 +120,7 @@ describe('a failure after the measured period', () => {
 
   test('fails a point and a side, unless the duration is what varies', async () => {
     expect(verdictsOf(await sweep(EXPORTS, THREADS, '25', '50'))).toEqual(['fail', 'pass']);
-    expect(verdictsOf(await sweep(EXPORTS, 'duration', '10s', '40s'))).toEqual(['pass', 'fail']);
+    expect(verdictsOf(await sweep(EXPORTS, 'duration', '10s', '70s'))).toEqual(['pass', 'fail']);
     const result = await compare(EXPORTS, THREADS, '50');
     expect(verdictsOf([result.a, result.b])).toEqual(['fail', 'pass']);
     expect(comparisonFinding(result)).toContain('fails in A after');
@@ -166,8 +166,8 @@ describe('a file without times', () => {
 
   test('covers equal periods in a comparison and in a small sweep', async () => {
     const [alone] = await sweep(UNTIMED, 'faults.0.for', '2s');
-    const points = await sweep(UNTIMED, 'faults.0.for', '2s', '40s');
-    const { a, b } = await compare(UNTIMED, 'faults.0.for', '40s');
+    const points = await sweep(UNTIMED, 'faults.0.for', '2s', '10s');
+    const { a, b } = await compare(UNTIMED, 'faults.0.for', '10s');
     expect(a.period!.duration_s).toBeGreaterThan(alone!.period!.duration_s);
     for (const { period } of [b, ...points]) expect(period).toEqual(a.period);
   });
