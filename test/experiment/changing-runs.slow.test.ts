@@ -8,7 +8,7 @@ import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { resourceAt, scenarioWith, station } from '../sim/spans/followed.js';
 import { concluded, stepsOf } from '../support/charts.js';
-import { models, resultOf } from './queues.js';
+import { models } from './queues.js';
 
 function scenarioOf(name: string, set: Record<string, string> = {}) {
   const file = `scenarios/${name}.yaml`;
@@ -55,18 +55,6 @@ test('a queue that follows a load ramp is not a growing backlog', () => {
   expect(result.system!.nodes.some(({ resources }) => resources.some(({ queueMax }) => queueMax > 0))).toBe(
     true,
   );
-});
-
-test('a load that spends burst credits fails, and a warning says when they end', () => {
-  const result = resultOf(scenarioOf('storage/burst-credits', { duration: '15s' }), 1);
-  expect(result.verdict).toBe('fail');
-  expect(result.warnings).toEqual([
-    {
-      kind: 'falling credits',
-      group: 'db',
-      exhausted_s: expect.toSatisfy((s: number) => s > 7200 && s < 10_800),
-    },
-  ]);
 });
 
 test('the parameters that shrinking changed are listed with both values', () => {

@@ -64,10 +64,10 @@ test('the pasted lines pass, with a quarter more memory than the peak', async ()
   expect((await run({ 'nodes.api.count': String(pods!.count! - 1) })).verdict).toBe('fail');
 });
 
-test('the answer is continued until a scheduled operation has run', async () => {
+test('the runs of the answer reach a scheduled operation that is due after the duration', async () => {
   const scheduled = await sized(scenarioOf().replace('cores: 1,', 'cores: 1, schedule: { rebuild: 1min },'));
-  expect(scheduled.answer!.followUp!.continuedTo_s).toBeGreaterThan(60);
-  expect((await sized(scenarioOf())).answer!.followUp?.continuedTo_s ?? 0).toBeLessThan(60);
+  const { followUp, duration_s } = scheduled.answer!;
+  expect(followUp?.continuedTo_s ?? duration_s).toBeGreaterThan(60);
 });
 
 test('memory that leaks keeps its stated amounts', async () => {

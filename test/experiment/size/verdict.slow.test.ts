@@ -120,7 +120,9 @@ describe('a failure after the measured period', () => {
 
   test('fails a point and a side, unless the duration is what varies', async () => {
     expect(verdictsOf(await sweep(EXPORTS, THREADS, '25', '50'))).toEqual(['fail', 'pass']);
-    expect(verdictsOf(await sweep(EXPORTS, 'duration', '10s', '70s'))).toEqual(['pass', 'fail']);
+    expect(
+      verdictsOf(await sweep(EXPORTS.replace('80%', '80% in every 10s'), 'duration', '10s', '40s')),
+    ).toEqual(['pass', 'fail']);
     const result = await compare(EXPORTS, THREADS, '50');
     expect(verdictsOf([result.a, result.b])).toEqual(['fail', 'pass']);
     expect(comparisonFinding(result)).toContain('fails in A after');
