@@ -57,7 +57,7 @@ const LEAD = 0.1;
 /** A period that may have a smaller share of the usual scheduled work does not stand for later ones. */
 const COVERAGE_MIN = 0.8;
 
-export function* continueRun(measured: Trial, models: Models): Procedure<Continuation> {
+export function* continueRun(measured: Trial, models: Models, isScouting = false): Procedure<Continuation> {
   const { scenario, evaluator } = measured;
   const seeds = [evaluator.runs[0]!.seed];
   // Even the largest system may grow once.
@@ -84,6 +84,8 @@ export function* continueRun(measured: Trial, models: Models): Procedure<Continu
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
+    if (isScouting && missesOf(next).size > 0)
+      return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
     const missed = missesOf(next).size > 0 ? yield* confirm(next, models) : undefined;
     if (missed && isComplete(missed) && missesOf(missed).size > 0) {
       const heldUntil_s = (yield* heldUntil(scenario, duration, next, models)) / SECOND;

@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX, isMovable, timeSettings, withTimes } from '../../scenario/timing.js';
+import type { EvaluatorOptions } from '../evaluate/evaluator.js';
 import { type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
 import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
@@ -25,6 +26,12 @@ export interface Question {
   readonly hasFixedRuns?: boolean;
   /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
   readonly isReplay?: boolean | undefined;
+  /** The stopping rule of a search, for runs that replace the measured ones. */
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax'>;
+  /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
+  readonly isApart?: (reason: Reason) => boolean;
+  /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
+  readonly isScouting?: boolean;
 }
 
 export interface Decision extends Outcome {
@@ -69,20 +76,20 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       settings,
     };
   };
-  if (timing === undefined || question.isReplay || !isComplete(first)) return decision(reasonsOf(first));
+  if (timing === undefined || question.isReplay || !isComplete(first)) return decision(reasonsOf(question, first));
   if (timing.isContinued) {
     measured = yield* extended(question, first);
     if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
   }
-  if (reasonsOf(measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
-    return decision(reasonsOf(measured));
+  if (reasonsOf(question, measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
+    return decision(reasonsOf(question, measured));
   const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
   if (timing.isContinued && (isGrowing || hasLastingLoad(measured.scenario))) {
-    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
+    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models, question.isScouting);
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
     if (missed) return decision(missesOf(missed).reasons, missed);
-    if (isGrowing && staysGrowing) return decision(reasonsOf(measured));
+    if (isGrowing && staysGrowing) return decision(reasonsOf(question, measured));
     // The backlog was no overload, so the measured period counts as it is.
     if (isGrowing) {
       const plain = yield* repeated(
@@ -94,9 +101,9 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       if (measured !== plain) followUp = { ...followUp, extendedFrom_s: first.scenario.duration / SECOND };
     }
     if (unsettled.length > 0)
-      return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
+      return decision([...unsettled, ...reasonsOf(question, measured).filter((each) => !isAboutLater(each))]);
   }
-  const reasons = reasonsOf(measured).filter((each) => !isAboutLater(each));
+  const reasons = reasonsOf(question, measured).filter((each) => !isAboutLater(each));
   if (!reasons.every(isDoubtedBound)) return decision(reasons);
   const { tried, missed } = yield* moveFaults(stated, measured, models);
   if (tried > 0) followUp = { ...followUp, faultTimes: tried };
@@ -108,11 +115,11 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   return decision(missesOf(missed).reasons, missed);
 }
 
-const reasonsOf = ({ scenario, evaluator }: Trial): readonly Reason[] =>
-  outcomeOfPeriod(scenario, evaluator).reasons;
+const reasonsOf = ({ isApart }: Question, { scenario, evaluator }: Trial): readonly Reason[] =>
+  outcomeOfPeriod(scenario, evaluator).reasons.filter((each) => !isApart?.(each));
 
 /** Whether a reason only predicts what will happen after the measured period. The continuation tests that. */
-function isAboutLater(reason: Reason): boolean {
+export function isAboutLater(reason: Reason): boolean {
   const cause = reason.kind === 'expectation' ? reason.expectation.reason : reason;
   return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
 }
@@ -125,7 +132,7 @@ const isDoubtedBound = (reason: Reason): boolean =>
   reason.expectation.reason?.kind === 'check';
 
 function repeated(
-  { models, hasFixedRuns }: Question,
+  { models, hasFixedRuns, stopping = {} }: Question,
   { evaluator: { runs } }: Trial,
   scenario: Scenario,
 ): Procedure<Trial> {
@@ -135,7 +142,7 @@ function repeated(
         models,
         runs.map(({ seed }) => seed),
       )
-    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), {});
+    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), stopping);
 }
 
 const EXTENSIONS_MAX = 4;
@@ -145,7 +152,7 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
   let trial = first;
   for (let i = 0; i < EXTENSIONS_MAX; i++) {
     const { scenario, evaluator } = trial;
-    const reasons = reasonsOf(trial);
+    const reasons = reasonsOf(question, trial);
     const wanted = reasons.filter((each) => !isAboutLater(each)).map((each) => durationWanted(each, trial));
     const duration = Math.max(0, ...wanted);
     const runs = question.hasFixedRuns ? evaluator.runs.length : RUNS_FOR_SPREAD;

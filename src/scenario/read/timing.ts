@@ -30,7 +30,7 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
     ...(lacksAt ? (['at'] as const) : []),
   ];
   const at = warmUp + Math.floor((duration - warmUp) / 3 / MILLISECOND) * MILLISECOND;
-  const entries = lacksAt ? [{ ...read.faults[0]!, at }] : entriesOf(read.faults);
+  const entries = entriesOf(read.faults).map((fault, i) => (lacksAt && i === 0 ? { ...fault, at } : fault));
   return {
     ...read,
     duration,
