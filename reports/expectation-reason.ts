@@ -129,7 +129,9 @@ export const caveatText = (result: ExpectationResult): string =>
   doubtText(result) + outageText(result.metric?.period);
 
 const outageText = (period: MetricResult['period']): string =>
-  period ? `, from the fault at ${timeText(period.from_s)} to the recovery at ${timeText(period.to_s)}` : '';
+  period
+    ? `, from the fault at ${timeText(period.from_s)} to the ${period.isRecovered ? 'recovery' : 'end'} at ${timeText(period.to_s)}`
+    : '';
 
 function doubtText({ verdict, reason, metric, isUnconfirmed, undetectedShare }: ExpectationResult): string {
   if (verdict === 'pass' && undetectedShare !== undefined)

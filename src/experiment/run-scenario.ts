@@ -23,6 +23,7 @@ import type { RunSummary } from './run/summary.js';
 import { type Collector, runProcedure, runVariant } from './run/variants.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
+import { chooseTimes } from './verdict/length.js';
 import { type Decision, decide } from './verdict/verdict.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
@@ -236,7 +237,8 @@ async function runSeeds(
   const most = isOpenEnded(request, loaded.scenario) && { runs: BUDGET.runsMax };
   const seeds = seedsRequested({ ...request, ...most }, loaded.scenario);
   let runs: Runs | undefined;
-  const collect = (variant: Point) => (runs = collectRuns(variant, seeds, request, runner));
+  const collect = (variant: Point) =>
+    (runs = runs?.scenario === variant.scenario ? runs : collectRuns(variant, seeds, request, runner));
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
   const isBuiltIn = codeOf(loaded.modelFiles).length === 0;
   const simulateHere = isBuiltIn ? (seed: string) => runs!.experiment.simulate(seed) : undefined;
@@ -245,7 +247,12 @@ async function runSeeds(
   const advanced: ClockListener = ({ now }) => {
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
-  await runVariant({ ...loaded, name: file, simulateHere }, { seeds, collect, advanced }, runner);
+  const point = { ...loaded, name: file };
+  // The last pilot run is often the run that the report shows.
+  const keep = (scenario: Scenario) => simulateHere && collect({ ...point, scenario }).experiment.simulate;
+  const scenario =
+    (await runProcedure(chooseTimes(loaded.scenario, loaded.models), point, runner, keep)) ?? loaded.scenario;
+  await runVariant({ ...point, scenario, simulateHere }, { seeds, collect, advanced }, runner);
   return { ...runs!, reached };
 }
 

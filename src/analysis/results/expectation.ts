@@ -53,7 +53,11 @@ export const metric = record('The metric that an expectation bounds, over all ru
   ).exactOptional(),
   period: record(
     'Present if the bound applies from the first fault until the recovery, because the file states no duration.',
-    { from_s: number('The start of the fault.'), to_s: number('The recovery in the pilot run.') },
+    {
+      from_s: number('The start of the fault.'),
+      to_s: number('The recovery in the pilot run, or else the end of the run.'),
+      isRecovered: flag('Whether the period ends before the run does.'),
+    },
   ).exactOptional(),
   population: count('Number of operations, messages or values from which the metric is computed.'),
   row: record('The fields that identify this metric’s entry in `rows`.', statistic),

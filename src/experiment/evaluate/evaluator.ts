@@ -170,7 +170,11 @@ function withOutage(whole: Evidence, scenario: Scenario): Evidence {
   const outage = outageOf(scenario);
   if (outage === undefined) return whole;
   const during = createEvidence(outage, trackSteadiness(outage, new Map()));
-  const period = { from_s: outage.warmUp / SECOND, to_s: outage.duration / SECOND };
+  const period = {
+    from_s: outage.warmUp / SECOND,
+    to_s: outage.duration / SECOND,
+    isRecovered: outage.duration < scenario.duration,
+  };
   return {
     ...whole,
     add(run) {

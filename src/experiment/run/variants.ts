@@ -115,17 +115,28 @@ export async function runVariant<V extends Point, C extends Collector>(
   return undefined;
 }
 
-/** Executes the runs of a procedure. Returns `undefined` if the command is interrupted. */
+/**
+ * Executes the runs of a procedure. Returns `undefined` if the command is interrupted.
+ *
+ * @param keep lets the caller keep a run; see `Point.simulateHere`
+ */
 export async function runProcedure<T>(
   procedure: Procedure<T>,
   { name, models, modelFiles }: Omit<Point, 'scenario'>,
   runner: Runner,
+  keep?: (scenario: Scenario) => Point['simulateHere'],
 ): Promise<T | undefined> {
   for (let step = procedure.next(); ; step = procedure.next()) {
     if (step.done === true) return step.value;
     const { scenario, seeds, collector } = step.value;
     const plan = { seeds, isPart: true, collect: () => collector };
-    if ((await runVariant({ name, models, modelFiles, scenario }, plan, runner)) === undefined)
+    if (
+      (await runVariant(
+        { name, models, modelFiles, scenario, simulateHere: keep?.(scenario) },
+        plan,
+        runner,
+      )) === undefined
+    )
       return undefined;
   }
 }

@@ -82,7 +82,10 @@ const fixed = (stated: Scenario, warmUp: Instant, duration: Instant): Scenario =
   withTimes(stated, { warmUp, duration: Math.min(duration, DURATION_MAX) }, { open: [], isChosen: true });
 
 function usualLength({ clients, nodes }: Scenario): Duration {
-  const rate = sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? Number.NaN);
+  const rate = sumOf(
+    clients,
+    ({ arrivals }) => rateOf(arrivals, arrivals.kind === 'profile' ? Infinity : 0) ?? Number.NaN,
+  );
   // An autoscaler decides only a few times a minute.
   if (nodes.some(({ lifecycle }) => lifecycle !== undefined)) return USUAL_DURATION;
   if (Number.isNaN(rate)) return LENGTH_WITHOUT_RATE;
@@ -181,7 +184,8 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     const isHopeless =
       recoveredAt === Infinity &&
       unfinishedPlans(stated, trial.evaluator.runs).length === 0 &&
-      (end - last > RECOVERY_MAX || (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
+      (end - last > RECOVERY_MAX ||
+        (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
       return withOutage(
         recoveredAt + window > end && recoveredAt < end

@@ -31,15 +31,19 @@ export interface Moves {
   readonly missed?: Trial;
 }
 
-/** If one time in seven is unlucky, 20 moves find one with 95 % probability. Large runs get fewer, by a budget of events. */
-const MOVES = { min: 3, max: 20, events: 1_000_000 };
+/**
+ * If one time in seven is unlucky, 20 moves find one with 95 % probability. Large runs get fewer, by a budget of events.
+ * It is smaller without regular work, because a busy system always has random work in progress.
+ */
+const MOVES = { min: 3, max: 20, events: 100_000, eventsWithRegularWork: 500_000 };
 /** The number of the worst moves that are tested on fresh seeds. */
 const SUSPECTS_MAX = 2;
 
 /** @param stated the scenario of `measured` before its times were chosen */
 export function* moveFaults(stated: Scenario, measured: Trial, models: Models): Procedure<Moves> {
   const { scenario, evaluator } = measured;
-  const count = Math.max(MOVES.min, Math.min(MOVES.max, Math.floor(MOVES.events / costOf(measured))));
+  const events = regularWork(scenario).length > 0 ? MOVES.eventsWithRegularWork : MOVES.events;
+  const count = Math.max(MOVES.min, Math.min(MOVES.max, Math.floor(events / costOf(measured))));
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
   for (const shift of shiftsOf(scenario, count)) {

@@ -52,31 +52,10 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   const { timing } = first.scenario;
   let measured = first;
   let followUp: FollowUp = {};
-  const decision = (reasons: readonly Reason[], shown = measured): Decision => {
-    const own = shown.evaluator.expectations();
-    const isKept = (each: ExpectationResult) =>
-      each.verdict === 'pass' ||
-      reasons.some((reason) => reason.kind === 'expectation' && reason.expectation.text === each.text);
-    const expectations =
-      shown === measured
-        ? own
-        : measured.evaluator
-            .expectations()
-            .map((each) => own.find((other) => other.text === each.text && isKept(other)) ?? each);
-    const settings =
-      shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario);
-    const seeds = measured.evaluator.runs.map(({ seed }) => seed);
-    return {
-      verdict: worst(reasons.map(verdictOfReason)),
-      reasons,
-      expectations,
-      followUp,
-      seeds,
-      shown,
-      settings,
-    };
-  };
-  if (timing === undefined || question.isReplay || !isComplete(first)) return decision(reasonsOf(question, first));
+  const decision = (reasons: readonly Reason[], shown = measured) =>
+    decisionOf(stated, measured, { reasons, shown, followUp });
+  if (timing === undefined || question.isReplay || !isComplete(first))
+    return decision(reasonsOf(question, first));
   if (timing.isContinued) {
     measured = yield* extended(question, first);
     if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
@@ -85,7 +64,11 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
     return decision(reasonsOf(question, measured));
   const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
   if (timing.isContinued && (isGrowing || hasLastingLoad(measured.scenario))) {
-    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models, question.isScouting);
+    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(
+      measured,
+      models,
+      question.isScouting,
+    );
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
     if (missed) return decision(missesOf(missed).reasons, missed);
@@ -113,6 +96,30 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   ) as [number, number];
   followUp = { ...followUp, moved: { from_s, to_s } };
   return decision(missesOf(missed).reasons, missed);
+}
+
+function decisionOf(
+  stated: Scenario,
+  measured: Trial,
+  found: Pick<Decision, 'reasons' | 'shown' | 'followUp'>,
+): Decision {
+  const { reasons, shown, followUp } = found;
+  // At other times, an expectation may have nothing to check. It then keeps its result from the measured period.
+  const others = (shown === measured ? [] : shown.evaluator.expectations()).filter(
+    ({ verdict, text }) =>
+      verdict === 'pass' ||
+      reasons.some((each) => each.kind === 'expectation' && each.expectation.text === text),
+  );
+  return {
+    ...found,
+    verdict: worst(reasons.map(verdictOfReason)),
+    expectations: measured.evaluator
+      .expectations()
+      .map((each) => others.find(({ text }) => text === each.text) ?? each),
+    seeds: measured.evaluator.runs.map(({ seed }) => seed),
+    settings:
+      shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario),
+  };
 }
 
 const reasonsOf = ({ isApart }: Question, { scenario, evaluator }: Trial): readonly Reason[] =>
