@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX, isMovable, timeSettings, withTimes } from '../../scenario/timing.js';
+import type { EvaluatorOptions } from '../evaluate/evaluator.js';
 import { type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
 import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
@@ -23,12 +24,22 @@ export interface Question {
   readonly models: Models;
   /** Whether the number of runs is fixed. Otherwise the stopping rule decides it. */
   readonly hasFixedRuns?: boolean;
+  /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
+  readonly isReplay?: boolean | undefined;
+  /** The stopping rule of a search, for runs that replace the measured ones. */
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax'>;
+  /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
+  readonly isApart?: (reason: Reason) => boolean;
+  /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
+  readonly isScouting?: boolean;
 }
 
 export interface Decision extends Outcome {
   /** One result for each expectation of the file. */
   readonly expectations: readonly ExpectationResult[];
   readonly followUp: FollowUp;
+  /** The seeds of the measured period. */
+  readonly seeds: readonly string[];
   /** The runs that show the verdict. If they have other times, they may check fewer expectations than the file has. */
   readonly shown: Trial;
   /** The settings with which the file has the times of those runs. */
@@ -41,35 +52,27 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   const { timing } = first.scenario;
   let measured = first;
   let followUp: FollowUp = {};
-  const decision = (reasons: readonly Reason[], shown = measured): Decision => {
-    const own = shown.evaluator.expectations();
-    const isKept = (each: ExpectationResult) =>
-      each.verdict === 'pass' ||
-      reasons.some((reason) => reason.kind === 'expectation' && reason.expectation.text === each.text);
-    const expectations =
-      shown === measured
-        ? own
-        : measured.evaluator
-            .expectations()
-            .map((each) => own.find((other) => other.text === each.text && isKept(other)) ?? each);
-    const settings =
-      shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario);
-    return { verdict: worst(reasons.map(verdictOfReason)), reasons, expectations, followUp, shown, settings };
-  };
-  if (timing === undefined || !isComplete(first)) return decision(reasonsOf(first));
+  const decision = (reasons: readonly Reason[], shown = measured) =>
+    decisionOf(stated, measured, { reasons, shown, followUp });
+  if (timing === undefined || question.isReplay || !isComplete(first))
+    return decision(reasonsOf(question, first));
   if (timing.isContinued) {
     measured = yield* extended(question, first);
     if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
   }
-  if (reasonsOf(measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
-    return decision(reasonsOf(measured));
+  if (reasonsOf(question, measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
+    return decision(reasonsOf(question, measured));
   const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
   if (timing.isContinued && (isGrowing || hasLastingLoad(measured.scenario))) {
-    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
+    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(
+      measured,
+      models,
+      question.isScouting,
+    );
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
     if (missed) return decision(missesOf(missed).reasons, missed);
-    if (isGrowing && staysGrowing) return decision(reasonsOf(measured));
+    if (isGrowing && staysGrowing) return decision(reasonsOf(question, measured));
     // The backlog was no overload, so the measured period counts as it is.
     if (isGrowing) {
       const plain = yield* repeated(
@@ -81,9 +84,9 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       if (measured !== plain) followUp = { ...followUp, extendedFrom_s: first.scenario.duration / SECOND };
     }
     if (unsettled.length > 0)
-      return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
+      return decision([...unsettled, ...reasonsOf(question, measured).filter((each) => !isAboutLater(each))]);
   }
-  const reasons = reasonsOf(measured).filter((each) => !isAboutLater(each));
+  const reasons = reasonsOf(question, measured).filter((each) => !isAboutLater(each));
   if (!reasons.every(isDoubtedBound)) return decision(reasons);
   const { tried, missed } = yield* moveFaults(stated, measured, models);
   if (tried > 0) followUp = { ...followUp, faultTimes: tried };
@@ -95,11 +98,35 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   return decision(missesOf(missed).reasons, missed);
 }
 
-const reasonsOf = ({ scenario, evaluator }: Trial): readonly Reason[] =>
-  outcomeOfPeriod(scenario, evaluator).reasons;
+function decisionOf(
+  stated: Scenario,
+  measured: Trial,
+  found: Pick<Decision, 'reasons' | 'shown' | 'followUp'>,
+): Decision {
+  const { reasons, shown, followUp } = found;
+  // At other times, an expectation may have nothing to check. It then keeps its result from the measured period.
+  const others = (shown === measured ? [] : shown.evaluator.expectations()).filter(
+    ({ verdict, text }) =>
+      verdict === 'pass' ||
+      reasons.some((each) => each.kind === 'expectation' && each.expectation.text === text),
+  );
+  return {
+    ...found,
+    verdict: worst(reasons.map(verdictOfReason)),
+    expectations: measured.evaluator
+      .expectations()
+      .map((each) => others.find(({ text }) => text === each.text) ?? each),
+    seeds: measured.evaluator.runs.map(({ seed }) => seed),
+    settings:
+      shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario),
+  };
+}
+
+const reasonsOf = ({ isApart }: Question, { scenario, evaluator }: Trial): readonly Reason[] =>
+  outcomeOfPeriod(scenario, evaluator).reasons.filter((each) => !isApart?.(each));
 
 /** Whether a reason only predicts what will happen after the measured period. The continuation tests that. */
-function isAboutLater(reason: Reason): boolean {
+export function isAboutLater(reason: Reason): boolean {
   const cause = reason.kind === 'expectation' ? reason.expectation.reason : reason;
   return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
 }
@@ -112,7 +139,7 @@ const isDoubtedBound = (reason: Reason): boolean =>
   reason.expectation.reason?.kind === 'check';
 
 function repeated(
-  { models, hasFixedRuns }: Question,
+  { models, hasFixedRuns, stopping = {} }: Question,
   { evaluator: { runs } }: Trial,
   scenario: Scenario,
 ): Procedure<Trial> {
@@ -122,7 +149,7 @@ function repeated(
         models,
         runs.map(({ seed }) => seed),
       )
-    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), {});
+    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), stopping);
 }
 
 const EXTENSIONS_MAX = 4;
@@ -132,7 +159,7 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
   let trial = first;
   for (let i = 0; i < EXTENSIONS_MAX; i++) {
     const { scenario, evaluator } = trial;
-    const reasons = reasonsOf(trial);
+    const reasons = reasonsOf(question, trial);
     const wanted = reasons.filter((each) => !isAboutLater(each)).map((each) => durationWanted(each, trial));
     const duration = Math.max(0, ...wanted);
     const runs = question.hasFixedRuns ? evaluator.runs.length : RUNS_FOR_SPREAD;
