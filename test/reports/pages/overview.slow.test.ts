@@ -2,15 +2,15 @@
 
 import { describe, expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
+import { notReachedText } from '../../../reports/follow-up-text.js';
 import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
 import { huntSummary } from '../../../reports/pages/hunt-page.js';
 import { composePage, summary } from '../../../reports/pages/run-page.js';
 import { reasonText } from '../../../reports/reason-text.js';
-import { steadinessText } from '../../../reports/steadiness-text.js';
 import type { ExpectationResult, ReportData, Result } from '../../../src/analysis/results/result.js';
 import { sweepSummary } from '../../../src/host/builtin.js';
 import { leadOf } from '../../support/blocks.js';
-import { BACKLOG, TOO_SHORT, unmet } from '../../support/reasons.js';
+import { BACKLOG, unmet } from '../../support/reasons.js';
 import { heightOf } from '../../support/terminal.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
@@ -199,9 +199,9 @@ describe('the default output in a terminal', () => {
   });
 
   test('cuts everything else before a warning', () => {
-    const steadiness = TOO_SHORT;
-    expect(flat(summary(changed(crowded, { steadiness }), plain))).toContain(
-      `Warning: ${steadinessText(steadiness)}`,
+    const followUp = { notReached: [{ kind: 'timer', name: 'ttl', at_s: 3600 }] } as const;
+    expect(flat(summary(changed(crowded, { followUp }), plain))).toContain(
+      notReachedText(followUp)!.slice(1),
     );
     expect(summary(crowded, plain)).not.toContain('Warning');
     const idle = { kind: 'idle fault', fault: 'crash db at 1s', seeds: ['3'] } as const;
