@@ -49,9 +49,17 @@ export function columnsOf(
     all.findLastIndex(({ from }) => from < (violatedAt ?? worst.to)),
   );
   const during = all[index];
+  // A continued run is compared with its own beginning.
+  const beginning = widened(grid, { from: 0, to: Math.min(whole.from, end - whole.from) });
+  const calm: Column[] = scenario.timing?.isLater
+    ? [
+        { kind: 'before', ...beginning },
+        { kind: 'after', ...whole },
+      ]
+    : [{ kind: 'whole run', ...whole }];
   const phases: Column[] =
     during === undefined
-      ? [{ kind: 'whole run', ...whole }]
+      ? calm
       : [
           { kind: 'before', from: all[index - 1]?.to ?? whole.from, to: during.from },
           {

@@ -1,0 +1,137 @@
+/** The rules of docs/explanation/verdicts.md, on systems whose answers follow from arithmetic. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
+import { chooseTimes } from '../../../src/experiment/verdict/length.js';
+import { SECOND } from '../../../src/kernel/time.js';
+import type { Setting } from '../../../src/scenario/settings.js';
+import { parseScenario } from '../../src/host/builtin.js';
+import { decided } from '../../support/decided.js';
+import { models, type Settings } from '../../support/small-scenario.js';
+
+function parsed(text: string, given: Settings = {}, more: readonly Setting[] = []) {
+  const settings = [...Object.entries(given).map(([path, value]) => ({ path, value })), ...more];
+  const result = parseScenario(text, { file: 'test.yaml', models, settings });
+  if (!result.ok) throw new Error(JSON.stringify(result.problems));
+  return result.scenario;
+}
+
+const caseOf = (name: string) => readFileSync(new URL(`cases/${name}.yaml`, import.meta.url), 'utf8');
+const withoutTimes = (text: string) => text.replace(/^(duration|warmUp).*\n/gm, '');
+
+const SERVICE = `
+nodes:
+  api: { model: service, params: { cores: 2, operations: [compute 10ms] } }
+clients:
+  users: { target: api, arrivals: poisson(50/s) }
+expect: ["p99(users) < 1s"]
+`;
+const ARRIVALS = 'clients.users.arrivals';
+const STEPS = 'nodes.api.params.operations';
+
+function timesOf(settings: Settings) {
+  const scenario = runProcedureHere(chooseTimes(parsed(SERVICE, settings), models), models);
+  return {
+    scenario,
+    end_s: scenario.duration / SECOND,
+    length_s: (scenario.duration - scenario.warmUp) / SECOND,
+  };
+}
+
+describe('a file without a duration', () => {
+  test('measures seconds at a high rate, and hours at a low one', () => {
+    expect(timesOf({ [ARRIVALS]: 'poisson(10000/s)', [STEPS]: '[wait 1ms]' }).length_s).toBe(3);
+    expect(timesOf({ [ARRIVALS]: 'poisson(1/min)' }).length_s).toBeGreaterThan(10 * 3600);
+  });
+
+  test('warms up until late work has arrived', () => {
+    const { shown, expectations } = decided(parsed(withoutTimes(caseOf('late-work'))));
+    expect(shown.scenario.warmUp).toBeGreaterThanOrEqual(20 * SECOND);
+    // 30/s × 55 ms / 2 cores
+    expect(expectations[0]!.metric!.value).toBeCloseTo(0.825, 1);
+  });
+
+  test('holds daily traffic at its peak, unless it asks for a whole day', () => {
+    const held = timesOf({ [ARRIVALS]: 'daily(1/min, peak=3)' }).scenario;
+    expect(held.clients[0]!.arrivals).toEqual({ kind: 'poisson', rate: 0.05 });
+    expect(timesOf({ [ARRIVALS]: 'daily(5/s, peak=3, day=10min)' }).length_s).toBe(600);
+  });
+
+  test('lets a burst drain', () => {
+    const burst = {
+      'clients.users.until': '10s',
+      'clients.users.timeout': '1h',
+      [STEPS]: '[compute 1s]',
+      'nodes.api.params.threads': '2',
+    };
+    // 500 jobs of one second on two cores
+    expect(timesOf(burst).end_s).toBeGreaterThan(250);
+  });
+
+  test('applies a bound from the fault until the recovery', () => {
+    const outage = { faults: '[{ for: 2s, crash: api }]', expect: '["availability(users) > 90%"]' };
+    const { verdict, expectations } = decided(parsed(SERVICE, outage));
+    const { from_s, to_s } = expectations[0]!.metric!.period!;
+    expect(verdict).toBe('fail');
+    expect(to_s - from_s).toBe(2);
+    // Negative control: a stated minute dilutes the outage to 3 %.
+    expect(decided(parsed(SERVICE, { ...outage, duration: '60s' })).verdict).toBe('pass');
+  });
+
+  test('waits for a late failover', () => {
+    const { scenario } = timesOf({
+      'nodes.api': '{ model: database, count: 2, params: { failoverAfter: 5min } }',
+      [ARRIVALS]: 'poisson(5/s)',
+      faults: '[{ crash: primary(api) }]',
+    });
+    const { from, to } = scenario.timing!.outage!;
+    expect((to - from) / SECOND).toBeGreaterThanOrEqual(295);
+    expect((to - from) / SECOND).toBeLessThan(340);
+  });
+});
+
+describe('before a pass', () => {
+  test('a settled system without timers needs no further run', () => {
+    expect(decided(parsed(SERVICE, { duration: '60s' }))).toMatchObject({ verdict: 'pass', settings: [] });
+    expect(decided(parsed(SERVICE, { duration: '60s' })).followUp).toEqual({});
+  });
+
+  test('a later failure says how long the bound held, unless only the stated period matters', () => {
+    // 100 threads last for 100 / 0.6 = 167 s, with a standard deviation of 17 s.
+    expect(Math.abs(decided(parsed(caseOf('hanging-calls'))).followUp.heldUntil_s! - 167)).toBeLessThan(40);
+    expect(decided(parsed(caseOf('hanging-calls'), { continue: 'false' })).verdict).toBe('pass');
+  });
+
+  test('a timer out of reach is named', () => {
+    const { verdict, followUp } = decided(
+      parsed(caseOf('expiry-after-the-end'), { 'nodes.api.params.ttl': '48h' }),
+    );
+    expect(verdict).toBe('pass');
+    expect(followUp.notReached).toEqual([{ kind: 'timer', name: 'nodes.api.params.ttl', at_s: 172_800 }]);
+  });
+
+  test('a crash moves into an open transaction, unless it is pinned', () => {
+    const text = readFileSync(
+      new URL('../../../scenarios/streaming/side-effect.yaml', import.meta.url),
+      'utf8',
+    );
+    const lucky = { 'faults.0.at': '1095ms' };
+    expect(decided(parsed(text, lucky))).toMatchObject({
+      verdict: 'fail',
+      followUp: { moved: { from_s: 1.095 } },
+    });
+    expect(decided(parsed(text, { ...lucky, 'faults.0.pinned': 'true' })).verdict).toBe('pass');
+  });
+
+  test.each(['expiry-after-the-end', 'fault-meets-report'])(
+    'the settings of a failure replay it, also with chosen times: %s',
+    (name) => {
+      for (const text of [caseOf(name), withoutTimes(caseOf(name))]) {
+        const { verdict, settings, shown } = decided(parsed(text));
+        const { seed, digest } = shown.evaluator.runs[0]!;
+        const replay = runProcedureHere(chooseTimes(parsed(text, {}, settings), models), models);
+        expect([verdict, runOne(replay, models, seed).summary.digest]).toEqual(['fail', digest]);
+      }
+    },
+  );
+});
