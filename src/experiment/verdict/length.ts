@@ -205,7 +205,7 @@ const hasCollapsed = (trial: Trial): boolean =>
   pendingIn(trial).length === 0 &&
   missesOf(trial).verdict === 'fail';
 
-/** Whether a job, the operations of a client group that ends, or a check have not finished. */
+/** Whether a job, the work of a load that ends, or a check have not finished. */
 function lacksTime(trial: Trial): boolean {
   const { scenario, evaluator } = trial;
   const { runs, merged } = evaluator;
@@ -213,8 +213,17 @@ function lacksTime(trial: Trial): boolean {
   const isSending =
     scenario.clients.every((group) => endOf(group, scenario) < Infinity) &&
     goodputOf(merged, []).at(-1)!.offered > 0;
+  const isDraining =
+    !hasLastingLoad(scenario) &&
+    evaluator.steadiness.stocks
+      .all()
+      .some(
+        ({ kind, levels, grain }) =>
+          kind === 'queue' && levels.at(-1)! > grain && levels.at(-1)! < levels.at(-2)!,
+      );
   return (
     isSending ||
+    isDraining ||
     runs[0]!.faults.some(({ job }) => job?.isUnfinished) ||
     reasons.some((each) => durationWanted(each, trial) > 0)
   );

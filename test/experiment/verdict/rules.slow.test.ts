@@ -59,13 +59,14 @@ describe('a file without a duration', () => {
 
   test('lets a burst drain', () => {
     const burst = {
+      [ARRIVALS]: 'constant(52/s)',
       'clients.users.until': '10s',
       'clients.users.timeout': '1h',
       [STEPS]: '[compute 1s]',
       'nodes.api.params.threads': '2',
     };
-    // 500 jobs of one second on two cores
-    expect(timesOf(burst).end_s).toBeGreaterThan(250);
+    // 520 jobs of one second on two cores
+    expect(timesOf(burst).end_s).toBeGreaterThan(260);
   });
 
   test('applies a bound from the fault until the recovery', () => {
