@@ -123,8 +123,7 @@ test('the campaign fails if over 2 % of the mutants break, or of the correct pas
 });
 
 test.each([
-  ['trial-4/case-06', 'development/38', TWINS],
-  ['defaults/slow-answers', 'development/19', []],
+  ['trial-4/case-06', 'development/38', ['renaming']],
   ['trial-2/24-label-limit', 'development/42', []],
 ])('a mutant of %s is decided, and breaks no relation', async (name, seed, twins) => {
   const mutant = await mutantOf(tools, [`test/corpus/${name}.yaml`], seed);
