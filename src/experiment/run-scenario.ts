@@ -1,7 +1,7 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
 
 import type { Remedy } from '../analysis/results/advice.js';
-import type { ReportData } from '../analysis/results/result.js';
+import type { ReportData, Result } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -11,6 +11,7 @@ import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { addsRuns, BUDGET } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
+import type { Failing } from './explain/interventions/advise.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
@@ -22,6 +23,7 @@ import type { RunSummary } from './run/summary.js';
 import { type Collector, runProcedure, runVariant } from './run/variants.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
+import { chooseTimes } from './verdict/length.js';
 import { type Decision, decide } from './verdict/verdict.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
@@ -29,9 +31,17 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly sensitivity?: boolean;
   /** Whether to search for the causes and remedies of a failure. */
   readonly advice?: boolean;
-  /** Receives the report before that search begins. */
+  /** Whether the verdict is that of the measured period alone. */
+  readonly isReplay?: boolean;
+  /** Receives an experiment after each of its runs. Its verdict is provisional. */
+  readonly onRun?: (experiment: Runs['experiment']) => void;
+  /** Receives the final verdict, if it is known before the report is prepared. */
+  readonly onDecision?: (result: Result) => Promise<void>;
+  /** Receives the report before the search for remedies begins. */
   readonly onVerdict?: (report: ReportData) => void;
 }
+
+export type Source = Pick<ScenarioFile, 'file' | 'load' | 'loadAgain' | 'values' | 'copies'>;
 
 /** The finished experiment, or `undefined` if it was interrupted too early for any result. */
 export type ScenarioOutcome = (Experiment & { readonly scenario: Scenario }) | undefined;
@@ -45,7 +55,7 @@ const LONGER_MAX = 4;
  * @param loaded the scenario file with settings applied
  */
 export async function runScenario(
-  source: ScenarioFile,
+  source: Source,
   loaded: LoadedScenario,
   request: ScenarioRequest,
   runner: Runner,
@@ -85,13 +95,14 @@ export async function runScenario(
       nominal.length === 0 || isCutShort
         ? undefined
         : ((await inputEffects(point, nominal, runner)) ?? 'incomplete');
+    if (decision && !inputs && shown === ran) await request.onDecision?.(experiment.result());
     // A pass is not final before its continuation, which counts as one more run.
     const requested = isCutShort ? seeds : decision ? undefined : done + 1;
     const concluded = await shown.experiment.concludeWithCause(runner, requested, inputs);
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./explain/yearly.js');
-      const yearly = await lossPerYear(point, result.seeds, runner);
+      const yearly = await lossPerYear({ ...point, scenario: ran.scenario }, result.seeds, runner);
       result = { ...result, ...(yearly && { yearly }) };
     }
     if (request.sensitivity) {
@@ -104,7 +115,7 @@ export async function runScenario(
     }
     const report = await advise(
       { ...concluded.report, result, detail },
-      { source, settings: [...settings, ...(decision?.settings ?? [])] },
+      { source, settings, shown: scenario },
       request,
       runner,
     );
@@ -123,7 +134,11 @@ async function withDecision(
 ): Promise<{ readonly shown: Runs; readonly decision?: Decision }> {
   const measured = { scenario: ran.scenario, evaluator: ran.experiment.evaluator };
   const question = { ...stated, hasFixedRuns: !isOpenEnded(request, ran.scenario) };
-  const decision = await runProcedure(decide(question, measured), stated, runner);
+  const decision = await runProcedure(
+    decide({ ...question, isReplay: request.isReplay }, measured),
+    stated,
+    runner,
+  );
   if (decision === undefined) return { shown: ran };
   const {
     scenario,
@@ -147,9 +162,8 @@ async function withDecision(
   };
 }
 
-interface Design {
-  readonly source: ScenarioFile;
-  readonly settings: readonly Setting[];
+interface Design extends Failing {
+  readonly source: Source;
 }
 
 async function advise(
@@ -223,7 +237,8 @@ async function runSeeds(
   const most = isOpenEnded(request, loaded.scenario) && { runs: BUDGET.runsMax };
   const seeds = seedsRequested({ ...request, ...most }, loaded.scenario);
   let runs: Runs | undefined;
-  const collect = (variant: Point) => (runs = collectRuns(variant, seeds, request, runner));
+  const collect = (variant: Point) =>
+    (runs = runs?.scenario === variant.scenario ? runs : collectRuns(variant, seeds, request, runner));
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
   const isBuiltIn = codeOf(loaded.modelFiles).length === 0;
   const simulateHere = isBuiltIn ? (seed: string) => runs!.experiment.simulate(seed) : undefined;
@@ -232,7 +247,12 @@ async function runSeeds(
   const advanced: ClockListener = ({ now }) => {
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
-  await runVariant({ ...loaded, name: file, simulateHere }, { seeds, collect, advanced }, runner);
+  const point = { ...loaded, name: file };
+  // The last pilot run is often the run that the report shows.
+  const keep = (scenario: Scenario) => simulateHere && collect({ ...point, scenario }).experiment.simulate;
+  const scenario =
+    (await runProcedure(chooseTimes(loaded.scenario, loaded.models), point, runner, keep)) ?? loaded.scenario;
+  await runVariant({ ...point, scenario, simulateHere }, { seeds, collect, advanced }, runner);
   return { ...runs!, reached };
 }
 
@@ -268,6 +288,7 @@ function collectRuns(
     add(outcome) {
       experiment.add(outcome);
       if (outcome.kind === 'lost') return;
+      request.onRun?.(experiment);
       precision?.add(outcome.summary);
       if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
     },

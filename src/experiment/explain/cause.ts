@@ -13,6 +13,8 @@ import type { Result } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { greatest } from '../../kernel/collect.js';
 import { firstFew, listed } from '../../kernel/text.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
+import { withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import { createEvaluator } from '../evaluate/evaluator.js';
@@ -20,6 +22,7 @@ import { theoryOf } from '../predict/theory.js';
 import { disturbanceOf } from '../run/disturbance.js';
 import type { Point } from '../run/job.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
+import { evaluationsOf } from '../run/outage.js';
 import type { Runner } from '../run/runs.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
@@ -199,7 +202,11 @@ async function trialOf(
   const scenario = { ...original.scenario, ...changes };
   const collect = () =>
     collectFinished(({ summary }): Trial => {
-      const trial = { summary, evaluations: summary.evaluations, violations: summary.violations };
+      const trial = {
+        summary,
+        evaluations: evaluationsOf(scenario, summary),
+        violations: summary.violations,
+      };
       return isOverloaded ? withOverload(scenario, original.models, trial, summary) : trial;
     });
   const plan = { label: `${original.name}: testing a cause`, seeds: [seed], isPart: true, collect };
@@ -231,7 +238,11 @@ function withOverload<Run extends Findings>(
     return evaluator.steadiness.stocks.drifts().length > 0 ? { ...run, mayBeOverloaded: true } : run;
   const evaluations = evaluator.expectations().map(({ verdict }, index) => {
     const own = run.evaluations[index]!;
-    return own.verdict !== 'fail' && verdict === 'fail' ? { ...own, verdict } : own;
+    const bound = withoutWindow(scenario.expect[index]!);
+    // The evaluator knows the queues of clients. Any other duration may include the time in this backlog.
+    const mayGrow =
+      bound.kind !== 'bound' && boundedBy(bound)?.unit === 'duration' && summary.faults.length === 0;
+    return verdict === 'fail' || mayGrow ? { ...own, verdict: 'fail' as const } : own;
   });
   return { ...run, isOverloaded: true, evaluations };
 }

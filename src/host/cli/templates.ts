@@ -51,9 +51,6 @@ const BASICS: Readonly<Record<string, Omit<Template, 'section'>>> = {
 # Change any value. \`npx foretell models service\` lists the available steps.
 name: ${name}
 question: Do users notice when payments are slow?
-duration: 60s
-warmUp: 5s
-runs: 3
 
 nodes:
   api:
@@ -86,11 +83,11 @@ clients:
     operations: { browse: 90%, order: 10% }
 
 faults:
-  - { at: 20s, for: 10s, slow: payments, by: 3 }
+  - { for: 10s, slow: payments, by: 3 }
 
 expect:
   - p99(users) < 1s
-  - availability(users) > 99.9%
+  - availability(users) > 99%
   - recovers(users) within 10s
 `,
   },
@@ -99,8 +96,6 @@ expect:
     text: (name) => `# Requests fail until health checks find the dead server. Try attempts: 2.
 name: ${name}
 question: Do users notice when one of three servers dies?
-duration: 60s
-warmUp: 2s
 runs: 3
 
 nodes:
@@ -128,7 +123,7 @@ clients:
     operations: { read: 100% }
 
 faults:
-  - { at: 15s, for: 30s, crash: api/2 }
+  - { for: 30s, crash: api/2 }
 
 expect:
   - availability(users) > 99%
@@ -142,9 +137,6 @@ expect:
     ) => `# Raft elects a new leader when the old one is partitioned. Set the parameter reads: stale to see a stale read.
 name: ${name}
 question: Does the store stay correct when its leader is cut off?
-duration: 20s
-warmUp: 1s
-runs: 3
 
 nodes:
   db:
@@ -167,11 +159,11 @@ clients:
     timeout: 1s
 
 faults:
-  - { at: 5s, for: 5s, partition: isolate(leader(db)) }
+  - { for: 5s, partition: isolate(leader(db)) }
 
 expect:
   - linearizable(app)
-  - availability(app) > 90%
+  - availability(app) > 80%
 `,
   },
   'work-queue': {
@@ -179,7 +171,6 @@ expect:
     text: (name) => `# A worker dies while it holds unacknowledged messages. Try ack: auto, or like: bullmq.
 name: ${name}
 question: Is every order billed when a worker dies, and how late?
-duration: 20s
 runs: 3
 
 nodes:
@@ -200,7 +191,7 @@ clients:
     operations: { publish: 100% }
 
 faults:
-  - { at: 5s, for: 5s, crash: billing/1 }
+  - { for: 5s, crash: billing/1 }
 
 expect:
   - at-least-once(orders)
@@ -215,7 +206,7 @@ expect:
 # Try isolation: serializable-snapshot, two-phase-locking or optimistic, and compare the aborts.
 name: ${name}
 question: Is snapshot isolation enough for these transactions?
-duration: 10s
+duration: 10s # A short history is quick to check.
 runs: 3
 
 nodes:
@@ -250,7 +241,6 @@ expect:
     ) => `# Retries keep the service overloaded after the fault. Set budget: share(10%) to limit the retries.
 name: ${name}
 question: Does a service recover from five slow seconds if its clients retry?
-duration: 60s
 runs: 3
 
 nodes:
@@ -272,7 +262,7 @@ clients:
     budget: none
 
 faults:
-  - { at: 10s, for: 5s, slow: api, by: 3 }
+  - { for: 5s, slow: api, by: 3 }
 
 expect:
   - recovers(users) within 15s
@@ -284,8 +274,6 @@ expect:
 # \`npx foretell models caching/cache\` lists the caching patterns and stampede protections.
 name: ${name}
 question: Do users notice when a cache node restarts?
-duration: 40s
-warmUp: 10s
 
 nodes:
   cache:
@@ -309,7 +297,7 @@ clients:
     keys: zipf(2000, 0.9)
 
 faults:
-  - { at: 20s, for: 100ms, crash: cache/1 }
+  - { for: 100ms, crash: cache/1 }
 
 expect:
   - availability(users) > 99%

@@ -1,5 +1,6 @@
 /** Reads the `faults` list. A key names the kind of each entry, and repeated faults are expanded. */
 
+import { SECOND } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
 import { field } from '../../language/field.js';
 import { withKeyword } from '../../language/keyword.js';
@@ -38,10 +39,11 @@ export function readFaults(
     const fields = { ...keyword.fields(context), ...timeFields(keyword) };
     const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
     const read: Reading = { context, section, groups, path, item };
-    const times = readTimes(read, duration, items.length === 1);
+    const times = readTimes(read, duration, index === 0 && items.slice(1).every(isFromStart));
     const action = readAction(read, keyword);
     if (times === undefined || action === undefined) continue;
-    for (const fault of occurrencesOf({ ...times, action }, duration ?? 0)) {
+    // Without a duration, the repetitions of the first minute show whether there are too many.
+    for (const fault of occurrencesOf({ ...times, action }, duration ?? times.at + 60 * SECOND)) {
       if (faults.length >= FAULTS_MAX) {
         const expected = `at most ${FAULTS_MAX} faults, including repetitions`;
         context.report(item, path, {
@@ -56,6 +58,12 @@ export function readFaults(
   }
   return faults;
 }
+
+/** Faults that begin with the run, such as those of `--surviving`, leave the time of the first one free. */
+const isFromStart = (item: Node): boolean =>
+  item.kind !== 'scalar' &&
+  item.kind !== 'list' &&
+  item.entries.some(({ key, value }) => key === 'at' && value.kind === 'scalar' && value.text === '0s');
 
 const at = field({
   is: 'duration',
@@ -157,7 +165,12 @@ function readTimes(
   const isPinned = section.values.pinned === true;
   if (section.node('at') !== undefined && section.values.at === undefined) return undefined;
   if (section.node('at') === undefined && (!isAlone || isPinned || until !== undefined)) {
-    const hint = 'only a single fault without "pinned" and "until" may leave out its time';
+    const subject = isAlone
+      ? isPinned
+        ? 'a pinned fault'
+        : 'a fault with "until"'
+      : 'each of several faults';
+    const hint = `${subject} needs its time; add:\nat: 10s`;
     return context.report(item, join(path, 'at'), {
       expected: 'a duration such as 10s',
       received: 'nothing',
