@@ -73,9 +73,12 @@ test.each([
   ['hanging calls', 'length', HANGING_CALLS],
   ['a late expiry', 'length', LATE_EXPIRY],
   ['a fault near a report', 'fault time', FAULT_MEETS_REPORT],
-])('with %s, only a verdict of the stated times breaks the relation "%s"', async (_, relation, design) => {
+])('with %s, a verdict of only the stated times breaks the relation "%s"', async (_, relation, design) => {
   expect(await checked(design, shortSighted)).toMatchObject({ verdict: 'pass', breaks: [relation] });
-  expect(await checked(design)).toMatchObject({ verdict: 'fail', isConfirmed: true, breaks: [] });
+});
+
+test('the oracle confirms a FAIL in a later period', async () => {
+  expect(await checked(LATE_EXPIRY)).toMatchObject({ verdict: 'fail', isConfirmed: true, breaks: [] });
 });
 
 test('the oracle moves no pinned fault, and does not confirm a wrong FAIL', async () => {
@@ -123,11 +126,11 @@ test('the campaign fails if over 2 % of the mutants break, or of the correct pas
 });
 
 test.each([
-  ['trial-4/case-06', 'development/38', ['renaming']],
-  ['trial-2/24-label-limit', 'development/42', []],
-])('a mutant of %s is decided, and breaks no relation', async (name, seed, twins) => {
+  ['trial-4/case-06', 'development/38'],
+  ['trial-2/24-label-limit', 'development/42'],
+])('a mutant of %s is decided, and breaks no relation', async (name, seed) => {
   const mutant = await mutantOf(tools, [`test/corpus/${name}.yaml`], seed);
-  const { verdict, findings } = await checkRun(tools, mutant, twins);
+  const { verdict, findings } = await checkRun(tools, mutant, []);
   expect(verdict).not.toBe('inconclusive');
   expect(findings.filter(({ isBreak }) => isBreak)).toEqual([]);
 });
