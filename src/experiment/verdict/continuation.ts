@@ -3,9 +3,14 @@
  *
  * A run is deterministic, so a longer run of the same seed is its continuation.
  */
+
+import { resourcesIn } from '../../analysis/metrics/resource.js';
+import { windowStep } from '../../analysis/metrics/windows.js';
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import { RISE_MIN } from '../../analysis/stats/growth.js';
+import { mean } from '../../analysis/stats/interval.js';
+import { greatest } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
@@ -52,6 +57,8 @@ interface Wish {
 const PRECAUTION_SHARE = 0.25;
 /** A process that is always pending, such as an oscillating autoscaler, is followed this often. Its stocks then decide. */
 const FOLLOWED_MAX = 2;
+/** An estimate whose overload has not shown in a run of this many times the length has left something out. */
+const ESTIMATE_FACTOR_MAX = 64;
 /** A timer lies this far into the period that checks it. */
 const LEAD = 0.1;
 /** A period that may have a smaller share of the usual scheduled work does not stand for later ones. */
@@ -84,11 +91,14 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
-    if (isScouting && missesOf(next).size > 0)
-      return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
-    const missed = missesOf(next).size > 0 ? yield* confirm(next, models) : undefined;
+    const suspect =
+      missesOf(next).size > 0 ? next : ((yield* worstSkipped(scenario, duration, next, models)) ?? next);
+    const isSuspect = isComplete(suspect) && missesOf(suspect).size > 0;
+    if (suspect !== next) spent += costOf(suspect);
+    if (isScouting && isSuspect) return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
+    const missed = isSuspect ? yield* confirm(suspect, models) : undefined;
     if (missed && isComplete(missed) && missesOf(missed).size > 0) {
-      const heldUntil_s = (yield* heldUntil(scenario, duration, next, models)) / SECOND;
+      const heldUntil_s = (yield* heldUntil(scenario, duration, suspect, models)) / SECOND;
       return { missed, heldUntil_s, continuedTo_s: end / SECOND, unsettled: [] };
     }
     last = next;
@@ -146,7 +156,9 @@ function wishesOf(
   if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
   const isChecked = scenario.expect.length > 0;
   const isDrifting =
-    driftsOf(last).some((drift) => !isKnown(drift, measured, last)) || isLingering(measured, last);
+    driftsOf(last).some((drift) => !isKnown(drift, measured, last)) ||
+    isLingering(measured, last) ||
+    (last !== measured && hasJustFilled(last));
   const mayMislead =
     last === measured &&
     scenario.expect.some(isStatistical) &&
@@ -172,7 +184,10 @@ function wishesOf(
         end: around(at),
         precaution: { kind: 'timer' as const, name, at_s: at / SECOND },
       })),
-    ...(isChecked && duration < DAY ? unseenOverloads(measured, last, models) : []).map((name) => ({
+    ...(isChecked && duration < ESTIMATE_FACTOR_MAX * scenario.duration
+      ? unseenOverloads(measured, last, models)
+      : []
+    ).map((name) => ({
       end: longer,
       precaution: { kind: 'overload' as const, name },
     })),
@@ -209,6 +224,16 @@ function isKnown({ reachedAt, kind }: Drift, { scenario }: Trial, last: Trial): 
   return reachedAt === Infinity ? steadiness.kind === 'growing' : reachedAt > last.scenario.duration + DAY;
 }
 
+/** Whether a resource has risen to more than half of its limit so recently that the run hardly shows its new state. */
+const hasJustFilled = ({ evaluator }: Trial): boolean =>
+  evaluator.steadiness.stocks.all().some(({ kind, levels, limit, grain }) => {
+    const third = Math.ceil(levels.length / 3);
+    const level = mean(levels.slice(-third));
+    return (
+      kind === 'use' && 2 * level > limit && level - mean(levels.slice(0, third)) > Math.max(grain, limit / 4)
+    );
+  });
+
 /** Whether a queue that drifted in the measured period has not emptied since. Chance can hide a slight overload for a while. */
 function isLingering(measured: Trial, { scenario, evaluator }: Trial): boolean {
   const { stocks, steadiness } = evaluator.steadiness;
@@ -225,18 +250,46 @@ function isLingering(measured: Trial, { scenario, evaluator }: Trial): boolean {
     );
 }
 
-/** The resources that the estimate overloads, although no work has waited or was rejected in their group. */
-function unseenOverloads({ scenario }: Trial, { evaluator }: Trial, models: Models): string[] {
-  const stocks = evaluator.steadiness.stocks.all();
-  if (stocks.some(({ kind, levels, grain }) => kind === 'queue' && levels.at(-1)! > grain)) return [];
-  return predictedOverloads(scenario, models).flatMap(({ group, resource }) => {
-    const use = stocks.find((each) => each.kind === 'use' && each.group === group && each.name === resource);
-    return use && Math.max(...use.levels) > FULL * use.limit ? [] : `${resource} of ${group}`;
-  });
+/** The resources that the estimate overloads, unless the run shows where the excess goes: into a backlog, or into rejections. */
+function unseenOverloads(
+  { scenario }: Trial,
+  { evaluator: { steadiness, merged } }: Trial,
+  models: Models,
+): string[] {
+  const isShown =
+    steadiness.steadiness.kind === 'growing' ||
+    steadiness.exempt.length > 0 ||
+    resourcesIn(merged).some(({ rejected }) => rejected > 0);
+  return isShown
+    ? []
+    : predictedOverloads(scenario, models).map(({ group, resource }) => `${resource} of ${group}`);
 }
 
-/** A resource that rejects its excess is this busy. */
-const FULL = 0.7;
+/**
+ * The run of the worst period that a continuation has passed over since `from`, if failures, a latency or a queue were
+ * twice as high there as in its newest period.
+ */
+function* worstSkipped(
+  scenario: Scenario,
+  from: Instant,
+  next: Trial,
+  models: Models,
+): Procedure<Trial | undefined> {
+  const { warmUp, duration } = next.scenario;
+  const step = windowStep(duration);
+  const [first, end] = [Math.ceil(from / step), Math.floor(warmUp / step)];
+  const peaks = next.evaluator.steadiness.stocks.all().flatMap(({ kind, levels, grain }) => {
+    const peak = Math.max(...levels.slice(first, end));
+    const factor = peak / Math.max(grain, ...levels.slice(end));
+    return kind !== 'use' && factor > 2 ? { factor, at: (levels.indexOf(peak, first) + 0.5) * step } : [];
+  });
+  const worst = greatest(peaks, ({ factor }) => factor);
+  if (worst === undefined || longestCycle(scenario) > 0 || next.scenario.expect.length === 0)
+    return undefined;
+  return yield* trialOf(laterPeriod(scenario, Math.round(worst.at + (duration - warmUp) / 2)), models, [
+    next.evaluator.runs[0]!.seed,
+  ]);
+}
 
 function conclusionOf(
   measured: Trial,

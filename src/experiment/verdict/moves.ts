@@ -119,7 +119,11 @@ function shiftsOf(scenario: Scenario, count: number): number[] {
   ].filter((period) => period < duration);
   // Even steps through the longest period also meet the shorter ones at all their phases.
   const range = Math.max(0, ...periods);
-  const low = Math.max(earliest, -range);
+  // Before its first scheduled job, a system is not yet in its usual state.
+  const started = schedulesOf(scenario).flatMap(({ period }) =>
+    period <= first.at ? period - first.at : [],
+  );
+  const low = Math.max(earliest, -range, ...started);
   const spread = numbersFrom(1, count).map(
     (i) => low + ((i * GOLDEN_RATIO) % 1) * (Math.min(latest, low + range) - low),
   );
