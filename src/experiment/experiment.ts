@@ -6,12 +6,10 @@
  */
 
 import type { Evaluation } from '../analysis/check/evaluation.js';
-import type { Reason } from '../analysis/results/reason.js';
 import type { ReportData, Result } from '../analysis/results/result.js';
 import { withSqlErrors } from '../analysis/results/sql-errors.js';
 import type { NotRepeated } from '../analysis/results/uncontrolled.js';
 import type { RunRecord } from '../analysis/run-record.js';
-import { worst } from '../analysis/verdict.js';
 import { invariant } from '../kernel/invariant.js';
 import { isCorrectness } from '../scenario/expectations/bounded.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -19,7 +17,6 @@ import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Traced } from '../sim/spans/index.js';
 import { withSteadyLoad } from './collapse/trial.js';
 import { cutShort } from './evaluate/interrupted.js';
-import { verdictOfReason } from './evaluate/reasons.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate, type Shown } from './explain/aggregate.js';
 import { createCauseFinder, type Explained } from './explain/cause.js';
@@ -44,6 +41,7 @@ import { type Models, type Simulated, type SimulateOptions, simulate } from './r
 import { metricsOfRun, type RunSummary } from './run/summary.js';
 import { evaluateRecord } from './run-one.js';
 import type { Decision } from './verdict/verdict.js';
+import { decided, isElsewhere } from './verdict/verdict.js';
 
 export interface ExperimentOptions extends RunOptions {
   /** The seeds, which must be unique. Runs are aggregated in this order. */
@@ -192,28 +190,6 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
           : await explain(setup, { ...again, evaluations: summary.evaluations }, aggregated);
       return present(replayed, runner.stopped ? undefined : explained);
     },
-  };
-}
-
-/** Whether an expectation is missed after the measured period, or at another time of the faults. */
-export const isElsewhere = ({ followUp }: Decision): boolean =>
-  followUp.moved !== undefined || followUp.heldUntil_s !== undefined;
-
-/** The uncertainty of measured inputs can leave an expectation open that the decision passes. */
-export function decided(result: Result, decision: Decision | undefined): Result {
-  if (decision === undefined) return result;
-  const { followUp } = decision;
-  const isOwn = ({ kind }: Reason) => kind === 'expectation' || kind === 'inputs incomplete';
-  const hasInputs =
-    result.uncertainty !== undefined || result.reasons.some(({ kind }) => kind === 'inputs incomplete');
-  const reasons = hasInputs
-    ? [...result.reasons.filter(isOwn), ...decision.reasons.filter((each) => !isOwn(each))]
-    : decision.reasons;
-  return {
-    ...result,
-    verdict: worst(reasons.map(verdictOfReason)),
-    reasons,
-    ...(Object.keys(followUp).length > 0 && { followUp }),
   };
 }
 

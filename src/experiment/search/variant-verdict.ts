@@ -5,13 +5,12 @@ import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withTimes } from '../../scenario/timing.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
-import { decided } from '../experiment.js';
 import type { Point } from '../run/job.js';
 import type { Runner } from '../run/runs.js';
 import { runProcedure } from '../run/variants.js';
 import { hasOpenTimes } from '../verdict/length.js';
 import type { Trial } from '../verdict/trials.js';
-import { type Decision, decide } from '../verdict/verdict.js';
+import { type Decision, decide, decided } from '../verdict/verdict.js';
 
 /** If the time of a fault is among the varied paths, it is the subject of the question, and no fault moves. */
 export const withVariedFaultsPinned = (scenario: Scenario, varied: readonly string[]): Scenario =>

@@ -1,7 +1,7 @@
 /** The verdict of a scenario. Every command and the test library get it here; `docs/explanation/verdicts.md` has the rules. */
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
-import type { ExpectationResult } from '../../analysis/results/result.js';
+import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -183,4 +183,26 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
     trial = longer;
   }
   return trial;
+}
+
+/** Whether an expectation is missed after the measured period, or at another time of the faults. */
+export const isElsewhere = ({ followUp }: Decision): boolean =>
+  followUp.moved !== undefined || followUp.heldUntil_s !== undefined;
+
+/** The uncertainty of measured inputs can leave an expectation open that the decision passes. */
+export function decided(result: Result, decision: Decision | undefined): Result {
+  if (decision === undefined) return result;
+  const { followUp } = decision;
+  const isOwn = ({ kind }: Reason) => kind === 'expectation' || kind === 'inputs incomplete';
+  const hasInputs =
+    result.uncertainty !== undefined || result.reasons.some(({ kind }) => kind === 'inputs incomplete');
+  const reasons = hasInputs
+    ? [...result.reasons.filter(isOwn), ...decision.reasons.filter((each) => !isOwn(each))]
+    : decision.reasons;
+  return {
+    ...result,
+    verdict: worst(reasons.map(verdictOfReason)),
+    reasons,
+    ...(Object.keys(followUp).length > 0 && { followUp }),
+  };
 }
