@@ -14,7 +14,6 @@ import { timeSettings, withTimes } from '../../src/scenario/timing.js';
 import { effort } from '../support/effort.js';
 import { models } from '../support/small-scenario.js';
 
-
 const textOf = (top: string, faults = '', load = 'arrivals: poisson(0.1/s)') => `${top}
 nodes: { api: { model: service, params: { operations: [ wait 5ms ] } } }
 clients: { users: { target: api, ${load} } }

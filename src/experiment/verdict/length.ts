@@ -179,7 +179,8 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     const isHopeless =
       recoveredAt === Infinity &&
       unfinishedPlans(stated, trial.evaluator.runs).length === 0 &&
-      (end - last > RECOVERY_MAX || (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
+      (end - last > RECOVERY_MAX ||
+        (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
       return withOutage(
         recoveredAt + window > end && recoveredAt < end

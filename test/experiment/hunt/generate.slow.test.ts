@@ -94,7 +94,7 @@ describe.each([
       expect({ ...again, clients: end(again) }).toEqual({ ...each, clients: end(each) });
       // The random stream of a fault is named after its text, so even the order of keys must match.
       const actions = ({ faults }: Scenario) => JSON.stringify(faults.map(({ action }) => action));
-expect(actions(again)).toBe(actions(each));
+      expect(actions(again)).toBe(actions(each));
       expect(JSON.stringify(again.network)).toBe(JSON.stringify(each.network));
     }
   });

@@ -19,7 +19,11 @@ function smallestOf(file: string, seeds: number, set: Readonly<Record<string, st
     const { signature } = failure;
     const minimised = minimise(cases, models, { ...failure, seeds: [String(seed)] });
     const text = minimalText(minimised, models, { foundBy: 'a test', version: 'test', signature });
-    return { ...minimised, text, lines: text.split('\n').filter((line) => !/^(#|continue:)/.test(line)).length };
+    return {
+      ...minimised,
+      text,
+      lines: text.split('\n').filter((line) => !/^(#|continue:)/.test(line)).length,
+    };
   }
   return undefined;
 }
