@@ -26,13 +26,14 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const settings = lab.settingsAt(load);
   const loadAgain = (all: readonly Setting[]): LoadedScenario => {
     const design = lab.designAt(load, all.slice(settings.length));
-    return { ...design, scenario: withTrial(design.scenario, outlasting(trial, design)) };
+    // A trial has its own times, which a verdict must not change.
+    return { ...design, scenario: { ...withTrial(design.scenario, outlasting(trial, design)), timing: undefined } };
   };
   const source: ScenarioFile = { ...lab.source, loadAgain };
   const ran = await runScenario(source, loadAgain(settings), { settings, runs: 1 }, runner);
   if (runner.stopped || ran?.result.expectations[0]?.verdict !== 'fail') return undefined;
   const { advice = [], diagnosis } = (
-    await withAdvice(ran.report, { source, settings }, runner, undefined, breaksLoop)
+    await withAdvice(ran.report, { source, settings, shown: ran.scenario }, runner, undefined, breaksLoop)
   ).result;
   const survives = async (set: Readonly<Record<string, string>>) => {
     const design = lab.designAt(

@@ -1,9 +1,9 @@
-/** A growing backlog fails a bound only if the clock of the bounded metric is running for the work in that backlog. */
+/** A backlog that grows at any stage of a pipeline fails the run, even if the bounds are far from their values. */
 import { expect, test } from 'vitest';
-import { createEvaluator } from '../../src/experiment/evaluate/evaluator.js';
-import { runOne } from '../../src/experiment/run-one.js';
-import { parsed } from '../support/evaluated.js';
-import { models, type Settings } from '../support/small-scenario.js';
+import { decided } from '../support/decided.js';
+import { evaluated, parsed } from '../support/evaluated.js';
+import type { Settings } from '../support/small-scenario.js';
+import { resultOf } from './queues.js';
 
 const PIPELINE = `
 duration: 30s
@@ -16,7 +16,7 @@ nodes:
   mailer: { model: service, params: { operations: [ wait 1ms ] } }
 clients:
   users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 5min, history: false }
-expect: [ lag(resizer) < 5min, lag(second) < 5min, max(second.end-to-end) < 5min ]
+expect: [ lag(resizer) < 1h, lag(second) < 1h, max(second.end-to-end) < 1h ]
 `;
 
 const OUTBOX = `
@@ -28,7 +28,7 @@ nodes:
   indexer: { model: streaming/consumer, params: { log: log, handlers: 1, operations: [ wait 1ms ] } }
 clients:
   users: { target: api, arrivals: constant(10/s), operations: { write: 100% }, timeout: 5min, history: false }
-expect: [ lag(indexer) < 5min, lag(log) < 5min, lag(indexer) < 5min from db ]
+expect: [ lag(indexer) < 1h, lag(log) < 1h, lag(indexer) < 1h from db ]
 `;
 
 const FAN_OUT = `
@@ -39,43 +39,56 @@ nodes:
   slow: { model: service, params: { operations: [ wait 200ms ] } }
 clients:
   users: { target: topic, arrivals: constant(10/s), operations: { publish: 100% }, history: false }
-expect: [ lag(fast) < 5min, lag(slow) < 5min, lag(topic) < 5min ]
+expect: [ lag(fast) < 1h, lag(slow) < 1h, lag(topic) < 1h ]
 `;
 
-/** For each expectation, whether it fails. */
-function failures(text: string, settings: Settings = {}): boolean[] {
+/** The groups whose backlog fails the run. */
+function overloaded(text: string, settings: Settings = {}): string[] {
   const read = parsed(text, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const evaluator = createEvaluator(read.scenario);
-  for (const seed of ['1', '2']) evaluator.add(runOne(read.scenario, models, seed));
-  expect(evaluator.steadiness.steadiness.kind).toBe('growing');
-  return evaluator.expectations().map(({ verdict }) => verdict === 'fail');
+  const { verdict, reasons } = decided(read.scenario, 1);
+  const groups = reasons.flatMap((each) => (each.kind === 'growing backlog' ? each.backlog.group : []));
+  expect(verdict).toBe(groups.length > 0 ? 'fail' : 'pass');
+  return groups;
 }
 
 const steps = (group: string, list: string) => ({ [`nodes.${group}.params.operations`]: `[${list}]` });
 const SLOW_API = steps('api', 'wait 300ms, publish first');
 
 test.each([
-  ['before the publish', SLOW_API, [false, false, true]],
-  ['behind the first consumer', steps('store', 'wait 200ms'), [true, false, true]],
-  ['in the second queue', steps('mailer', 'wait 200ms'), [false, true, true]],
+  ['before the publish', SLOW_API, ['api']],
+  ['behind the first consumer', steps('store', 'wait 200ms'), ['first']],
+  ['in the second queue', steps('mailer', 'wait 200ms'), ['second']],
   [
     'in the second queue, and a larger one before',
     { ...SLOW_API, ...steps('mailer', 'wait 900ms') },
-    [false, true, true],
+    ['api'],
   ],
 ])('in a pipeline of two queues, a backlog %s', (_, settings, expected) => {
-  expect(failures(PIPELINE, settings)).toEqual(expected);
+  expect(overloaded(PIPELINE, settings)).toEqual(expected);
 });
 
 test.each([
-  ['before the write', steps('api', 'wait 200ms, call db.write'), [false, false, false]],
-  ['in the outbox', { 'nodes.db.params.maxBatch': '5' }, [false, false, true]],
-  ['at the consumer', steps('indexer', 'wait 200ms'), [true, true, true]],
+  ['before the write', steps('api', 'wait 200ms, call db.write'), ['api']],
+  ['in the outbox', { 'nodes.db.params.maxBatch': '5' }, ['db']],
+  ['at the consumer', steps('indexer', 'wait 200ms'), ['indexer']],
 ])('with an outbox, a backlog %s', (_, settings, expected) => {
-  expect(failures(OUTBOX, settings)).toEqual(expected);
+  expect(overloaded(OUTBOX, settings)).toEqual(expected);
 });
 
-test('the backlog of one subscription does not fail the lag of another', () => {
+test('the backlog of one subscription fails the run', () => {
+  expect(overloaded(FAN_OUT)).toEqual(['topic']);
+});
+
+test('control: pipelines that keep up pass', () => {
+  expect([overloaded(PIPELINE), overloaded(OUTBOX)]).toEqual([[], []]);
+});
+
+test('a bound fails with the run only if its own messages are overdue', () => {
+  const failures = (text: string, settings?: Settings) =>
+    resultOf(evaluated(text, settings).scenario, 1).expectations.map(({ verdict }) => verdict === 'fail');
   expect(failures(FAN_OUT)).toEqual([false, true, true]);
+  expect(failures(PIPELINE, steps('store', 'wait 200ms'))).toEqual([true, false, true]);
+  expect(failures(PIPELINE, steps('mailer', 'wait 200ms'))).toEqual([false, true, true]);
+  expect(failures(OUTBOX, { 'nodes.db.params.maxBatch': '5' })).toEqual([false, false, true]);
 });

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
-import { createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
+import { decided } from '../support/decided.js';
 import { evaluated } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
@@ -114,22 +114,21 @@ describe('a growing backlog', () => {
 duration: 20s
 keyClasses: { noisy: top(1), quiet: rest }
 nodes:
-  api: { model: service, params: { threads: 2, queueLimit: unlimited, discipline: ${discipline}, operations: [ compute 20ms ] } }
+  api: { model: service, params: { threads: 2, queueLimit: unlimited, discipline: ${discipline}, operations: [ compute 100ms ] } }
 clients:
-  users: { target: api, arrivals: poisson(150/s), keys: "hot(11, 1, 80%)", operations: { read: 100% }, timeout: 100s }
+  users: { target: api, arrivals: poisson(30/s), keys: "hot(11, 1, 80%)", operations: { read: 100% }, timeout: 100s }
 expect: [ ${bound} ]`);
-    const all = createAggregate(scenario, 'test');
-    all.add(summarise(scenario, simulate(scenario, models, { seed: '1' }).record, linearizableObject));
-    return all.result();
+    return decided(scenario, 1);
   };
 
   test('is a warning if the selected class does not wait behind it', () => {
-    const { verdict, steadiness } = resultOf('fair', 'p90(users.quiet) < 1min');
-    expect([verdict, steadiness.exempt?.[0]?.backlog.group]).toEqual(['pass', 'api']);
+    const { verdict, shown } = resultOf('fair', 'p90(users.quiet) < 1min');
+    expect([verdict, shown.evaluator.steadiness.exempt[0]?.of]).toEqual(['pass', 'api']);
   });
 
   test.each([
     ['fifo', 'p90(users.quiet) < 1min'],
+    ['fifo', 'p90(users.quiet) < 1h'],
     ['fair', 'p90(users.noisy) < 1min'],
     ['fair', 'p90(users) < 1min'],
   ])('fails a run with the discipline %s and the bound %s', (discipline, bound) => {

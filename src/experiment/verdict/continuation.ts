@@ -5,7 +5,8 @@
  */
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
-import { type Instant, SECOND } from '../../kernel/time.js';
+import { RISE_MIN } from '../../analysis/stats/growth.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
 import { groupOf } from '../../scenario/expectations/index.js';
@@ -19,9 +20,9 @@ import { roundUp } from '../evaluate/steadiness.js';
 import type { Drift } from '../evaluate/stocks.js';
 import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
-import { changesOf, endOf, longestCycle } from '../run/course.js';
+import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
 import { unfinishedPlans } from '../run/plans.js';
-import { schedulesOf } from '../run/schedules.js';
+import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, GROWTH, pendingIn } from './needs.js';
 import {
   checking,
@@ -53,8 +54,10 @@ const PRECAUTION_SHARE = 0.25;
 const FOLLOWED_MAX = 2;
 /** A timer lies this far into the period that checks it. */
 const LEAD = 0.1;
+/** A period that may have a smaller share of the usual scheduled work does not stand for later ones. */
+const COVERAGE_MIN = 0.8;
 
-export function* continueRun(measured: Trial, models: Models): Procedure<Continuation> {
+export function* continueRun(measured: Trial, models: Models, isScouting = false): Procedure<Continuation> {
   const { scenario, evaluator } = measured;
   const seeds = [evaluator.runs[0]!.seed];
   // Even the largest system may grow once.
@@ -81,6 +84,8 @@ export function* continueRun(measured: Trial, models: Models): Procedure<Continu
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
+    if (isScouting && missesOf(next).size > 0)
+      return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
     const missed = missesOf(next).size > 0 ? yield* confirm(next, models) : undefined;
     if (missed && isComplete(missed) && missesOf(missed).size > 0) {
       const heldUntil_s = (yield* heldUntil(scenario, duration, next, models)) / SECOND;
@@ -92,7 +97,7 @@ export function* continueRun(measured: Trial, models: Models): Procedure<Continu
 
 /** The scenario that measures the period which ends at `end`, with the expectations that apply there. */
 export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
-  const { warmUp, duration, clients } = scenario;
+  const { clients } = scenario;
   const hasEnded = (name: string) =>
     clients.some((group) => group.name === name && endOf(group, scenario) < end);
   const isBilledInCycles = schedulesOf(scenario).length + dailyIn(clients).length > 0;
@@ -102,11 +107,20 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
       !hasEnded(groupOf(each)) &&
       !(each.kind === 'cost' && isBilledInCycles),
   );
-  const times = { warmUp: end - (duration - warmUp), duration: end };
+  const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario)), duration: end };
   return checking(
     withTimes(scenario, times, { isLater: true, isChosen: undefined, outage: undefined }),
     expect,
   );
+}
+
+const repeatingIn = (scenario: Scenario) =>
+  schedulesOf(scenario).filter(({ period }) => period <= scenario.duration - scenario.warmUp);
+
+/** The measured length, rounded up to whole periods of the slowest schedule that fits into it. */
+function laterLength(scenario: Scenario): Duration {
+  const period = Math.max(1, ...repeatingIn(scenario).map((job) => job.period));
+  return Math.ceil((scenario.duration - scenario.warmUp) / period) * period;
 }
 
 function wishesOf(
@@ -117,7 +131,7 @@ function wishesOf(
   models: Models,
 ): Wish[] {
   const { scenario, evaluator } = measured;
-  const length = scenario.duration - scenario.warmUp;
+  const length = laterLength(scenario);
   const { duration } = last.scenario;
   const cycle = longestCycle(scenario);
   // Equal periods begin at the same point of a cycle.
@@ -125,13 +139,25 @@ function wishesOf(
     cycle === 0 ? end : scenario.duration + Math.ceil((end - scenario.duration) / cycle) * cycle;
   const around = (at: Instant) =>
     aligned(Math.max(duration + Math.ceil(LEAD * length), at + length - roundUp(Math.ceil(LEAD * length))));
-  const longer = aligned(duration * Math.max(2, Math.min(GROWTH, Math.floor(reach / duration))));
+  // The lengths at which a drift is known are not overshot.
+  const factor =
+    duration < GROWTH * scenario.duration ? Math.ceil((GROWTH * scenario.duration) / duration) : GROWTH;
+  const longer = aligned(duration * Math.max(2, Math.min(factor, Math.floor(reach / duration))));
+  if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
   const isChecked = scenario.expect.length > 0;
-  const endsWorse =
-    last === measured && scenario.expect.some(isStatistical) && evaluator.steadiness.stocks.endsWorse();
+  const isDrifting =
+    driftsOf(last).some((drift) => !isKnown(drift, measured, last)) || isLingering(measured, last);
+  const mayMislead =
+    last === measured &&
+    scenario.expect.some(isStatistical) &&
+    (evaluator.steadiness.stocks.endsWorse() ||
+      coverageOf(repeatingIn(scenario), { from: scenario.warmUp, to: duration }).least < COVERAGE_MIN);
   return [
-    ...(driftsOf(last).some((drift) => !isKnown(drift, measured, last)) ? [{ end: longer }] : []),
-    ...(endsWorse ? [{ end: aligned(duration + length) }] : []),
+    ...(isDrifting ? [{ end: longer }] : []),
+    // The effect of a change may be over before the end of a longer run.
+    ...(mayMislead && (!isDrifting || changesOf(scenario).length > 0)
+      ? [{ end: aligned(duration + length) }]
+      : []),
     ...pending.map((each) => ({
       end: each.kind === 'leak' ? around(dueAt(each)!) : Math.max(dueAt(each)!, duration + length),
     })),
@@ -181,6 +207,22 @@ function isKnown({ reachedAt, kind }: Drift, { scenario }: Trial, last: Trial): 
   if (last.scenario.duration < (isPlain ? GROWTH : GROWTH * GROWTH) * scenario.duration) return false;
   if (kind === 'queue' && exempt.length > 0) return true;
   return reachedAt === Infinity ? steadiness.kind === 'growing' : reachedAt > last.scenario.duration + DAY;
+}
+
+/** Whether a queue that drifted in the measured period has not emptied since. Chance can hide a slight overload for a while. */
+function isLingering(measured: Trial, { scenario, evaluator }: Trial): boolean {
+  const { stocks, steadiness } = evaluator.steadiness;
+  if (steadiness.kind === 'growing' || scenario.duration >= GROWTH * GROWTH * measured.scenario.duration)
+    return false;
+  const suspects = driftsOf(measured).filter(({ limit }) => limit === Infinity);
+  return stocks
+    .all()
+    .some(
+      (stock) =>
+        suspects.some(
+          ({ kind, group, name }) => kind === stock.kind && group === stock.group && name === stock.name,
+        ) && stocks.examined(stock).every((level) => level > RISE_MIN),
+    );
 }
 
 /** The resources that the estimate overloads, although no work has waited or was rejected in their group. */
