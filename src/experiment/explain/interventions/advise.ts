@@ -223,7 +223,6 @@ function trialsOf(setup: Setup): Trials {
     ...(safety && { mayPass: safety.mayPass }),
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
       const tested = await testFresh(changes, hasLarger, setup);
-if (process.env.DBG) console.error('CONF', JSON.stringify(changes), tested?.verdict, tested?.shortfall, tested?.after.seeds.length, bench.runs, events, bench.followUps, process.cpuUsage().user/1e6); // DBG
       if (tested === undefined) return undefined;
       const { before, after, verdict, ...found } = tested;
       const effect = { ...compared(before, after), verdict };
