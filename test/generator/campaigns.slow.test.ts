@@ -75,7 +75,9 @@ test('limit is within 10 % of the capacity, confirms the bottleneck that was pla
 });
 
 async function runOf(system: System, faults: readonly unknown[]) {
-  const source = openScenario(fileOf({ ...system, scenario: { ...system.scenario, faults, runs: 1 } }));
+  // Without a duration, the bounds apply to the outage, in which one run has too few requests.
+  const runs = 'duration' in system.scenario ? 1 : undefined;
+  const source = openScenario(fileOf({ ...system, scenario: { ...system.scenario, faults, runs } }));
   return (await runScenario(source, await source.load(), {}, runnerOf()))!;
 }
 

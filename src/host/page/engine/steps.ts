@@ -6,7 +6,8 @@ export type Send = (reply: Reply) => Promise<void>;
 
 export async function* inSteps(work: (send: Send) => Promise<void>): AsyncGenerator<Reply, void, void> {
   const { readable, writable } = new TransformStream<unknown, readonly [Reply, () => void]>();
-  const [reader, writer] = [readable.getReader(), writable.getWriter()];
+  const reader = readable.getReader();
+  const writer = writable.getWriter();
   work((reply) => new Promise((resume) => writer.write([reply, resume]))).then(
     () => writer.close(),
     (error) => writer.abort(error),
