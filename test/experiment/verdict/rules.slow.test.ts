@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
 import { chooseTimes } from '../../../src/experiment/verdict/length.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import type { Setting } from '../../../src/scenario/settings.js';
-import { parseScenario } from '../../src/host/builtin.js';
 import { decided } from '../../support/decided.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 
@@ -59,13 +59,14 @@ describe('a file without a duration', () => {
 
   test('lets a burst drain', () => {
     const burst = {
+      [ARRIVALS]: 'constant(52/s)',
       'clients.users.until': '10s',
       'clients.users.timeout': '1h',
       [STEPS]: '[compute 1s]',
       'nodes.api.params.threads': '2',
     };
-    // 500 jobs of one second on two cores
-    expect(timesOf(burst).end_s).toBeGreaterThan(250);
+    // 520 jobs of one second on two cores
+    expect(timesOf(burst).end_s).toBeGreaterThan(260);
   });
 
   test('applies a bound from the fault until the recovery', () => {
