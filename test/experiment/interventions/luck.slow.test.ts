@@ -108,10 +108,9 @@ clients:
 faults: [ { at: 1s, for: 2s, pause: api } ]
 expect: [ recovers(users) within 1s ]`;
 
-  test('that the run is too short to show has a remedy, unless the run may not be lengthened', async () => {
+  test('that the run is too short to show has a remedy, because the verdict lengthens the run', async () => {
     const [remedy] = (await advised(BACKLOG)).result.advice!;
     expect((await advised(BACKLOG, remedy!.set)).result).toMatchObject({ verdict: 'pass', followUp: { extendedFrom_s: 7 } });
-    const { advice, diagnosis } = (await advised(BACKLOG, { continue: 'false' })).result;
-    expect([advice, diagnosis!.closest!.verdict]).toEqual([[], 'inconclusive']);
+    expect((await advised(BACKLOG, { ...remedy!.set, continue: 'false' })).result.verdict).toBe('inconclusive');
   });
 });

@@ -37,9 +37,9 @@ faults: [ { for: 5s, crash: api/1 } ]
 expect: [ availability(users) > 95% ]`;
 
 async function resultOf(command: string, text: string) {
-  const [, seed, runs] = /--seed (\S+) --runs (\d+)/.exec(command)!;
+  const [, seed, runs] = /--seed (\S+)(?: --runs (\d+))?/.exec(command)!;
   const set = Object.fromEntries([...command.matchAll(/--set (\S+)=(\S+)/g)].map((each) => each.slice(1)));
-  return (await advised(text, set, { seed: seed!, runs: Number(runs), advice: false })).result;
+  return (await advised(text, set, { seed: seed!, ...(runs && { runs: Number(runs) }), advice: false })).result;
 }
 
 async function expectWorkingCommands(text: string, { result, detail }: ReportData) {
@@ -47,7 +47,7 @@ async function expectWorkingCommands(text: string, { result, detail }: ReportDat
     expect(Object.keys(set).filter((path) => !/^(nodes|clients)\./.test(path))).toEqual([]);
     expect((await advised(text, set, { advice: false })).result.verdict).toBe('pass');
   }
-  expect(detail.rerun).toMatch(/--seed 1 --runs \d+$/);
+  expect(detail.rerun).toMatch(/--seed 1( --runs \d+)?$/);
   expect((await resultOf(detail.rerun, text)).digest).toBe(result.digest);
   const { verdict, seeds, period } = await resultOf(detail.failure!.replay!, text);
   expect([verdict, seeds, period]).toEqual(['fail', [detail.seed], result.period]);

@@ -458,7 +458,7 @@ function helpIn({ scenario, failed }: Clues, { base }: Trials): (attempt: Attemp
 
 const UNDECIDED_MAX = 6;
 
-/** Tests the best variants in which nothing fails, but whose runs are too short for a pass. A verdict can lengthen them. */
+/** Tests the simplest variants in which nothing fails, but whose runs are too short for a pass. A verdict can lengthen them. */
 async function testUndecided({ attempts }: Search, trials: Trials): Promise<Tested[]> {
   const open = attempts.filter(
     ({ isMet, isHarmful, observation: { verdict, expectations } }) =>
@@ -467,7 +467,7 @@ async function testUndecided({ attempts }: Search, trials: Trials): Promise<Test
       verdict === 'inconclusive' &&
       expectations.every((each) => each.metric?.value == null || usedBy(each) <= 1),
   );
-  open.sort((a, b) => a.moves.length - b.moves.length || a.distance - b.distance);
+  open.sort((a, b) => a.moves.length - b.moves.length);
   const tested: Tested[] = [];
   for (const { moves } of open.slice(0, UNDECIDED_MAX)) {
     if (tested.some(isRemedy) || trials.spent() >= OVERDRAFT.first) break;
