@@ -23,6 +23,8 @@ export interface Question {
   readonly models: Models;
   /** Whether the number of runs is fixed. Otherwise the stopping rule decides it. */
   readonly hasFixedRuns?: boolean;
+  /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
+  readonly isReplay?: boolean | undefined;
 }
 
 export interface Decision extends Outcome {
@@ -67,27 +69,30 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
       settings,
     };
   };
-  if (timing === undefined || !isComplete(first)) return decision(reasonsOf(first));
+  if (timing === undefined || question.isReplay || !isComplete(first)) return decision(reasonsOf(first));
   if (timing.isContinued) {
     measured = yield* extended(question, first);
     if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
   }
   if (reasonsOf(measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
     return decision(reasonsOf(measured));
-  if (timing.isContinued && hasLastingLoad(measured.scenario)) {
+  const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
+  if (timing.isContinued && (isGrowing || hasLastingLoad(measured.scenario))) {
     const { missed, unsettled, ...facts }: Continuation = yield* continueRun(measured, models);
-    const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
     const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
     followUp = { ...followUp, ...facts };
     if (missed) return decision(missesOf(missed).reasons, missed);
     if (isGrowing && staysGrowing) return decision(reasonsOf(measured));
     // The backlog was no overload, so the measured period counts as it is.
-    if (isGrowing)
-      measured = yield* repeated(
+    if (isGrowing) {
+      const plain = yield* repeated(
         question,
         measured,
         withTimes(measured.scenario, {}, { isContinued: false }),
       );
+      measured = unsettled.length > 0 ? plain : yield* extended(question, plain);
+      if (measured !== plain) followUp = { ...followUp, extendedFrom_s: first.scenario.duration / SECOND };
+    }
     if (unsettled.length > 0)
       return decision([...unsettled, ...reasonsOf(measured).filter((each) => !isAboutLater(each))]);
   }
