@@ -27,7 +27,10 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const loadAgain = (all: readonly Setting[]): LoadedScenario => {
     const design = lab.designAt(load, all.slice(settings.length));
     // A trial has its own times, which a verdict must not change.
-    return { ...design, scenario: { ...withTrial(design.scenario, outlasting(trial, design)), timing: undefined } };
+    return {
+      ...design,
+      scenario: { ...withTrial(design.scenario, outlasting(trial, design)), timing: undefined },
+    };
   };
   const source: ScenarioFile = { ...lab.source, loadAgain };
   const ran = await runScenario(source, loadAgain(settings), { settings, runs: 1 }, runner);

@@ -5,7 +5,6 @@
  * in memory.
  */
 
-import { evaluationsOf } from '../run/outage.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
@@ -56,6 +55,7 @@ import { describeTraffic } from '../evaluate/traffic.js';
 import { warningsOf } from '../evaluate/warnings.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { LostRun } from '../run/job.js';
+import { evaluationsOf } from '../run/outage.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
 import type { InputEffects } from './uncertainty/effects.js';

@@ -40,7 +40,10 @@ describe('a fault that meets other work', () => {
     const { bench } = await studied(text);
     expect((await bench.observe([SHORTER_REPORT], ['1']))[0]!.verdict).toBe('pass');
     const seeds = ['1', '2', '3'];
-    expect(await bench.decide(SHORTER_REPORT, seeds)).toMatchObject({ verdict: 'fail', followUp: { moved: { from_s: 5 } } });
+    expect(await bench.decide(SHORTER_REPORT, seeds)).toMatchObject({
+      verdict: 'fail',
+      followUp: { moved: { from_s: 5 } },
+    });
     expect((await bench.decide(LOCK_TIMEOUT, seeds))!.verdict).toBe('pass');
   });
 
@@ -110,7 +113,12 @@ expect: [ recovers(users) within 1s ]`;
 
   test('that the run is too short to show has a remedy, because the verdict lengthens the run', async () => {
     const [remedy] = (await advised(BACKLOG)).result.advice!;
-    expect((await advised(BACKLOG, remedy!.set)).result).toMatchObject({ verdict: 'pass', followUp: { extendedFrom_s: 7 } });
-    expect((await advised(BACKLOG, { ...remedy!.set, continue: 'false' })).result.verdict).toBe('inconclusive');
+    expect((await advised(BACKLOG, remedy!.set)).result).toMatchObject({
+      verdict: 'pass',
+      followUp: { extendedFrom_s: 7 },
+    });
+    expect((await advised(BACKLOG, { ...remedy!.set, continue: 'false' })).result.verdict).toBe(
+      'inconclusive',
+    );
   });
 });

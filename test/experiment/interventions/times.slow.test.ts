@@ -39,7 +39,8 @@ expect: [ availability(users) > 95% ]`;
 async function resultOf(command: string, text: string) {
   const [, seed, runs] = /--seed (\S+)(?: --runs (\d+))?/.exec(command)!;
   const set = Object.fromEntries([...command.matchAll(/--set (\S+)=(\S+)/g)].map((each) => each.slice(1)));
-  return (await advised(text, set, { seed: seed!, ...(runs && { runs: Number(runs) }), advice: false })).result;
+  return (await advised(text, set, { seed: seed!, ...(runs && { runs: Number(runs) }), advice: false }))
+    .result;
 }
 
 async function expectWorkingCommands(text: string, { result, detail }: ReportData) {

@@ -252,16 +252,19 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   );
   let last: Tested[] = [];
   for (const [i, moves] of [...sizes.values()].entries()) {
-    // A slightly larger size would only postpone the failure a little more.
-    if (last[0]?.shortfall === 'postpones' && i < sizes.size - 1) continue;
     const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
     const shortfall = confirmation?.shortfall;
+    // The size was fitted to the time of the failure, so a slightly larger resource would only fill a little later.
+    if (shortfall === 'postpones' && moves.every(({ candidate }) => addsCapacity(candidate))) {
+      const ample = enlarged(moves, STRENGTHENING.factor, trials);
+      const again = ample !== moves && (await trials.confirm(settingsOf(ample)));
+      return again ? [{ ...again, moves: ample }] : last;
+    }
     // If one seed misses a bound narrowly, shrinking can leave a size whose gain is lost in the noise of other seeds.
     const mayBeTooSmall =
       shortfall === 'unconfirmed' ||
       shortfall === 'timing' ||
-      (shortfall === 'postpones' && moves.every(({ candidate }) => addsCapacity(candidate))) ||
       (shortfall === 'needless' && shrunk !== generous);
     if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
   }
