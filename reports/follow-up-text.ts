@@ -35,7 +35,7 @@ export function lateFailureText({ heldUntil_s, moved }: FollowUp = {}): string |
   if (moved)
     return `the expectations hold with the fault at ${timeText(moved.from_s)}, but not at ${timeText(moved.to_s)}. If its time is certain, add pinned: true to the fault`;
   if (heldUntil_s === undefined) return undefined;
-  return `the expectations hold for ${timeText(heldUntil_s)}, but not if the load lasts longer. If it does not, set continue: false`;
+  return `the expectations hold for ${timeText(heldUntil_s)}, and fail later. If later times do not matter, state a duration and continue: false`;
 }
 
 /** The same in a few words, for one of several variants. */

@@ -30,7 +30,7 @@ export function growthText({ queueLimit, growth_per_s, isCertain }: GrowingBackl
 }
 
 export const growingReasonText = ({ backlog }: { readonly backlog: GrowingBacklog }): string =>
-  `the backlog of ${nameOf(backlog)} ${growthText(backlog)}${backlog.growth_per_s > 0 ? `, by ${formatRate(backlog.growth_per_s)}` : ''}`;
+  `the backlog of ${nameOf(backlog)} ${growthText(backlog)}${backlog.growth_per_s > 0 ? `, by ${formatRate(backlog.growth_per_s)}` : ''}${backlog.isAtPeak ? '. To see whether it drains after the peak, ask for a whole day with day=24h in daily, and no duration' : ''}`;
 
 /** Describes a growing backlog that does not fail the run. */
 export const exemptText = ({ backlog }: { readonly backlog: GrowingBacklog }): string =>

@@ -1,7 +1,6 @@
 /** The overview of a run: the answer, the expectations, the table of phases, the cause and the next step. */
 
 import { formatBeside, withLowerBound } from '../../src/analysis/format.js';
-import type { RunPeriod } from '../../src/analysis/results/follow-up.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
@@ -106,7 +105,7 @@ export function checksOf(data: Judged): Check[] {
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
     // A bound without a value says why, unless the evidence does.
     ...(each !== lead && each.metric && each.opensWith === 'runs' && { besideAnswer: causeText(each) }),
-    ...intervalOf(each, data.result.period),
+    ...intervalOf(each, data.result),
   }));
   const optional = informational.map(({ text, finding, ...seen }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
@@ -118,7 +117,7 @@ export function checksOf(data: Judged): Check[] {
 /** The value of a bound with its 95 % interval, if it has both. */
 function intervalOf(
   expectation: ExpectationResult,
-  period: RunPeriod | undefined,
+  { period, reasons }: Judged['result'],
 ): Pick<Check, 'besideAnswer'> {
   const { metric } = expectation;
   if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null) return {};
@@ -133,6 +132,9 @@ function intervalOf(
     isMeanOfMaxima(metric) &&
       !metric.window &&
       `, mean of ${period ? `runs of ${timeText(period.duration_s - period.warmUp_s)}` : 'the runs'}`,
+    expectation.verdict === 'pass' &&
+      reasons.some(({ kind }) => kind === 'growing backlog' || kind === 'drift') &&
+      ' so far',
     caveatText(expectation),
     violating && `; violated in ${violating.runs} of ${violating.of} runs`,
   ];

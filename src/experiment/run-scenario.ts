@@ -20,10 +20,10 @@ import type { Runner } from './run/runs.js';
 import { settingText } from './run/seeds.js';
 import type { ClockListener } from './run/simulate/clock-listener.js';
 import type { RunSummary } from './run/summary.js';
-import { type Collector, runProcedure, runVariant } from './run/variants.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
 import { chooseTimes } from './verdict/length.js';
+import { type Collector, runProcedure, runVariant } from './verdict/variants.js';
 import { type Decision, decide } from './verdict/verdict.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {

@@ -30,7 +30,7 @@ import type { Unstated } from './defaults/unstated.js';
 import type { Expectation } from './expectations/index.js';
 import type { Doubt } from './expectations/keyword.js';
 import type { NodeGroup } from './node-group.js';
-import type { Timing } from './timing.js';
+import type { Timing } from './stated-times.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {

@@ -1,5 +1,5 @@
-/** The times of a run: which of them the file leaves open, and the same scenario at other times. Times are in ns. */
-import type { Period } from '../analysis/record/grid.js';
+/** The same scenario at other times, and the settings that give them. Times are in ns. */
+
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import { printArrivals } from '../language/arrivals/index.js';
 import { durationNotation } from '../language/quantity-format.js';
@@ -7,39 +7,8 @@ import type { Plan } from '../model/extensions.js';
 import { type Fault, occurrencesOf } from '../sim/faults/index.js';
 import type { Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
+import type { Timing } from './stated-times.js';
 import { dailyIn, onOneClock, varies, withConstantRates, withoutDefaultStart } from './time-of-day.js';
-
-export interface Timing {
-  /**
-   * The times that a pilot run has yet to choose. Until then they have fixed values, which hunts and estimates use.
-   * An `at` that is open alone needs no pilot run, because it follows from the other two.
-   */
-  readonly open: readonly ('duration' | 'warmUp' | 'at')[];
-  /** Set once a pilot run has chosen the duration. */
-  readonly isChosen?: true | undefined;
-  /** False if only the measured period matters. */
-  readonly isContinued: boolean;
-  /** Set if the warm-up contains the file's own measured period, because this run continues it. */
-  readonly isLater?: true;
-  /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
-  readonly outage?: Period | undefined;
-  readonly timers: readonly Timer[];
-  readonly plans: readonly GroupPlan[];
-  /** The client groups that state `until`. The others send for as long as a run lasts. */
-  readonly ending: readonly string[];
-}
-
-export interface GroupPlan extends Plan {
-  readonly group: string;
-}
-
-/** A time that the file states for its nodes or connections. */
-export interface Timer {
-  readonly path: string;
-  readonly length: Duration;
-  /** False for the time of a piece of work. Any other time may be the period of background work. */
-  readonly mayRepeat: boolean;
-}
 
 export interface Times {
   readonly warmUp?: Instant;
@@ -88,7 +57,13 @@ export function withTimes(scenario: Scenario, times: Times, timing: Partial<Timi
     ...(times.warmUp !== undefined && { warmUpBy: { kind: 'time' } }),
     clients,
     faults,
-    ...(scenario.timing && { timing: { ...scenario.timing, ...timing } }),
+    ...(scenario.timing && {
+      timing: {
+        ...scenario.timing,
+        ...timing,
+        ...(dailyIn(clients).length < dailyIn(scenario.clients).length && { isHeldAtPeak: true }),
+      },
+    }),
   };
 }
 
@@ -122,7 +97,7 @@ function heldAtPeak(scenario: Scenario): Scenario['clients'] {
 export function dayOf(scenario: Scenario): Duration | undefined {
   const isOpen = scenario.timing?.open.includes('duration');
   return dailyIn(scenario.clients).find((each) =>
-    isOpen ? each.day !== 86_400 * SECOND : varies(each, scenario),
+    isOpen ? each.day! <= scenario.duration : varies(each, scenario),
   )?.day;
 }
 

@@ -38,7 +38,7 @@ const MAY_IMPORT = {
 };
 
 /** The folders of `src/experiment`. Each may import only from those before it, and none from the loose files. */
-const EXPERIMENT = ['run', 'evaluate', 'collapse', 'predict', 'explain', 'search', 'hunt'].map(
+const EXPERIMENT = ['run', 'evaluate', 'collapse', 'predict', 'verdict', 'explain', 'search', 'hunt'].map(
   (name) => `src/experiment/${name}`,
 );
 

@@ -7,11 +7,16 @@ import { MEMO_BYTES_MAX, MEMO_RUNS_MAX } from '../../src/experiment/run/memo.js'
 import type { Job, Outcome, Runner } from '../../src/experiment/run/runs.js';
 import { isSameData } from '../../src/experiment/run/same-data.js';
 import { seedsOf, simulate } from '../../src/experiment/run/simulate.js';
-import { collectFinished, GROWING_MAX, runVariant, runVariants } from '../../src/experiment/run/variants.js';
 import { PILOTS, withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runJob } from '../../src/experiment/run-one.js';
 import { runScenario } from '../../src/experiment/run-scenario.js';
 import { compareScenarios } from '../../src/experiment/search/compare/run.js';
+import {
+  collectFinished,
+  GROWING_MAX,
+  runVariant,
+  runVariants,
+} from '../../src/experiment/verdict/variants.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
 import { type LoadedScenario, NO_MODEL_FILES, type ScenarioFile } from '../../src/scenario/source.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';

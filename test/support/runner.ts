@@ -2,8 +2,8 @@
 
 import type { RunOutcome } from '../../src/experiment/run/job.js';
 import type { Executor, Runner } from '../../src/experiment/run/runs.js';
-import type { Collector } from '../../src/experiment/run/variants.js';
 import type { RunValue } from '../../src/experiment/search/size/value-runs.js';
+import type { Collector } from '../../src/experiment/verdict/variants.js';
 import { createInProcess } from '../../src/host/executors/in-process.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 

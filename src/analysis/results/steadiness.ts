@@ -26,6 +26,9 @@ export const growingBacklog = record(
     from: number('Mean length at the start of the examined period.'),
     to: number('Mean length at the end of the examined period.'),
     growth_per_s: number('Change of the length.'),
+    isAtPeak: flag(
+      'Present if daily traffic is held at its peak, after which the backlog may drain.',
+    ).exactOptional(),
     isCertain: flag('Whether the growth follows from the rates in the scenario.'),
     queueLimit: number('The length at which the queue is full, if it has a limit.').exactOptional(),
   },

@@ -67,7 +67,9 @@ export function trackStocks(scenario: Scenario) {
           // The troughs of a slight overload wander, so its slope may not be significant yet.
           const rise =
             (isShort ? undefined : driftOf(levels.slice(first()), grain, batches())) ??
-            (isShort || limit === Infinity ? buildUpOf(stock, !isShort && isNeverIdle(stock)) : undefined);
+            (isShort || 2 * levels.at(-1)! < limit
+              ? buildUpOf(stock, !isShort && isNeverIdle(stock))
+              : undefined);
           if (rise === undefined) return [];
           const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
           return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };

@@ -27,7 +27,7 @@ import type { Runner } from '../run/runs.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { type RunSummary, summarise } from '../run/summary.js';
-import { collectFinished, runVariant } from '../run/variants.js';
+import { collectFinished, runVariant } from '../verdict/variants.js';
 import { type Suspects, smallestRemoval } from './cause/search.js';
 import { type Findings, type Symptom, symptomOf } from './cause/symptom.js';
 import { subjectOf } from './chain/subject.js';

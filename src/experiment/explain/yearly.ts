@@ -13,7 +13,7 @@ import type { Fault } from '../../sim/faults/index.js';
 import { type Goodput, goodputOf, totalOf } from '../evaluate/goodput.js';
 import type { Point } from '../run/job.js';
 import type { Runner } from '../run/runs.js';
-import { collectFinished, runVariant } from '../run/variants.js';
+import { collectFinished, runVariant } from '../verdict/variants.js';
 
 const MINUTE = 60 * SECOND;
 const YEAR = 365 * 24 * 60 * MINUTE;

@@ -1,5 +1,5 @@
 /** What a file plans over time, however long its runs are: single changes, cycles, and whether the load lasts. */
-import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { dayOf, entriesOf, startsOf } from '../../scenario/timing.js';
@@ -67,3 +67,17 @@ export const disturbedFrom = (scenario: Scenario): Instant =>
   scenario.faults.some(({ at, duration }) => at === 0 && duration) || !hasLastingLoad(scenario)
     ? 0
     : (changesOf(scenario)[0] ?? 0);
+
+/** By this time after its start, work has reached the servers. Work with a shorter period is always in progress. */
+export const ARRIVAL = 20 * MILLISECOND;
+
+/** The work that begins at known times: schedules, regular arrivals, and client groups that start late. */
+export const regularWork = (scenario: Scenario): { readonly from: Instant; readonly period: Duration }[] => [
+  ...schedulesOf(scenario).map(({ period }) => ({ from: 0, period })),
+  ...scenario.clients.flatMap(({ from, arrivals }) => {
+    const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
+    if (regular.kind === 'constant' && SECOND / regular.rate > ARRIVAL)
+      return { from, period: SECOND / regular.rate };
+    return from > 0 ? { from, period: Infinity } : [];
+  }),
+];

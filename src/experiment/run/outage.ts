@@ -1,4 +1,6 @@
 /** The time from the first fault until the recovery. Without a stated duration, bounds without a window apply to it. */
+
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { cellAt } from '../../analysis/record/grid.js';
 import { stocksOf } from '../../analysis/record/stocks.js';
 import type { RunRecord } from '../../analysis/run-record.js';
@@ -9,7 +11,10 @@ import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { canBeDiluted } from './disturbed-bounds.js';
-import type { RunSummary } from './summary.js';
+
+interface Evaluated {
+  readonly evaluations: readonly Evaluation[];
+}
 
 /** The scenario that measures only the outage, with the bounds that apply to it. It is `undefined` if there are none. */
 export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
@@ -30,8 +35,8 @@ export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
 /** The evaluations of a run that count: those of the outage, unless the whole run already violates a bound. */
 export const evaluationsOf = (
   scenario: Scenario,
-  { evaluations, duringOutage }: RunSummary,
-): RunSummary['evaluations'] =>
+  { evaluations, duringOutage }: Evaluated & { readonly duringOutage?: Evaluated },
+): readonly Evaluation[] =>
   evaluations.map((whole, i) => {
     const own = duringOutage?.evaluations[outageOf(scenario)!.expect.indexOf(scenario.expect[i]!)];
     return own?.checked && whole.verdict !== 'fail' ? own : whole;

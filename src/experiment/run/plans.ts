@@ -3,7 +3,7 @@ import type { RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { GroupPlan } from '../../scenario/timing.js';
+import type { GroupPlan } from '../../scenario/stated-times.js';
 
 type Run = Pick<RunRecord, 'measures'>;
 

@@ -50,7 +50,7 @@ export function coverageOf(jobs: readonly Scheduled[], during: Period) {
 const CYCLE_PERIODS_MAX = 100;
 
 /** The time after which all schedules repeat together. If that is very long, a time that is nearly as good. */
-export function cycleOf(jobs: readonly Scheduled[]): Duration {
+export function cycleOf(jobs: readonly Pick<Scheduled, 'period'>[]): Duration {
   const most = CYCLE_PERIODS_MAX * Math.max(...jobs.map(({ period }) => period));
   const cycle = jobs.reduce(
     (common, { period }) => (common > most ? common : (common / divisorOf(common, period)) * period),

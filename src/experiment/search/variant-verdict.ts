@@ -7,9 +7,9 @@ import { withTimes } from '../../scenario/timing.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import type { Point } from '../run/job.js';
 import type { Runner } from '../run/runs.js';
-import { runProcedure } from '../run/variants.js';
 import { hasOpenTimes } from '../verdict/length.js';
 import type { Trial } from '../verdict/trials.js';
+import { runProcedure } from '../verdict/variants.js';
 import { type Decision, decide, decided } from '../verdict/verdict.js';
 
 /** If the time of a fault is among the varied paths, it is the subject of the question, and no fault moves. */

@@ -277,7 +277,8 @@ function* worstSkipped(
 ): Procedure<Trial | undefined> {
   const { warmUp, duration } = next.scenario;
   const step = windowStep(duration);
-  const [first, end] = [Math.ceil(from / step), Math.floor(warmUp / step)];
+  const first = Math.ceil(from / step);
+  const end = Math.floor(warmUp / step);
   const peaks = next.evaluator.steadiness.stocks.all().flatMap(({ kind, levels, grain }) => {
     const peak = Math.max(...levels.slice(first, end));
     const factor = peak / Math.max(grain, ...levels.slice(end));

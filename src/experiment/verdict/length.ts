@@ -7,10 +7,11 @@
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.5.
  */
+
 import { windowStep } from '../../analysis/metrics/windows.js';
 import { transientOf } from '../../analysis/stats/drift.js';
 import { sumOf } from '../../kernel/collect.js';
-import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
@@ -27,11 +28,11 @@ import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
 import { roundUp } from '../evaluate/steadiness.js';
 import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
-import { changesOf, endOf, hasLastingLoad, isCyclic, longestCycle } from '../run/course.js';
+import { changesOf, endOf, hasLastingLoad, isCyclic, longestCycle, regularWork } from '../run/course.js';
 import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
 import { unfinishedPlans } from '../run/plans.js';
-import { cycleOf, schedulesOf } from '../run/schedules.js';
+import { cycleOf } from '../run/schedules.js';
 import { dueAt, durationWanted, GROWTH, pendingIn } from './needs.js';
 import { costOf, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
 
@@ -70,11 +71,17 @@ export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenar
   // The fault can then move against a whole cycle of the schedules.
   const before = Math.max(
     usualLength(stated) / 3,
-    ...schedulesOf(stated).map(({ period }) => Math.min(period, duration - warmUp)),
+    ...cyclesOf(stated).map(({ period }) => Math.min(period, duration - warmUp)),
   );
   const at = roundUp(wholeSeconds(warmUp + before + SECOND - 1));
   return yield* untilRecovered(withTimes(stated, { warmUp, shift: at - stated.faults[0]!.at }), models);
 }
+
+/** The regular work that is rare enough for the end of a run to matter. */
+const cyclesOf = (scenario: Scenario) =>
+  regularWork(scenario).flatMap(({ period }) =>
+    period >= SECOND && period < Infinity ? { period: Math.round(period / MILLISECOND) * MILLISECOND } : [],
+  );
 
 const wholeSeconds = (time: number): Instant => Math.floor(time / SECOND) * SECOND;
 
@@ -116,7 +123,7 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
   const first = yield* trialOf(fixed(stated, guess, guess + length), models, [stated.seed]);
   if (!isComplete(first)) return first.scenario;
   const reach = reachOf(first);
-  const jobs = schedulesOf(stated).filter(({ period }) => 2 * period <= reach);
+  const jobs = cyclesOf(stated).filter(({ period }) => 2 * period <= reach);
   const cycle = jobs.length === 0 ? 1 : Math.min(cycleOf(jobs), reach / 2);
   const inCycles = (time: number) => Math.ceil(Math.ceil(time / cycle) * cycle);
   let trial = first;

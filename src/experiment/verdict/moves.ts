@@ -3,13 +3,15 @@
  *
  * The time of a fault is only an example. More seeds do not vary it, nor the work that runs on a schedule.
  */
+
 import { isIdle } from '../../analysis/run-record.js';
 import { numbersFrom } from '../../kernel/collect.js';
-import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { MILLISECOND } from '../../kernel/time.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
+import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
 import { chooseTimes, hasOpenTimes } from './length.js';
 import {
@@ -79,8 +81,6 @@ function* asReplayed(stated: Scenario, moved: Scenario, models: Models): Procedu
   );
 }
 
-/** By this time after its start, work has reached the servers. Work with a shorter period is always in progress. */
-const ARRIVAL = 20 * MILLISECOND;
 /** The multiples of this number, modulo 1, cover an interval evenly however many of them are used. */
 const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
 /** The range of moves against work in progress, as a share of the measured period. */
@@ -132,14 +132,3 @@ function shiftsOf(scenario: Scenario, count: number): number[] {
   );
   return [...new Set(all)].filter((shift) => shift !== 0).slice(0, count);
 }
-
-/** The work that begins at known times: schedules, regular arrivals, and client groups that start late. */
-const regularWork = (scenario: Scenario): { readonly from: Instant; readonly period: Duration }[] => [
-  ...schedulesOf(scenario).map(({ period }) => ({ from: 0, period })),
-  ...scenario.clients.flatMap(({ from, arrivals }) => {
-    const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
-    if (regular.kind === 'constant' && SECOND / regular.rate > ARRIVAL)
-      return { from, period: SECOND / regular.rate };
-    return from > 0 ? { from, period: Infinity } : [];
-  }),
-];

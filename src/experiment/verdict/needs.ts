@@ -1,8 +1,12 @@
 /** What runs say about the time that they lacked. */
+
 import type { Reason } from '../../analysis/results/reason.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { bySeedOf } from '../evaluate/evaluator.js';
 import { unsettledReasons } from '../evaluate/reasons.js';
+import { roundUp } from '../evaluate/steadiness.js';
+import { BUDGET } from '../evaluate/stopping.js';
+import { changeOf } from '../run/constant-load.js';
 import type { Trial } from './trials.js';
 
 /** The factor by which a run grows if nothing says how long it must be. */
@@ -26,6 +30,10 @@ export function durationWanted(reason: Reason, { scenario, evaluator }: Trial): 
   if (reason.kind !== 'expectation' || reason.expectation.verdict !== 'inconclusive') return 0;
   const { reason: why, metric, text } = reason.expectation;
   if (why !== undefined && 'durationNeeded_s' in why) return why.durationNeeded_s! * SECOND;
+  // All runs together have too few operations, and longer runs of a constant system measure the same thing.
+  const runsNeeded = why?.kind === 'check' || why?.kind === 'too few' ? why.runsNeeded : undefined;
+  if (runsNeeded && evaluator.runs.length === BUDGET.runsMax && changeOf(scenario) === undefined)
+    return roundUp(warmUp + Math.ceil(runsNeeded / BUDGET.runsMin) * (duration - warmUp));
   const bySeed = bySeedOf(
     evaluator.runs,
     'evaluations',

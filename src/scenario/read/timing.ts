@@ -1,4 +1,5 @@
 /** Records which times a file states, and gives the others the values that they have until a pilot run chooses them. */
+
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
 import { parseQuantity } from '../../language/quantity.js';
@@ -9,8 +10,9 @@ import { isCorrectness } from '../expectations/bounded.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
+import type { Timer, Timing } from '../stated-times.js';
 import { dailyIn } from '../time-of-day.js';
-import { entriesOf, startsOf, type Timer, type Timing, USUAL_DURATION, windowsOf } from '../timing.js';
+import { entriesOf, startsOf, USUAL_DURATION, windowsOf } from '../timing.js';
 
 /** `read` has the longest possible duration if the file states none. */
 export function withTiming(read: Scenario, root: Node, models: Models, isContinued: boolean): Scenario {

@@ -10,7 +10,7 @@
  * Each experiment runs a whole scenario through to its result rows, with its own seeds. Correct intervals give a
  * coverage between the bounds printed last in 99.9 % of cases.
  */
-import { runVariant } from '../../../dist/src/experiment/run/variants.js';
+import { runVariant } from '../../../dist/src/experiment/verdict/variants.js';
 import { createInProcess } from '../../../dist/src/host/executors/in-process.js';
 import { builtinModels, createExperiment, parseScenario, seedsOf } from '../../../dist/src/index.js';
 import { NO_MODEL_FILES } from '../../../dist/src/scenario/source.js';

@@ -1,4 +1,5 @@
 /** Finds the queues of an overload: those that rise by more than a random walk, or whose stated load is at least 100 %. */
+
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
 import type { Stock } from '../../../analysis/record/stocks.js';
@@ -6,6 +7,8 @@ import { RISE_MIN, rises } from '../../../analysis/stats/growth.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { greatest, median, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
+import { dailyIn } from '../../../scenario/time-of-day.js';
+import { dayOf } from '../../../scenario/timing.js';
 import { isInstant } from '../../../sim/faults/index.js';
 import { changesOf, hasLastingLoad } from '../../run/course.js';
 import { queuesBefore } from './clients.js';
@@ -96,7 +99,20 @@ function saturatedQueue(
 function backlogOf({ scenario, stocks }: Observed, queue: Stock, certain: boolean): Backlog {
   const examined = stocks.examined(queue);
   const levels = examined.length > 0 ? examined : queue.levels;
-  const [from, to] = [mean(levels.slice(0, 2)), mean(levels.slice(-2))];
+  const from = mean(levels.slice(0, 2));
+  const to = mean(levels.slice(-2));
+  const isAtPeak =
+    scenario.timing?.isHeldAtPeak ??
+    (dayOf(scenario) === undefined && dailyIn(scenario.clients).some(({ peak }) => peak > 1));
   const perSecond = ((to - from) * SECOND) / ((levels.length - 2) * windowStep(scenario.duration));
-  return { of: queue.group, resource: queue.name, from, to, perSecond, limit: queue.limit, certain };
+  return {
+    of: queue.group,
+    resource: queue.name,
+    from,
+    to,
+    perSecond,
+    limit: queue.limit,
+    certain,
+    isAtPeak,
+  };
 }

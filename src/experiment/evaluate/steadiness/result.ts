@@ -26,6 +26,7 @@ export const growingBacklogOf = ({
   perSecond,
   limit,
   certain,
+  isAtPeak,
 }: Backlog): GrowingBacklog => ({
   group: of,
   resource,
@@ -33,6 +34,7 @@ export const growingBacklogOf = ({
   to,
   growth_per_s: perSecond,
   isCertain: certain,
+  ...(isAtPeak && { isAtPeak }),
   // JSON has no infinity, and the points of a sweep are read back from JSON.
   ...(limit < Infinity && { queueLimit: Math.round(limit) }),
 });

@@ -32,6 +32,7 @@ export interface Backlog {
   readonly limit: number;
   /** Whether the growth follows from the rates in the scenario file, rather than only from measurements. */
   readonly certain: boolean;
+  readonly isAtPeak?: boolean;
 }
 
 /** How reliable the metrics of a client group or station are. */

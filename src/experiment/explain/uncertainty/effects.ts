@@ -32,7 +32,7 @@ import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import type { RunSummary } from '../../run/summary.js';
-import { collectFinished, runVariants } from '../../run/variants.js';
+import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
 
 export interface Effect {

@@ -15,7 +15,7 @@ import { createEvaluator } from '../../evaluate/evaluator.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { FinishedRun, Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
-import { collectFinished, runVariants } from '../../run/variants.js';
+import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { observationOf } from '../interventions/observation.js';
 import { usedBy } from '../interventions/score.js';
 import { dot, movedInputs, unitOf, Z } from './effects.js';

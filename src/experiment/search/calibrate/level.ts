@@ -24,7 +24,7 @@ import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { rateOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
-import { collectFinished, runVariant } from '../../run/variants.js';
+import { collectFinished, runVariant } from '../../verdict/variants.js';
 
 export type Level = Measurement & { readonly rate: number };
 

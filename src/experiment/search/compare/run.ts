@@ -17,7 +17,7 @@ import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
 import type { RunSummary } from '../../run/summary.js';
-import { type Collector, type Plan, runVariants } from '../../run/variants.js';
+import { type Collector, type Plan, runVariants } from '../../verdict/variants.js';
 import type { Decision } from '../../verdict/verdict.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
 import { decideVariant, hasSettled } from '../variant-verdict.js';

@@ -11,7 +11,7 @@ import { type Examination, type Examined, rateIn } from '../../collapse/examine.
 import type { Design } from '../../collapse/triggers.js';
 import type { Load } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
-import { collectFinished, runVariant } from '../../run/variants.js';
+import { collectFinished, runVariant } from '../../verdict/variants.js';
 import { withPeriod } from '../variant-verdict.js';
 
 /** A scenario at its limit. */

@@ -44,8 +44,8 @@ import { resourcesOf, utilisationDuring } from '../../explain/utilisation.js';
 import type { Period } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf, type RunSummary } from '../../run/summary.js';
-import type { Collector } from '../../run/variants.js';
 import type { Trial } from '../../verdict/trials.js';
+import type { Collector } from '../../verdict/variants.js';
 
 export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads' | 'tolerance'> {
   /** All seeds that may be used. */

@@ -7,7 +7,7 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { checkpointAfter } from '../../evaluate/stopping.js';
 import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
-import { type Collector, runProcedure, runVariant } from '../../run/variants.js';
+import { type Collector, runProcedure, runVariant } from '../../verdict/variants.js';
 import { decide } from '../../verdict/verdict.js';
 import type { Decide } from './decide.js';
 

@@ -14,8 +14,8 @@ import { createAggregate } from '../../explain/aggregate.js';
 import { withDatasets } from '../../explain/datasets.js';
 import type { ScenarioTheory } from '../../predict/theory.js';
 import type { LostRun } from '../../run/job.js';
-import type { Collector } from '../../run/variants.js';
 import type { Trial } from '../../verdict/trials.js';
+import type { Collector } from '../../verdict/variants.js';
 import type { Decision } from '../../verdict/verdict.js';
 import { withDecision } from '../variant-verdict.js';
 

@@ -8,12 +8,12 @@
 
 import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { chooseTimes, hasOpenTimes, withEqualPeriods } from '../verdict/length.js';
-import type { Procedure } from '../verdict/trials.js';
-import type { Collector, FinishedRun, Point } from './job.js';
-import { memoFor } from './memo.js';
-import { type Job, type Progress, type Runner, runAll, type Work } from './runs.js';
-import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from './warm-up.js';
+import type { Collector, FinishedRun, Point } from '../run/job.js';
+import { memoFor } from '../run/memo.js';
+import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
+import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
+import { chooseTimes, hasOpenTimes, withEqualPeriods } from './length.js';
+import type { Procedure } from './trials.js';
 
 export type { Collector };
 

@@ -1,0 +1,38 @@
+/** Which times a scenario file states, and which it leaves open. Plain data, in ns. */
+import type { Period } from '../analysis/record/grid.js';
+import type { Duration } from '../kernel/time.js';
+import type { Plan } from '../model/extensions.js';
+
+export interface Timing {
+  /**
+   * The times that a pilot run has yet to choose. Until then they have fixed values, which hunts and estimates use.
+   * An `at` that is open alone needs no pilot run, because it follows from the other two.
+   */
+  readonly open: readonly ('duration' | 'warmUp' | 'at')[];
+  /** Set once a pilot run has chosen the duration. */
+  readonly isChosen?: true | undefined;
+  /** False if only the measured period matters. */
+  readonly isContinued: boolean;
+  /** Set if the warm-up contains the file's own measured period, because this run continues it. */
+  readonly isLater?: true;
+  /** Set if daily traffic has been replaced by its rate at the peak. */
+  readonly isHeldAtPeak?: true;
+  /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
+  readonly outage?: Period | undefined;
+  readonly timers: readonly Timer[];
+  readonly plans: readonly GroupPlan[];
+  /** The client groups that state `until`. The others send for as long as a run lasts. */
+  readonly ending: readonly string[];
+}
+
+export interface GroupPlan extends Plan {
+  readonly group: string;
+}
+
+/** A time that the file states for its nodes or connections. */
+export interface Timer {
+  readonly path: string;
+  readonly length: Duration;
+  /** False for the time of a piece of work. Any other time may be the period of background work. */
+  readonly mayRepeat: boolean;
+}
