@@ -22,7 +22,8 @@ export function steadinessText(found: SteadinessResult): string {
 }
 
 /** Says how a backlog grows, as the predicate of a sentence. */
-export function growthText({ queueLimit, growth_per_s, isCertain }: GrowingBacklog): string {
+export function growthText({ isAtPeak, queueLimit, growth_per_s, isCertain }: GrowingBacklog): string {
+  if (isAtPeak) return 'keeps growing at the daily peak';
   if (growth_per_s === 0 && !isCertain) return 'does not drain';
   return queueLimit === undefined
     ? 'grows without bound'

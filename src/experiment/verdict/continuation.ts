@@ -343,7 +343,8 @@ const BISECTIONS_MAX = 5;
 
 /** The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell. */
 function* heldUntil(scenario: Scenario, held: Instant, failed: Trial, models: Models): Procedure<Instant> {
-  let [low, high] = [held, failed.scenario.duration];
+  let low = held;
+  let high = failed.scenario.duration;
   const steps = Math.min(BISECTIONS_MAX, Math.floor((PRECAUTION_SHARE * BUDGET.events) / costOf(failed)));
   for (let i = 0; i < steps; i++) {
     const middle = roundUp(Math.ceil((low + high) / 2));
