@@ -1,9 +1,11 @@
 /** Every question of the corpus gets the answer that its header derives by arithmetic; see README.md. */
+
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { blocksOf, mismatches, runAll } from '../support/documents.js';
+import { effort } from '../support/effort.js';
 import { parsed } from '../support/evaluated.js';
 import { foretellIn } from '../support/foretell.js';
 import { projectWithoutCode } from '../support/outside.js';
@@ -13,8 +15,11 @@ const out = mkdtempSync(join(tmpdir(), 'foretell-corpus-'));
 const foretell = foretellIn(CORPUS);
 afterAll(() => rmSync(out, { recursive: true }));
 
+/** These questions simulate hours or days, so only `npm run campaign -- full` runs them. */
+const LONG = /^trial-6\/(0[2347]|09|1[012])/;
+
 const questions = readdirSync(CORPUS, { recursive: true, encoding: 'utf8' }).filter(
-  (path) => path.endsWith('.yaml') && !path.includes('/drafts/'),
+  (path) => path.endsWith('.yaml') && !path.includes('/drafts/') && effort(!LONG.test(path), true),
 );
 
 const headerOf = (path: string, key: string): string =>

@@ -60,6 +60,7 @@ test('a sizing repeats the warnings about its answer, and not those about a reje
       costs: [],
       reasons: [],
       unevaluated: [],
+      trial: { scenario: {} },
       busiest: [],
     };
     const tried = [
