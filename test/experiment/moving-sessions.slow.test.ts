@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { createSizeEvaluator } from '../../src/experiment/search/size/evaluate.js';
+import { decided } from '../support/decided.js';
 import { evaluated } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
@@ -30,6 +31,8 @@ function judged(settings: Settings) {
   return { ...experiment.result(), search: search.evaluation() };
 }
 
+const decision = (settings: Settings) => decided(evaluated(SESSIONS, settings).scenario, 3);
+
 describe('a drain', () => {
   const deploy = (drain: string, gracePeriod: string) => ({
     'nodes.gateways.versions.v2': '{}',
@@ -38,7 +41,7 @@ describe('a drain', () => {
     'nodes.deploy': '{ model: releases/rollout, params: { group: gateways, version: v2, at: 1s } }',
   });
 
-  test('that outlasts the run is inconclusive, and the stated duration shows the failure', () => {
+  test('that outlasts the run leaves the measured period open, and fails in the continuation', () => {
     const slow = deploy('10min', '60s');
     const { verdict, reasons, search } = judged(slow);
     expect(verdict).toBe('inconclusive');
@@ -46,7 +49,12 @@ describe('a drain', () => {
       { kind: 'moving sessions', group: 'gateways', phase: 'drain', needs_s: 80 },
     ]);
     expect(search).toMatchObject({ verdict: 'inconclusive', reasons: [{ kind: 'moving sessions' }] });
-    expect(judged({ ...slow, duration: '80s' }).verdict).toBe('fail');
+    expect(decision(slow).verdict).toBe('fail');
+  });
+
+  test('is followed even if the run is longer than the grace period', () => {
+    const late = { 'nodes.deploy.params.at': '200s', warmUp: '200s', duration: '240s' };
+    expect(decision({ ...deploy('10min', '60s'), ...late }).verdict).toBe('fail');
   });
 
   test('that ends within the run can pass', () =>
@@ -72,15 +80,18 @@ describe('a ramp-up', () => {
     'clients.users.sessions': sessions,
   });
 
-  test('that outlasts the run is inconclusive, and the stated duration shows the failure', () => {
+  test('that outlasts the run leaves the measured period open, and fails in the continuation', () => {
     const slow = ramp('50s', '150');
     const { verdict, reasons } = judged(slow);
     expect(verdict).toBe('inconclusive');
     expect(reasons).toMatchObject([
       { kind: 'moving sessions', group: 'users', phase: 'ramp-up', needs_s: 100 },
     ]);
-    expect(judged({ ...slow, duration: '100s' }).verdict).toBe('fail');
+    expect(decision(slow).verdict).toBe('fail');
   });
+
+  test('that outlasts the run passes if all sessions fit', () =>
+    expect(decision(ramp('50s', '100')).verdict).toBe('pass'));
 
   test('that ends within the run can pass', () => expect(judged(ramp('10s', '100')).verdict).toBe('pass'));
 });

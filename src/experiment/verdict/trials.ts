@@ -65,15 +65,19 @@ export function* trialOf(
 
 /**
  * The expectations that must hold at any time. Those with trials of their own are left out. So are lower bounds that may
- * describe the effect of a fault or a burst, such as `errors(app) > 5%`.
+ * describe the effect of a fault or a burst, such as `errors(app) > 5%`. A measure that must be true in most cases, such
+ * as `mean(users.connected) > 99%`, describes the usual state instead, unless it is the outcome of a plan.
  */
 export function requirementsOf(scenario: Scenario): readonly Expectation[] {
   const isConstant = changesOf(scenario).length === 0;
+  const hasPlan = (name: string) => scenario.timing?.plans.some(({ group }) => group === name);
   return scenario.expect.filter((each) => {
     const inner = withoutWindow(each);
     const metric = boundedBy(each);
     if (each.kind === 'stable' || each.kind === 'no-collapse' || limitsImprovement(inner)) return false;
     if (metric === undefined || isLowerBetter(metric) || isConstant || inner !== each) return true;
+    if (each.kind === 'measured')
+      return metric.unit === 'ratio' && metric.bound > 0.5 && !hasPlan(each.group);
     return (
       each.kind === 'bound' &&
       (each.metric.kind === 'availability' ||
