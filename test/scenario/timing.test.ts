@@ -135,3 +135,12 @@ test.each([
   const { faults } = read(withFault(withFaultTime(textOf('', fault), '7s'), '{ at: 9s, pause: api }'));
   expect(faults.map(({ at }) => at / SECOND)).toEqual([at_s, 9]);
 });
+
+test('a timer may be in minutes with the unit m, but millicores are no timer', () => {
+  const { timing } = read(`
+nodes:
+  api: { model: service, resources: { limits: { cpu: 500m } } }
+  cache: { model: caching/cache, params: { upstream: api, ttl: 5m } }
+clients: { users: { target: cache, arrivals: poisson(30/m) } }`);
+  expect(timing!.timers).toMatchObject([{ path: 'nodes.cache.params.ttl', length: 300 * SECOND }]);
+});

@@ -74,7 +74,9 @@ function provisionalDuration(scenario: Scenario, plans: readonly Plan[]): number
 const WITHOUT_TIMERS = /timeout$|^(deadline|backoff|price|clock|env|code|model)$/i;
 /** After such a wait, a model acts again, as by a redelivery. No stock shows a single item, but it can violate a property. */
 const WAIT_OF_MODEL = /Timeout$|^backoff$/;
-const DURATION = /(?<![\w.])\d[\d.]*(?:ms|s|min|h|d)\b/g;
+const DURATION = /(?<![\w.])\d[\d.]*(?:ms|s|m|min|h|d)\b/g;
+/** Under these keys, `500m` is a Kubernetes quantity, and not a number of minutes. */
+const IN_THOUSANDTHS = /^(cpu|allocatableCpu|memory|averageValue|value)$/;
 const KINDS_OF_WORK: readonly string[] = ['steps', 'delay', 'delays'];
 
 function timersOf({ nodes, clients, expect }: Scenario, root: Node, models: Models): Timer[] {
@@ -108,6 +110,8 @@ function timesIn(node: Node | undefined, path: string): Timer[] {
   if (node.kind === 'list')
     return node.items.flatMap((item) => timesIn(item, path)).map((each) => ({ ...each, path }));
   return node.entries.flatMap(({ key, value }) =>
-    WITHOUT_TIMERS.test(key) ? [] : [...inText(key), ...timesIn(value, `${path}.${key}`)],
+    WITHOUT_TIMERS.test(key) || IN_THOUSANDTHS.test(key)
+      ? []
+      : [...inText(key), ...timesIn(value, `${path}.${key}`)],
   );
 }
