@@ -19,8 +19,6 @@ export interface MeterSpec {
   readonly queueLimit?: number;
   /** Set if the queue holds the node's own work, such as replication or threads, which `backlog` does not count. */
   readonly isInternal?: true;
-  /** The number of items that a node serves together. A shorter queue is a batch that is filling, and not a backlog. */
-  readonly batchSize?: number;
   /**
    * Set if the resource serves only the keys of this class, and its backlog does not delay other classes. If the
    * expectations select only other classes, that backlog may grow, and the resource is never the bottleneck.

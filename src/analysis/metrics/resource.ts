@@ -70,8 +70,6 @@ export interface ResourceMetrics {
   busiest: number;
   /** For a batcher, the time integral of the unused places in running batches, as a share of its capacity. */
   spare?: number;
-  /** For a batcher in one run, the number of items needed to fill the next batch on every node. */
-  readonly filling?: number;
   /** For a resource per key: `busiest` among the keys of each class. */
   busiestByClass?: ReadonlyMap<string, number>;
   /**

@@ -58,8 +58,8 @@ export class Batcher {
     private readonly batching: Batching,
     private readonly start: Start,
   ) {
-    const { name, size, concurrency } = batching;
-    this.meter = world.meters.of(node, { name, capacity: concurrency, batchSize: size });
+    const { name, concurrency } = batching;
+    this.meter = world.meters.of(node, { name, capacity: concurrency });
   }
 
   /** Adds a request. Returns a function that cancels it; a batch that has begun continues. */

@@ -109,7 +109,6 @@ class Total {
   readonly metrics: ResourceMetrics;
   readonly nodes: NodeMeter[] = [];
   readonly isInternal: boolean;
-  private readonly batchSize: number | undefined;
   /** The integral of the units in use over time, for each key. `busiestKey` is the largest of these integrals. */
   private keys = new Map<string | number, number>();
   private busiestKey = 0;
@@ -122,12 +121,11 @@ class Total {
 
   constructor(
     private readonly group: MeteredNode['group'],
-    { name, capacity = Infinity, rate, isInternal, keyClass, batchSize, queueLimit }: MeterSpec,
+    { name, capacity = Infinity, rate, isInternal, keyClass, queueLimit }: MeterSpec,
     readonly timing: Timing,
     private readonly grid: Grid,
   ) {
     this.isInternal = isInternal === true;
-    this.batchSize = batchSize;
     this.metrics = emptyResource({
       group: group.name,
       name,
@@ -207,7 +205,6 @@ class Total {
         }),
       ),
       ...(isAveraged && busiestKey === 0 && { isAveraged }),
-      ...(this.batchSize !== undefined && { filling: this.batchSize * nodes.length }),
       ...(metrics.spare !== undefined && { spare: metrics.spare / nodes.length / metrics.capacity }),
       time: Math.max(0, Math.min(clock.now, duration) - warmUp),
       busy: Math.max(mean, busiestKey) / metrics.capacity,
