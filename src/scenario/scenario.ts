@@ -104,8 +104,6 @@ export type WarningCheck = (scenario: Scenario, found: RunFindings) => readonly 
 
 /** The data of all runs of a scenario. */
 export interface RunFindings {
-  /** The statistics of the measures. The list is empty in a search. */
-  readonly rows: readonly Row[];
   /** `prepared` has the `facts` of the preparations, by node group. */
   readonly runs: readonly (Pick<RunRecord, 'measures' | 'faults'> & {
     readonly prepared?: Preparation['facts'] | undefined;

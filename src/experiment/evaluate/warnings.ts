@@ -1,5 +1,4 @@
 /** Collects the warnings about the runs of a scenario. */
-import type { Row } from '../../analysis/results/result.js';
 import type { Warning } from '../../analysis/warnings.js';
 import { gcWarnings } from '../../scenario/gc-notes.js';
 import { unreceivedWarnings } from '../../scenario/received.js';
@@ -11,11 +10,11 @@ import { lostWorkWarnings } from './lost-work.js';
 import { memoryWarnings } from './pods.js';
 import { unmeasuredWarnings } from './unmeasured.js';
 
-export function warningsOf(scenario: Scenario, evaluator: Evaluator, rows: readonly Row[] = []): Warning[] {
+export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
   const { runs, merged } = evaluator;
   const isComplete = runs.length > 0 && runs.every(({ aborted }) => aborted === undefined);
   return [
-    ...modelWarnings(scenario, { runs, rows }),
+    ...modelWarnings(scenario, { runs }),
     ...(isComplete ? [...unmeasuredWarnings(scenario, merged), ...lostWorkWarnings(scenario, runs)] : []),
     ...memoryWarnings(scenario, runs),
     ...drainWarnings(scenario),

@@ -204,7 +204,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   const ofMeasures = tableRows(statistics.measured(), runs.length);
   const costs = costRows(scenario, runs);
   const warnings = [
-    ...warningsOf(scenario, evaluator, ofMeasures),
+    ...warningsOf(scenario, evaluator),
     ...(inputs === undefined ? inputWarnings(scenario) : unknownWarnings(scenario)),
   ];
   const nominal = {
