@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { estimate } from '../../src/experiment/predict/estimate/estimate.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { decided } from '../support/decided.js';
 import { evaluated, parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
@@ -39,6 +40,16 @@ test('a run that ends before a delayed defect begins is inconclusive', () => {
   const duration = `${(reason as { needs_s: number }).needs_s}s`;
   expect(reasonsOf({ duration }).map(({ kind }) => kind)).not.toContain('dormant defect');
   expect(reasonsOf({ 'nodes.api.versions.v2.after': '20s' })).not.toContainEqual(reason);
+});
+
+test('a defect fails in the continuation even if the run is longer than its delay', () => {
+  const late = {
+    'nodes.deploy.params.at': '200s',
+    'nodes.api.versions.v2.after': '100s',
+    warmUp: '200s',
+    duration: '280s',
+  };
+  expect(decided(evaluated(RELEASED, late).scenario, 3).verdict).toBe('fail');
 });
 
 test('an estimate reports a rare job that does not fit in memory by itself', () => {
