@@ -2,11 +2,11 @@
 #
 # Mirrors do not use a quorum, so they tolerate only one node that crashes, pauses or is cut off. The workers are slower
 # than the publishers, so that every fault occurs during a backlog. Because of this backlog, a plain run is
-# inconclusive. The system is small and runs are short, so that a hunt can try many seeds.
-# EXPECTED: inconclusive
+# not continued. The system is small and runs are short, so that a hunt can try many seeds.
 name: A mirrored queue, hunted
 question: Do mirrors with pause-minority keep every confirmed message through a fault?
 duration: 3s
+continue: false
 nodes:
   orders:
     model: messaging/queue
