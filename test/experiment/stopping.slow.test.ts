@@ -265,6 +265,6 @@ expect: [ ${metric}(users) < ${bound} ]`;
     expect(run(text('250ms')).first.verdict).toBe('fail');
     expect(run(text('250ms'), '--runs', '1').first.verdict).toBe('fail');
     // Negative control: this run does not decide a bound that the fastest requests meet.
-    expect(run(text('400ms'), '--runs', '1').first.verdict).toBe('inconclusive');
+    expect(run(text('400ms'), '--runs', '1', '--set', 'continue=false').first.verdict).toBe('inconclusive');
   },
 );

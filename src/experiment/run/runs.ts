@@ -6,6 +6,7 @@
  * runs in progress are cancelled.
  */
 
+import { cached } from '../../kernel/cached.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { LostRun, Outcomes, Point, RunOptions } from './job.js';
@@ -172,6 +173,8 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       begin();
     }
   };
+  const loops = loopsOf(runner);
+  const isInner = loops.open++ > 0;
   try {
     for (begin(); begun.length > 0; begin()) {
       const [{ job, outcome: promised }] = begun as [(typeof begun)[number]];
@@ -185,11 +188,15 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
     }
   } finally {
     enough = true;
-    executor.drop?.();
+    loops.open -= 1;
+    // A caller may start runs between the outcomes of another loop, whose jobs are still needed.
+    if (!isInner) executor.drop?.();
     await Promise.allSettled(begun.map(({ outcome }) => outcome));
     progress.end();
   }
 }
+
+const loopsOf = cached((_: Runner) => ({ open: 0 }));
 
 const isOf = <K extends Outcome['kind']>(outcome: Outcome, kind: K): outcome is Wanted<K> =>
   outcome.kind === kind || outcome.kind === 'lost';

@@ -40,7 +40,25 @@ export function createWorkerPool(options: RunOptions, concurrency: number): Exec
         else reject(error);
       });
     });
-  return createPool(start, concurrency);
+  return withTurns(createPool(start, concurrency));
+}
+
+/** Makes jobs beyond `atOnce` wait. A sweep continues one point while the runs of others occupy all threads. */
+function withTurns(executor: Executor): Executor {
+  const waiting: (() => void)[] = [];
+  let jobs = 0;
+  return {
+    ...executor,
+    async run(...job) {
+      if (++jobs > executor.atOnce) await new Promise<void>((resolve) => waiting.push(resolve));
+      try {
+        return await executor.run(...job);
+      } finally {
+        jobs -= 1;
+        waiting.shift()?.();
+      }
+    },
+  };
 }
 
 /** @param start starts a thread; it is called only while fewer than `concurrency` threads are alive */

@@ -234,12 +234,12 @@ export function step(
   };
 }
 
-/** A duration that fails while a backlog grows has no value to compare, because it depends on the length of the runs. */
+/** While a backlog grows, a maximum or a duration that fails has no value to compare, because it depends on the length of the runs. */
 const shownMetric = (
   { verdict, metric }: BoundResult,
   { isGrowing }: SizeEvaluation,
 ): BoundResult['metric'] =>
-  isGrowing && verdict === 'fail' && metric.unit === 'ms' && metric.missing === undefined
+  isGrowing && (verdict === 'fail' || metric.maximum) && metric.unit === 'ms' && metric.missing === undefined
     ? { ...metric, value: null, ciLow: null, ciHigh: null, missing: 'growing' }
     : metric;
 
