@@ -58,7 +58,9 @@ export function recoveryOf({ timeSeries }: RunRecord, from: Instant): Instant {
       const back = settlingOf(after, usual, grain);
       if (back < Infinity || kind === 'failures') return back;
       const settled = transientOf(after, grain);
-      return 2 * settled > after.length ? Infinity : settled;
+      // Without a queue, a latency only fades, as while a cache refills. Waiting for that would dilute the outage.
+      const unsettled = kind === 'queue' ? Infinity : 0;
+      return 2 * settled > after.length ? unsettled : settled;
     });
   return grid.borders[start + Math.max(0, ...cells)] ?? Infinity;
 }

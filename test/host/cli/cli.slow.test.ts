@@ -59,6 +59,7 @@ test('a passing scenario exits with 0 and writes the files that it names', () =>
     'informational',
     'rows',
     'resources',
+    'period',
     'steadiness',
     'faults',
     'files',
