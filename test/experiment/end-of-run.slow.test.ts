@@ -46,7 +46,7 @@ describe.each(['lag(workers)', 'max(jobs.done)'])('the maximum %s, whose mean me
 
 describe('a lag that is still growing at the end', () => {
   test('prevents a pass, however few runs have it', async () => {
-    const report = await reportOf(sometimes('5%', '30s', 'lag(workers) < 2500ms'), {}, 60);
+    const report = await reportOf(sometimes('5%', '30s', 'lag(workers) < 2500ms'), { continue: 'false' }, 60);
     expect(report.result.verdict).toBe('inconclusive');
     expect(answerOf(report).text).toContain('only a lower bound');
   });
