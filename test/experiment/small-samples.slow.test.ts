@@ -25,13 +25,13 @@ describe('a run without a failure', () => {
     'degraded(users) < 0.01%',
     'dropped(api) < 0.01%',
     'delayed(api) < 0.01%',
-  ])('does not prove %s, but the recommended duration does', (expectation) => {
+  ])('does not prove %s, but the recommended sample does', (expectation) => {
     const short = resultOf(service('wait 1ms', expectation));
     expect(short.verdict).toBe('inconclusive');
-    const [, duration] = /about 30,000 is needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
-      reasonTexts(short)[0]!,
-    )!;
-    expect(resultOf(service('wait 1ms', expectation, { duration: duration! })).verdict).toBe('pass');
+    const [, runs] = /about 30,000 is needed: use --runs (3\d)$/.exec(reasonTexts(short)[0]!)!;
+    expect(resultOf(service('wait 1ms', expectation, { duration: `${10 * Number(runs)}s` })).verdict).toBe(
+      'pass',
+    );
   });
 
   test('has the Clopper-Pearson interval', () => {

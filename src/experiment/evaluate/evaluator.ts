@@ -14,6 +14,7 @@ import { CONFIDENCE } from '../../analysis/stats/interval.js';
 import { sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { SECOND } from '../../kernel/time.js';
+import { upstreamOf } from '../../scenario/called-groups.js';
 import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -21,6 +22,7 @@ import { UNITS } from '../../scenario/expectations/units.js';
 import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
+import { BACKLOG } from '../../sim/world/part-measures.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
 import type { Collector, FinishedRun, LostRun } from '../run/job.js';
 import { outageOf } from '../run/outage.js';
@@ -201,12 +203,20 @@ function behindBacklog(
   found: Finding,
   bySeed: readonly SeedEvaluation[],
   { steadiness }: SteadinessTracker,
+  scenario: Scenario,
 ): Finding {
   if (steadiness.kind !== 'growing') return found;
   const hasOverdueWork =
     boundedBy(expectation)?.unit === 'duration' &&
     bySeed.every(({ evaluation }) => evaluation.durationNeeded !== undefined);
-  if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork) return found;
+  // A far smaller peak belongs to other work, such as another subscription.
+  const isCounted =
+    expectation.kind === 'measured' &&
+    expectation.measure === BACKLOG &&
+    2 * (found.value ?? 0) >= steadiness.to &&
+    (upstreamOf(scenario, expectation.group).has(steadiness.of) ||
+      upstreamOf(scenario, steadiness.of).has(expectation.group));
+  if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork && !isCounted) return found;
   const { verdict } = found;
   const { observed } = hasOverdueWork ? bySeed[0]!.evaluation : found;
   if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
@@ -276,7 +286,11 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
           test: undefined,
         };
       const whole = overWholePeriods(expectation, found, scenario, runs);
-      const complete = withUnpushed(expectation, behindBacklog(expectation, whole, bySeed, steadiness), runs);
+      const complete = withUnpushed(
+        expectation,
+        behindBacklog(expectation, whole, bySeed, steadiness, scenario),
+        runs,
+      );
       return withRareEvents(expectation, complete, runs, scenario);
     },
   };
