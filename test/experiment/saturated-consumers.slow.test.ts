@@ -1,5 +1,8 @@
 /** Consumers that cannot keep up do not pass, even if short runs show no trend in their queue. */
+
 import { expect, test } from 'vitest';
+import { decided } from '../support/decided.js';
+import { parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 
 const system = (work: string, rest = '') => `
@@ -15,16 +18,16 @@ ${rest}`;
 
 test.each([
   ['200ms', 'fail'],
-  ['201ms', 'inconclusive'],
+  ['201ms', 'fail'],
   ['150ms', 'pass'],
 ])('two consumers that need %s for each of ten messages per second get the verdict %s', (work, verdict) => {
-  expect(resultOf(system(work), 3).verdict).toBe(verdict);
+  expect(decided(parsed(system(work)), 3).verdict).toBe(verdict);
 });
 
 test('a backlog that an early fault leaves behind is not taken for the usual queue length', () => {
   const fault = 'faults: [ { at: 2s, for: 6s, pause: w } ]';
-  expect(resultOf(system('201ms', fault), 3).verdict).toBe('inconclusive');
-  expect(resultOf(system('100ms', fault), 3).verdict).toBe('pass');
+  expect(decided(parsed(system('201ms', fault)), 3).verdict).toBe('fail');
+  expect(decided(parsed(system('100ms', fault)), 3).verdict).toBe('pass');
 });
 
 test.each([

@@ -30,11 +30,11 @@ test('if stable fails, the first chart shows the collapse, and there is no warni
   expect(goodput.at(-1)!.value).toBeLessThan(2);
   expect(chart).toContain(`the trial with ${report.result.phases!.trial}`);
   expect(report.result.phases!.rows[0]!.values.at(-1)!.value).toBeGreaterThan(0.5);
-  expect(lead).not.toContain('steady-state latency');
+  expect(lead).not.toContain('run too short');
 });
 
 test('a bound on the same design gets the chart of its own run, and the warning', async () => {
   const { chart, lead } = await reportOf('p50(c) < 10s');
   expect(chart).not.toContain('the trial');
-  expect(lead).toContain('steady-state latency');
+  expect(lead).toContain('run too short');
 });

@@ -38,11 +38,11 @@ expect: [ lag(billing) < 15s ]
   return [{ source, fixed: [], axis, request, farthest: () => 1 }, runner] as const;
 }
 
-test('size says that a value is inconclusive because its runs reach no steady state', async () => {
+test('size fails five consumers, because the one with two partitions has a load of 120 %', async () => {
   const { result } = (await runSizing(...(await searchOf('poisson(12/s)'))))!;
   expect(result.steps.at(-1)).toMatchObject({
-    verdict: 'inconclusive',
-    reasons: [{ kind: 'too short', needs_s: 80 }],
+    verdict: 'fail',
+    reasons: [{ kind: 'expectation' }],
     resource: 'billing handlers',
   });
 });
