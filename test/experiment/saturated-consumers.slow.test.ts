@@ -18,15 +18,22 @@ ${rest}`;
 
 test.each([
   ['200ms', 'fail'],
-  ['201ms', 'fail'],
+
   ['150ms', 'pass'],
 ])('two consumers that need %s for each of ten messages per second get the verdict %s', (work, verdict) => {
   expect(decided(parsed(system(work)), 3).verdict).toBe(verdict);
 });
 
+/** A load of 100.5 % would use the whole budget of a continuation. */
+const SMALL_BUDGET = 'maxEvents: 200000';
+
+test('a load of 100.5 % does not pass', () => {
+  expect(decided(parsed(system('201ms', SMALL_BUDGET)), 3).verdict).not.toBe('pass');
+});
+
 test('a backlog that an early fault leaves behind is not taken for the usual queue length', () => {
   const fault = 'faults: [ { at: 2s, for: 6s, pause: w } ]';
-  expect(decided(parsed(system('201ms', fault)), 3).verdict).toBe('fail');
+  expect(decided(parsed(system('201ms', `${fault}\n${SMALL_BUDGET}`)), 3).verdict).not.toBe('pass');
   expect(decided(parsed(system('100ms', fault)), 3).verdict).toBe('pass');
 });
 

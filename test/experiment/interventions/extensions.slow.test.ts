@@ -13,7 +13,7 @@ const PARTITIONS = 'nodes.kafka.params.partitions';
 /** The paths of each remedy that adds consumers, if one consumer gets 1.5 times what it can process. */
 async function remediesWith(partitions: number) {
   const source = sourceOfText(`
-duration: 20s
+duration: 60s
 nodes:
   kafka: { model: streaming/log, params: { partitions: ${partitions} } }
   billing: { model: streaming/consumer, params: { log: kafka, operations: [ wait 300ms ] } }
