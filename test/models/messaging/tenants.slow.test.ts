@@ -82,7 +82,8 @@ test('a bound on the worst key finds the customers that a percentile of all mess
 
 test('size needs more slots than the 17.7 that are busy on average', () => {
   const { answer } = sizingResult.parse(
-    command('size', {}, '--vary', 'nodes.events.params.prefetch=12..30', '--runs', '5').json,
+    command('size', { continue: 'false' }, '--vary', 'nodes.events.params.prefetch=12..30', '--runs', '5')
+      .json,
   );
   expect(answer?.number).toBeGreaterThan(17.7);
   expect(answer?.number).toBeLessThan(26);
@@ -92,6 +93,7 @@ test('limit names the limit per key of the selected class', () => {
   // Each of the 10 keys can complete 2 deliveries per 100 ms. The keys that are down or slow are always at their limit.
   const settings = {
     duration: '20s',
+    continue: 'false',
     keyClasses: '{ down: top(1), slow: top(1), healthy: rest }',
     'clients.app.keys': 'uniform(10)',
   };
