@@ -10,8 +10,6 @@
 #     foretell sweep scenarios/designs/autocomplete.yaml
 name: Search autocomplete
 question: For the same budget, should each node hold a copy of the whole index, or one shard of it?
-duration: 15s
-warmUp: 1s
 operations: { suggest: read }
 nodes:
   edge: { model: caching/http-proxy, params: { upstream: api, hitRatio: 60% } }

@@ -8,7 +8,6 @@
 #     foretell sweep scenarios/designs/file-sync.yaml
 name: File sync
 question: Is an edit lost if two devices save the same file at the same time?
-duration: 2min
 nodes:
   sync:
     model: service

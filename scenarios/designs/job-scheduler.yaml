@@ -7,8 +7,6 @@
 #     foretell sweep scenarios/designs/job-scheduler.yaml
 name: A job scheduler
 question: Do jobs start within 5 s of their due time, or must the scheduler spread them over the minute?
-duration: 4min
-warmUp: 1min
 nodes:
   locks: { model: coordination/locks }
   schedulers:

@@ -9,7 +9,6 @@
 #     foretell limit scenarios/designs/news-feed.yaml --runs 5
 name: A news feed with fan-out on write
 question: How late does a post reach its readers, and how does a celebrity affect the others?
-duration: 20s
 operations: { timeline: read, post: write, celebrity-post: write }
 nodes:
   api:

@@ -8,7 +8,6 @@
 #     foretell sweep scenarios/designs/ride-matching.yaml
 name: Ride matching
 question: When a stadium empties, should matchers lock the driver or the driver's cell of the map?
-duration: 20s
 nodes:
   matchers:
     model: service

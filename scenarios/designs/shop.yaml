@@ -11,8 +11,6 @@
 #     foretell sweep scenarios/designs/shop.yaml
 name: One shop in four architectures
 question: What do microservices, a service mesh and functions change in latency, availability and cost?
-duration: 32s
-warmUp: 2s
 runs: 4
 nodes:
   shop:

@@ -9,8 +9,6 @@
 #     foretell limit scenarios/designs/url-shortener.yaml --runs 5
 name: A URL shortener
 question: How many servers do 5,000 redirects a second need, and does a new link ever lead nowhere?
-duration: 8s
-warmUp: 1s
 operations: { redirect: read, shorten: write }
 nodes:
   api:

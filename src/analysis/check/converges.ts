@@ -33,10 +33,11 @@ export function evaluateConvergence(
   const { at, after } = settled(group, evidence);
   if (at + within > record.endedAt) {
     const left = formatDuration(Math.max(0, record.endedAt - at));
-    return nothingChecked(
+    const unchecked = nothingChecked(
       `the run ends ${left} after ${after}, but convergence may take ${formatDuration(within)}; increase the duration, ` +
         'stop the clients earlier (until), or end the faults earlier',
     );
+    return { ...unchecked, durationNeeded: at + within };
   }
   const members = contents.members.filter((each) => counts(each, record));
   if (members.length < 2 || 2 * members.length <= contents.members.filter(hasReplica).length)

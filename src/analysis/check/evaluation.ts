@@ -47,7 +47,7 @@ export interface Evaluation {
   readonly onset?: { readonly at: Instant; readonly node: string };
   /** Set if nothing was checked, because the faults left too little time before the end of the run. */
   readonly lacksTime?: true;
-  /** For an inconclusive verdict, a duration of the run that would decide it. Foretell tries it if the budget allows. */
+  /** For an inconclusive verdict or an empty check, a duration of the run that would decide it. Foretell tries it if the budget allows. */
   readonly durationNeeded?: Duration | undefined;
   /** The smallest set of operations that shows the violation. */
   readonly window: readonly OperationRef[];

@@ -102,9 +102,12 @@ function buildUpOf({ kind, levels }: Stock, isNeverIdle = false): number | undef
     : undefined;
 }
 
-/** A queue of closed-loop clients ends when all of them wait in it. One that has passed a limit is not bounded by it. */
-function limitOf({ kind, limit, levels }: Stock, { clients }: Scenario): number {
-  if (kind !== 'queue') return limit;
+/**
+ * A queue of closed-loop clients ends when all of them wait in it. A stock that has passed a limit is not bounded by it,
+ * as when the limit applies to each key.
+ */
+function limitOf({ kind, limit, levels, grain }: Stock, { clients }: Scenario): number {
+  if (kind !== 'queue') return levels.at(-1)! > limit + grain ? Infinity : limit;
   const population =
     sumOf(clients, ({ arrivals, count }) => (arrivals.kind === 'closed' ? count : Infinity)) || Infinity;
   return Math.min(...[limit, population].filter((each) => each + 1 > levels.at(-1)!));

@@ -212,13 +212,15 @@ function timersOf(scenario: Scenario) {
 
 const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.stocks.drifts();
 
+/** Whether a queue keeps growing, even one that the expectations leave aside. */
+const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>
+  steadiness.steadiness.kind === 'growing' || steadiness.exempt.length > 0;
+
 /** Whether a drift has lasted long enough to tell where it leads. After a change, a failover may yet end it. */
 function isKnown({ reachedAt, kind }: Drift, { scenario }: Trial, last: Trial): boolean {
   const { steadiness, exempt } = last.evaluator.steadiness;
   const isPlain =
-    steadiness.kind === 'growing' &&
-    scenario.faults.length === 0 &&
-    scenario.nodes.every(({ lifecycle }) => !lifecycle);
+    hasBacklog(last) && scenario.faults.length === 0 && scenario.nodes.every(({ lifecycle }) => !lifecycle);
   if (last.scenario.duration < (isPlain ? GROWTH : GROWTH * GROWTH) * scenario.duration) return false;
   if (kind === 'queue' && exempt.length > 0) return true;
   return reachedAt === Infinity ? steadiness.kind === 'growing' : reachedAt > last.scenario.duration + DAY;
@@ -235,9 +237,9 @@ const hasJustFilled = ({ evaluator }: Trial): boolean =>
   });
 
 /** Whether a queue that drifted in the measured period has not emptied since. Chance can hide a slight overload for a while. */
-function isLingering(measured: Trial, { scenario, evaluator }: Trial): boolean {
-  const { stocks, steadiness } = evaluator.steadiness;
-  if (steadiness.kind === 'growing' || scenario.duration >= GROWTH * GROWTH * measured.scenario.duration)
+function isLingering(measured: Trial, last: Trial): boolean {
+  const { stocks } = last.evaluator.steadiness;
+  if (hasBacklog(last) || last.scenario.duration >= GROWTH * GROWTH * measured.scenario.duration)
     return false;
   const suspects = driftsOf(measured).filter(({ limit }) => limit === Infinity);
   return stocks
@@ -251,15 +253,8 @@ function isLingering(measured: Trial, { scenario, evaluator }: Trial): boolean {
 }
 
 /** The resources that the estimate overloads, unless the run shows where the excess goes: into a backlog, or into rejections. */
-function unseenOverloads(
-  { scenario }: Trial,
-  { evaluator: { steadiness, merged } }: Trial,
-  models: Models,
-): string[] {
-  const isShown =
-    steadiness.steadiness.kind === 'growing' ||
-    steadiness.exempt.length > 0 ||
-    resourcesIn(merged).some(({ rejected }) => rejected > 0);
+function unseenOverloads({ scenario }: Trial, last: Trial, models: Models): string[] {
+  const isShown = hasBacklog(last) || resourcesIn(last.evaluator.merged).some(({ rejected }) => rejected > 0);
   return isShown
     ? []
     : predictedOverloads(scenario, models).map(({ group, resource }) => `${resource} of ${group}`);

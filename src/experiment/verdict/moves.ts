@@ -101,17 +101,19 @@ function shiftsOf(scenario: Scenario, count: number): number[] {
     ),
   );
   const work = regularWork(scenario);
-  const aimed = work
-    .flatMap(({ from, period }) => {
-      const start = period === Infinity || from > first.at ? from : first.at - ((first.at - from) % period);
-      return [start, start + period].filter((at) => at > 0).map((at) => at + ARRIVAL - first.at);
-    })
-    .filter(
-      (shift) =>
-        shift >= Math.min(earliest, warmUp - first.at) &&
-        shift <= 2 * latest &&
-        faults.every(({ at }) => at + shift > 0),
-    );
+  const isAllowed = (shift: number) =>
+    shift >= Math.min(earliest, warmUp - first.at) &&
+    shift <= 2 * latest &&
+    faults.every(({ at }) => at + shift > 0);
+  // Before the first period with its work, a system has not shown the usual state to which it must recover.
+  const aimed = work.flatMap(({ from, period }) => {
+    const start = period === Infinity || from > first.at ? from : first.at - ((first.at - from) % period);
+    const shifts = [start, start + period]
+      .filter((at) => at > 0)
+      .map((at) => at + ARRIVAL - first.at)
+      .filter(isAllowed);
+    return start < 2 * period ? shifts.slice(-1) : shifts;
+  });
   const periods = [
     ...work.map(({ period }) => period),
     ...timing!.timers.flatMap(({ length, mayRepeat }) => (mayRepeat && length > ARRIVAL ? length : [])),
@@ -119,9 +121,9 @@ function shiftsOf(scenario: Scenario, count: number): number[] {
   ].filter((period) => period < duration);
   // Even steps through the longest period also meet the shorter ones at all their phases.
   const range = Math.max(0, ...periods);
-  // Before its first scheduled job, a system is not yet in its usual state.
+
   const started = schedulesOf(scenario).flatMap(({ period }) =>
-    period <= first.at ? period - first.at : [],
+    period <= first.at ? Math.min(0, 2 * period - first.at) : [],
   );
   const low = Math.max(earliest, -range, ...started);
   const spread = numbersFrom(1, count).map(

@@ -22,12 +22,16 @@ export function dueAt(reason: Reason): Instant | undefined {
 export const pendingIn = ({ scenario, evaluator }: Trial): readonly Reason[] =>
   unsettledReasons(scenario, evaluator.runs).filter((reason) => dueAt(reason) !== undefined);
 
-/** The duration that would settle a reason for an inconclusive verdict, or 0 if more time does not help. */
+/** The duration that would settle a reason for an inconclusive verdict or an empty check, or 0 if more time does not help. */
 export function durationWanted(reason: Reason, { scenario, evaluator }: Trial): Duration {
   const { warmUp, duration, expect } = scenario;
   const longer = warmUp + GROWTH * (duration - warmUp);
   if (reason.kind === 'blocked job') return longer;
-  if (reason.kind !== 'expectation' || reason.expectation.verdict !== 'inconclusive') return 0;
+  if (
+    reason.kind !== 'expectation' ||
+    (reason.expectation.verdict === 'fail' && reason.expectation.checked > 0)
+  )
+    return 0;
   const { reason: why, metric, text } = reason.expectation;
   if (why !== undefined && 'durationNeeded_s' in why) return why.durationNeeded_s! * SECOND;
   // All runs together have too few operations, and longer runs of a constant system measure the same thing.
@@ -41,6 +45,7 @@ export function durationWanted(reason: Reason, { scenario, evaluator }: Trial): 
   );
   const needed = Math.max(...bySeed.map(({ evaluation }) => evaluation.durationNeeded ?? 0));
   if (needed > duration) return Math.ceil(needed / SECOND) * SECOND;
-  const isCutOff = bySeed.some(({ evaluation }) => evaluation.idle === 'too short' || evaluation.lacksTime);
+  if (reason.expectation.verdict === 'fail') return 0;
+  const isCutOff = bySeed.some(({ evaluation }) => evaluation.idle === 'too short');
   return why?.kind === 'too short' || metric?.isLowerBound || isCutOff ? longer : 0;
 }

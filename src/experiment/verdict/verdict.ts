@@ -171,7 +171,7 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
       duration <= scenario.duration ||
       !isAffordable ||
       mayDilute ||
-      reasons.some((each) => verdictOfReason(each) === 'fail')
+      reasons.some((each) => verdictOfReason(each) === 'fail' && durationWanted(each, trial) === 0)
     )
       break;
     const longer = yield* repeated(
@@ -182,7 +182,12 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
     if (!isComplete(longer)) break;
     trial = longer;
   }
-  return trial;
+  // If more time has not helped, as with writes that never stop, the reason refers to the stated run.
+  return reasonsOf(question, trial).some(
+    (each) => verdictOfReason(each) === 'fail' && durationWanted(each, trial) > 0,
+  )
+    ? first
+    : trial;
 }
 
 /** Whether an expectation is missed after the measured period, or at another time of the faults. */

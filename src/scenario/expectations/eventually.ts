@@ -56,7 +56,11 @@ export const eventually: ExpectationKeyword<Eventually> = {
   calmAtEnd: ({ within }) => CALM * within,
 };
 
-const tooShort = (reason: string): Evaluation => ({ ...nothingChecked(reason), lacksTime: true });
+const tooShort = (reason: string, durationNeeded?: Duration): Evaluation => ({
+  ...nothingChecked(reason),
+  lacksTime: true,
+  durationNeeded,
+});
 
 function evaluate({ group, condition, within }: Eventually, { record }: Evidence): Evaluation {
   const { faults, endedAt } = record;
@@ -73,6 +77,7 @@ function evaluate({ group, condition, within }: Eventually, { record }: Evidence
   if (at + within >= endedAt)
     return tooShort(
       `the run ends ${formatDuration(Math.max(0, endedAt - at))} after ${since}, but the condition may take ${formatDuration(within)}; increase the duration`,
+      at + CALM * within,
     );
   const waitIn = ({ from, to }: (typeof watched.periods)[number]) => to - Math.max(from, at);
   const longest = greatest(watched.periods, waitIn);

@@ -46,7 +46,7 @@ const expectation = (
       .operations.filter(({ f }) => f === STATEMENT);
     return statements.at(-1)?.input === LAST_LINE.text
       ? evaluate(statements.slice(1, -1))
-      : nothingChecked('the run ended before the script finished; increase duration');
+      : { ...nothingChecked('the run ended before the script finished'), durationNeeded: 2 * record.endedAt };
   },
 });
 
