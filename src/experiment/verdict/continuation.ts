@@ -13,8 +13,8 @@ import { mean } from '../../analysis/stats/interval.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
-import { isStatistical } from '../../scenario/expectations/bounded.js';
-import { groupOf } from '../../scenario/expectations/index.js';
+import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
+import { groupOf, isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { dailyIn } from '../../scenario/time-of-day.js';
@@ -34,6 +34,7 @@ import {
   confirm,
   costOf,
   isComplete,
+  isMissed,
   missesOf,
   type Procedure,
   requirementsOf,
@@ -85,7 +86,10 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
         end <= reachWith(precaution ? PRECAUTION_SHARE * BUDGET.events : budget) ? end : [],
       ),
     );
-    if (end === Infinity || isStopped) return conclusionOf(measured, last, pending, wishes);
+    if (end === Infinity || isStopped) {
+      const found = conclusionOf(measured, last, pending, wishes);
+      return (found.unsettled.length === 0 && (yield* missedInLongRun(scenario, last, models))) || found;
+    }
     const next = yield* trialOf(laterPeriod(scenario, end), models, seeds);
     isStopped = !isComplete(next);
     if (isStopped) continue;
@@ -93,11 +97,11 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
     const suspect =
       missesOf(next).size > 0 ? next : ((yield* worstSkipped(scenario, duration, next, models)) ?? next);
-    const isSuspect = isComplete(suspect) && missesOf(suspect).size > 0;
+    const isSuspect = isMissed(suspect);
     if (suspect !== next) spent += costOf(suspect);
     if (isScouting && isSuspect) return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
     const missed = isSuspect ? yield* confirm(suspect, models) : undefined;
-    if (missed && isComplete(missed) && missesOf(missed).size > 0) {
+    if (missed && isMissed(missed)) {
       const heldUntil_s = (yield* heldUntil(scenario, duration, suspect, models)) / SECOND;
       return { missed, heldUntil_s, continuedTo_s: end / SECOND, unsettled: [] };
     }
@@ -285,6 +289,37 @@ function* worstSkipped(
   return yield* trialOf(laterPeriod(scenario, Math.round(worst.at + (duration - warmUp) / 2)), models, [
     next.evaluator.runs[0]!.seed,
   ]);
+}
+
+/** A long period is a precaution for small systems, whose periods have few events. */
+const LONG_RUN_EVENTS = 300_000;
+
+/**
+ * Checks the second half of a long run. Slow processes cause rare episodes, which most periods of the measured
+ * length miss. Maxima are left out, because they grow with the period.
+ */
+function* missedInLongRun(
+  scenario: Scenario,
+  last: Trial,
+  models: Models,
+): Procedure<Continuation | undefined> {
+  const { duration } = last.scenario;
+  const factor = Math.min(GROWTH, Math.floor(LONG_RUN_EVENTS / costOf(last)));
+  if (duration <= 2 * scenario.duration || factor < 1) return undefined;
+  const later = laterPeriod(scenario, Math.min(DURATION_MAX, factor * duration));
+  const expect = later.expect.filter((each) => isMetric(each) && !boundedBy(each)!.isMaximum);
+  if (expect.length === 0) return undefined;
+  const long = checking(withTimes(later, { warmUp: Math.floor(later.duration / 2) }), expect);
+  const suspect = yield* trialOf(long, models, [last.evaluator.runs[0]!.seed]);
+  const missed = isMissed(suspect) ? yield* confirm(suspect, models) : suspect;
+  return isMissed(missed)
+    ? {
+        missed,
+        heldUntil_s: scenario.duration / SECOND,
+        continuedTo_s: long.duration / SECOND,
+        unsettled: [],
+      }
+    : undefined;
 }
 
 function conclusionOf(

@@ -19,6 +19,7 @@ import {
   confirm,
   costOf,
   isComplete,
+  isMissed,
   missesOf,
   type Procedure,
   requirementsOf,
@@ -58,7 +59,7 @@ export function* moveFaults(stated: Scenario, measured: Trial, models: Models): 
   }
   for (const { trial } of suspects.sort((a, b) => b.size - a.size).slice(0, SUSPECTS_MAX)) {
     const missed = yield* confirm(trial, models, yield* asReplayed(stated, trial.scenario, models));
-    if (isComplete(missed) && missesOf(missed).size > 0) return { tried, missed };
+    if (isMissed(missed)) return { tried, missed };
   }
   return { tried };
 }

@@ -105,6 +105,8 @@ export function missesOf({ scenario, evaluator }: Trial): Outcome & { readonly s
   return { verdict: worst(reasons.map(verdictOfReason)), reasons, size: Math.max(0, ...sizes) };
 }
 
+export const isMissed = (trial: Trial): boolean => isComplete(trial) && missesOf(trial).size > 0;
+
 /** No experiment reaches this seed by its stopping rule. */
 const FRESH_FROM = 1000;
 

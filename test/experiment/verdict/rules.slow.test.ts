@@ -136,3 +136,28 @@ describe('before a pass', () => {
     },
   );
 });
+
+describe('rare calls that hold 9 threads on average', () => {
+  const withThreads = (threads: string) =>
+    decided(
+      parsed(SERVICE, {
+        duration: '15s',
+        [ARRIVALS]: 'poisson(19/s)',
+        [STEPS]: '[{ by chance: { 2%: [wait 24s] } }, wait 30ms]',
+        'nodes.api.params.threads': threads,
+        'clients.users.timeout': '1h',
+        'expect.0': 'p95(users) < 100ms',
+      }),
+    );
+
+  // By Erlang C, over 20 % of the requests wait for one of 13 threads, and less than 0.01 % for one of 26.
+  test('fail in the long run if they sometimes hold all threads', () => {
+    const { verdict, followUp } = withThreads('13');
+    expect(verdict).toBe('fail');
+    expect(followUp.heldUntil_s).toBeGreaterThanOrEqual(15);
+  });
+
+  test('pass with enough threads', () => {
+    expect(withThreads('26').verdict).toBe('pass');
+  });
+});
