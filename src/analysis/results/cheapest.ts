@@ -31,6 +31,7 @@ export const cheapestResult = record('Output of foretell size with several --var
     goal: true,
     maximum: true,
     steps: true,
+    curve: true,
     sensitivity: true,
     bottleneck: true,
     relief: true,

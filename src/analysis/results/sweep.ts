@@ -33,6 +33,7 @@ import { sensitivity } from './sensitivity.js';
 import { sizeCourse, sizeFields } from './sizes.js';
 import { circumstances, statistic } from './statistic.js';
 import { steadiness } from './steadiness.js';
+import { curve } from './study.js';
 import { system } from './system.js';
 import { movedInputs, searchUncertainty } from './uncertainty.js';
 import { warnings } from './warning.js';
@@ -299,6 +300,7 @@ export const sizingResult = record('Output of foretell size.', {
     from: number('The smallest value tested that fails it.'),
   }).exactOptional(),
   steps: list('All values tried, in the order of the search.', sizingStep),
+  curve,
   ...bottleneckFields,
   uncertainty: searchUncertainty.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
