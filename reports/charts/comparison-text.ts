@@ -52,7 +52,7 @@ const LARGE_DIFFERENCE = 0.3;
 
 /** Warns of bounded metrics that differ much, but not significantly. The headline says nothing about them. */
 export const undecidedDifferenceTexts = (result: ComparisonResult): string[] =>
-  [...new Set(result.a.expectations?.flatMap(({ metric }) => rowOf(result, metric) ?? []))].flatMap((row) => {
+  [...new Set(result.a.expectations.flatMap(({ metric }) => rowOf(result, metric) ?? []))].flatMap((row) => {
     const { a, b, verdict } = row;
     const isLarge =
       a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
@@ -81,7 +81,7 @@ export const isShown = (row: ComparedRow | undefined): boolean =>
 function differingRow(result: ComparisonResult): ComparedRow | undefined {
   const isOfBoth = (row: ComparedRow | undefined) =>
     row !== undefined && (row.a ?? row.a_missing) !== undefined && (row.b ?? row.b_missing) !== undefined;
-  const sides = [result.a, result.b].map(({ expectations = [] }) =>
+  const sides = [result.a, result.b].map(({ expectations }) =>
     expectations.filter(({ metric }) => isOfBoth(rowOf(result, metric))),
   );
   const subject = boundedSubjectOf(sides, (metric) => isShown(rowOf(result, metric)));
@@ -126,11 +126,9 @@ export function mainRow(result: ComparisonResult): ComparedRow | undefined {
 
 /** Whether a bound on this metric has another verdict in each design. */
 const hasOtherVerdicts = ({ a, b }: ComparisonResult, row: ComparedRow): boolean =>
-  (a.expectations ?? []).some(
+  a.expectations.some(
     (each) =>
-      each.metric &&
-      isRowOf(each.metric, row) &&
-      counterpart(each, b.expectations ?? [])?.verdict !== each.verdict,
+      each.metric && isRowOf(each.metric, row) && counterpart(each, b.expectations)?.verdict !== each.verdict,
   );
 
 /** A p99 that has paired runs, for designs in which no metric differs or has a bound. */
@@ -157,7 +155,7 @@ export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
   (['a', 'b'] as const).flatMap((side) => {
     const letter = side.toUpperCase();
     const { expectations: own = [], borrowed = [] } = result[side];
-    const lacking = (result[side === 'a' ? 'b' : 'a'].expectations ?? []).filter((each) => {
+    const lacking = result[side === 'a' ? 'b' : 'a'].expectations.filter((each) => {
       const row = rowOf(result, each.metric);
       return row && !counterpart(each, own) && (row[side] ?? row[`${side}_missing`]) === undefined;
     });
@@ -191,7 +189,7 @@ export function comparisonHeadline(result: ComparisonResult): {
   readonly text: string;
   readonly row?: ComparedRow | undefined;
 } {
-  const sides = [result.a.expectations ?? [], result.b.expectations ?? []];
+  const sides = [result.a.expectations, result.b.expectations];
   const subject = subjectOf(sides);
   const [a, b] = sides.map((own) => subject && counterpart(subject, own));
   const row = mainRow(result);

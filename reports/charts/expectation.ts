@@ -24,4 +24,4 @@ export function leadBound(data: ReportData): Bounded | undefined {
 
 /** The main expectation of a sweep's report, chosen among the expectations that set a bound. */
 export const sweptBound = ({ points }: SweepResult): ExpectationResult | undefined =>
-  boundedSubjectOf(points.map(({ expectations = [] }) => expectations));
+  boundedSubjectOf(points.map(({ expectations }) => expectations));

@@ -9,7 +9,6 @@ import { causeText, dilutionTexts } from '../expectation-reason.js';
 import { notReachedText, whenText } from '../follow-up-text.js';
 import { reasonFact, reasonText } from '../reason-text.js';
 import { growthText } from '../steadiness-text.js';
-import { short } from './text.js';
 
 type Step = Pick<SizingStep, 'reasons' | 'observed' | 'expectations' | 'followUp'>;
 
@@ -97,10 +96,6 @@ export const isTabulated = (
   step.value !== null &&
   step.reasons.length <= 1 &&
   briefReason(step, search) === undefined;
-
-/** The note beside a verdict. */
-export const verdictNote = (text: string | undefined): { small?: string } =>
-  text === undefined ? {} : { small: `(${short(text, 40)})` };
 
 /** Warns if the runs of the answer hide an outage, or did not reach something. Without an answer, warns if the first value had an invalid run. */
 export const stepWarnings = (answer: Step | null, [first]: readonly Step[]): string[] =>

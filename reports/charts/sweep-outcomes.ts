@@ -23,7 +23,7 @@ export const failsAt = (expectation: ExpectationResult, { expectations }: SweepP
  * The expectations used to compare variants: the most informative one, other failing ones, and the remaining bounds.
  */
 export function comparedExpectations({ points }: SweepResult): readonly ExpectationResult[] {
-  const variants = points.map(({ expectations = [] }) => expectations);
+  const variants = points.map(({ expectations }) => expectations);
   const all = variants.flat();
   const failed = all.filter(({ verdict }) => verdict === 'fail');
   const isCompared = (each: ExpectationResult) =>

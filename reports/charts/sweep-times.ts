@@ -49,7 +49,7 @@ export function subjectsOf({ points }: SweepResult): readonly Subject[] {
         (row.metric === metric || (metric === 'latency' && row.metric === 'latency mean')),
     );
   const known = all.filter(hasTheory);
-  const bounded = boundedSubjectOf(points.map(({ expectations = [] }) => expectations))?.metric?.row.of;
+  const bounded = boundedSubjectOf(points.map(({ expectations }) => expectations))?.metric?.row.of;
   const clients = all
     .filter(({ metric }) => metric === 'latency')
     .sort((a, b) => Number(b.of === bounded) - Number(a.of === bounded));
@@ -62,7 +62,7 @@ export function subjectsOf({ points }: SweepResult): readonly Subject[] {
 
 /** The key classes that expectations refer to, starting with the class of the sweep's main expectation. */
 function boundedClasses(points: readonly SweepPoint[]): readonly Subject[] {
-  const variants = points.map(({ expectations = [] }) => expectations);
+  const variants = points.map(({ expectations }) => expectations);
   const rows = points.flatMap((point) => point.rows).filter(({ isKeyClass }) => isKeyClass);
   const rowOf = ({ metric }: ExpectationResult) => rows.find((row) => metric && isRowOf(metric, row)) ?? [];
   const lead = boundedSubjectOf(variants);
@@ -120,9 +120,7 @@ export function levelsOf(points: readonly SweepPoint[], subject: Subject, main: 
   const some = (level: Level, test: (row: Row, point: SweepPoint) => boolean) =>
     points.some((point) => [rowAt(point, subject, level) ?? []].flat().some((row) => test(row, point)));
   const isBounded = (level: Level) =>
-    some(level, (row, { expectations = [] }) =>
-      expectations.some(({ metric }) => metric && isRowOf(metric, row)),
-    );
+    some(level, (row, { expectations }) => expectations.some(({ metric }) => metric && isRowOf(metric, row)));
   const isUsual = (level: Level) => (level === null ? meanAloneHasTheory(points, subject) : level !== 0.9);
   return [null, 0.5, 0.9, 0.99, 0.999].filter(
     (level) =>

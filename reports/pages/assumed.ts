@@ -8,13 +8,14 @@ export const assumedTexts = (assumed: readonly Assumed[] = []): string[] =>
 
 /** Lists each setting once, with the variant in which it acted most. */
 export function assumedTextsOfVariants(
-  variants: readonly { readonly label: string; readonly assumed?: readonly Assumed[] | undefined }[],
+  variants: readonly { readonly text: string; readonly assumed?: readonly Assumed[] | undefined }[],
+  preposition: string,
 ): string[] {
-  const all = variants.flatMap(({ label, assumed = [] }) => assumed.map((each) => ({ ...each, label })));
+  const all = variants.flatMap(({ text, assumed = [] }) => assumed.map((each) => ({ ...each, text })));
   return [...groupedBy(all, ({ setting, effect }) => `${setting} ${effect}`).values()].map((alike) => {
     const most = greatest(alike, ({ amount }) => amount)!;
     const isSame = alike.length === variants.length && alike.every((each) => textOf(each) === textOf(most));
-    return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${most.label})`}.`;
+    return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${preposition} ${most.text})`}.`;
   });
 }
 

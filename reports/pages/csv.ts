@@ -1,6 +1,7 @@
 /** The CSV files of results. */
 
 import { csvOf, line, table } from '../../src/analysis/csv.js';
+import { type CheapestResult, type TestedDesign, testedDesign } from '../../src/analysis/results/cheapest.js';
 import { type CacheRow, cacheRow } from '../../src/analysis/results/curves.js';
 import { columnsOf } from '../../src/analysis/results/definition.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
@@ -9,6 +10,7 @@ import {
   type ComparedRow,
   comparedRow,
   type Search,
+  type SizingStep,
   type SweepParameter,
   type SweepPoint,
   type SweepResult,
@@ -20,7 +22,7 @@ const COLUMNS = columnsOf(row);
 const RARE_MARKS: readonly string[] = ['isKeyClass', 'isLowerBound', 'a_isLowerBound', 'b_isLowerBound'];
 
 /** Omits the column of a rare mark unless a row has that mark. */
-export const columnsFor = <C extends string>(columns: readonly C[], rows: readonly object[]): readonly C[] =>
+const columnsFor = <C extends string>(columns: readonly C[], rows: readonly object[]): readonly C[] =>
   columns.filter((column) => !RARE_MARKS.includes(column) || rows.some((each) => column in each));
 
 export const rowsCsv = (rows: readonly Row[]): string => csvOf<Row>(columnsFor(COLUMNS, rows))(rows);
@@ -67,15 +69,17 @@ export function* informationalLines(
   }
 }
 
-/** The CSV columns of a search step, except the tested value, which is written separately as the first column. */
-const TRIED = columnsOf(sizingStep).filter((key) => key !== 'text' && key !== 'number');
+/** A tested design has the columns of a step, and the interval of its cost. The tested values come before them. */
+const TESTED = columnsOf(testedDesign).filter((key) => key !== 'text');
 
-/** One line per value tried. */
-export function sizingCsv({ parameter, steps }: Search): string {
-  const columns = columnsFor(TRIED, steps);
+/** One line per value or design that a search has tested. */
+export function sizingCsv(result: Search | CheapestResult): string {
+  const isGrid = 'designs' in result;
+  const tested: readonly Partial<SizingStep & TestedDesign>[] = isGrid ? result.designs : result.steps;
+  const columns = columnsFor(TESTED, tested).filter((key) => isGrid || key in sizingStep.shape);
   return table(
-    [columnOf(parameter), ...columns],
-    steps.map((step) => [step.number, ...columns.map((column) => step[column])]),
+    [...(isGrid ? result.parameters.map(({ path }) => path) : [columnOf(result.parameter)]), ...columns],
+    tested.map((each) => [...(each.values ?? [each.number]), ...columns.map((column) => each[column])]),
   );
 }
 

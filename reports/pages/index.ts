@@ -27,19 +27,18 @@ import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
 import { calibrationCsv, composeCalibration } from './calibration-page.js';
-import { cheapestCsv, composeCheapest } from './cheapest-page.js';
+import { composeComparison } from './comparison-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
-import { composeComparison, composeSizing } from './decision-pages.js';
 import type { DocumentPart } from './document.js';
 import { writeHtml } from './html-report.js';
 import { composeHunt } from './hunt-page.js';
-import { composeLimit } from './limit-page.js';
 import { writeMarkdown } from './markdown-report.js';
 import type { ResultPage } from './overview.js';
 import { type Block, type ChartBlock, type Drawn, leadingBlocks } from './page.js';
 import { printable } from './printable.js';
 import { composePage } from './run-page.js';
 import { PART_FILE, savedPart } from './saved-part.js';
+import { composeCheapest, composeLimit, composeSizing } from './search-pages.js';
 import { composeSweep } from './sweep-page.js';
 import { variantsOfComparison, variantsOfRun, variantsOfSweep } from './system-page.js';
 
@@ -138,7 +137,7 @@ export const renderComparison = reportOf(
   (result) => [result, variantsOfComparison(result)],
 );
 export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
-export const renderCheapest = reportOf(outOf(cheapestCharts), composeCheapest, cheapestCsv);
+export const renderCheapest = reportOf(outOf(cheapestCharts), composeCheapest, sizingCsv);
 export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
 export const renderCache = reportOf(outOf(missRatioCharts), composeCache, ({ rows }) => cacheCsv(rows));
 export const renderCalibration = reportOf(outOf(calibrationCharts), composeCalibration, calibrationCsv);

@@ -109,7 +109,7 @@ export function supportingMetrics(
 
 /** Whether a bound on the named metric does not pass at some point. */
 const isUnmet = ({ points }: SweepResult, name: string): boolean =>
-  points.some(({ expectations = [] }) =>
+  points.some(({ expectations }) =>
     expectations.some(({ metric, verdict }) => metric?.name === name && verdict !== 'pass'),
   );
 

@@ -1,74 +1,54 @@
-/** The page for a sweep: question, verdict, findings, charts, and one line per point. */
+/** The page of a sweep: the main finding, where each expectation holds, and why points do not pass. */
 
+import type { Chart } from '../../src/analysis/results/chart.js';
+import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import type { Verdict } from '../../src/analysis/verdict.js';
+import { type Verdict, worst } from '../../src/analysis/verdict.js';
+import { quoted } from '../../src/kernel/text.js';
+import { guarantees } from '../charts/guarantees.js';
 import { findings, sweepChartsFor } from '../charts/index.js';
-import { parameterTitle, pointsDone, settingsText, valueText } from '../charts/sweep-variants.js';
-import { counted, listed } from '../charts/text.js';
-import { withPeriods } from '../follow-up-text.js';
-import { reasonText } from '../reason-text.js';
+import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
+import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
+import { capital, counted, listed } from '../charts/text.js';
+import { lateFailureText, notReachedText } from '../follow-up-text.js';
+import { firstReasonText, reasonText, warningTexts } from '../reason-text.js';
 import { informationalTables } from './informational-tables.js';
-import { measuredCell, withKey } from './metric-cells.js';
-import { basisOf, type ResultPage, resultPage, sentence } from './overview.js';
-import {
-  type Block,
-  type Cell,
-  capped,
-  type Drawn,
-  left,
-  note,
-  only,
-  paragraph,
-  questionText,
-  right,
-  table,
-  titled,
-  verdictCell,
-} from './page.js';
-import { reproduce } from './reproduce.js';
-import { mainResourceTitle, type PointMetrics, pointMetrics, steadinessNotes } from './sweep-metrics.js';
-import { axesOf, namingParameters } from './sweep-numbers.js';
-import { sweepOverview } from './sweep-overview.js';
+import { command, hinted, type Overview, type ResultPage, remark, sentence, worstFirst } from './overview.js';
+import { type Block, type Check, type Drawn, only, paragraph, questionText } from './page.js';
+import { type StudyOverview, studyPage } from './study-page.js';
+import { longerRunsText } from './sweep-metrics.js';
+import { lostRuns, namingParameters, numbersOf, pointTables } from './sweep-tables.js';
 import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';
 
-/** Maximum number of points that are not collapsed. */
-const OPEN_MAX = 40;
-const POINTS_MAX = 1000;
-const LOST_MAX = 100;
 const REASONS_MAX = 6;
 /** If at most this many points fail, each is named with its first reason. */
-const NAMED_MAX = 12;
+const FAILING_MAX = 12;
 /** Maximum number of points named per reason. */
 const PLACES_MAX = 2;
+const NAMED_MAX = 2;
+const FINDINGS_MAX = 2;
+
+const ONE_RUN = hinted('Some verdicts rest on one run, without an interval', 'Use --runs 5 or more');
 
 export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
   const charts = sweepChartsFor(result, drawn.families ?? []);
   const informational = informationalTables(result);
   const points = pointTables(result);
   const outcome = verdict(result);
-  const { rerun, files } = result;
-  const overview = {
-    topic: `How do the results depend on ${listed(namingParameters(result).map((i) => result.parameters[i]!.label))}?`,
-    question: questionText(result, fixedSettings(result)),
-    ...sweepOverview(result, charts, outcome),
-    basis: withPeriods(basisOf(result), result.points),
-    rerun,
-    files,
-  };
+  const overview = sweepOverview(result, charts, outcome);
   const isNew = (text: string) =>
     ![overview.answer, ...overview.findings.map((each) => each.text)].includes(sentence(text));
   const texts = [outcome.text, ...outcome.reasons, ...findings(charts, result)].filter(isNew);
-  return resultPage(result.scenario, overview, drawn, {
+  return studyPage(result, overview, drawn, {
     evidence: [
       ...(texts.length === 0 ? [] : [{ kind: 'list', texts } as const]),
       ...(result.unlisted === undefined ? [] : [coarser(result)]),
       ...informational,
-      ...only('pages', lost(result)),
+      ...only('pages', lostRuns(result)),
     ],
     metrics: informational.length > 0 ? only('pages', points) : points,
     components: systemVariants(variantsOfSweep(result), drawn),
-    reproduce: reproduce(result, { rerun, digests: [['digest', result.digest]], files }),
   });
 }
 
@@ -107,7 +87,9 @@ function reasonsOf(result: SweepResult) {
   const firsts = new Set(failing.map((point) => point.reasons[0]!));
   const all = new Set([...firsts, ...failing.flatMap((point) => point.reasons)]);
   const [reasonsMax, placesMax] =
-    failing.length <= NAMED_MAX ? [Math.max(REASONS_MAX, firsts.size), NAMED_MAX] : [REASONS_MAX, PLACES_MAX];
+    failing.length <= FAILING_MAX
+      ? [Math.max(REASONS_MAX, firsts.size), FAILING_MAX]
+      : [REASONS_MAX, PLACES_MAX];
   const withPlaces = (reason: string) => {
     const places = failing
       .filter((point) => point.reasons.includes(reason))
@@ -130,93 +112,206 @@ function reasonsOf(result: SweepResult) {
   return { reasons, doubt: doubt && withPlaces(reasonText(doubt)) };
 }
 
-function pointTables(result: SweepResult): Block[] {
-  if (result.points.length === 0) return [paragraph('No point was completed.')];
-  const metrics = pointMetrics(result);
-  const grid = twoWays(result, metrics);
-  const list = everyPoint(result, metrics);
-  return titled('Points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
-}
-
-/** Builds a table of one metric over two parameters. Returns no blocks if there would be too many columns. */
-function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): Block[] {
-  const axes = axesOf(result);
-  if (axes === undefined || main === undefined) return [];
-  const { column, line, across, down, pointAt } = axes;
-  const rows = down.map((y) => [
-    valueText(result, line, y),
-    ...across.map((x) => {
-      const point = pointAt(x, y);
-      return point === undefined ? 'not run' : metricCell(point, main.rowOf(point));
-    }),
-  ]);
-  const titles = across.map((x) => valueText(result, column, x));
-  // A terminal has room for more columns of `400/s` than of `poisson(400/s)`.
-  const rates = titles.map((text) => /^poisson\((.+)\)$/.exec(text)?.[1]);
-  const briefs = rates.includes(undefined) ? titles : rates;
-  const columns = [
-    result.parameters[line]!.label,
-    ...titles.map((text, i) => right(text, 5, { brief: briefs[i]! })),
-  ];
-  const title = `${main.title}${what === undefined || isBounded ? '' : ` ${what}`}, columns: ${result.parameters[column]!.label}`;
-  return [paragraph(title), ...withKey(table(columns, rows))];
-}
-
-function everyPoint(result: SweepResult, { statistics: metrics, what, main }: PointMetrics): Block[] {
-  const varying = namingParameters(result);
-  const columns = [
-    ...varying.map((i) => left(result.parameters[i]!.label, 20)),
-    ...metrics.map((metric) =>
-      right(metric.title, metric.weight, metric === main ? { interval: `95 % CI of ${main.title}` } : {}),
-    ),
-    left('verdict', result.verdict === 'pass' ? 0 : 9.5),
-    right('runs', 0),
-  ];
-  const rows = result.points.map((point) => [
-    ...varying.map((i) => valueText(result, i, point.at[i])),
-    ...metrics.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : measuredCell(rowOf(point)))),
-    verdictCell(
-      point.verdict,
-      point.reasons[0] === undefined
-        ? {}
-        : { small: reasonText(point.reasons[0]), brief: point.verdict.toUpperCase() },
-    ),
-    String(point.seeds.length),
-  ]);
-  const times = what === undefined ? '' : `Times are the ${what}. `;
-  const busy = mainResourceTitle(result.points);
-  const peak = metrics.some(({ title }) => title === 'at peak')
-    ? '. At peak: its utilisation in the busiest time window'
-    : '';
-  const notes = [
-    ...steadinessNotes(result.points).map((text) => note(text)),
-    note(
-      `${times}Per s: successful operations per second${busy === undefined ? '' : `. Busy: utilisation of ${busy}`}${peak}.`,
-    ),
-    note(
-      'Parentheses show the 95 % confidence interval over the runs. rows.csv lists every metric.',
-      'pages',
-    ),
-  ];
-  const points = table(columns, rows);
-  if (rows.length <= OPEN_MAX) return [...withKey(points), ...notes];
-  const summary = `All ${counted(rows.length, 'point')}`;
-  return [{ kind: 'details', summary, blocks: capped(points, POINTS_MAX) }, ...notes];
-}
-
-function lost(result: SweepResult): Block[] {
-  const varying = namingParameters(result);
-  const rows = result.points.flatMap((point) =>
-    point.lost.map(({ seed, why }) => [...varying.map((i) => valueText(result, i, point.at[i])), seed, why]),
+/**
+ * @param charts the charts of the sweep, most important first
+ * @param verdict the verdict as a sentence, the reasons why points did not pass, and which of these explains the first
+ *   inconclusive point
+ */
+export function sweepOverview(
+  result: SweepResult,
+  charts: readonly Chart<SweepResult>[],
+  verdict: { readonly text: string; readonly reasons: readonly string[]; readonly doubt: string | undefined },
+): StudyOverview & Pick<Overview, 'checks'> {
+  const { points, pointsAll } = result;
+  const undone = pointsAll - pointsDone(result);
+  const lost = points.reduce((sum, point) => sum + point.lost.length, 0);
+  const [replay] = points.flatMap(({ informational }) => informational.flatMap((each) => each.replay ?? []));
+  const outcomes = outcomesOf(result);
+  const failed = outcomes.find((each) => each.verdict === 'fail');
+  const ofVariants = variantsAnswer(result);
+  const failure = ofVariants ?? (failed ? failureText(result, failed) : otherFailureText(result));
+  // The table of variants already has the numbers of the other findings.
+  const usable = (ofVariants === undefined ? charts : [guarantees]).filter(
+    (each) => each.finding && each.applies(result),
   );
-  const columns = [...varying.map((i) => parameterTitle(result.parameters[i]!)), 'seed', 'reason'];
-  return titled('Lost runs', capped(table(columns, rows), LOST_MAX));
+  const answered = failure === undefined ? usable[0]?.restates?.(result) : failed?.text;
+  const further = usable.filter((each) => answered === undefined || each.restates?.(result) !== answered);
+  // A metric that is the same at all points says nothing about a failure at some of them.
+  const affected = further.filter((each) => !each.isConstant?.(result));
+  const [answer = verdict.text, ...others] = failure
+    ? [failure, ...findings(affected, result)]
+    : findings([...usable.slice(0, 1), ...further], result);
+  // The table has the values of a bound that fails.
+  const isOfMetric = failed?.at.every(({ expectations }) =>
+    expectations.some(({ text, metric }) => text === failed.text && metric?.value != null),
+  );
+  const isExplained =
+    isOfMetric || ofVariants !== undefined || (failed === undefined && failure !== undefined);
+  // Also report why a point is inconclusive, because the reason for a failure at another point does not explain that.
+  const doubts = verdict.doubt === undefined ? [] : [verdict.doubt];
+  const late = textsOfPoints(result, ({ followUp }) => [lateFailureText(followUp) ?? []].flat());
+  const texts = new Set([...late, ...(isExplained ? [] : verdict.reasons.slice(0, 1)), ...doubts]);
+  const reasons = [...texts].map((text) => remark('Reason', text));
+  return {
+    topic: `How do the results depend on ${listed(namingParameters(result).map((i) => result.parameters[i]!.label))}?`,
+    question: questionText(result, fixedSettings(result)),
+    verdict: result.verdict,
+    answer: sentence(answer),
+    warnings: [
+      ...(undone > 0 ? [`only ${pointsDone(result)} of ${counted(pointsAll, 'point')} were run`] : []),
+      ...(lost > 0 ? [`${counted(lost, 'run')} ended with an internal error`] : []),
+      ...(result.unlisted ? [`the findings use a coarser grid of ${counted(points.length, 'point')}`] : []),
+      ...(points.some(({ expectations }) => expectations.some(({ isUnconfirmed }) => isUnconfirmed))
+        ? [ONE_RUN]
+        : []),
+
+      ...steadinessWarnings(result),
+      ...textsOfPoints(result, warningTexts),
+      ...textsOfPoints(result, ({ followUp }) => [notReachedText(followUp) ?? []].flat()),
+    ].map((each) => (typeof each === 'string' ? sentence(each) : each)),
+    checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? answered : undefined),
+    numbers: points.length === 0 ? undefined : numbersOf(result),
+    findings: [...reasons, ...others.slice(0, FINDINGS_MAX).map((text) => remark('Finding', text))],
+    steps: [
+      ...(ofVariants === undefined ? [] : [command('Next', runOfFailure(result))]),
+      ...(replay === undefined ? [] : [command('Replay', replay)]),
+    ],
+  };
 }
 
-/** A value, or the reason why it is missing. The cell is marked if the point did not pass. */
-function metricCell(point: SweepPoint, row: Parameters<typeof measuredCell>[0]): Cell {
-  if (row === undefined && point.lost.length > 0) return { text: 'lost' };
-  const cell = measuredCell(row);
-  if (point.verdict === 'pass' || row?.value == null) return cell;
-  return { ...cell, text: `${cell.text}!`, brief: `${cell.brief ?? cell.text}!` };
+/** The command that explains why the last failing variant fails. */
+function runOfFailure({ file, parameters, points }: SweepResult): string {
+  const { at } = points.findLast(({ verdict }) => verdict === 'fail')!;
+  const settings = parameters.map(
+    ({ path, values }, i) => `--set ${quoted(`${path}=${values[at[i]!]!.text}`)}`,
+  );
+  return `foretell run ${quoted(file)} ${settings.join(' ')}`;
+}
+
+/** Begins a sentence about a point: `At servers 4`, or `With design “shared queue”` for a variant. */
+const leadOf = (result: SweepResult, { at }: SweepPoint): string =>
+  hasVariantsOnly(result)
+    ? `With ${settingsInSentence(result, namingParameters(result), at)}`
+    : `At ${settingsText(result, namingParameters(result), at, true)}`;
+
+function steadinessWarnings(result: SweepResult): Overview['warnings'] {
+  const { points } = result;
+  const count = (kind: string) => points.filter(({ steadiness }) => steadiness?.kind === kind).length;
+  const at = (kind: string) =>
+    hasVariantsOnly(result) && count(kind) === 1
+      ? `${leadOf(result, points.find(({ steadiness }) => steadiness?.kind === kind)!)},`
+      : `At ${counted(count(kind), 'point')}`;
+  return [
+    count('growing') > 0 &&
+      `${at('growing')} a backlog keeps growing, so the results depend on the run length`,
+    count('too short') > 0 &&
+      hinted(`${at('too short')} the runs are too short to measure latency`, capital(longerRunsText(points))),
+  ].filter((text) => text !== false);
+}
+
+/** The texts about the first point that has any, and the number of other such points. */
+function textsOfPoints(result: SweepResult, textsOf: (point: SweepPoint) => readonly string[]): string[] {
+  const [first, ...others] = result.points.filter((point) => textsOf(point).length > 0);
+  if (first === undefined) return [];
+  const place = settingsText(result, namingParameters(result), first.at, true);
+  const lead =
+    others.length === 0
+      ? leadOf(result, first)
+      : `At ${counted(others.length + 1, 'point')}, for example at ${place}`;
+  return textsOf(first).map((text) => `${lead}: ${text}`);
+}
+
+/** The worst verdict of an expectation, and the points that have this verdict. */
+interface Outcome {
+  readonly text: string;
+  readonly verdict: Verdict;
+  readonly at: readonly SweepPoint[];
+  /** The number of points at which the expectation was evaluated. */
+  readonly evaluated: number;
+  /**
+   * The points in `at` whose runs are too short to measure the value, but long enough to show whether it meets the
+   * bound.
+   */
+  readonly rough: readonly SweepPoint[];
+}
+
+function outcomesOf({ points }: SweepResult): Outcome[] {
+  const first = points.find(({ expectations }) => expectations.length > 0)?.expectations ?? [];
+  return first.map((expectation) => {
+    const verdictAt = (point: SweepPoint) => counterpart(expectation, point.expectations)?.verdict;
+    const verdicts = points.flatMap((point) => verdictAt(point) ?? []);
+    const verdict = worst(verdicts);
+    const at = points.filter((point) => verdictAt(point) === verdict);
+    const isRough = (point: SweepPoint) =>
+      counterpart(expectation, point.expectations)?.metric?.missing === 'too short';
+    const rough = verdict === 'pass' ? at.filter(isRough) : [];
+    return { text: expectation.text, verdict, at, evaluated: verdicts.length, rough };
+  });
+}
+
+const shareOf = ({ at, evaluated }: Outcome): string => `${at.length} of ${counted(evaluated, 'point')}`;
+
+/** Says where an expectation fails. It gives a threshold value if there is one, and otherwise lists the points. */
+function failureText(result: SweepResult, outcome: Outcome): string {
+  const { points, parameters } = result;
+  const { text, at } = outcome;
+  const naming = namingParameters(result);
+  const nameOf = (point: SweepPoint) => settingsText(result, naming, point.at, true);
+  const lead = `${text} fails at ${shareOf(outcome)}`;
+  if (at.length === points.length) return lead;
+  const numbers = parameters[naming[0]!]!.values.map(({ number }) => number ?? Number.NaN);
+  const isRising =
+    naming.length === 1 && numbers.every((number, i) => number > (numbers[i - 1] ?? -Infinity));
+  if (isRising && at.length > 1 && at[0] === points.at(-at.length))
+    return `${lead}: at ${nameOf(at[0]!)} and above`;
+  if (isRising && at.length > 1 && at.at(-1) === points[at.length - 1])
+    return `${lead}: at ${nameOf(at.at(-1)!)} and below`;
+  return `${lead}: at ${listed(at.map(nameOf), NAMED_MAX)}`;
+}
+
+/** Says where and why a sweep fails although no expectation does, for example because a backlog grows. */
+function otherFailureText(result: SweepResult): string | undefined {
+  const { points } = result;
+  const at = points.filter(({ verdict }) => verdict === 'fail');
+  const [first] = at;
+  if (first === undefined) return undefined;
+  const where = failureText(result, {
+    text: 'The design',
+    verdict: 'fail',
+    at,
+    evaluated: points.length,
+    rough: [],
+  });
+  const why = firstReasonText(first);
+  if (why === undefined) return where;
+  const place = settingsText(result, namingParameters(result), first.at, true);
+  return `${where}. ${at.length === 1 ? sentence(why) : `At ${place}, ${why}`}`;
+}
+
+/** One check per expectation. If several expectations hold at all points, they share one. The answer has `stated`. */
+function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: string | undefined): Check[] {
+  const where = (each: Outcome) =>
+    (areVariants ? `in ${each.at.length} of ${counted(each.evaluated, 'variant')}` : `at ${shareOf(each)}`) +
+    (each.rough.length > 0 ? ` (${each.rough.length} by a rough estimate)` : '');
+  const rough = [...new Set(outcomes.flatMap((each) => each.rough))];
+  const [first] = outcomes;
+  if (outcomes.length > 1 && outcomes.every(({ verdict }) => verdict === 'pass'))
+    return [
+      {
+        verdict: 'pass',
+        text: `${outcomes.length} expectations`,
+        observed: `hold ${where({ ...first!, rough })}`,
+      },
+    ];
+  const verbs = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
+  return worstFirst(
+    outcomes.map((each) => ({
+      verdict: each.verdict,
+      text: each.text,
+      observed: `${verbs[each.verdict]} ${where(each)}`,
+      ...(each.text === stated &&
+        each.verdict !== 'inconclusive' &&
+        each.rough.length === 0 && { besideAnswer: '' }),
+    })),
+  );
 }

@@ -159,7 +159,7 @@ test('a point of a sweep names the command that shows a violation', () => {
     const { seed } = run;
     point.add({ kind: 'finished', seed, summary: summarise(of, run, wrongAt7), span: undefined });
   }
-  expect(point.result([0]).informational).toMatchObject([
+  expect(point.result({ at: [0], text: '' }).informational).toMatchObject([
     { finding: 'fail', seeds: ['2'], replay: replay('2') },
   ]);
 });
@@ -172,7 +172,7 @@ test('a point of a sweep names no command if the observation is inconclusive', (
   const point = createPointRuns(of, { version: '0', untilCi: undefined, replay: () => 'foretell run' });
   const [run] = runs(1);
   point.add({ kind: 'finished', seed: '1', summary: summarise(of, run!, crash), span: undefined });
-  const [evaluated] = point.result([0]).informational;
+  const [evaluated] = point.result({ at: [0], text: '' }).informational;
   expect(evaluated).toMatchObject({ finding: 'inconclusive', seeds: ['1'] });
   expect(evaluated).not.toHaveProperty('replay');
 });

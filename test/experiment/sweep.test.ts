@@ -79,6 +79,9 @@ const point = (
   reasons: [],
   digest: at.join('').padEnd(16, '0'),
   seeds,
+  text: at.join(),
+  runs: seeds.length,
+  expectations: [],
   lost: [],
   informational: [],
   rows: [],
@@ -143,7 +146,7 @@ describe('a point', () => {
       seeds,
       lost: lostRuns,
       rows,
-    } = pointOf([outcome('1'), lost('2'), outcome('3')]).result([0]);
+    } = pointOf([outcome('1'), lost('2'), outcome('3')]).result({ at: [0], text: '' });
     expect({ verdict, seeds, lostRuns }).toEqual({
       verdict: 'inconclusive',
       seeds: ['1', '3'],
@@ -154,7 +157,7 @@ describe('a point', () => {
   });
 
   test('has no rows if every run was lost, and reports the reason', () => {
-    const result = pointOf([lost('1'), lost('2')]).result([0]);
+    const result = pointOf([lost('1'), lost('2')]).result({ at: [0], text: '' });
     expect(result).toMatchObject({ verdict: 'inconclusive', seeds: [], rows: [] });
     expect(result.reasons).toEqual([{ kind: 'lost', why: 'exit code 3, twice', seeds: ['1', '2'] }]);
     expect(result.digest).toMatch(/^[0-9a-f]{16}$/);
@@ -163,9 +166,9 @@ describe('a point', () => {
   test('runs stop when the means are precise enough, or are reported as too few', () => {
     const steady = Array.from({ length: 30 }, (_, i) => outcome(String(i + 1)));
     const noisy = steady.map(({ seed }, i) => outcome(seed, i % 2 === 0 ? 1 : 9));
-    expect(pointOf(steady, 0.01).result([0]).seeds.length).toBe(10);
+    expect(pointOf(steady, 0.01).result({ at: [0], text: '' }).seeds.length).toBe(10);
     expect(pointOf(steady, 0.01).precision?.met).toBe(true);
-    expect(pointOf(noisy, 0.01).result([0]).seeds.length).toBe(30);
+    expect(pointOf(noisy, 0.01).result({ at: [0], text: '' }).seeds.length).toBe(30);
     expect(pointOf(noisy, 0.01).precision?.met).toBe(false);
   });
 });

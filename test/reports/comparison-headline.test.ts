@@ -12,7 +12,8 @@ function mainMetric(latency: Verdict, cost: Verdict) {
     { ...shared, metric: 'latency', of: 'app', quantile: 0.99, unit: 'ms', verdict: latency },
     { ...shared, metric: 'cost', of: WHOLE_SYSTEM, unit: '$/month', verdict: cost },
   ];
-  return mainRow({ a: {}, b: {}, rows } as unknown as ComparisonResult)!.metric;
+  const side = { expectations: [] };
+  return mainRow({ a: side, b: side, rows } as unknown as ComparisonResult)!.metric;
 }
 
 test.each<[Verdict, Verdict, string]>([

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { busiestText, limitFinding } from '../../reports/charts/limit-text.js';
 import { nextCheaperText, sizingFinding } from '../../reports/charts/sizing.js';
 import { briefReason } from '../../reports/charts/step-text.js';
-import { limitOverview } from '../../reports/pages/decision-overviews.js';
+import { limitOverview } from '../../reports/pages/search-pages.js';
 import { reasonText } from '../../reports/reason-text.js';
 import { exemptText, steadinessText } from '../../reports/steadiness-text.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';

@@ -122,5 +122,5 @@ export function pointOf(
   const theory = theoryOf(scenario, models, [0.5, 0.9, 0.99]);
   const point = createPointRuns(scenario, { version: 'test', untilCi: undefined, replay: () => '', theory });
   for (const seed of seeds) point.add(runOne(scenario, models, seed));
-  return point.result([]);
+  return point.result({ at: [], text: '' });
 }

@@ -1,9 +1,26 @@
 /** What all studies share: variants of a scenario, their metrics, and an answer. */
-import { count, list, number, record, type TypeOf, text, verdict } from './definition.js';
+import {
+  count,
+  list,
+  number,
+  outcome,
+  provenance,
+  record,
+  type TypeOf,
+  text,
+  verdict,
+} from './definition.js';
 import { expectation } from './expectation.js';
 import { followUp, period } from './follow-up.js';
 import { reasons } from './reason.js';
 import { row } from './result.js';
+
+/** The fields of every study. */
+export const study = record('A study of several variants.', {
+  ...provenance,
+  traffic: text('The time of day that was simulated. Present only with daily traffic.').exactOptional(),
+  ...outcome,
+});
 
 /** The fields of every variant. */
 export const variant = record('A variant of the scenario.', {
@@ -27,4 +44,5 @@ export const curve = list(
   curvePoint,
 ).exactOptional();
 
+export type Variant = TypeOf<typeof variant>;
 export type CurvePoint = TypeOf<typeof curvePoint>;

@@ -16,8 +16,7 @@ import {
   number,
   numberOrNull,
   oneOf,
-  outcome,
-  provenance,
+  type provenance,
   record,
   type TypeOf,
   text,
@@ -26,24 +25,28 @@ import {
   verdict,
 } from './definition.js';
 import { expectation } from './expectation.js';
-import { followUp, period } from './follow-up.js';
 import { interruption, reasons } from './reason.js';
 import { evaluated, row } from './result.js';
 import { sensitivity } from './sensitivity.js';
 import { sizeCourse, sizeFields } from './sizes.js';
 import { circumstances, statistic } from './statistic.js';
 import { steadiness } from './steadiness.js';
-import { curve } from './study.js';
+import { curve, study, variant } from './study.js';
 import { system } from './system.js';
 import { movedInputs, searchUncertainty } from './uncertainty.js';
 import { warnings } from './warning.js';
 
-const traffic = text('The time of day that was simulated. Present only with daily traffic.').exactOptional();
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
 
-const expectations = list('The expectations, in scenario order.', expectation).exactOptional();
-
-const times = { period: period.exactOptional(), followUp: followUp.exactOptional() };
+/** A variant with the evidence that `foretell run` gives. */
+const fullVariant = {
+  ...variant.shape,
+  digest: digest('Digest of all runs of the variant.'),
+  steadiness: steadiness.exactOptional(),
+  warnings,
+  assumed,
+  system: system.exactOptional(),
+};
 
 const parameter = {
   path: text('Path of the parameter, such as nodes.server.params.servers.'),
@@ -67,23 +70,15 @@ const sweepParameter = record('A parameter.', {
 });
 
 const point = record('A point of the grid.', {
+  ...fullVariant,
   at: list('For each parameter, the zero-based index of the value used at this point.', count('An index.')),
-  verdict,
-  reasons,
-  digest: digest('Digest of all runs of the point.'),
   seeds: texts('Seeds of the runs that finished.'),
   lost: list(
     'The runs that ended with an internal error.',
     record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') }),
   ),
-  expectations,
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
-  ...times,
-  steadiness: steadiness.exactOptional(),
-  warnings,
-  assumed,
-  system: system.exactOptional(),
   throughputOverTime: list(
     'Operation outcomes over time. Present if the scenario expects a recovery, or requests the chart throughput-by-variant under `report`.',
     record('One outcome in one time window.', {
@@ -118,12 +113,11 @@ const fit = record(
 
 export const sweepResult = record('Output of foretell sweep.', {
   kind: z.literal('sweep'),
-  ...provenance,
+  ...study.shape,
   file: text('The scenario file.'),
   parameters: list('The swept parameters, in order.', sweepParameter),
   points: list('The points that were run, in grid order. The last parameter varies fastest.', point),
   pointsAll: count('Number of points of the whole grid.'),
-  traffic,
   unlisted: record(
     'Summary of the points that are not listed. If the sweep has more than 10,000 points, `points` contains only a coarser grid, and the other points are in points.jsonl and rows.csv.',
     {
@@ -150,16 +144,14 @@ export const sweepResult = record('Output of foretell sweep.', {
       limit_ms: number('The upper bound on the p99 latency.'),
     }),
   ).exactOptional(),
-  ...outcome,
 });
 
 const side = record('One of the two designs.', {
+  ...fullVariant,
+  text: text('A or B.'),
   name: text('Name of the design.'),
   file: text('Scenario file of the design.'),
   settings: texts('Settings from the command line: path=value.'),
-  verdict,
-  reasons: reasons.exactOptional(),
-  expectations,
   informational: list(
     'The results of the conditions listed under `observe`, if any.',
     evaluated,
@@ -167,14 +159,8 @@ const side = record('One of the two designs.', {
   borrowed: texts(
     'Expectations that only the other design states. They do not affect this design’s verdict.',
   ).exactOptional(),
-  digest: digest('Digest of all runs of the design.'),
-  ...times,
-  steadiness: steadiness.exactOptional(),
-  warnings,
-  assumed,
   sizes: sizeFields.sizes,
   sizeCourse: sizeCourse.exactOptional(),
-  system: system.exactOptional(),
 });
 
 const { missing, at_least_ms, succeeded, isLowerBound } = circumstances;
@@ -213,7 +199,7 @@ export const comparedRow = record('One measurement of both designs. Its keys are
 
 export const comparisonResult = record('Output of foretell compare.', {
   kind: z.literal('comparison'),
-  ...provenance,
+  ...study.shape,
   a: side,
   b: side,
   rows: list('All measurements of both designs.', comparedRow),
@@ -227,18 +213,16 @@ export const comparisonResult = record('Output of foretell compare.', {
   ).exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   interrupted: interruption.exactOptional(),
-  traffic,
-  ...outcome,
 });
 
+// The order of the keys is the order of the columns in rows.csv.
 export const sizingStep = record('A value that was tried.', {
-  text: text('The value as written.'),
+  ...variant.omit({ runs: true }).shape,
   number: number('The value as a number, in the unit of the parameter.'),
   verdict: oneOf('Verdict at the stated confidence.', ['pass', 'fail', 'inconclusive']),
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
   ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
-  reasons,
   expectations: list('The results of the bounds that the search follows.', expectation),
   load: numberOrNull(
     'Offered load of the busiest resource divided by its capacity. If a job such as a backfill raises it, it is the load during that job. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
@@ -246,16 +230,15 @@ export const sizingStep = record('A value that was tried.', {
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   failed: number('Share of the operations that did not succeed, if there are any.').exactOptional(),
   cost: number('The mean cost of the whole system, in costUnit, if the scenario has prices.').exactOptional(),
-  runs: count('Number of runs.'),
+  runs: variant.shape.runs,
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
-  ...times,
   observed: text('The value as text.'),
   ...circumstances,
 });
 
 export const sizingResult = record('Output of foretell size.', {
   kind: z.literal('sizing'),
-  ...provenance,
+  ...study.shape,
   file: text('The scenario file.'),
   parameter: record('What was varied.', parameter),
   slo: text('The SLO that must be met.'),
@@ -306,8 +289,6 @@ export const sizingResult = record('Output of foretell size.', {
   sensitivity: sensitivity.exactOptional(),
   notes,
   assumed,
-  traffic,
-  ...outcome,
 });
 
 /** The fields that identify where a result comes from. They are printed on every chart. */

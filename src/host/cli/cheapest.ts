@@ -1,5 +1,6 @@
 /** `foretell size` with several `--vary` or with `--pods`: finds the cheapest design that meets the SLO. */
-import { cheapestCsv, cheapestSummary } from '../../../reports/pages/cheapest-page.js';
+import { sizingCsv } from '../../../reports/pages/csv.js';
+import { cheapestSummary } from '../../../reports/pages/search-pages.js';
 import { withInputNotes } from '../../experiment/explain/uncertainty/notes.js';
 import { type GridAxis, numbersIn } from '../../experiment/search/cheapest/grid.js';
 import { cheapestAtEnd } from '../../experiment/search/cheapest/measured-inputs.js';
@@ -58,7 +59,7 @@ export async function sizeSeveral(
     result,
     { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
-      withReport(new Map([['rows.csv', cheapestCsv(result)]]), options, (of) =>
+      withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
         of.renderCheapest(result, {
           ...options,
           assumptions,

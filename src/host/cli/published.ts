@@ -3,18 +3,12 @@
 import { expectationReasonText } from '../../../reports/expectation-reason.js';
 import { huntReasonText, reasonText } from '../../../reports/reason-text.js';
 import { exemptText, steadinessText } from '../../../reports/steadiness-text.js';
-import type { CheapestResult } from '../../analysis/results/cheapest.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
-import type { LimitResult } from '../../analysis/results/limit.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { SteadinessResult } from '../../analysis/results/steadiness.js';
-import type {
-  ComparisonResult,
-  SizingResult,
-  SweepPoint,
-  SweepResult,
-} from '../../analysis/results/sweep.js';
+import type { ComparisonResult, SweepPoint, SweepResult } from '../../analysis/results/sweep.js';
+import { PART_KEYS } from '../../analysis/results/variants.js';
 import { warningText } from '../../analysis/warnings.js';
 
 /** A result without a kind, or a part of a result, such as a point or a compared design. */
@@ -22,51 +16,26 @@ type Part = Partial<Pick<SweepPoint, 'reasons' | 'steadiness' | 'expectations' |
 
 /** Accepts the result of any command, or a point of a sweep. Texts that were read back from JSON are replaced. */
 export function published(data: object): object {
-  const result = data as
-    | SweepResult
-    | ComparisonResult
-    | HuntResult
-    | SizingResult
-    | LimitResult
-    | CheapestResult
-    | (Part & { readonly kind?: undefined });
-  switch (result.kind) {
-    case 'sweep': {
-      const unlisted = result.unlisted && {
-        ...result.unlisted,
-        failing: result.unlisted.failing.map(ofPart),
-      };
-      return { ...result, points: result.points.map(ofPart), ...(unlisted && { unlisted }) };
-    }
-    case 'comparison': {
-      const interrupted = result.interrupted && withText(result.interrupted, reasonText);
-      return { ...result, a: ofPart(result.a), b: ofPart(result.b), ...(interrupted && { interrupted }) };
-    }
-    case 'sizing':
-    case 'limit':
-    case 'cheapest': {
-      const { answer, nextCheaper } = result;
-      const tested =
-        result.kind === 'cheapest'
-          ? { designs: result.designs.map(ofPart) }
-          : { steps: result.steps.map(ofPart) };
-      return {
-        ...result,
-        ...tested,
-        answer: answer && ofPart(answer),
-        nextCheaper: nextCheaper && ofPart(nextCheaper),
-      };
-    }
-    case 'hunt': {
-      const reasons = result.reasons.map((each) =>
-        withText(each.kind === 'regression' ? ofPart(each) : each, huntReasonText),
-      );
-      return { ...result, reasons, regressions: result.regressions.map(ofPart) };
-    }
-    default:
-      return ofPart(result);
+  const result = data as SweepResult | ComparisonResult | HuntResult | (Part & { readonly kind?: undefined });
+  if (result.kind === 'hunt') {
+    const reasons = result.reasons.map((each) =>
+      withText(each.kind === 'regression' ? ofPart(each) : each, huntReasonText),
+    );
+    return { ...result, reasons, regressions: result.regressions.map(ofPart) };
   }
+  const unlisted = result.kind === 'sweep' && result.unlisted;
+  const interrupted = result.kind === 'comparison' && result.interrupted;
+  const parts = Object.entries(data).filter(([key]) => PART_KEYS.some((each) => each === key));
+  return {
+    ...ofPart(data),
+    ...Object.fromEntries(parts.map(([key, value]) => [key, ofParts(value)])),
+    ...(unlisted && { unlisted: { ...unlisted, failing: ofParts(unlisted.failing) } }),
+    ...(interrupted && { interrupted: withText(interrupted, reasonText) }),
+  };
 }
+
+const ofParts = (value: unknown): unknown =>
+  Array.isArray(value) ? value.map(ofParts) : value && typeof value === 'object' ? ofPart(value) : value;
 
 const ofPart = <P extends Part>(part: P): P => ({
   ...part,

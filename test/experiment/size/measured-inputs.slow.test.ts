@@ -4,7 +4,7 @@ import { remedyText } from '../../../reports/advice-text.js';
 import { comparisonFinding, mainRow } from '../../../reports/charts/comparison-text.js';
 import { limitFinding } from '../../../reports/charts/limit-text.js';
 import { sizingFinding } from '../../../reports/charts/sizing.js';
-import { comparisonOverview } from '../../../reports/pages/decision-overviews.js';
+import { comparisonOverview } from '../../../reports/pages/comparison-page.js';
 import { strainsOfPass, unfavourableEnd } from '../../../src/experiment/explain/uncertainty/ends.js';
 import { cheapestAtEnd } from '../../../src/experiment/search/cheapest/measured-inputs.js';
 import { findCheapest } from '../../../src/experiment/search/cheapest/run.js';

@@ -14,6 +14,9 @@ const pointAt = (i: number, throughput: number | null): SweepPoint => ({
   reasons: [],
   digest: '0'.repeat(16),
   seeds: ['1'],
+  text: String(i),
+  runs: 1,
+  expectations: [],
   lost: [],
   informational: [],
   rows: [

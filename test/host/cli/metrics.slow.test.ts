@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { remedyText } from '../../../reports/advice-text.js';
 import { chooseSweepCharts } from '../../../reports/charts/index.js';
 import { MAXIMUM_REPORTED } from '../../../reports/charts/text.js';
-import { composeComparison } from '../../../reports/pages/decision-pages.js';
+import { composeComparison } from '../../../reports/pages/comparison-page.js';
 import { renderComparison, renderSweep } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { result } from '../../../src/analysis/results/result.js';

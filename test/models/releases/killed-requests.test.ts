@@ -35,7 +35,7 @@ function resultOf(scenario: Scenario) {
   const theory = theoryOf(scenario, models, []);
   const point = createPointRuns(scenario, { version: 'test', untilCi: undefined, replay: () => '', theory });
   point.add(runOne(scenario, models, '1'));
-  return point.result([]);
+  return point.result({ at: [], text: '' });
 }
 
 const failedIn = ({ expectations }: ReturnType<typeof run>) => expectations!.at(-1)!;

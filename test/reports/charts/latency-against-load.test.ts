@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { kneeOf } from '../../../reports/charts/knee.js';
 import { dodged } from '../../../reports/charts/pixels.js';
 import { latencyAgainstLoad } from '../../../reports/charts/sweep-charts.js';
-import { sweepOverview } from '../../../reports/pages/sweep-overview.js';
+import { sweepOverview } from '../../../reports/pages/sweep-page.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { GROWING } from '../../support/reasons.js';
 import {

@@ -1,7 +1,8 @@
 /** Terminal output of sweeps, comparisons, sizings and stations: the answer first, in 80 columns, with nothing hidden. */
 import { describe, expect, test } from 'vitest';
-import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
+import { comparisonSummary } from '../../../reports/pages/comparison-page.js';
 import { summary } from '../../../reports/pages/run-page.js';
+import { sizingSummary } from '../../../reports/pages/search-pages.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../../src/analysis/results/sweep.js';
 import { sweepSummary } from '../../../src/host/builtin.js';

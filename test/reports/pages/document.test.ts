@@ -1,15 +1,13 @@
 /** What a design document says to readers who do not run the commands. */
 import { expect, test } from 'vitest';
 import { withCheckTable } from '../../../reports/pages/check-table.js';
-import {
-  comparisonOverview,
-  limitOverview,
-  sizingOverview,
-} from '../../../reports/pages/decision-overviews.js';
+import { comparisonOverview } from '../../../reports/pages/comparison-page.js';
 import { writeDocument } from '../../../reports/pages/document.js';
-import { type Overview, resultPage, signOf } from '../../../reports/pages/overview.js';
+import { signOf } from '../../../reports/pages/overview.js';
 import { blocksOf, type ChartBlock } from '../../../reports/pages/page.js';
 import { runOverview } from '../../../reports/pages/run-overview.js';
+import { limitOverview, sizingOverview } from '../../../reports/pages/search-pages.js';
+import { type StudyOverview, studyPage } from '../../../reports/pages/study-page.js';
 import type { ExpectationResult } from '../../../src/analysis/results/result.js';
 import { resourcesOf } from '../../../src/experiment/explain/utilisation.js';
 import { settingText } from '../../../src/experiment/search/sweep.js';
@@ -17,7 +15,7 @@ import { advised } from '../../support/advice.js';
 import { evaluated } from '../../support/evaluated.js';
 import { comparison, sizing } from './fixture-decisions.js';
 
-const pageOf = (overview: Overview) => resultPage('Title', overview, { charts: [], missing: [] }, {});
+const pageOf = (overview: StudyOverview) => studyPage(sizing(), overview, { charts: [], missing: [] }, {});
 
 test('a document keeps the fact of a warning, and omits its advice on options', () => {
   const search = { ...sizing(), kind: 'limit', load: null, resources: [] } as const;
@@ -54,7 +52,7 @@ test.each([
   const overview = comparisonOverview({ ...base, a: side(a), b: side(b) });
   const [checks] = blocksOf(withCheckTable(pageOf(overview).blocks), 'table');
   expect(checks!.rows[0]!.map(({ verdict }) => verdict)).toEqual([undefined, a, b]);
-  expect(signOf(overview.checks[0]!)).toBe(sign);
+  expect(signOf(overview.checks![0]!)).toBe(sign);
 });
 
 test('a search has a column for each bounded metric, and for the cost if there are prices', () => {
@@ -88,7 +86,7 @@ faults: [ { at: 8s, slow: api, by: 4, for: 3s } ]`);
   expect(utilisation(false)).toBeCloseTo(0.3, 1);
 });
 
-const documentOf = (overview: Overview): string =>
+const documentOf = (overview: StudyOverview): string =>
   writeDocument(
     'Title',
     [{ ...pageOf(overview), version: '1', scenarios: [], overrides: [], assumptions: [] }],

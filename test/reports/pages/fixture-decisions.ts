@@ -37,7 +37,11 @@ export function comparison(options: ComparisonOptions = {}): ComparisonResult {
       })),
       false,
     );
-  const side = (name: string, file: string) => ({
+  const side = (text: string, name: string, file: string) => ({
+    text,
+    runs,
+    reasons: [],
+    expectations: [],
     name,
     file,
     settings: name === names[1] ? ['nodes.desk.params.queues=one for all'] : [],
@@ -50,8 +54,8 @@ export function comparison(options: ComparisonOptions = {}): ComparisonResult {
     question: 'What is gained if all customers stand in one queue?',
     version: '0.2.0',
     seeds,
-    a: side(names[0], 'scenarios/queueing/pooling.yaml'),
-    b: side(names[1], 'scenarios/queueing/pooling.yaml'),
+    a: side('A', names[0], 'scenarios/queueing/pooling.yaml'),
+    b: side('B', names[1], 'scenarios/queueing/pooling.yaml'),
     rows: [
       ...QUANTILES.map(time),
       other('latency mean', 'users', 'ms', 50, 50 * factor, 0.03),

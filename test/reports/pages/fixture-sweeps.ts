@@ -127,6 +127,9 @@ export function point(at: readonly number[], rows: readonly Row[], seeds: readon
     reasons: [],
     digest: '5d1f8a90c3b2e746',
     seeds,
+    text: at.join(),
+    runs: seeds.length,
+    expectations: [],
     lost: [],
     informational: [],
     rows,
@@ -258,6 +261,7 @@ export function grid(
           ...all,
           rows: [],
           seeds: [],
+          runs: 0,
           reasons: [{ kind: 'lost', why: 'out of memory', seeds: ['1'] }],
           lost: [{ seed: '1', why: 'out of memory' }],
         };

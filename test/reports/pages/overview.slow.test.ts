@@ -3,9 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { notReachedText } from '../../../reports/follow-up-text.js';
-import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
+import { comparisonSummary } from '../../../reports/pages/comparison-page.js';
 import { huntSummary } from '../../../reports/pages/hunt-page.js';
 import { composePage, summary } from '../../../reports/pages/run-page.js';
+import { sizingSummary } from '../../../reports/pages/search-pages.js';
 import { reasonText } from '../../../reports/reason-text.js';
 import type { ExpectationResult, ReportData, Result } from '../../../src/analysis/results/result.js';
 import { sweepSummary } from '../../../src/host/builtin.js';

@@ -1,7 +1,7 @@
 /** The tables of a sweep show the utilisation of the resource that explains its results. */
 import { expect, test } from 'vitest';
 import { mainResource, mainResourceTitle } from '../../../reports/pages/sweep-metrics.js';
-import { numbersOf } from '../../../reports/pages/sweep-numbers.js';
+import { numbersOf } from '../../../reports/pages/sweep-tables.js';
 import { AT_PEAK } from '../../../src/analysis/metrics/metrics.js';
 import type { SweepPoint, SweepResult } from '../../../src/analysis/results/sweep.js';
 import { followed, service } from '../../sim/spans/followed.js';
@@ -15,7 +15,8 @@ function point(
   const rowsOf = (metric: string, values: Record<string, number>) =>
     Object.entries(values).map(([of, value]) => row({ metric, of, unit: 'ratio' }, value, 0, 1));
   const rows = [...rowsOf('utilisation', means), ...rowsOf(AT_PEAK, peaks)];
-  return { at: [0], verdict, reasons: [], digest: '', seeds: ['1'], lost: [], informational: [], rows };
+  const variant = { text: '', verdict, reasons: [], expectations: [], runs: 1 };
+  return { ...variant, at: [0], digest: '', seeds: ['1'], lost: [], informational: [], rows };
 }
 
 test('the resource is the one that varies most, or the busiest one if none varies', () => {

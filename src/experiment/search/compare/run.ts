@@ -59,24 +59,36 @@ export async function compareScenarios(
   const { shown, decisions } = await decideSides(sides, comparison, runner);
   const short = runner.stopped && (done < all || decisions.includes(undefined));
   const { results, rows, courses } = shown.result(await effectsOf(firstRuns, runner), decisions);
-  const resultOf = (
-    { loaded, ...side }: Side,
-    {
-      verdict,
-      reasons,
-      expectations,
-      informational,
-      digest,
-      steadiness,
-      warnings,
-      assumed,
-      sizes,
-      period,
-      followUp,
-    }: Result,
-  ): ComparedSide => ({
+  const sideAt = (i: 0 | 1): ComparedSide => ({
+    text: 'AB'[i]!,
+    ...sideOf(sides[i], results[i]),
+    ...(short && { verdict: worst([results[i].verdict, 'inconclusive']) }),
+    ...systems[i],
+    ...(courses[i] && { sizeCourse: courses[i] }),
+  });
+  return {
+    kind: 'comparison',
+    scenario: [...new Set(results.map(({ scenario }) => scenario))].join(' / '),
+    question: base.question,
+    version,
+    seeds: counted,
+    a: sideAt(0),
+    b: sideAt(1),
+    rows,
+    ...(short && { interrupted: { kind: 'interrupted', done, requested: Math.max(all, done + 1) } }),
+    ...trafficOf(...comparison.trials.map(({ scenario }) => scenario)),
+    rerun: rerunOf(sides, seeds, options, runner.options),
+    files: {},
+  };
+}
+
+function sideOf({ loaded, ...side }: Side, result: Result): Omit<ComparedSide, 'text'> {
+  const { verdict, reasons, expectations, informational, digest, steadiness } = result;
+  const { seeds, warnings, assumed, sizes, period, followUp } = result;
+  return {
     ...side,
-    verdict: short ? worst([verdict, 'inconclusive']) : verdict,
+    runs: seeds.length,
+    verdict,
     reasons,
     expectations,
     ...(informational.length > 0 && { informational }),
@@ -90,20 +102,6 @@ export async function compareScenarios(
     ...(warnings && { warnings }),
     ...(assumed && { assumed }),
     ...(sizes && { sizes }),
-  });
-  return {
-    kind: 'comparison',
-    scenario: [...new Set(results.map(({ scenario }) => scenario))].join(' / '),
-    question: base.question,
-    version,
-    seeds: counted,
-    a: { ...resultOf(sides[0], results[0]), ...systems[0], ...(courses[0] && { sizeCourse: courses[0] }) },
-    b: { ...resultOf(sides[1], results[1]), ...systems[1], ...(courses[1] && { sizeCourse: courses[1] }) },
-    rows,
-    ...(short && { interrupted: { kind: 'interrupted', done, requested: Math.max(all, done + 1) } }),
-    ...trafficOf(...comparison.trials.map(({ scenario }) => scenario)),
-    rerun: rerunOf(sides, seeds, options, runner.options),
-    files: {},
   };
 }
 

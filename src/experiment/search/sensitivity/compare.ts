@@ -16,7 +16,7 @@ export async function sensitivityOfComparison(
   { a, b, seeds }: ComparisonResult,
   runner: Runner,
 ): Promise<Sensitivity> {
-  const all = [a.expectations ?? [], b.expectations ?? []];
+  const all = [a.expectations, b.expectations];
   const subject = boundedSubjectOf(all.map((own, i) => own.filter((each) => counterpart(each, all[1 - i]))));
   const [ofA, ofB] = designs.map((design) => createGauge(design, subject?.metric?.name, runner));
   if (!ofA || !ofB) return { statistic: '', unit: '', base: null, guesses: [], notes: [NO_METRIC] };

@@ -36,7 +36,7 @@ export interface PointRuns extends Collector {
   readonly precision: PrecisionTracker | undefined;
   readonly trial: Trial;
   /** The result of the runs so far. Without a decision, its verdict is that of the measured period. */
-  result(at: readonly number[], decision?: Decision): SweepPoint;
+  result(place: Pick<SweepPoint, 'at' | 'text'>, decision?: Decision): SweepPoint;
 }
 
 export function createPointRuns(
@@ -65,15 +65,17 @@ export function createPointRuns(
     },
     precision: tracker,
     trial: { scenario, evaluator: aggregate.evaluator },
-    result(at, decision) {
+    result(place, decision) {
       const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
       if (finished === 0) {
         return {
-          at,
+          ...place,
           verdict: 'inconclusive',
           reasons: reasonsByCause('lost', lost),
           digest: combineDigests([]),
           seeds: [],
+          runs: 0,
+          expectations: [],
           lost: lostRuns,
           informational: [],
           rows: [],
@@ -93,13 +95,14 @@ export function createPointRuns(
         return each.finding === 'fail' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
       const point = {
-        at,
+        ...place,
         verdict,
         reasons,
         digest,
         seeds: counted,
         lost: lostRuns,
-        ...(result.expectations.length > 0 && { expectations: result.expectations }),
+        runs: counted.length,
+        expectations: result.expectations,
         informational,
         rows,
         ...(result.period && { period: result.period }),

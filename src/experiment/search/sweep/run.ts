@@ -84,7 +84,7 @@ async function commonTimes({ file, size, point }: SweepPlan, runner: Runner): Pr
 
 async function runPoints(
   variants: readonly GridPoint[],
-  { file, size, seeds, untilCi, swept }: SweepPlan,
+  { file, size, seeds, untilCi, swept, parameters }: SweepPlan,
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
@@ -117,7 +117,7 @@ async function runPoints(
         )
       : collector;
     if (shown === undefined || (decision === undefined && runner.stopped)) return;
-    store.add(shown.result(variant.at, decision));
+    store.add(shown.result({ at: variant.at, text: describePoint(parameters, variant.at) }, decision));
     const { precision } = collector;
     if (untilCi !== undefined && precision !== undefined && !precision.met)
       runner.report(precisionNote(variant.name, runs, untilCi, precision));

@@ -5,8 +5,8 @@
  */
 
 import { mainRow } from '../../../../reports/charts/comparison-text.js';
+import { comparisonSummary } from '../../../../reports/pages/comparison-page.js';
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
-import { comparisonSummary } from '../../../../reports/pages/decision-pages.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
 import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
 import { differenceAtEnd } from '../../../experiment/search/compare/measured-inputs.js';

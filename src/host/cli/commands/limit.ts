@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { sizingCsv } from '../../../../reports/pages/csv.js';
-import { limitSummary } from '../../../../reports/pages/limit-page.js';
+import { limitSummary } from '../../../../reports/pages/search-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import { runLimit } from '../../../experiment/search/limit/run.js';

@@ -1,7 +1,7 @@
 /** `foretell size`: finds the smallest or largest value that meets the SLO, or the cheapest combination of several values. */
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
-import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
+import { sizingSummary } from '../../../../reports/pages/search-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
 import { searchAtEnd } from '../../../experiment/search/size/measured-inputs.js';
