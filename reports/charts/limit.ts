@@ -1,4 +1,4 @@
-/** Draws the chart of `foretell limit`: the search, the utilisation at the limit, and the goodput around a trigger. */
+/** Draws the chart of `foretell limit`: the capacity curve, and the goodput around a trigger. */
 
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
@@ -42,8 +42,13 @@ function spec(result: LimitResult): Spec {
   const lead = collapseOf(result)
     ? stabilityFinding(result)
     : (bottleneckTexts(result)[0] ?? busiestText(result));
-  const below = [...trialPanels(result), ...resourcePanel(result)];
-  const search = searchPanels(result, lastSteps(result), metricName(result), below.length > 0 ? 150 : 280);
+  const below = [...trialPanels(result), ...(result.curve?.length ? [] : resourcePanel(result))];
+  const search = searchPanels(
+    result,
+    lastSteps(result),
+    metricName(result),
+    below.length > 0 || result.curve ? 150 : 280,
+  );
   return frame(
     result,
     {
@@ -113,9 +118,10 @@ function resourcePanel(result: LimitResult): Spec[] {
 
 const SEVERITY = ['recovers', 'drains', 'unknown', 'collapses'];
 
-/** The two triggers with the worst outcomes. */
-const shownTrials = ({ stability }: LimitResult): readonly TrialResult[] =>
+/** The two triggers with the worst outcomes. Beside a curve, only those from which the system does not recover. */
+const shownTrials = ({ stability, curve }: LimitResult): readonly TrialResult[] =>
   (stability?.trials ?? [])
+    .filter(({ outcome }) => !curve || outcome === 'collapses' || outcome === 'unknown')
     .toSorted((a, b) => SEVERITY.indexOf(b.outcome) - SEVERITY.indexOf(a.outcome) || b.within_s - a.within_s)
     .slice(0, 2);
 
@@ -123,7 +129,7 @@ const shownTrials = ({ stability }: LimitResult): readonly TrialResult[] =>
 function trialPanels(result: LimitResult): Spec[] {
   const { resources } = result;
   const trials = shownTrials(result);
-  const room = WIDTH - (resources.length > 0 ? RESOURCES_WIDTH + GAP : 0);
+  const room = WIDTH - (resources.length > 0 && !result.curve?.length ? RESOURCES_WIDTH + GAP : 0);
   const width = Math.floor((room + GAP) / trials.length) - GAP;
   // The key needs room above the usual load.
   const top = highest(

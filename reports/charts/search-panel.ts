@@ -1,18 +1,24 @@
-/** Draws the values that `size` or `limit` tested: the SLO's metric at each, its bound, and the chosen value. */
+/** Draws the bounds of `size` or `limit` over the varied value. Only the values that the search tested have a verdict. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
+import type { LimitResult } from '../../src/analysis/results/limit.js';
+import type { MetricResult } from '../../src/analysis/results/result.js';
+import type { CurvePoint } from '../../src/analysis/results/study.js';
+import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
-import { highest, inTimeUnit, metricsUpTo, sweptAxis, tidy, unitAxis } from './axes.js';
+import { highest, inTimeUnit, isLogAxis, metricsUpTo, sweptAxis, tidy } from './axes.js';
+import { curvePanels, inPairs, type Shared, SMALL } from './curve-panels.js';
 import { byName } from './frame.js';
 import { type Box, freePlace } from './free-place.js';
-import { dots, group, metricsIn } from './marks.js';
+import { group, metricsIn } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import type { Plot } from './swept-panel.js';
-import { briefValue, quantity, short, withUnit } from './text.js';
+import { curvePanel } from './swept-panel.js';
+import { briefValue, quantity, short, unitText, withUnit } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-import { bandLabelBoxes, unmeasuredBands } from './unmeasured.js';
+import { bandLabelBoxes } from './unmeasured.js';
 
 export const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
@@ -21,86 +27,208 @@ export const VERDICTS = {
 };
 /** Values above this multiple of the bound are off the scale, because they would flatten the values near the bound. */
 export const SCALE_MAX = 5;
-/** Failed operations get a panel if their share reaches this value. */
-const FAILED_MIN = 0.001;
-const FAILURES_HEIGHT = 60;
+/** The most bounds that get a panel besides the deciding one. */
+const OTHER_BOUNDS_MAX = 3;
+
+type Searched = Search & Partial<Pick<LimitResult, 'load' | 'hasTimedFaults'>>;
+type Measured = SizingStep | CurvePoint;
+
+/** A statistic that decides verdicts. */
+interface Criterion extends Pick<MetricResult, 'name' | 'unit' | 'bound' | 'better'> {
+  readonly text: string;
+  readonly at: (point: Measured) => Pick<MetricResult, 'value' | 'ciLow' | 'ciHigh' | 'missing'> | undefined;
+}
 
 /** `steps` are the tested values in ascending order, and `metric` is the name of the SLO's metric. */
 export function searchPanels(
-  result: Search,
+  result: Searched,
   steps: readonly SizingStep[],
   metric: string,
   height: number,
 ): Spec[] {
-  const { parameter, unit } = result;
+  const { parameter, curve = [], answer, load } = result;
+  const points = [...new Map([...curve, ...steps].map((each) => [each.number, each])).values()].sort(
+    (a, b) => a.number - b.number,
+  );
+  // The search may have strayed far from its answer.
+  const shown =
+    answer && curve.length > 1
+      ? points.filter(({ number }) => number <= Math.max(curve.at(-1)!.number, answer.number))
+      : points;
+  const xs = shown.map(({ number }) => number);
+  const axis = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
+  const isOfLoad = parameter.path === 'load';
+  const x =
+    isOfLoad && !isLogAxis(xs) ? { ...metricsUpTo(xs.at(-1)!, parameterTitle(parameter)), field: 'x' } : axis;
+  const markers = [
+    ...(isOfLoad && load && load.stated <= xs.at(-1)! ? [{ x: load.stated, label: 'planned' }] : []),
+    ...(answer ? [{ x: answer.number, label: isOfLoad ? 'limit' : 'answer' }] : []),
+  ];
+  const shared = {
+    x: { ...x, axis: { ...(x.axis as Spec), grid: false } },
+    xs,
+    xTitle: null,
+    xUnit: parameter.unit,
+    legend: null,
+    markers,
+  };
+  const [deciding, ...others] = criteriaOf(result, shown, metric);
+  return [
+    criterionPanel(deciding!, shown, { ...shared, width: WIDTH, height }, result),
+    ...inPairs([
+      ...others.map((each) => criterionPanel(each, shown, { ...shared, ...SMALL })),
+      ...curvePanels(result, shared),
+    ]),
+  ];
+}
+
+const isTested = (point: Measured): point is SizingStep => 'verdict' in point;
+
+/** The deciding bound, and the others that a tested value fails. A maximum also fails if too many runs violate it. */
+function criteriaOf(
+  { slo, deciding = slo, unit, bound }: Search,
+  points: readonly Measured[],
+  name: string,
+): Criterion[] {
+  const metricOf =
+    (text: string) =>
+    ({ expectations }: Measured) =>
+      expectations.find((each) => each.text === text)?.metric;
+  const failed = points
+    .filter(isTested)
+    .flatMap(({ expectations }) => expectations.filter(({ verdict }) => verdict === 'fail'));
+  const others = failed.flatMap(({ text, metric }): Criterion | [] => {
+    if (metric === undefined) return [];
+    if (metric.value === null || isViolated(metric) || !isOftenViolated(metric))
+      return text === deciding ? [] : { ...metric, text, at: metricOf(text) };
+    const at = (point: Measured) => {
+      const { runs, of } = metricOf(text)(point)?.violating ?? { runs: 0, of: 1 };
+      return { value: runs / of, ciLow: null, ciHigh: null };
+    };
+    return {
+      name: `Runs that miss ${text}`,
+      text: '',
+      unit: 'ratio',
+      bound: VIOLATING_SHARE_MAX,
+      better: 'lower',
+      at,
+    };
+  });
+  const better = metricOf(deciding)(points[0]!)?.better ?? 'lower';
+  return [
+    {
+      name,
+      text: deciding,
+      unit,
+      bound,
+      better,
+      at: (point) => (isTested(point) ? point : metricOf(deciding)(point)),
+    },
+    ...[...new Map(others.map((each) => [each.name, each])).values()].slice(0, OTHER_BOUNDS_MAX),
+  ];
+}
+
+/** The range of the values that are drawn. Values far beyond the bound would flatten those near it. */
+function rangeOf({ bound, better, unit, text }: Criterion, passing: readonly number[]) {
+  if (better === 'lower')
+    return { low: 0, high: (text && SCALE_MAX * highest([bound, ...passing])) || Infinity };
+  return { low: unit === 'ratio' && bound < 1 ? 1 - SCALE_MAX * (1 - bound) : 0, high: Infinity };
+}
+
+/** @param result given for the large panel, which has labels and a legend */
+function criterionPanel(
+  criterion: Criterion,
+  points: readonly Measured[],
+  shared: Shared & typeof SMALL,
+  result?: Search,
+): Spec {
+  const { name, unit, better, at } = criterion;
+  const { x, width, height } = shared;
   // Ratios are drawn in percent.
   const by = unit === 'ratio' ? 100 : 1;
-  const bound = by * result.bound;
-  const passing = steps.flatMap(({ verdict, value }) => (verdict === 'pass' ? [by * (value ?? 0)] : []));
-  const top = SCALE_MAX * highest([bound, ...passing]) || Infinity;
-  const place = (value: number | null) => (value === null ? null : Math.min(top, by * value));
-  const all = steps.map((step) => ({
-    x: step.number,
-    value: place(step.value),
-    low: place(step.ciLow),
-    high: place(step.ciHigh),
-    verdict: VERDICTS[step.verdict].label,
-  }));
-  const rows = all.filter(({ value }) => value !== null && value < top);
-  const xs = all.map((row) => row.x);
-  const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
-  const y = verticalAxis([...metricsIn(rows), bound], metric, result, height);
-  const plot = { x, y, width: WIDTH, height };
-  const kinds = Object.values(VERDICTS).filter(({ label }) => all.some(({ verdict }) => verdict === label));
-  const byVerdict = (channel: 'color' | 'shape') =>
-    byName(
+  const bound = by * criterion.bound;
+  const range = rangeOf(
+    criterion,
+    points.flatMap((each) => (isTested(each) && each.verdict === 'pass' ? (at(each)?.value ?? []) : [])),
+  );
+  const place = (value: number) => by * Math.min(range.high, Math.max(range.low, value));
+  const all = points.map((point) => {
+    const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
+    const own = {
+      series: name,
+      x: point.number,
+      ...(isTested(point) && { verdict: VERDICTS[point.verdict].label }),
+    };
+    return value !== null && value >= range.low && value <= range.high
+      ? { ...own, value: by * value, low: place(ciLow ?? value), high: place(ciHigh ?? value) }
+      : {
+          ...own,
+          value: null,
+          low: null,
+          high: null,
+          ...(missing ? { missing } : value !== null && { missing: 'off the scale' as const }),
+        };
+  });
+  const tested = all.filter(({ verdict }) => verdict !== undefined);
+  const placed = tested.filter(
+    ({ value, verdict }) =>
+      value !== null &&
+      (verdict !== VERDICTS.fail.label || (better === 'lower' ? value >= bound : value <= bound)),
+  );
+  // A value that fails for another reason, or has no place on the scale, gets its mark above the panel.
+  const unplaced = tested.flatMap((row) =>
+    result && !placed.includes(row) ? { x: row.x, verdict: row.verdict! } : [],
+  );
+  const y = verticalAxis([...metricsIn(all), bound], '', criterion, height);
+  const kinds = Object.values(VERDICTS).filter(({ label }) =>
+    tested.some(({ verdict }) => verdict === label),
+  );
+  const byVerdict = (channel: 'color' | 'shape') => ({
+    ...byName(
       'verdict',
       kinds.map(({ label }) => label),
       null,
       kinds.map((kind) => kind[channel]),
-    );
-  const places = steps.map((step, i) => ({
-    x: step.number,
-    missing:
-      step.value === null ? step.missing : all[i]!.value === top ? ('off the scale' as const) : undefined,
-  }));
-  // A value without a metric on the scale keeps its mark, outside the scale and above the band that gives the reason.
-  const unplaced = all
-    .filter((row) => !rows.includes(row))
-    .map((row) => ({ x: row.x, verdict: row.verdict }));
-  const verdicts = { color: byVerdict('color'), shape: byVerdict('shape') };
-  const at = { x, y: { ...y, field: 'value' } };
-  const layer = [
-    ...unmeasuredBands(places, x, WIDTH, height),
-    ...group(rows, at, [{ mark: { type: 'line', strokeWidth: 1, color: INK.line } }]),
-    ...dots(rows, { x, y, ...verdicts }, { along: 'y', mark: { size: 90 } }),
-    ...group(
-      rows.filter((row) => row.x === result.answer?.number),
-      at,
-      [{ mark: { type: 'point', style: 'ring', size: 360 } }],
     ),
-    ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
-    ...labels(result, rows, plot, bound, bandLabelBoxes(places, x, WIDTH, height)),
-    ...group(unplaced, { x, y: { value: -MARK - 2 }, ...verdicts }, [{ mark: { type: 'point', size: 90 } }]),
+    legend: result ? { title: null, offset: 4 } : null,
+  });
+  const verdicts = { x, color: byVerdict('color'), shape: byVerdict('shape') };
+  const rows = all.map(({ verdict: _, ...row }) => row);
+  const curve = curvePanel({
+    ...shared,
+    y,
+    title: '',
+    rows,
+    places: all,
+    names: [name],
+    colors: [INK.line],
+    isUnlabelled: true,
+  });
+  const marks = [
+    ...group(placed, { ...verdicts, y: { ...y, field: 'value' } }, [{ mark: { type: 'point' } }]),
+    ...group(unplaced, { ...verdicts, y: { value: -MARK } }, [{ mark: { type: 'point' } }]),
   ];
-  return [{ width: WIDTH, height, layer }, ...failurePanel(steps, x)];
-}
-
-/** The share of failed operations at each value. The metric may hide them, for example if it covers other clients. */
-function failurePanel(steps: readonly SizingStep[], x: Spec): Spec[] {
-  const rows = steps.map(({ number, failed = 0 }) => ({ x: number, failed }));
-  const most = highest(rows.map(({ failed }) => failed));
-  if (most < FAILED_MIN) return [];
-  const y = {
-    ...unitAxis([0, Math.min(1, tidy(1.15 * most, 2))], 'failed', 'ratio', FAILURES_HEIGHT),
-    field: 'failed',
+  const layer = [
+    { layer: curve.layer! },
+    ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+    ...(marks.length > 0 ? [{ layer: marks }] : []),
+    ...(result
+      ? labels(
+          result,
+          all.filter(({ value }) => value !== null),
+          { ...shared, y },
+          bound,
+          bandLabelBoxes(all, x, width, height),
+        )
+      : []),
+  ];
+  return {
+    title: { text: name, limit: width },
+    width,
+    height,
+    layer,
+    resolve: { scale: { color: 'independent', shape: 'independent' } },
   };
-  const { color } = VERDICTS.fail;
-  const layer = group(rows, { x, y }, [
-    { mark: { type: 'line', strokeWidth: 1, color } },
-    { mark: { type: 'point', size: 30, color } },
-  ]);
-  return [{ title: { text: 'Failed operations' }, width: WIDTH, height: FAILURES_HEIGHT, layer }];
 }
 
 /** A linear axis with room for labels. Shares near 100 % are not drawn from 0, because they would be indistinguishable. */
@@ -110,7 +238,7 @@ export function verticalAxis(
   { unit, bound }: Pick<Search, 'unit' | 'bound'>,
   height: number,
 ): Spec {
-  const title = withUnit(metric, unit);
+  const title = metric === '' ? unitText(unit) : withUnit(metric, unit);
   const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
   if (unit === 'ms') return inTimeUnit(axis);
   if (unit !== 'ratio' || bound < 0.9) return axis;
@@ -123,16 +251,16 @@ export function verticalAxis(
   return { ...axis, scale, axis: { title, tickCount: 5, labelExpr: "datum.value > 100 ? '' : datum.label" } };
 }
 
-/** Half the size of a mark, of the ring around the answer, and of a line of text, in pixels. */
+/** Half the size of a mark and of a line of text, in pixels. */
 const MARK = 6;
-const RING = 12;
+
 const TEXT = 7;
 
 /** Labels the bound, the chosen value and the next cheaper one, where they cover no mark, interval or other label. */
 function labels(
   result: Search,
   rows: readonly ({ readonly x: number } & Readonly<Record<'value' | 'low' | 'high', number | null>>)[],
-  { x, y, width, height }: Plot,
+  { x, y, width, height, markers = [] }: Plot & Shared,
   bound: number,
   reserved: readonly Box[],
 ): Spec[] {
@@ -145,11 +273,20 @@ function labels(
     y2: level + dy,
   });
   const points = rows.map((row) => ({ row, x: pixelOn(x, row.x, width), y: levelOf(row.value!) }));
+  const ofMarkers = markers
+    .toSorted((a, b) => a.x - b.x)
+    .map(({ x: value, label }, i) => {
+      const length = textWidth(label, LABEL_SIZE);
+      const line = pixelOn(x, value, width);
+      const left = (i === 0 && line > length) || line + length > width ? line - length - 4 : line + 4;
+      return { text: label, x: left, x2: left + length, y: 0, y2: 2 * TEXT };
+    });
   const taken = [
     ...reserved,
+    ...ofMarkers,
     around(width / 2, levelOf(bound), width / 2, 1),
     ...points.flatMap(({ row, ...at }) => [
-      around(at.x, at.y, row.x === answer?.number ? RING : MARK),
+      around(at.x, at.y, MARK),
       { x: at.x - 3, x2: at.x + 3, y: levelOf(row.high ?? row.value!), y2: levelOf(row.low ?? row.value!) },
     ]),
   ];
@@ -175,5 +312,8 @@ function labels(
       Math.abs((box.x + box.x2) / 2 - at.x) / 20;
     return [place(text, textWidth(text, LABEL_SIZE, 'bold'), distance)];
   });
-  return [...outlinedTextsAt([ofBound]), ...outlinedTextsAt(ofValues, { fontWeight: 'bold' })];
+  return [
+    ...outlinedTextsAt([ofBound, ...ofMarkers.map(({ text, x }) => ({ text, x, y: TEXT + 1 }))]),
+    ...outlinedTextsAt(ofValues, { fontWeight: 'bold' }),
+  ];
 }

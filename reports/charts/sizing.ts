@@ -28,10 +28,13 @@ export const sizing: Chart<Search> = {
   question: 'Which value meets the SLO, and by how much does the next cheaper one miss it?',
   howToRead: (result) =>
     sentences(
-      `Each mark is a value of ${result.parameter.label} that was tested, with the metric of the SLO${
+      `Each coloured mark in the first panel is a value of ${result.parameter.label} that was tested, with the metric of the SLO${
         result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
       `A value passes or fails only with ${requiredConfidence(result)}.`,
+      'A mark above the panel is off the scale, or fails for another reason.',
+      result.curve !== undefined &&
+        'Small dots are values that were measured with a few runs, and have no verdict.',
     ),
   needs: 'values that were tried and measured',
   applies: ({ steps }) => steps.some(({ value, verdict }) => value !== null || verdict === 'fail'),
@@ -228,6 +231,6 @@ function spec(result: Search): Spec {
       ],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],
     },
-    stacked(searchPanels(result, lastSteps(result), metricName(result), 270)),
+    stacked(searchPanels(result, lastSteps(result), metricName(result), result.curve ? 170 : 270)),
   );
 }

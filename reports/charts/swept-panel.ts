@@ -17,7 +17,7 @@ import {
 import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
 import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
-import { INK, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
+import { INK, LABEL_SIZE, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
 import { type Place, unmeasuredBands } from './unmeasured.js';
 
 export type SweptRow = Row & {
@@ -59,6 +59,10 @@ export interface SweptPanel {
   readonly xUnit: string | null;
   /** Replaces the axis that is computed from `xs`. */
   readonly x?: Spec;
+  /** Replaces the axis that is computed from `rows`. */
+  readonly y?: Spec;
+  /** Values of the parameter that get a vertical line. */
+  readonly markers?: readonly { readonly x: number; readonly label: string }[];
   readonly limits?: readonly Limit[];
   /** The point at which the metric has doubled. */
   readonly knee?: { readonly x: number; readonly y: number; readonly label: string };
@@ -86,17 +90,27 @@ export const curveWidth = (names: readonly string[], legend: string | null): num
 export function curvePanel(panel: SweptPanel): Spec {
   const { rows, names, legend, xs, heading, height, limits = [], width = curveWidth(names, legend) } = panel;
   const x = panel.x ?? sweptAxis(xs, panel.xTitle, panel.xUnit);
-  const y = withReadableTimes(verticalAxis(panel));
+  const y = panel.y ?? withReadableTimes(verticalAxis(panel));
   const isLabelled = !panel.hasLegend && labelRoom(names, legend) > 0;
   const byNames = (range: readonly string[] | undefined) => ({
     ...byName('series', names, legend, range),
+    ...(panel.markers && {
+      legend: {
+        title: null,
+        offset: 4,
+        columns: widestOf(names) > width / 4 ? 1 : 3,
+        symbolSize: 60,
+        labelLimit: width - 20,
+      },
+    }),
     ...((isLabelled || panel.isUnlabelled) && { legend: null }),
   });
   const encoding = { x, y, color: byNames(panel.colors), shape: byNames(SHAPES) };
-  const size = xs.length > 60 ? 14 : 44;
+  const size = xs.length > 60 || panel.markers ? 14 : 44;
   const hollow = rows.filter((row) => row.hollow === true && row.value !== null);
   const layer = [
     ...unmeasuredBands(panel.places ?? [], x, width, height),
+    ...group(panel.markers ?? [], { x }, [{ mark: { type: 'rule', style: 'helper' } }]),
     // Use dots if there is only one x value, because a line would be invisible.
     ...(xs.length === 1
       ? dots(rows, encoding, { along: 'y', mark: { size } })

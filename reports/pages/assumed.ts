@@ -18,10 +18,23 @@ export function assumedTextsOfVariants(
   });
 }
 
-function textOf({ setting, value, effect, event, amount }: Assumed): string {
+/** For readers who do not know the paths of settings. */
+export function assumedInWords(assumed: Assumed): string {
+  const [, group, ...keys] = assumed.setting.split('.').filter((key) => key !== 'params');
+  const name =
+    keys[0] === 'calls'
+      ? `${keys.slice(2).join(' ')} of calls from ${group} to ${keys[1]}`
+      : `${keys.join(' ')} of ${group}`;
+  return textOf(assumed, `Default ${keys.length > 0 ? name : assumed.setting} (${assumed.value})`);
+}
+
+function textOf(
+  { setting, value, effect, event, amount }: Assumed,
+  assumption = `${setting}=${value}`,
+): string {
   const number = amount >= 100 ? formatCount(Math.round(amount)) : trimZeros(formatNumber(amount, 2));
   const requests = `${number} ${number === '1' ? 'request' : 'requests'} per run`;
-  const assumption = `${setting}=${value}`;
+
   switch (effect) {
     case 'load':
       return assumption;

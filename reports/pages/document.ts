@@ -52,7 +52,9 @@ const shownOf = (blocks: readonly Block[]): Block[] =>
 
 const OUTDATED = ' (earlier version of the scenario)';
 
-interface Chapter {
+export interface Chapter {
+  /** Set if the chapter begins a new page in print. */
+  readonly isAppendix?: true;
   readonly heading: string;
   readonly blocks: readonly Block[];
 }
@@ -70,13 +72,17 @@ export function writeDocument(
     ...withOwnChartNames(part, i),
     isOutdated: part.scenarios.some(({ file, digest }) => digest !== latestOf(file)),
   }));
-  const chapters = chaptersOf(marked, versionWarnings(parts, currentOf));
+  return writeChapters(title, chaptersOf(marked, versionWarnings(parts, currentOf)));
+}
+
+/** Returns the Markdown, the HTML and the charts by path. */
+export function writeChapters(title: string, chapters: readonly Chapter[]): Map<string, string> {
   const markdown = chapters.flatMap(({ heading, blocks }) => [
     `## ${escapeMarkdown(heading)}`,
     writeMarkdown(blocks),
   ]);
-  const html = chapters.flatMap(({ heading, blocks }) => [
-    `<h2>${escapeHtml(heading)}</h2>`,
+  const html = chapters.flatMap(({ heading, blocks, isAppendix }) => [
+    `<h2${isAppendix ? ' class="appendix"' : ''}>${escapeHtml(heading)}</h2>`,
     writeHtml(blocks.map(asImage)),
   ]);
   const charts = chapters.flatMap(({ blocks }) => blocksOf(blocks, 'chart'));

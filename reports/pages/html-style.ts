@@ -102,6 +102,14 @@ article td.left small { color: inherit; font-size: inherit; }
 @media print {
   body { max-width: none; padding: 0; font-size: 14px; print-color-adjust: exact; }
   figure, .verdict, tr { break-inside: avoid; } h2, h3 { break-after: avoid; }
+  .appendix { break-before: page; }
+  article { font-size: 12px; line-height: 1.35; }
+  article h2 { margin: 1rem 0 .4rem; }
+  article :is(p, figure) { margin: .35rem 0; }
+  article :is(table, code, .question) { font-size: 11px; }
+  article :is(th, td) { padding-block: .15rem; }
+  article .picture { border: 0; }
+  article .picture img { zoom: .82; max-height: 52rem; }
   details:not([open]), .details:not(:has([open])) { display: none; }
 }
 `;

@@ -6,6 +6,7 @@
 
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { DesignResult } from '../../src/analysis/results/design.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { calibrationCharts } from '../charts/calibration.js';
@@ -30,7 +31,9 @@ import { calibrationCsv, composeCalibration } from './calibration-page.js';
 import { cheapestCsv, composeCheapest } from './cheapest-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
+import { designChapters } from './design.js';
 import type { DocumentPart } from './document.js';
+import { writeChapters } from './document.js';
 import { writeHtml } from './html-report.js';
 import { composeHunt } from './hunt-page.js';
 import { composeLimit } from './limit-page.js';
@@ -145,10 +148,40 @@ export const renderCalibration = reportOf(outOf(calibrationCharts), composeCalib
 /** Each failure has its own report, which the hunt's report links to. */
 export const renderHunt = reportOf(outOf(huntCharts), composeHunt, huntCsv);
 
+/** The design document. `run` is the report of `design.run`. */
+export async function renderDesign(
+  design: DesignResult,
+  run: ReportData,
+  options: ReportOptions,
+): Promise<Report> {
+  const files: Files = new Map();
+  const data = printableData(run);
+  const limit = printableData(design.limit);
+  const named = <Data>(charts: readonly Chart<Data>[], of: Data, ...names: string[]) =>
+    draw(
+      of,
+      { drawn: charts.filter((chart) => names.includes(chart.name) && chart.applies(of)) },
+      options,
+      files,
+    );
+  const charts = [
+    ...(await named(
+      systemCharts(variantsOfRun(data), data.diagram),
+      data.result,
+      'system-graph',
+      'critical-path',
+    )),
+    ...(limit ? await named(limitCharts, limit, 'limit') : []),
+    ...(await named(chooseCharts(data, undefined, []).drawn, data, 'latency-percentiles', 'dashboard')),
+  ];
+  const chapters = designChapters(design, { charts, assumptions: options.assumptions ?? [] });
+  return { files: new Map([...files, ...writeChapters(design.scenario, chapters)]), unknownCharts: [] };
+}
+
 /** Renders the chosen charts, as files and for the page. */
 async function draw<Data>(
   data: Data,
-  { drawn }: Choice<Data>,
+  { drawn }: Pick<Choice<Data>, 'drawn'>,
   options: ReportOptions,
   files: Files,
 ): Promise<ChartBlock[]> {

@@ -1,19 +1,24 @@
 /** One run of an experiment as a pure function of scenario, models and seed. Every executor calls it. */
 
 import { linearizableObject } from '../analysis/check/linearizable-object.js';
+import { seriesOf } from '../analysis/record/series.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
+import { isStatistical } from '../scenario/expectations/bounded.js';
+import { withoutWindow } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { runTrials } from './collapse/stable.js';
 import { subjectOf } from './explain/chain/subject.js';
 import { spanToShow } from './explain/detail/window.js';
 import { diagramOf } from './explain/diagram.js';
+import { boundedSeries, quantilesOf } from './explain/phases/subjects.js';
 import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
 import { simulateAndFollow, systemOf } from './run/follow.js';
+import { impactOf } from './run/impact.js';
 import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { outageOf } from './run/outage.js';
@@ -89,9 +94,18 @@ export function evaluateRecord(
   return {
     kind: 'finished',
     seed: record.seed,
-    summary: withOutage(summary, scenario, models, options),
+    summary: withOutage(withImpact(summary, scenario, record), scenario, models, options),
     ...shown,
   };
+}
+
+function withImpact(summary: RunSummary, scenario: Scenario, { timeSeries }: RunRecord): RunSummary {
+  if (!scenario.timing?.hasImpact || scenario.faults.length === 0) return summary;
+  const all = seriesOf(timeSeries, quantilesOf(scenario));
+  const bounded = scenario.expect.map((each) =>
+    isStatistical(each) ? boundedSeries(withoutWindow(each), all) : undefined,
+  );
+  return { ...summary, impact: impactOf(scenario, timeSeries, bounded) };
 }
 
 /** Repeats a run up to its recovery, if bounds apply to that period alone. */

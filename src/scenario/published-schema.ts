@@ -1,4 +1,5 @@
 /** The JSON Schema that `foretell schema` prints: that of scenario files, and those of the commands' JSON output. */
+
 import * as z from 'zod';
 import { cheapestResult } from '../analysis/results/cheapest.js';
 import { checkResult } from '../analysis/results/check-result.js';
@@ -10,6 +11,7 @@ import {
 } from '../analysis/results/command-results.js';
 import { cacheResult } from '../analysis/results/curves.js';
 import { list } from '../analysis/results/definition.js';
+import { designResult } from '../analysis/results/design.js';
 import { determinismResult } from '../analysis/results/determinism.js';
 import { estimateResult } from '../analysis/results/estimate.js';
 import { huntResult } from '../analysis/results/hunt.js';
@@ -53,6 +55,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   sizing: sizingResult,
   cheapest: cheapestResult,
   capacity: limitResult, // the name `limit` is taken by the call policy key
+  design: designResult,
   hunt: huntResult,
   theory: theoryResult,
   determinism: determinismResult,

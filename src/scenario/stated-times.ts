@@ -19,6 +19,8 @@ export interface Timing {
   readonly isHeldAtPeak?: true;
   /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
   readonly outage?: Period | undefined;
+  /** Set if each run measures what its only fault does, for the table of failure modes. */
+  readonly hasImpact?: true;
   readonly timers: readonly Timer[];
   readonly plans: readonly GroupPlan[];
   /** The client groups that state `until`. The others send for as long as a run lasts. */

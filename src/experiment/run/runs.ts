@@ -174,7 +174,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
     }
   };
   const loops = loopsOf(runner);
-  const isInner = loops.open++ > 0;
+  loops.open += 1;
   try {
     for (begin(); begun.length > 0; begin()) {
       const [{ job, outcome: promised }] = begun as [(typeof begun)[number]];
@@ -190,7 +190,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
     enough = true;
     loops.open -= 1;
     // A caller may start runs between the outcomes of another loop, whose jobs are still needed.
-    if (!isInner) executor.drop?.();
+    if (loops.open === 0) executor.drop?.();
     await Promise.allSettled(begun.map(({ outcome }) => outcome));
     progress.end();
   }

@@ -22,6 +22,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Effects, effectsOf } from './acted.js';
 import { disturbedFrom } from './course.js';
 import { disturbedBounds } from './disturbed-bounds.js';
+import type { Impact } from './impact.js';
 import { recoveryOf } from './outage.js';
 import { endOfPlans } from './plans.js';
 
@@ -55,6 +56,7 @@ export interface RunSummary
   readonly recoveredAt?: Instant;
   /** The same run, measured only from the first fault until the recovery. */
   readonly duringOutage?: RunSummary;
+  readonly impact?: Impact;
   /** What each entry of the scenario's `unstated` did. */
   readonly effects?: readonly Effects[] | undefined;
   /** The data that the datasets of model families collected from the run, by dataset name. */

@@ -26,11 +26,14 @@ import {
   history,
   JOBS_MAX,
   junit,
+  LIMIT_DEFAULTS,
   noAdvice,
   precisionOption,
   runs,
   searches,
+  seeded,
   sensitivity,
+  simulates,
   untilCi,
   verbose,
 } from './shared-options.js';
@@ -129,7 +132,7 @@ searches(
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
-searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
+searches(program.command('limit'), precisionOption().default(LIMIT_DEFAULTS.precision, '3%'), 20)
   .description('find the maximum sustainable load, the bottleneck, and whether the design can collapse')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
@@ -138,10 +141,14 @@ searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
   .option('--mean-time', 'estimate the mean time until a vulnerable design collapses by chance')
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
-program
-  .command('report')
-  .description('join the results of several commands into one design document')
-  .argument('<result...>', 'the folder or the report of a result, or out/NAME for all results of a scenario')
+seeded(simulates(program.command('report')), 'until the verdict is decided')
+  .description('write a design document with capacity, latency and failure modes, or join stored results')
+  .argument(
+    '<source...>',
+    'a scenario file; or the folder or the report of a result, or out/NAME for all results of a scenario',
+  )
+  .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
+  .addOption(noAdvice('do not simulate changes to confirm the bottleneck, or to find a remedy'))
   .option(
     '--title <text>',
     'title of the document (default: the name of the first scenario)',

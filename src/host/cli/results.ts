@@ -24,7 +24,7 @@ import { pasteable } from '../files/pasteable.js';
 import { type Content, pointTo, writeFile } from '../files/read-write.js';
 import { send } from '../mcp/messages.js';
 import { published } from './published.js';
-import { type RunnerOptions, wasCutShort } from './runner.js';
+import { markVerdictFinal, type RunnerOptions, wasCutShort } from './runner.js';
 import { settingsOf } from './settings.js';
 
 /** Contents of files, by path in the folder. */
@@ -110,6 +110,27 @@ export function print<R extends object>(result: R, text: Text<R>, json = false):
   process.stdout.write(
     json ? `${JSON.stringify(published(result))}\n` : pasteable(text(result, terminalOptions())),
   );
+}
+
+/** The first paragraph of the output holds the answer, which does not wait for remedies or curves. */
+export function inTwoParts<R>(
+  text: Text<R>,
+  { json, verbose = false }: Pick<OutputOptions, 'json' | 'verbose'>,
+) {
+  const headOf = (whole: string) => whole.slice(0, whole.indexOf('\n\n') + 1);
+  let isHeadWritten = false;
+  return {
+    printHead(result: R): void {
+      markVerdictFinal();
+      isHeadWritten = !json && !isConfined();
+      if (isHeadWritten)
+        process.stdout.write(pasteable(headOf(text(result, { ...terminalOptions(), verbose }))));
+    },
+    rest(result: R, options: TerminalOptions): string {
+      const whole = text(result, options);
+      return isHeadWritten ? whole.slice(headOf(whole).length) : whole;
+    },
+  };
 }
 
 export const terminalOptions = (): TerminalOptions => ({

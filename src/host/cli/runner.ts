@@ -54,7 +54,7 @@ export const wasCutShort = (): boolean => cutShort;
 export const stopCause = (): string | undefined =>
   interrupted ? 'An interrupt' : cutShort ? 'The time limit of --for' : undefined;
 
-/** Declares that only the search for a remedy remains, which may stop without cutting the result short. */
+/** Declares that only a curve or the search for a remedy remains, which may stop without cutting the result short. */
 export function markVerdictFinal(): void {
   isVerdictFinal = true;
 }

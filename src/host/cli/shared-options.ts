@@ -7,6 +7,8 @@ export const JOBS_MAX = 256;
 /** Maximum number of runs. Scenario files have the same limit. */
 const RUNS_MAX = 1_000_000;
 
+export const LIMIT_DEFAULTS = { confidence: 0.95, precision: 0.03 };
+
 export function precisionOption(remark = ''): Option {
   return share('--precision <share>', `relative precision of the value found${remark}`, 0, 1);
 }
@@ -21,7 +23,10 @@ export function searches(command: Command, precision: Option, runsMax: number): 
       ).choices(['smallest', 'largest']),
     )
     .addOption(
-      share('--confidence <share>', 'one-sided confidence level of verdicts', 0.5, 1).default(0.95, '95%'),
+      share('--confidence <share>', 'one-sided confidence level of verdicts', 0.5, 1).default(
+        LIMIT_DEFAULTS.confidence,
+        '95%',
+      ),
     )
     .addOption(precision)
     .addOption(
@@ -42,8 +47,11 @@ export function searches(command: Command, precision: Option, runsMax: number): 
 }
 
 /** Adds the options of a command that runs scenarios and reports metrics. */
-export function runs(command: Command, byDefault = 'the file’s runs, or 1'): Command {
-  return common(command)
+export const runs = (command: Command, byDefault = 'the file’s runs, or 1'): Command =>
+  seeded(common(command), byDefault);
+
+export function seeded(command: Command, byDefault: string): Command {
+  return command
     .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
     .option(
       '--runs <n>',
@@ -76,8 +84,14 @@ export function calibrates(command: Command): Command {
     .option('--png', 'also write the chart as PNG');
 }
 
+/** Adds the options of a command that runs scenarios and keeps its result. */
+export const common = (command: Command): Command =>
+  simulates(command)
+    .option('--out <folder>', 'folder for results', 'out')
+    .option('--no-report', 'skip the report; write only the result');
+
 /** Adds the options of every command that runs scenarios. */
-export function common(command: Command): Command {
+export function simulates(command: Command): Command {
   return command
     .option(
       '--jobs <n>',
@@ -91,8 +105,6 @@ export function common(command: Command): Command {
     )
     .addOption(verbose())
     .option('--json', 'print the result as one JSON object per file')
-    .option('--out <folder>', 'folder for results', 'out')
-    .option('--no-report', 'skip the report; write only the result')
     .addOption(logProgress())
     .addOption(
       new Option(

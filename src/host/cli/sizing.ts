@@ -1,15 +1,14 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
 
+import { faultOf } from '../../experiment/search/losses.js';
 import { type Axis, axisOf, lastValid } from '../../experiment/search/size/axis.js';
 import type { SizingRequest } from '../../experiment/search/size/run.js';
 import { isLoad, requiredOf } from '../../experiment/search/size/slo.js';
-import { parseExpression, show } from '../../language/expression.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
 import { type Copies, copiesOf } from '../../scenario/places/stacks.js';
 import { resizerOf } from '../../scenario/resized.js';
-import type { Scenario } from '../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
@@ -28,10 +27,6 @@ export async function requirementsOf(source: ScenarioFile, { set, slo, vary, sur
   const ofLoad = vary === undefined || isLoad(vary);
   return { scenario, ...requiredOf(scenario, { slo, ofLoad, isAlwaysFaulty: surviving !== undefined }) };
 }
-
-/** The SLO of a search whose file states no bound. */
-export const availabilityOf = ({ clients }: Scenario): readonly string[] =>
-  clients.map(({ name }) => `availability(${name}) > 99%`);
 
 /** The settings that all runs of a search share. Throws {@link UsageError}. */
 export async function fixedOf(
@@ -64,20 +59,6 @@ function addingFaults(values: readonly Setting[], surviving: readonly string[]):
     before: '--surviving sets ',
   }));
   return length === 0 && added.length > 0 ? [{ path: 'faults', value: '[]' }, ...added] : added;
-}
-
-export const isAnyPlace = (text: string): boolean => text === 'zone' || text === 'region';
-
-/** Converts `slow(api/1, by=3)` into an entry of `faults`. */
-function faultOf(text: string): string {
-  const read = parseExpression(text);
-  if (!read.ok || read.value.kind !== 'call' || read.value.args.length === 0)
-    throw new UsageError(`--surviving takes a fault such as crash(api/1) or slow(db/1, by=3), not "${text}"`);
-  const { name, args } = read.value;
-  if (isAnyPlace(name)) return `{ at: 0s, outage: "${text}" }`;
-  const nodes = args.filter((each) => each.name === undefined).map(({ value }) => show(value));
-  const options = args.map((each) => (each.name === undefined ? '' : `, ${each.name}: ${show(each.value)}`));
-  return `{ at: 0s, ${name}: ${nodes.length === 1 ? nodes[0] : `[${nodes.join(', ')}]`}${options.join('')} }`;
 }
 
 /** Parses `--vary`. Throws {@link UsageError}. */

@@ -1,24 +1,27 @@
 /** `--surviving zone` and `--surviving region`: repeats a search once for the loss of each zone or region. */
+
 import type { Search } from '../../analysis/results/sweep.js';
+import { isAnyPlace, placesOf } from '../../experiment/search/losses.js';
 import type { Loss, Sizing, SizingRequest } from '../../experiment/search/size/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { UsageError } from './exit.js';
-import { fixedOf, isAnyPlace } from './sizing.js';
+import { fixedOf } from './sizing.js';
 
 /** The cases that a design must survive. Without `zone` or `region`, there is one. */
 export async function lossesOf(
   source: Sizing['source'],
   request: SizingRequest,
   expected: readonly string[],
-  { regions = [] }: Scenario,
+  scenario: Scenario,
 ): Promise<readonly Loss[]> {
   const { surviving = [] } = request;
   const [kind, second] = surviving.filter(isAnyPlace);
   if (kind === undefined) return [{ fixed: await fixedOf(source, request, expected) }];
   if (second !== undefined) throw new UsageError('--surviving takes zone or region only once');
-  if (regions.length === 0) throw new UsageError(`--surviving ${kind} needs a scenario with regions`);
+  const places = placesOf(scenario, kind);
+  if (places.length === 0) throw new UsageError(`--surviving ${kind} needs a scenario with regions`);
   const losses: Loss[] = [];
-  for (const place of regions.flatMap(({ name, zones }) => (kind === 'zone' ? zones : [name]))) {
+  for (const place of places) {
     const faults = surviving.with(surviving.indexOf(kind), `${kind}(${place})`);
     losses.push({ place, fixed: await fixedOf(source, { ...request, surviving: faults }, expected) });
   }

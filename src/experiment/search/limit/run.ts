@@ -5,6 +5,7 @@
  * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
  * highest load that is proven to be sustained.
  */
+
 import type { LimitResult, Needs } from '../../../analysis/results/limit.js';
 import { isBracketed, type SizingResult } from '../../../analysis/results/sweep.js';
 import { sumOf } from '../../../kernel/collect.js';
@@ -26,6 +27,7 @@ import { burstOf, type Load, loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
+import { type CurveMeasurement, curveAt, loadsAround, valuesAround } from '../size/curve.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
 import { searchAtEnd } from '../size/measured-inputs.js';
@@ -42,6 +44,7 @@ export interface Limited {
   /** True if the search found no limit, but at least one value was inconclusive. */
   readonly undecided: boolean;
   readonly interrupted: boolean;
+  readonly measureCurve: CurveMeasurement;
 }
 
 /** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
@@ -138,7 +141,14 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   }
   // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.
   const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
-  return { result, replays, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
+  const measureCurve = curveAt(sizing, sized, ofLoad ? loadsAround(result) : valuesAround(axis, sized));
+  return {
+    result,
+    replays,
+    measureCurve,
+    undecided: sized.undecided && !failsIdle,
+    interrupted: runner.stopped,
+  };
 }
 
 const burstIn = (scenario: Scenario) => burstOf(loadOf(scenario)?.groups ?? [], scenario.duration);

@@ -30,6 +30,10 @@ export interface Search {
 export const isLoad = (path: string): boolean =>
   path === 'load' || /^clients\.[^.]+\.(arrivals|count|sessions)/.test(path);
 
+/** The SLO of a study whose file states no bound. */
+export const availabilityOf = ({ clients }: Scenario): readonly string[] =>
+  clients.map(({ name }) => `availability(${name}) > 99%`);
+
 export function requiredOf({ expect }: Scenario, search: Search): Required {
   const requested = search.slo?.map((text) => text.trim());
   const others = expect.filter(({ text }) => !requested?.includes(text));

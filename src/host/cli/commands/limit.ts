@@ -5,18 +5,29 @@ import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
+import type { Runner } from '../../../experiment/run/runs.js';
 import { runLimit } from '../../../experiment/search/limit/run.js';
 import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
+import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { loopOf } from '../../../experiment/sustaining-loop.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import type { ScenarioFile } from '../../../scenario/source.js';
 import { modelPathFrom } from '../../files/model-files.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
+import {
+  hashOf,
+  homeOf,
+  inTwoParts,
+  keepAndPrint,
+  type OutputOptions,
+  originOf,
+  withReport,
+} from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from '../runner.js';
-import { availabilityOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
 export interface LimitOptions
@@ -28,9 +39,9 @@ export interface LimitOptions
 const NO_SLO =
   'The file states no SLO, so a load counts as sustainable if 99 % of the requests succeed and no backlog grows; specify an SLO with --slo';
 
-/** Returns the exit code. */
-export async function limit(file: string, options: LimitOptions): Promise<number> {
-  const source = openScenario(file);
+/** Checks the options, and returns the search. Throws {@link UsageError}. */
+export async function planLimit(source: ScenarioFile, options: Omit<LimitOptions, keyof OutputOptions>) {
+  const { file } = source;
   const { vary } = options;
   if (vary === undefined && options.goal === 'smallest')
     throw new UsageError('--goal smallest needs --vary; without it, limit finds the largest load');
@@ -45,18 +56,31 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const losses = await lossesOf(source, request, expected, scenario);
   const { fixed } = losses[0]!;
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
+  const varied = vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary];
+  const search = async (runner: Runner) => {
+    const found = await worstOf(losses, (each) => runLimit({ source, fixed: each, axis, request }, runner));
+    if (found === undefined) return undefined;
+    const noted = { ...found.result, notes: [...notes, ...found.result.notes!] };
+    return { ...found, result: withInputNotes(noted, scenario, varied, stopCause()) };
+  };
+  return { search };
+}
+
+/** Returns the exit code. */
+export async function limit(file: string, options: LimitOptions): Promise<number> {
+  const source = openScenario(file);
+  const { search } = await planLimit(source, options);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const found = await withRunner(options, (runner) =>
-    worstOf(losses, (each) => runLimit({ source, fixed: each, axis, request }, runner)),
-  );
+  const output = inTwoParts(limitSummary, options);
+  const found = await withRunner(options, async (runner) => {
+    const limited = await search(runner);
+    if (limited === undefined || !options.report || limited.interrupted) return limited;
+    output.printHead(limited.result);
+    return { ...limited, result: { ...limited.result, curve: await limited.measureCurve(runner) } };
+  });
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
-  const result = withInputNotes(
-    { ...found.result, notes: [...notes, ...found.result.notes!] },
-    scenario,
-    vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary],
-    stopCause(),
-  );
+  const { result } = found;
   const loaded = await source.load(found.fixed);
   const assumptions = assumptionsOf(loaded, `The search varies ${result.parameter.label}`);
   const name = `limit-${hashOf([version(), source.sources(), result.rerun])}`;
@@ -72,7 +96,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
       withReport(new Map([['rows.csv', sizingCsv(result)], ...replays]), options, (of) =>
         of.renderLimit(result, { ...options, assumptions, origin: originOf([source], options.set) }),
       ),
-    limitSummary,
+    output.rest,
     options,
   );
   if (found.interrupted) return exitUnlessInterrupted('inconclusive');

@@ -1,4 +1,4 @@
-/** `foretell report`: joins the results of several commands into one document. */
+/** `foretell report`: writes the design document of a scenario file, or joins the results of several commands. */
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,22 +9,26 @@ import { formatCount } from '../../../analysis/format.js';
 import { ifMistake } from '../../../scenario/source.js';
 import { readText, writeFile } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
+import type { DesignOptions } from '../design.js';
 import { EXIT, UsageError } from '../exit.js';
 import { versionOf } from '../results.js';
-
-export interface ReportCommandOptions {
-  readonly out: string;
-  readonly title?: string;
-}
 
 const FILE_BYTES_MAX = 2 ** 26;
 
 /** Returns the exit code, which does not depend on the verdicts of the results. */
-export function report(paths: readonly string[], { out, title }: ReportCommandOptions): number {
+export async function report(paths: readonly string[], options: DesignOptions): Promise<number> {
+  const { out, title } = options;
   if (existsSync(join(out, PART_FILE)))
     throw new UsageError(
       `--out ${out} is the folder of a result, whose report would be overwritten. Choose another folder`,
     );
+  if (paths.some((path) => /\.ya?ml$/.test(path))) {
+    if (paths.length > 1)
+      throw new UsageError('report takes either one scenario file, or the folders of results');
+    return (await import('../design.js')).reportDesign(paths[0]!, options);
+  }
+  const unused = (['set', 'seed', 'runs', 'json', 'png'] as const).find((name) => options[name]);
+  if (unused !== undefined) throw new UsageError(`--${unused} applies only to the report of a scenario file`);
   const parts = paths.flatMap(partsAt);
   const warnings = versionWarnings(parts, currentDigestOf);
   for (const [path, content] of writeDocument(title ?? parts[0]!.title, parts, currentDigestOf))

@@ -6,8 +6,6 @@ import type { TerminalOptions } from '../../../../reports/pages/terminal.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
-import { isConfined } from '../../files/confinement.js';
-import { pasteable } from '../../files/pasteable.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
@@ -17,13 +15,13 @@ import { browse, pageOf, wayToPage } from '../page.js';
 import {
   contentsOf,
   homeOf,
+  inTwoParts,
   keepAndPrint,
   type OutputOptions,
   originOf,
   slug,
-  terminalOptions,
 } from '../results.js';
-import { markVerdictFinal, type RunnerOptions } from '../runner.js';
+import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
 export interface RunOptions extends Omit<ScenarioRequest, 'report'>, OutputOptions, RunnerOptions {
@@ -64,15 +62,7 @@ export async function runFile(
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
   const textOf = (report: ReportData, terminal: TerminalOptions) =>
     `${first ? '' : '\n'}${summary(report, terminal)}`;
-  let isHeadWritten = false;
-  const onVerdict = (report: ReportData) => {
-    markVerdictFinal();
-    isHeadWritten = !options.json && !isConfined();
-    if (isHeadWritten)
-      process.stdout.write(
-        splitAtHead(textOf(report, { ...terminalOptions(), verbose: options.verbose === true })).head,
-      );
-  };
+  const { printHead: onVerdict, rest } = inTwoParts(textOf, options);
   const ran = await runScenario(source, loaded, { ...options, settings, follow, onVerdict }, runner);
   if (ran === undefined) return undefined;
   const { seeds, digest } = ran.result;
@@ -87,18 +77,9 @@ export async function runFile(
       });
       return page === undefined ? contents : contents.set('page.html', page);
     },
-    (written, terminal) => {
-      const text = textOf({ ...ran.report, result: written }, terminal);
-      return isHeadWritten ? splitAtHead(text).rest : text;
-    },
+    (written, terminal) => rest({ ...ran.report, result: written }, terminal),
     options,
   );
   if (options.open && first && process.stdout.isTTY) await browse(result.files.report ?? result.files.page!);
   return { ...ran.report, result };
-}
-
-/** The first paragraph of the output holds the verdict, which does not wait for the search for a remedy. */
-function splitAtHead(text: string): { readonly head: string; readonly rest: string } {
-  const end = text.indexOf('\n\n') + 1;
-  return { head: pasteable(text.slice(0, end)), rest: text.slice(end) };
 }

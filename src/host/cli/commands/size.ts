@@ -3,18 +3,29 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
+import type { Runner } from '../../../experiment/run/runs.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
+import { curveAt, valuesAround } from '../../../experiment/search/size/curve.js';
 import { searchAtEnd } from '../../../experiment/search/size/measured-inputs.js';
-import { runSizing } from '../../../experiment/search/size/run.js';
+import { type Loss, runSizing, type Sizing } from '../../../experiment/search/size/run.js';
+import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
+import {
+  hashOf,
+  homeOf,
+  inTwoParts,
+  keepAndPrint,
+  type OutputOptions,
+  originOf,
+  withReport,
+} from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from '../runner.js';
-import { availabilityOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
 export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions, RunnerOptions {
@@ -40,26 +51,19 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
   const axis = variedOf(source, options.vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);
+
+  const output = inTwoParts(sizingSummary, options);
   const sized = await withRunner(options, async (runner) => {
-    const worst = await worstOf(losses, async (each) => {
-      const sizing = { source, fixed: each, axis, request };
-      const one = await runSizing(sizing, runner);
-      return (
-        one && { ...one, sizing, result: { ...one.result, ...(await bottleneckOf(sizing, one, runner)) } }
-      );
-    });
-    if (worst === undefined) return undefined;
-    const atEnd = await searchAtEnd(worst.sizing, worst, runner);
-    const found = { ...worst, result: { ...worst.result, ...atEnd } };
-    if (!options.sensitivity) return found;
-    const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
-    const sensitivity = await sensitivityOfSize(found.sizing, found, runner);
-    const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
-    return { ...found, result, interrupted: runner.stopped };
+    const found = await search({ source, axis, request }, losses, runner);
+    if (found === undefined) return undefined;
+    const result = withInputNotes(found.result, scenario, varied, stopCause());
+    if (!options.report || found.interrupted) return { ...found, result };
+    output.printHead(result);
+    const curve = await curveAt(found.sizing, found, valuesAround(axis, found))(runner);
+    return { ...found, result: { ...result, curve } };
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
-  const { undecided, interrupted } = sized;
-  const result = withInputNotes(sized.result, scenario, varied, stopCause());
+  const { undecided, interrupted, result } = sized;
   const assumptions = assumptionsOf(
     await source.load(sized.sizing.fixed),
     `The search varies ${result.parameter.label}`,
@@ -71,13 +75,33 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
         of.renderSizing(result, { ...options, assumptions, origin: originOf([source], options.set) }),
       ),
-    sizingSummary,
+    output.rest,
     options,
   );
   if (interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.identicalTo !== undefined) return EXIT.inconclusive;
   if (result.answer !== null) return EXIT.pass;
   return undecided ? EXIT.inconclusive : EXIT.fail;
+}
+
+async function search(
+  { source, axis, request }: Omit<Sizing, 'fixed'> & { readonly request: Pick<SizeOptions, 'sensitivity'> },
+  losses: readonly Loss[],
+  runner: Runner,
+) {
+  const worst = await worstOf(losses, async (each) => {
+    const sizing = { source, fixed: each, axis, request };
+    const one = await runSizing(sizing, runner);
+    return one && { ...one, sizing, result: { ...one.result, ...(await bottleneckOf(sizing, one, runner)) } };
+  });
+  if (worst === undefined) return undefined;
+  const atEnd = await searchAtEnd(worst.sizing, worst, runner);
+  const found = { ...worst, result: { ...worst.result, ...atEnd } };
+  if (!request.sensitivity) return found;
+  const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
+  const sensitivity = await sensitivityOfSize(found.sizing, found, runner);
+  const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
+  return { ...found, result, interrupted: runner.stopped };
 }
 
 /** The first path that the search varies. Throws {@link UsageError} unless exactly one of the two options is given. */

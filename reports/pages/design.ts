@@ -1,0 +1,224 @@
+/** Composes the design document of a scenario file: summary, system, capacity, latency, failure modes and assumptions. */
+
+import { formatCount } from '../../src/analysis/format.js';
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import type { DesignResult } from '../../src/analysis/results/design.js';
+import { groupedBy } from '../../src/kernel/collect.js';
+import { formatRatio } from '../../src/kernel/format.js';
+import { firstFew } from '../../src/kernel/text.js';
+import { causeText, remedyText } from '../advice-text.js';
+import { failureAbove, loadText } from '../charts/limit-text.js';
+import { stabilityFinding } from '../charts/stability-text.js';
+import { capital } from '../charts/text.js';
+import { notReachedText, timeText, whenText } from '../follow-up-text.js';
+import { reasonFact, warningTexts } from '../reason-text.js';
+import { assumedInWords } from './assumed.js';
+import { assumptionBlocks } from './assumptions.js';
+import { costRemarks } from './cost.js';
+import type { Chapter } from './document.js';
+import { failureFindings, failureTable, harmfulOf, wordsOf, worstFailureText } from './failure-modes.js';
+import { measuredCell } from './metric-cells.js';
+import { basisOf, remark, resultPage, sentence } from './overview.js';
+import {
+  type Block,
+  type ChartBlock,
+  capped,
+  note,
+  type Page,
+  paragraph,
+  type Remark,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { printed } from './terminal.js';
+
+export interface DesignParts {
+  /** The charts of the run and of the limit. */
+  readonly charts: readonly ChartBlock[];
+  readonly assumptions: readonly Assumption[];
+}
+
+const asBlock = (each: Remark): Block => ({ kind: 'remark', role: 'finding', ...each });
+
+const missingTexts = ({ missing }: DesignResult): string[] =>
+  missing.length === 0
+    ? []
+    : [`The command was stopped early. These parts are missing: ${missing.join('; ')}.`];
+
+export function designChapters(design: DesignResult, { charts, assumptions }: DesignParts): Chapter[] {
+  const { run, limit, question, failureModes } = design;
+  const chart = (name: string) => charts.filter((each) => each.name === name);
+  const stability = limit && stabilityFinding(limit);
+  const chapters: Chapter[] = [
+    {
+      heading: 'Summary',
+      blocks: [
+        ...(question === '' ? [] : [{ kind: 'question', text: question } as const]),
+        ...missingTexts(design).map(
+          (text): Block => ({ kind: 'remark', role: 'warning', label: 'Warning', text }),
+        ),
+        ...summaryOf(design).map(asBlock),
+        ...objectiveTable(design),
+        ...(run.advice ?? []).slice(0, 1).map((each) => asBlock(remark('Remedy', remedyText(each)))),
+      ],
+    },
+    { heading: 'System', blocks: chart('system-graph') },
+    {
+      heading: 'Capacity',
+      blocks: [...chart('limit'), ...(stability ? [paragraph(sentence(stability))] : [])],
+    },
+    { heading: 'Latency', blocks: [...chart('latency-percentiles'), ...chart('critical-path')] },
+    { heading: 'Failure modes', blocks: failureModes.length === 0 ? [] : failureBlocks(design) },
+    { heading: 'Assumptions that matter', blocks: [{ kind: 'list', texts: mainAssumptions(design) }] },
+    {
+      heading: 'Appendix',
+      isAppendix: true,
+      blocks: [
+        ...titled('The design over time', chart('dashboard')),
+        ...titled(
+          'Failure modes with their 95 % confidence intervals',
+          capped(
+            failureTable(
+              failureModes.filter(({ isIdle }) => !isIdle),
+              design,
+              true,
+            ),
+            Infinity,
+          ),
+        ),
+        ...titled('All assumptions', assumptionBlocks(assumptions)),
+        ...titled('How to reproduce', [
+          note(
+            `The results are simulations by Foretell ${design.version}. The command of a failure mode also searches for a remedy.`,
+          ),
+          {
+            kind: 'code',
+            text: [{ text: 'This document', replay: design.rerun }, ...failureModes]
+              .map(({ text, replay }) => `# ${text}\n${replay}`)
+              .join('\n'),
+          },
+        ]),
+      ],
+    },
+  ];
+  return chapters.filter(({ blocks }) => blocks.length > 0);
+}
+
+/** Terminal output. */
+export const designSummary = printed((design: DesignResult, drawn): Page => {
+  const [verdict, ...findings] = summaryOf(design);
+  const harmful = harmfulOf(design);
+  const overview = {
+    ...design,
+    topic: design.question,
+    verdict: design.run.verdict,
+    answer: verdict!.text,
+    warnings: missingTexts(design),
+    checks: [],
+    numbers:
+      harmful.length === 0 ? undefined : { table: failureTable(harmful, design), noun: 'failure mode' },
+    findings,
+    steps: [],
+    basis: basisOf(design),
+  };
+  return resultPage(design.scenario, overview, drawn, {
+    evidence: failureFindings(design).map(({ label, text }) => paragraph(`${label}: ${text}`)),
+  });
+});
+
+const summaryOf = (design: DesignResult): Remark[] => [
+  remark('Verdict', verdictText(design)),
+  remark('Headroom', headroomText(design)),
+  remark('Bottleneck', bottleneckText(design)),
+  remark('Worst failure', worstFailureText(design)),
+  costRemarks(design.run.rows)[0] ?? remark('Cost', 'Unknown, because the design states no prices'),
+];
+
+function verdictText(design: DesignResult): string {
+  const {
+    verdict,
+    reasons: [reason],
+    expectations,
+    faults,
+    followUp,
+  } = design.run;
+  const conditions = `at the planned load${faults.length === 0 ? '' : `, with the planned ${faults.length === 1 ? 'fault' : 'faults'}`}`;
+  if (reason === undefined)
+    return expectations.length === 0
+      ? `The design states no objectives, and keeps up ${conditions}`
+      : `The design meets its objectives (SLO) ${conditions}`;
+  const what = reason.kind === 'expectation' ? wordsOf(design, reason.expectation.text) : reasonFact(reason);
+  const lead =
+    verdict === 'fail' ? 'The design misses' : 'The simulation does not decide whether the design meets';
+  return `${lead} its objectives (SLO) ${conditions}: ${[what, whenText(followUp) ?? []].flat().join(', ')}`;
+}
+
+function headroomText({ limit }: DesignResult): string {
+  if (!limit?.load) return 'Not measured';
+  const { stated, held } = limit.load;
+  if (held === null)
+    return limit.interrupted ? 'Not measured' : 'None. No tested load is shown to meet the objectives';
+  const share = Math.round(100 * (held / stated - 1));
+  const isExact = failureAbove(limit) !== undefined && !limit.interrupted;
+  const amount = share > 0 ? `${isExact ? '' : 'At least '}${formatCount(share)} %` : 'None';
+  return `${amount}. The objectives hold up to ${loadText(limit, held)}, and the planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}`;
+}
+
+function bottleneckText({ limit }: DesignResult): string {
+  if (limit?.bottleneck && limit.relief)
+    return `${capital(causeText(limit.bottleneck))}, confirmed by simulations that ${limit.relief.label}`;
+  const busiest = limit?.resources.find(({ size }) => size !== null);
+  if (busiest === undefined) return limit ? 'None was confirmed' : 'Not measured';
+  return `None was confirmed. The busiest resource at the limit is the ${busiest.resource} of ${busiest.group} (${formatRatio(busiest.utilisation)})`;
+}
+
+function objectiveTable({ objectives, run }: DesignResult): Block[] {
+  const rows = objectives.map(({ text, words }, i) => {
+    const own = run.expectations.find((each) => each.text === text);
+    const { interval, ...value } = measuredCell(own?.metric);
+    return [
+      `${i + 1}. ${words}`,
+      value,
+      interval ?? '–',
+      own ? verdictCell(own.verdict) : 'assumed for the tests below',
+    ];
+  });
+  return capped(table(['Objective', right('Simulated'), right('95 % interval'), 'Result'], rows));
+}
+
+function failureBlocks(design: DesignResult): Block[] {
+  const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
+  return [
+    paragraph(
+      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A slow node takes ten times as long. Errors and latency are those of the requests during the failure, and the latency covers only successes. The time until the SLO is back counts from the start of the failure.`,
+    ),
+    ...capped(failureTable(harmfulOf(design), design), Infinity),
+    ...failureFindings(design).map(asBlock),
+  ];
+}
+
+/** The defaults that acted come first, because nobody has chosen them. */
+function mainAssumptions({ run, limit, failureModes }: DesignResult): string[] {
+  const all = [
+    { where: '', assumed: run.assumed },
+    ...failureModes.map(({ text, assumed }) => ({ where: ` in “${text}”`, assumed })),
+    { where: ' near the limit', assumed: limit?.assumed },
+  ].flatMap(({ where, assumed = [] }) => assumed.map((each) => ({ ...each, where })));
+  return [
+    ...[...groupedBy(all, ({ setting }) => setting).values()].map(
+      ([first]) => `${assumedInWords(first!)}${first!.where}.`,
+    ),
+    ...(run.faults.length === 0
+      ? []
+      : [
+          `The verdict, the capacity and the latency include: ${firstFew(
+            run.faults.map(({ text }) => text),
+            3,
+          )}.`,
+        ]),
+    ...[run.traffic ?? [], notReachedText(run.followUp) ?? [], warningTexts(run)].flat().map(sentence),
+    'All numbers come from a simulation with the service times and the load in the appendix. They are no measurements of the real system.',
+  ];
+}

@@ -1,0 +1,78 @@
+/** The result of `foretell report` for a scenario file. */
+import { assumed } from './assumed.js';
+import {
+  flag,
+  list,
+  mark,
+  number,
+  numberOrNull,
+  oneOf,
+  outcome,
+  provenance,
+  record,
+  type TypeOf,
+  text,
+  texts,
+} from './definition.js';
+import { limitResult } from './limit.js';
+import { result } from './result.js';
+import { variant } from './study.js';
+
+const estimate = (description: string) =>
+  record(description, {
+    value: numberOrNull('The mean over the runs, or null if a run has no finite value.'),
+    ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
+    ciHigh: numberOrNull('Upper end of the confidence interval.'),
+  });
+
+const failureMode = record(
+  'One fault in place of those of the file. The verdict says whether the SLO held.',
+  {
+    ...variant.shape,
+    assumed,
+    kind: oneOf('The kind of failure.', ['node lost', 'node slow', 'group unreachable', 'zone lost']),
+    of: text('The node group or the zone.'),
+    length_s: number('How long the fault lasts.'),
+    client: text('The client group that suffers most. Absent if there are no clients.').exactOptional(),
+    errors: estimate('The share of its operations during the fault that failed.'),
+    p99_ms: estimate('The p99 latency of its successful operations during the fault.'),
+    recovery_s: estimate(
+      'The time from the start of the fault until the missed bounds hold again. It is null if they do not by the end of a run. Absent if no bound is missed in the measured period.',
+    ).exactOptional(),
+    lostWrites: estimate(
+      'The acknowledged writes that were lost. Absent if no model has counted them.',
+    ).exactOptional(),
+    isCritical: flag(
+      'Whether three quarters of the operations of the client group fail, or the SLO is still missed in the last quarter of the fault. A lost node or zone is then a single point of failure, and an unreachable group is a hard dependency.',
+    ),
+    isHarmless: flag(
+      'Whether the SLO held, no write was lost, and the share of failed operations rose by less than 0.1 points.',
+    ),
+    isIdle: mark(
+      'Present if the fault affected nothing in the model. The verdict then says nothing about the design.',
+    ),
+    replay: text('The command that repeats the runs, and searches for a remedy.'),
+  },
+);
+
+export const designResult = record('Output of foretell report for a scenario file.', {
+  kind: oneOf('The kind of result.', ['design']),
+  ...provenance,
+  objectives: list(
+    'The expectations in words.',
+    record('An expectation.', {
+      text: text('The expectation as written.'),
+      words: text('What it requires.'),
+    }),
+  ),
+  run: result,
+  limit: limitResult.exactOptional(),
+  failureModes: list('The failure modes, the most harmful first.', failureMode),
+  missing: texts(
+    'The parts of the document that were not completed, because of an interrupt or the time limit.',
+  ),
+  ...outcome,
+});
+
+export type DesignResult = TypeOf<typeof designResult>;
+export type FailureMode = TypeOf<typeof failureMode>;

@@ -1,0 +1,83 @@
+/** What the only fault of a run did. All values are queries of the record. */
+
+import { statisticOf } from '../../analysis/record/durations.js';
+import { type Period, widened } from '../../analysis/record/grid.js';
+import type { Series } from '../../analysis/record/query.js';
+import { populationsOf, seriesOf } from '../../analysis/record/series.js';
+import type { FlowCell, TimeSeries } from '../../analysis/record/time-series.js';
+import { sumOf } from '../../kernel/collect.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
+import { holds } from '../../scenario/expectations/holds.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+export interface Impact {
+  /** For each client group, the operations that were due during the fault. The p99 is that of the successes, in ns. */
+  readonly clients: readonly {
+    readonly name: string;
+    readonly errors: number;
+    readonly usualErrors: number;
+    readonly p99: Duration | undefined;
+  }[];
+  /** For each expectation that bounds a series, the time from the start of the fault until it holds again, or `Infinity`. */
+  readonly recoveries: readonly (Duration | undefined)[];
+  /** The time until the first node took over a leading role, if one did so during the fault. */
+  readonly failover: Duration | undefined;
+}
+
+/** A bound without a window holds again if it does so for this long, and over the rest of the run. */
+const WINDOW: Duration = 10 * SECOND;
+
+/** @param bounded the series of each expectation */
+export function impactOf(
+  { expect, faults, warmUp }: Scenario,
+  record: TimeSeries,
+  bounded: readonly (Series | undefined)[],
+): Impact {
+  const { at: from, duration } = faults[0]!;
+  const during = { from, to: from + duration! };
+  const failover = record.events.find(({ kind, at }) => kind === 'failover' && at >= from && at < during.to);
+  const errorsIn = (cells: readonly FlowCell[]) =>
+    sumOf(cells, ({ failed }) => failed) / sumOf(cells, ({ due }) => due) || 0;
+  return {
+    clients: populationsOf(record)
+      .filter(({ kind, isPart }) => kind === 'client' && !isPart)
+      .map(({ of, cellsIn }) => ({
+        name: of,
+        errors: errorsIn(cellsIn(during)),
+        usualErrors: errorsIn(cellsIn({ from: warmUp, to: (warmUp + from) / 2 })),
+        p99: statisticOf(cellsIn(during), 0, 0.99)?.value,
+      })),
+    recoveries: bounded.map((series, i) => series && heldAgainAt(expect[i]!, series, record, from) - from),
+    failover: failover && failover.at - from,
+  };
+}
+
+function heldAgainAt(expectation: Expectation, series: Series, record: TimeSeries, start: Instant): Instant {
+  const { grid, end } = record;
+  const metric = boundedBy(expectation)!;
+  const window = expectation.kind === 'in every' ? expectation.window : WINDOW;
+  const isAvailability = series.statistic === 'errors' && !isLowerBetter(metric);
+  const holdsIn = (period: Period) => {
+    const { value } = series.valueIn(widened(grid, period)) ?? {};
+    return (
+      value === undefined || holds(metric, isAvailability ? 1 - value : value * (SCALES[series.unit] ?? 1))
+    );
+  };
+  const holdsAt = (from: Instant) => holdsIn({ from, to: Math.min(end, from + window) });
+  const starts = grid.borders.filter((at) => at >= start && at < end);
+  const missedAt = starts.find((from) => !holdsAt(from));
+  if (missedAt === undefined) return start;
+  const from = starts.find((at) => at > missedAt && holdsAt(at) && holdsIn({ from: at, to: end }));
+  if (from === undefined) return Infinity;
+  // Work counts from when it was due, but the first work that meets the bound may still wait for the recovery.
+  const median = seriesOf(record).find(
+    ({ of, name, statistic }) => of === series.of && name === series.name && statistic === 'p50',
+  );
+  const wait = median?.valueIn(widened(grid, { from, to: from + 1 }))?.value ?? 0;
+  return from + (wait < Infinity ? wait * MILLISECOND : 0);
+}
+
+/** Converts the unit of a series to that of a bound. */
+const SCALES: Partial<Record<Series['unit'], number>> = { ms: MILLISECOND, MiB: 2 ** 20 };

@@ -1,0 +1,77 @@
+/** Lists the failure modes of a design, each as the settings that turn its file into an ordinary scenario with one fault. */
+
+import type { FailureMode } from '../../../analysis/results/design.js';
+import { IN_CHARGE } from '../../../analysis/results/roles.js';
+import type { Duration } from '../../../kernel/time.js';
+import { stepsOf } from '../../../scenario/node-group.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
+import { rolesOfSteps } from '../../../sim/steps/measures.js';
+import { hasOpenTimes } from '../../verdict/length.js';
+import { requirementsOf } from '../../verdict/trials.js';
+import { faultOf, placesOf } from '../losses.js';
+import { availabilityOf } from '../size/slo.js';
+
+export interface Mode extends Pick<FailureMode, 'kind' | 'of' | 'text'> {
+  /** The fault in the notation of `--surviving`. */
+  readonly fault: string;
+  /** Whether the fault may start a failover. */
+  readonly mayFailOver?: boolean;
+}
+
+const SLOWDOWN = 10;
+
+export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
+  const ofGroups = scenario.nodes.flatMap((group): Mode[] => {
+    const { name: of, count } = group;
+    const roles = [...Object.keys(models.get(group.model)!.selectors ?? {}), ...rolesOfSteps(stepsOf(group))];
+    const role = count > 1 ? roles.find((each) => IN_CHARGE.includes(each)) : undefined;
+    // A sharded group has several leaders, and a group that changes its size may have no first node.
+    const node = role
+      ? `random(${role}(${of}))`
+      : group.lifecycle || count === 0
+        ? `random(${of})`
+        : `${of}/1`;
+    const subject = `${of}: ${role ?? (count === 1 && !group.lifecycle ? 'only node' : 'one node')}`;
+    // `isolate` would leave the clients connected.
+    const others = [
+      ...(scenario.nodes.length > 1 ? [`others(all, ${of})`] : []),
+      ...scenario.clients.map(({ name }) => name),
+    ];
+    const cut = others.length > 0 ? `split(${of}, [${others.join(', ')}])` : `isolate(${of})`;
+    return [
+      {
+        kind: 'node lost',
+        of,
+        text: `${subject} lost`,
+        fault: `crash(${node})`,
+        mayFailOver: role !== undefined,
+      },
+      { kind: 'node slow', of, text: `${subject} slow`, fault: `slow(${node}, by=${SLOWDOWN})` },
+      { kind: 'group unreachable', of, text: `${of}: unreachable`, fault: `partition(${cut})` },
+    ];
+  });
+  const mayFailOver = ofGroups.some((each) => each.mayFailOver);
+  const ofZones = placesOf(scenario, 'zone').map(
+    (of): Mode => ({ kind: 'zone lost', of, text: `zone ${of} lost`, fault: `zone(${of})`, mayFailOver }),
+  );
+  return [...ofGroups, ...ofZones];
+}
+
+/** The expectations that apply under any fault. The cost of an outage says nothing about that of a month. */
+export function objectivesOf(scenario: Scenario): readonly string[] {
+  const own = requirementsOf(scenario).flatMap(({ kind, text }) => (kind === 'cost' ? [] : text));
+  return own.length > 0 ? own : availabilityOf(scenario);
+}
+
+/** The times are left open, so that the bounds apply from the fault until the recovery. */
+export function settingsFor({ fault }: Mode, length: Duration, scenario: Scenario): Setting[] {
+  const objectives = objectivesOf(scenario);
+  const isSame = objectives.join() === scenario.expect.map(({ text }) => text).join();
+  return [
+    { path: 'faults', value: `[${faultOf(fault, length)}]` },
+    ...(hasOpenTimes(scenario) ? [] : [{ path: 'duration', value: 'null' }]),
+    ...(isSame ? [] : [{ path: 'expect', value: JSON.stringify(objectives) }]),
+  ];
+}

@@ -1,0 +1,226 @@
+/** Simulates each failure mode, with the verdict that `foretell run` gives to its command. */
+
+import type { DesignResult, FailureMode } from '../../../analysis/results/design.js';
+import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
+import { isIdle } from '../../../analysis/run-record.js';
+import { mean, meanInterval } from '../../../analysis/stats/interval.js';
+import { groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
+import { LOST_WRITES } from '../../../model/data-loss.js';
+import { isCorrectness } from '../../../scenario/expectations/bounded.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
+import { withTimes } from '../../../scenario/timing.js';
+import { slowestTimerOf } from '../../collapse/triggers.js';
+import { assumedIn } from '../../evaluate/assumed.js';
+import { addsRuns, BUDGET, RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
+import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
+import { periodOf } from '../../explain/aggregate.js';
+import type { Point } from '../../run/job.js';
+import { loadOf } from '../../run/load.js';
+import type { Runner } from '../../run/runs.js';
+import { runCommand, settingText } from '../../run/seeds.js';
+import { seedsOf } from '../../run/simulate.js';
+import { chooseTimes } from '../../verdict/length.js';
+import { checking, type Procedure, trialOf } from '../../verdict/trials.js';
+import { collectFinished, runProcedure, runVariant } from '../../verdict/variants.js';
+import { type Decision, decide, isElsewhere } from '../../verdict/verdict.js';
+import { type Mode, modesOf, settingsFor } from './list.js';
+
+export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
+  readonly source: ScenarioFile;
+  readonly settings: readonly Setting[];
+}
+
+const LENGTH: Duration = 30 * SECOND;
+/** Timers decide the time of a failover, so it is measured at a light load. */
+const LIGHT_LOAD = 10;
+/** A fault lasts twice as long as a failover, so a design that copes has recovered by this share of it. */
+const RECOVERED_BY = 0.75;
+const ADDED_ERRORS_MAX = 0.001;
+
+/** `missing` names the modes that an interrupt has left without a result. */
+export async function runFailureModes(
+  study: FailureStudy,
+  runner: Runner,
+): Promise<Pick<DesignResult, 'failureModes' | 'missing'>> {
+  const { source, settings } = study;
+  const base = await source.load(settings);
+  const modes = modesOf(base);
+  const found = new Map<Mode, FailureMode>();
+  const line = runner.progress({ label: `${source.file}: failure modes`, runs: modes.length });
+  const executor = await runner.executor(modes.length);
+  // Each mode needs its runs one after the other, so several modes share the threads and one line of progress.
+  const shared: Runner = {
+    ...runner,
+    get stopped() {
+      return runner.stopped;
+    },
+    executor: async () => executor,
+    progress: () => ({ update: () => line.update(found.size), end() {} }),
+  };
+  const waiting = modes.values();
+  const work = async () => {
+    for (const mode of waiting) {
+      const row = runner.stopped ? undefined : await runMode(mode, study, base, shared);
+      if (row !== undefined) found.set(mode, row);
+    }
+  };
+  await Promise.all(numbersFrom(0, Math.max(1, executor.atOnce)).map(work)).finally(line.end);
+  return {
+    failureModes: modes.flatMap((mode) => found.get(mode) ?? []).sort(byHarm),
+    missing: modes.flatMap((mode) => (found.has(mode) ? [] : mode.text)),
+  };
+}
+
+const harmOf = (mode: FailureMode): number[] => [
+  Number(!mode.isHarmless && !mode.isIdle),
+  Number(Boolean(mode.lostWrites?.value) || mode.reasons.some(isOfSafety)),
+  Number(mode.recovery_s?.value === null),
+  Math.round(100 * (mode.errors.value ?? 0)),
+  Math.round(mode.recovery_s?.value ?? 0),
+  Number(mode.verdict === 'fail'),
+];
+
+const byHarm = (a: FailureMode, b: FailureMode): number =>
+  harmOf(b)
+    .map((harm, i) => harm - harmOf(a)[i]!)
+    .find(Boolean) ?? 0;
+
+function pointOf({ source, settings }: FailureStudy, mode: Mode, own: readonly Setting[]): Point {
+  const loaded = source.loadAgain([...settings, ...own]);
+  const timing = { ...loaded.scenario.timing!, hasImpact: true } as const;
+  return { ...loaded, scenario: { ...loaded.scenario, timing }, name: `${source.file}: ${mode.text}` };
+}
+
+const collect = () =>
+  collectFinished(({ summary: { impact, measures, faults, recoveredAt } }) => ({
+    impact: impact!,
+    measures,
+    faults,
+    recoveredAt,
+  }));
+type Runs = ReturnType<typeof collect>['values'];
+
+async function lengthOf(
+  mode: Mode,
+  study: FailureStudy,
+  base: LoadedScenario,
+  runner: Runner,
+): Promise<Duration> {
+  if (!mode.mayFailOver) return LENGTH;
+  const load = loadOf(base.scenario);
+  const longest = LENGTH + 2 * Math.ceil(slowestTimerOf({ ...base, rate: LIGHT_LOAD }));
+  const point = pointOf(study, mode, [
+    ...settingsFor(mode, longest, base.scenario),
+    ...(load?.settingsAt(Math.min(load.stated, LIGHT_LOAD)) ?? []),
+  ]);
+  const timed = withTimes(point.scenario, { duration: point.scenario.faults[0]!.at + longest }, { open: [] });
+  const probe = await runVariant(
+    { ...point, scenario: checking(timed, []) },
+    { seeds: [timed.seed], collect },
+    runner,
+  );
+  return Math.max(LENGTH, Math.round((2 * (probe?.values[0]?.impact.failover ?? 0)) / SECOND) * SECOND);
+}
+
+async function runMode(
+  mode: Mode,
+  study: FailureStudy,
+  base: LoadedScenario,
+  runner: Runner,
+): Promise<FailureMode | undefined> {
+  const length = await lengthOf(mode, study, base, runner);
+  const settings = settingsFor(mode, length, base.scenario);
+  const point = pointOf(study, mode, settings);
+  const hasFixedRuns = study.runs !== undefined || !addsRuns(point.scenario);
+  const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: BUDGET.runsMax }, point.scenario);
+  const found = await runProcedure(examine(point, seeds, hasFixedRuns), point, runner);
+  if (found === undefined || found.runs.length === 0) return undefined;
+  const { scenario, decision, runs } = found;
+  const { verdict, reasons, expectations, followUp } = decision;
+  const flags = { ...runner.options, settings: [...study.settings, ...settings].map(settingText) };
+  return {
+    text: mode.text,
+    kind: mode.kind,
+    of: mode.of,
+    length_s: length / SECOND,
+    verdict,
+    reasons,
+    expectations,
+    runs: runs.length,
+    period: periodOf(scenario),
+    ...(Object.keys(followUp).length > 0 && { followUp }),
+    ...effectsOf(scenario, decision, runs),
+    ...assumedIn(decision.shown.scenario, decision.shown.evaluator.runs),
+    replay: runCommand(study.source.file, seeds[0]!, study.runs, flags),
+  };
+}
+
+/** One run can decide a verdict, but the intervals need more. */
+function* examine(
+  { scenario: stated, models }: Point,
+  seeds: readonly string[],
+  hasFixedRuns: boolean,
+): Procedure<{ readonly scenario: Scenario; readonly decision: Decision; readonly runs: Runs }> {
+  const scenario = yield* chooseTimes(stated, models);
+  const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : {});
+  const collector = collect();
+  yield { scenario, seeds: seedsOf(seeds[0]!, RUNS_FOR_SPREAD), collector };
+  return {
+    scenario,
+    runs: collector.values,
+    decision: yield* decide({ scenario: stated, models, hasFixedRuns }, measured),
+  };
+}
+
+function estimateOf(values: readonly number[], max = Infinity): FailureMode['errors'] {
+  if (values.length === 0 || !values.every(Number.isFinite))
+    return { value: null, ciLow: null, ciHigh: null };
+  const interval = meanInterval(values);
+  return {
+    value: mean(values),
+    ciLow: interval ? Math.max(0, interval.low) : null,
+    ciHigh: interval ? Math.min(max, interval.high) : null,
+  };
+}
+
+function effectsOf({ faults, expect }: Scenario, decision: Decision, runs: Runs) {
+  const { at, duration } = faults[0]!;
+  const clients = [
+    ...groupedBy(
+      runs.flatMap(({ impact }) => impact.clients),
+      ({ name }) => name,
+    ),
+  ].map(([client, own]) => ({
+    client,
+    errors: estimateOf(
+      own.map(({ errors }) => errors),
+      1,
+    ),
+    p99_ms: estimateOf(own.flatMap(({ p99 }) => (p99 === undefined ? [] : p99 / MILLISECOND))),
+    added: mean(own.map(({ errors, usualErrors }) => errors - usualErrors)),
+  }));
+  const [{ added, ...worst } = { errors: estimateOf([]), p99_ms: estimateOf([]), added: 0 }] = clients.sort(
+    (a, b) => b.added - a.added || (b.p99_ms.value ?? 0) - (a.p99_ms.value ?? 0),
+  );
+  const missed = expect.flatMap((each, i) =>
+    decision.expectations[i]!.verdict === 'fail' && !isCorrectness(each) && !isElsewhere(decision) ? i : [],
+  );
+  // Without a series of its own, a bound counts as restored when the system has recovered.
+  const recoveries = runs.map(({ impact, recoveredAt = Infinity }) =>
+    Math.max(0, ...missed.map((i) => impact.recoveries[i] ?? recoveredAt - at)),
+  );
+  const losses = runs.map(({ measures }) =>
+    measures.flatMap(({ key, values }) => (key === LOST_WRITES ? [...values] : [])),
+  );
+  return {
+    ...worst,
+    ...(missed.length > 0 && { recovery_s: estimateOf(recoveries.map((time) => time / SECOND)) }),
+    ...(losses.flat().length > 0 && { lostWrites: estimateOf(losses.map((each) => sumOf(each))) }),
+    isCritical: added > RECOVERED_BY || mean(recoveries) > RECOVERED_BY * duration!,
+    isHarmless: decision.verdict === 'pass' && added < ADDED_ERRORS_MAX && sumOf(losses.flat()) === 0,
+    ...(runs.every((run) => run.faults.every(isIdle)) && { isIdle: true as const }),
+  };
+}
