@@ -3,10 +3,10 @@ import type { Assumed } from './assumed.js';
 import type { TypeOf } from './definition.js';
 import type { study, Variant } from './study.js';
 
-const VARIANT_KEYS = ['points', 'a', 'b', 'steps', 'designs'] as const;
+const VARIANT_KEYS = ['points', 'a', 'b', 'steps', 'designs', 'failureModes'] as const;
 
-/** The keys of a study that hold a variant, a part of one, or a list of these. */
-export const PART_KEYS = [...VARIANT_KEYS, 'answer', 'nextCheaper', 'curve'] as const;
+/** The keys of a study that hold a variant, another result, or a list of these. */
+export const PART_KEYS = [...VARIANT_KEYS, 'answer', 'nextCheaper', 'curve', 'run', 'limit'] as const;
 
 /** A study states these for itself, or for each variant. */
 type Evidence = { readonly digest?: string; readonly assumed?: readonly Assumed[] };

@@ -35,7 +35,7 @@ export function published(data: object): object {
 }
 
 const ofParts = (value: unknown): unknown =>
-  Array.isArray(value) ? value.map(ofParts) : value && typeof value === 'object' ? ofPart(value) : value;
+  Array.isArray(value) ? value.map(ofParts) : value && typeof value === 'object' ? published(value) : value;
 
 const ofPart = <P extends Part>(part: P): P => ({
   ...part,
