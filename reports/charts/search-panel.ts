@@ -135,24 +135,14 @@ function rangeOf({ bound, better, unit, text }: Criterion, passing: readonly num
   return { low: unit === 'ratio' && bound < 1 ? 1 - SCALE_MAX * (1 - bound) : 0, high: Infinity };
 }
 
-/** @param result given for the large panel, which has labels and a legend */
-function criterionPanel(
-  criterion: Criterion,
-  points: readonly Measured[],
-  shared: Shared & typeof SMALL,
-  result?: Search,
-): Spec {
-  const { name, unit, better, at } = criterion;
-  const { x, width, height } = shared;
-  // Ratios are drawn in percent.
-  const by = unit === 'ratio' ? 100 : 1;
-  const bound = by * criterion.bound;
+function rowsOf(criterion: Criterion, points: readonly Measured[], by: number) {
+  const { name, at } = criterion;
   const range = rangeOf(
     criterion,
     points.flatMap((each) => (isTested(each) && each.verdict === 'pass' ? (at(each)?.value ?? []) : [])),
   );
   const place = (value: number) => by * Math.min(range.high, Math.max(range.low, value));
-  const all = points.map((point) => {
+  return points.map((point) => {
     const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
     const own = {
       series: name,
@@ -169,6 +159,21 @@ function criterionPanel(
           ...(missing ? { missing } : value !== null && { missing: 'off the scale' as const }),
         };
   });
+}
+
+/** @param result given for the large panel, which has labels and a legend */
+function criterionPanel(
+  criterion: Criterion,
+  points: readonly Measured[],
+  shared: Shared & typeof SMALL,
+  result?: Search,
+): Spec {
+  const { name, unit, better } = criterion;
+  const { x, width, height } = shared;
+  // Ratios are drawn in percent.
+  const by = unit === 'ratio' ? 100 : 1;
+  const bound = by * criterion.bound;
+  const all = rowsOf(criterion, points, by);
   const tested = all.filter(({ verdict }) => verdict !== undefined);
   const placed = tested.filter(
     ({ value, verdict }) =>

@@ -98,7 +98,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design, hasI
 export function failureFindings({ failureModes, missing }: DesignResult): Remark[] {
   const critical = (...kinds: readonly FailureMode['kind'][]) =>
     listed(
-      failureModes.flatMap(({ kind, of, isCritical, isIdle, text }) =>
+      failureModes.flatMap(({ kind, of, isCritical, isIdle }) =>
         isCritical && !isIdle && kinds.includes(kind) ? (kind === 'zone lost' ? `zone ${of}` : of) : [],
       ),
     ) || (missing.length > 0 ? 'none so far' : 'none');

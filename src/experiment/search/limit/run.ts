@@ -32,7 +32,7 @@ import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
 import { searchAtEnd } from '../size/measured-inputs.js';
 import { type TestedValue, verdictsOf } from '../size/outcome.js';
-import { runSizing, type Sizing } from '../size/run.js';
+import { runSizing, type Sized, type Sizing } from '../size/run.js';
 import { withPeriod } from '../variant-verdict.js';
 import { createLaboratory } from './laboratory.js';
 import { type StabilityRequest, stabilityOf } from './stability.js';
@@ -139,17 +139,15 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       replays = lab.replays;
     }
   }
-  // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.
-  const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
+
   const measureCurve = curveAt(sizing, sized, ofLoad ? loadsAround(result) : valuesAround(axis, sized));
-  return {
-    result,
-    replays,
-    measureCurve,
-    undecided: sized.undecided && !failsIdle,
-    interrupted: runner.stopped,
-  };
+  return { result, replays, measureCurve, undecided: isUndecided(sized), interrupted: runner.stopped };
 }
+
+/** A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive. */
+const isUndecided = ({ undecided, result: { parameter, steps } }: Sized): boolean =>
+  undecided &&
+  !(parameter.path === 'load' && steps.some(({ verdict, load }) => verdict === 'fail' && (load ?? 0) < IDLE));
 
 const burstIn = (scenario: Scenario) => burstOf(loadOf(scenario)?.groups ?? [], scenario.duration);
 
