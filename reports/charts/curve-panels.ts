@@ -12,13 +12,15 @@ import { curvePanel, type SweptPanel } from './swept-panel.js';
 import { unitText } from './text.js';
 import { INK, LEVELS, OKABE_ITO, SERIES } from './theme.js';
 import type { Place } from './unmeasured.js';
+import { isUnbounded } from './unmeasured.js';
 
 /** What the panels of one chart share. */
 export type Shared = Pick<SweptPanel, 'xs' | 'xTitle' | 'xUnit' | 'markers' | 'legend'> & {
   readonly x: Spec;
 };
 
-export const SMALL = { width: 272, height: 92 };
+export const HALF = { width: 272, height: 92 };
+const THIRD = { width: 160, height: 110 };
 const RESOURCES_MAX = 3;
 
 interface Line {
@@ -27,13 +29,12 @@ interface Line {
   readonly at: (point: CurvePoint) => Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing'> | undefined;
 }
 
-/** Puts two panels in a row. */
-export const inPairs = (panels: readonly Spec[]): Spec[] =>
+export const inRowsOf = (columns: number, panels: readonly Spec[]): Spec[] =>
   panels.length === 0
     ? []
     : [
         {
-          columns: 2,
+          columns,
           concat: [...panels],
           spacing: 12,
           resolve: { scale: { color: 'independent', shape: 'independent' } },
@@ -63,7 +64,8 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
     return rows.some(({ value }) => value !== null)
       ? curvePanel({
           ...shared,
-          ...SMALL,
+          ...THIRD,
+          x: { ...shared.x, axis: { ...(shared.x.axis as Spec), tickCount: 4 } },
           heading,
           title: unitText(unit),
           rows,
@@ -83,7 +85,7 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
       : [],
   );
   const places = curve.map(
-    (point): Place => ({ x: point.number, missing: latencies[1]!.at(point)?.missing }),
+    (point): Place => ({ x: point.number, missing: offScale(latencies[1]!.at(point)?.missing) }),
   );
   const goodput = [
     { name: 'offered', color: INK.line, at: rowOf('offered', WHOLE_SYSTEM) },
@@ -92,15 +94,16 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
   const cost = { name: 'cost', color: OKABE_ITO.blue, at: rowOf(costName(WHOLE_SYSTEM), WHOLE_SYSTEM) };
   return [
     panel(`Latency of ${client}`, 'ms', latencies, { places }),
-    panel('Goodput', '1/s', goodput, { log: false }),
+    costUnit === undefined || parameter.path === 'load'
+      ? panel('Goodput', '1/s', goodput, { log: false })
+      : panel('Cost', costUnit, [cost], { log: false }),
     panel(result.hasTimedFaults ? 'Peak utilisation' : 'Utilisation', 'ratio', tightestOf(result), {
       log: false,
     }),
-    costUnit === undefined || parameter.path === 'load'
-      ? []
-      : panel('Cost', costUnit, [cost], { log: false }),
   ].flat();
 }
+
+const offScale = (missing: Place['missing']) => (isUnbounded(missing) ? 'off the scale' : missing);
 
 const rowOf =
   (metric: string, of: string, quantile?: number): Line['at'] =>

@@ -7,7 +7,7 @@ import type { CurvePoint } from '../../src/analysis/results/study.js';
 import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { highest, inTimeUnit, isLogAxis, metricsUpTo, sweptAxis, tidy } from './axes.js';
-import { curvePanels, inPairs, type Shared, SMALL } from './curve-panels.js';
+import { curvePanels, HALF, inRowsOf, type Shared } from './curve-panels.js';
 import { byName } from './frame.js';
 import { type Box, freePlace } from './free-place.js';
 import { group, metricsIn } from './marks.js';
@@ -75,10 +75,11 @@ export function searchPanels(
   const [deciding, ...others] = criteriaOf(result, shown, metric);
   return [
     criterionPanel(deciding!, shown, { ...shared, width: WIDTH, height }, result),
-    ...inPairs([
-      ...others.map((each) => criterionPanel(each, shown, { ...shared, ...SMALL })),
-      ...curvePanels(result, shared),
-    ]),
+    ...inRowsOf(
+      2,
+      others.map((each) => criterionPanel(each, shown, { ...shared, ...HALF })),
+    ),
+    ...inRowsOf(3, curvePanels(result, shared)),
   ];
 }
 
@@ -165,7 +166,7 @@ function rowsOf(criterion: Criterion, points: readonly Measured[], by: number) {
 function criterionPanel(
   criterion: Criterion,
   points: readonly Measured[],
-  shared: Shared & typeof SMALL,
+  shared: Shared & typeof HALF,
   result?: Search,
 ): Spec {
   const { name, unit, better } = criterion;
@@ -306,17 +307,19 @@ function labels(
     const offset = box.y + TEXT - levelOf(bound);
     return 10 * Math.abs(offset) + (offset > 0 ? 30 : 0) + box.x / 50;
   });
-  const ofValues = [answer, nextCheaper].flatMap((step) => {
-    const at = points.find(({ row }) => row.x === step?.number);
-    if (step === null || at === undefined) return [];
-    const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
-    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
-    const distance = (box: Box) =>
-      Math.max(0, box.x - at.x, at.x - box.x2) +
-      Math.abs(box.y + TEXT - at.y) +
-      Math.abs((box.x + box.x2) / 2 - at.x) / 20;
-    return [place(text, textWidth(text, LABEL_SIZE, 'bold'), distance)];
-  });
+  const ofValues = [answer, result.curve && nextCheaper?.verdict !== 'fail' ? null : nextCheaper].flatMap(
+    (step) => {
+      const at = points.find(({ row }) => row.x === step?.number);
+      if (step === null || at === undefined) return [];
+      const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
+      const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
+      const distance = (box: Box) =>
+        Math.max(0, box.x - at.x, at.x - box.x2) +
+        Math.abs(box.y + TEXT - at.y) +
+        Math.abs((box.x + box.x2) / 2 - at.x) / 20;
+      return [place(text, textWidth(text, LABEL_SIZE, 'bold'), distance)];
+    },
+  );
   return [
     ...outlinedTextsAt([ofBound, ...ofMarkers.map(({ text, x }) => ({ text, x, y: TEXT + 1 }))]),
     ...outlinedTextsAt(ofValues, { fontWeight: 'bold' }),

@@ -34,7 +34,7 @@ export const sizing: Chart<Search> = {
       `A value passes or fails only with ${requiredConfidence(result)}.`,
       'A mark above the panel is off the scale, or fails for another reason.',
       result.curve !== undefined &&
-        'Small dots are values that were measured with a few runs, and have no verdict.',
+        'Small dots are values that were measured with a few short runs. They have no verdict, and understate the latency near saturation.',
     ),
   needs: 'values that were tried and measured',
   applies: ({ steps }) => steps.some(({ value, verdict }) => value !== null || verdict === 'fail'),

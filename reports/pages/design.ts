@@ -8,6 +8,7 @@ import { formatRatio } from '../../src/kernel/format.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { causeText, remedyText } from '../advice-text.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
+import { distantFailureOf } from '../charts/sizing.js';
 import { stabilityFinding } from '../charts/stability-text.js';
 import { capital } from '../charts/text.js';
 import { notReachedText, timeText, whenText } from '../follow-up-text.js';
@@ -161,7 +162,7 @@ function headroomText({ limit }: DesignResult): string {
   if (held === null)
     return limit.interrupted ? 'Not measured' : 'None. No tested load is shown to meet the objectives';
   const share = Math.round(100 * (held / stated - 1));
-  const isExact = failureAbove(limit) !== undefined && !limit.interrupted;
+  const isExact = failureAbove(limit) !== undefined && !distantFailureOf(limit) && !limit.interrupted;
   const amount = share > 0 ? `${isExact ? '' : 'At least '}${formatCount(share)} %` : 'None';
   return `${amount}. The objectives hold up to ${loadText(limit, held)}, and the planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}`;
 }
@@ -203,7 +204,7 @@ function failureBlocks(design: DesignResult): Block[] {
 function mainAssumptions({ run, limit, failureModes }: DesignResult): string[] {
   const all = [
     { where: '', assumed: run.assumed },
-    ...failureModes.map(({ text, assumed }) => ({ where: ` in “${text}”`, assumed })),
+    ...failureModes.map(({ text, assumed }) => ({ where: ` (with ${text})`, assumed })),
     { where: ' near the limit', assumed: limit?.assumed },
   ].flatMap(({ where, assumed = [] }) => assumed.map((each) => ({ ...each, where })));
   return [
@@ -219,6 +220,6 @@ function mainAssumptions({ run, limit, failureModes }: DesignResult): string[] {
           )}.`,
         ]),
     ...[run.traffic ?? [], notReachedText(run.followUp) ?? [], warningTexts(run)].flat().map(sentence),
-    'All numbers come from a simulation with the service times and the load in the appendix. They are no measurements of the real system.',
+    'All numbers come from a simulation with the service times and the load in the appendix. They were not measured on the real system.',
   ];
 }

@@ -4,7 +4,7 @@ import { formatCount, trimZeros } from '../../src/analysis/format.js';
 import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
 import { formatNumber } from '../../src/kernel/format.js';
 import { listed } from '../../src/kernel/text.js';
-import { capital, joinedRange } from '../charts/text.js';
+import { joinedRange } from '../charts/text.js';
 import { timeText, whenText } from '../follow-up-text.js';
 import { reasonFact } from '../reason-text.js';
 import { measuredCell, metricText } from './metric-cells.js';
@@ -24,14 +24,20 @@ const roughly = (time_s: number): string =>
   timeText(time_s < 10 ? Number(time_s.toFixed(1)) : Math.round(time_s));
 
 /** Names the objectives that were missed by their numbers. The value is added unless the other columns imply it. */
-function missedText({ reasons, followUp }: FailureMode, { objectives }: Design): string {
+function missedText({ reasons, followUp, client }: FailureMode, { objectives }: Design): string {
   const texts = reasons.flatMap((reason) => {
     if (reason.kind !== 'expectation') return [];
     const { text, metric } = reason.expectation;
-    const value = metric?.value == null ? '' : ` (${metricText(metric.value, metric.unit)})`;
-    return `no. ${objectives.findIndex((each) => each.text === text) + 1}${value}`;
+    const value =
+      metric?.value == null || metric.row.of === client ? '' : ` (${metricText(metric.value, metric.unit)})`;
+    return `${objectives.findIndex((each) => each.text === text) + 1}${value}`;
   });
-  return [...(texts.length > 0 ? texts : reasons.slice(0, 1).map(reasonFact)), whenText(followUp) ?? []]
+  return [
+    ...(texts.length > 0
+      ? [`${texts.length > 1 ? 'objectives' : 'objective'} ${listed(texts)}`]
+      : reasons.slice(0, 1).map(reasonFact)),
+    whenText(followUp) ?? [],
+  ]
     .flat()
     .join(', ');
 }
@@ -137,5 +143,5 @@ export function worstFailureText(design: DesignResult): string {
         ? 'the SLO does not hold again within the run'
         : `the SLO holds again after ${roughly(recovery_s.value)}`),
   ].filter((each) => typeof each === 'string');
-  return `“${text}” for ${timeText(length_s)}. ${capital(listed(effects) || `the SLO is ${HELD[worst.verdict]}`)}`;
+  return `With ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}`;
 }

@@ -59,7 +59,11 @@ const SETTLING_BAND = 0.1;
  */
 export function settlingOf(levels: readonly number[], usual: readonly number[], grain: number): number {
   const centre = usual.length === 0 ? 0 : median(usual);
-  const noise = Math.max(grain, SHIFT_MIN * centre, ...usual.map((level) => level - centre));
+  // A few usual levels understate the noise. The typical step between later ones shows it too, whatever their height.
+  const late = levels.slice(Math.floor((2 * levels.length) / 3));
+  const jitter =
+    late.length > BATCHES ? median(late.slice(1).map((level, i) => Math.abs(level - late[i]!))) : 0;
+  const noise = Math.max(grain, SHIFT_MIN * centre, jitter, ...usual.map((level) => level - centre));
   const peak = Math.max(...levels) - centre;
   if (peak <= ERRORS_MIN * noise) return 0;
   const lastHigh = levels.findLastIndex((level) => level - centre > peak / 2);

@@ -27,7 +27,7 @@ import { isPermanent } from '../../sim/faults/index.js';
 import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
 import { roundUp } from '../evaluate/steadiness.js';
-import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
+import { BUDGET, CLEAR_FACTOR, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, endOf, hasLastingLoad, isCyclic, longestCycle, regularWork } from '../run/course.js';
 import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
@@ -115,6 +115,14 @@ const isOverloaded = (...trials: readonly (Trial | undefined)[]): boolean =>
       pendingIn(each).length === 0,
   );
 
+/** Whether two successive pilot runs miss a bound by far, without any sign of a change. */
+const staysMissed = (earlier: Trial | undefined, trial: Trial): boolean =>
+  earlier !== undefined &&
+  missesOf(earlier).size > CLEAR_FACTOR - 1 &&
+  missesOf(trial).size >= missesOf(earlier).size &&
+  pendingIn(trial).length === 0 &&
+  trial.evaluator.steadiness.stocks.drifts().length === 0;
+
 /** @param isMeasured whether the result will be measured, and not only give the warm-up */
 function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): Procedure<Scenario> {
   const isOpen = stated.timing!.open.includes('warmUp');
@@ -143,7 +151,9 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
       const operations = totalOf(goodputOf(first.evaluator.merged, []), 'offered');
       const rate =
         sumOf(stated.clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) / SECOND || operations / length;
-      const wanted = isMeasured ? Math.max(rate && OPERATIONS.min / rate, spans(RUNS_FOR_SPREAD).steady) : 0;
+      // Near saturation, a precise value needs very long runs. A bound that is missed by far needs none.
+      const steady = missesOf(trial).size > CLEAR_FACTOR - 1 ? 0 : spans(RUNS_FOR_SPREAD).steady;
+      const wanted = isMeasured ? Math.max(rate && OPERATIONS.min / rate, steady) : 0;
       return fixed(
         stated,
         warmUp,
@@ -152,7 +162,7 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
     }
     const next = Math.max(GROWTH * duration, due);
     if (isOverloaded(earlier, trial)) return earlier!.scenario;
-    if (next > reach) return trial.scenario;
+    if (next > reach || staysMissed(earlier, trial)) return trial.scenario;
     earlier = trial;
     trial = yield* trialOf(fixed(stated, isOpen ? roundUp(WARM_UP_SHARE * next) : guess, next), models, [
       stated.seed,

@@ -33,6 +33,9 @@ export interface DesignOptions
   readonly advice: boolean;
 }
 
+/** One run can decide a verdict, but the chart of the tail needs more. */
+const RUNS_MIN = 4;
+
 /** Returns the exit code, which says only whether the document is complete. */
 export async function reportDesign(file: string, options: DesignOptions): Promise<number> {
   const { out, seed, runs, set = [] } = options;
@@ -41,7 +44,12 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
   const loaded = await source.load(settings);
   tryFolder(out);
   const found = await withRunner(options, async (runner) => {
-    const ran = await runScenario(source, loaded, { ...options, settings, follow: 'system' }, runner);
+    const ran = await runScenario(
+      source,
+      loaded,
+      { ...options, settings, follow: 'system', runsMin: RUNS_MIN },
+      runner,
+    );
     if (ran === undefined) return undefined;
     const capacity = loadOf(loaded.scenario) ? await capacityOf(source, options, runner) : { missing: [] };
     const modes = await runFailureModes({ ...options, source, settings }, runner);

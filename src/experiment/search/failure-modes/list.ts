@@ -33,7 +33,7 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
       : group.lifecycle || count === 0
         ? `random(${of})`
         : `${of}/1`;
-    const subject = `${of}: ${role ?? (count === 1 && !group.lifecycle ? 'only node' : 'one node')}`;
+    const subject = `${role ? `the ${role}` : count === 1 && !group.lifecycle ? 'the only node' : 'one node'} of ${of}`;
     // `isolate` would leave the clients connected.
     const others = [
       ...(scenario.nodes.length > 1 ? [`others(all, ${of})`] : []),
@@ -49,7 +49,7 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
         mayFailOver: role !== undefined,
       },
       { kind: 'node slow', of, text: `${subject} slow`, fault: `slow(${node}, by=${SLOWDOWN})` },
-      { kind: 'group unreachable', of, text: `${of}: unreachable`, fault: `partition(${cut})` },
+      { kind: 'group unreachable', of, text: `${of} unreachable`, fault: `partition(${cut})` },
     ];
   });
   const mayFailOver = ofGroups.some((each) => each.mayFailOver);

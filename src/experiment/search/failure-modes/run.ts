@@ -14,7 +14,7 @@ import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
 import { withTimes } from '../../../scenario/timing.js';
 import { slowestTimerOf } from '../../collapse/triggers.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { addsRuns, BUDGET, RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
+import { addsRuns, RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
 import { periodOf } from '../../explain/aggregate.js';
 import type { Point } from '../../run/job.js';
@@ -38,6 +38,9 @@ const LENGTH: Duration = 30 * SECOND;
 const LIGHT_LOAD = 10;
 /** A fault lasts twice as long as a failover, so a design that copes has recovered by this share of it. */
 const RECOVERED_BY = 0.75;
+/** A row that is this close to its bound stays undecided. Its command tries more seeds. */
+const RUNS_MAX = 16;
+const STOPPING = { runsMax: RUNS_MAX };
 const ADDED_ERRORS_MAX = 0.001;
 
 /** `missing` names the modes that an interrupt has left without a result. */
@@ -49,7 +52,8 @@ export async function runFailureModes(
   const base = await source.load(settings);
   const modes = modesOf(base);
   const found = new Map<Mode, FailureMode>();
-  const line = runner.progress({ label: `${source.file}: failure modes`, runs: modes.length });
+  const line = runner.progress({ label: source.file, runs: undefined });
+  let runs = 0;
   const executor = await runner.executor(modes.length);
   // Each mode needs its runs one after the other, so several modes share the threads and one line of progress.
   const shared: Runner = {
@@ -58,7 +62,17 @@ export async function runFailureModes(
       return runner.stopped;
     },
     executor: async () => executor,
-    progress: () => ({ update: () => line.update(found.size), end() {} }),
+    progress() {
+      let counted = 0;
+      return {
+        update(done) {
+          runs += done - counted;
+          counted = done;
+          line.update(runs, `${found.size} of ${modes.length} failure modes, `);
+        },
+        end() {},
+      };
+    },
   };
   const waiting = modes.values();
   const work = async () => {
@@ -135,7 +149,7 @@ async function runMode(
   const settings = settingsFor(mode, length, base.scenario);
   const point = pointOf(study, mode, settings);
   const hasFixedRuns = study.runs !== undefined || !addsRuns(point.scenario);
-  const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: BUDGET.runsMax }, point.scenario);
+  const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: RUNS_MAX }, point.scenario);
   const found = await runProcedure(examine(point, seeds, hasFixedRuns), point, runner);
   if (found === undefined || found.runs.length === 0) return undefined;
   const { scenario, decision, runs } = found;
@@ -165,13 +179,13 @@ function* examine(
   hasFixedRuns: boolean,
 ): Procedure<{ readonly scenario: Scenario; readonly decision: Decision; readonly runs: Runs }> {
   const scenario = yield* chooseTimes(stated, models);
-  const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : {});
+  const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
   const collector = collect();
   yield { scenario, seeds: seedsOf(seeds[0]!, RUNS_FOR_SPREAD), collector };
   return {
     scenario,
     runs: collector.values,
-    decision: yield* decide({ scenario: stated, models, hasFixedRuns }, measured),
+    decision: yield* decide({ scenario: stated, models, hasFixedRuns, stopping: STOPPING }, measured),
   };
 }
 

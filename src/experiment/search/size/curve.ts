@@ -1,4 +1,5 @@
 /** Measures the curve around the answer of `size` or `limit`. A search tests too few values for a chart. */
+
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import type { LimitResult } from '../../../analysis/results/limit.js';
 import type { Row } from '../../../analysis/results/result.js';
@@ -9,6 +10,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { accepts } from '../../../scenario/source.js';
 import { windowsOf, withTimes } from '../../../scenario/timing.js';
 import { rateIn } from '../../collapse/examine.js';
+import { ANY_LENGTH } from '../../evaluate/steadiness.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { type Aggregate, createAggregate, periodOf } from '../../explain/aggregate.js';
 import { resourcesOf } from '../../explain/utilisation.js';
@@ -80,18 +82,23 @@ export const curveAt =
       });
     const collect = ({ scenario, models }: Point) => {
       const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
+      // Short runs withhold the latencies near saturation, where the curve needs them most.
+      const rough = createAggregate(scenario, runner.version, undefined, ANY_LENGTH);
       const add = (outcome: RunOutcome) => {
         if (outcome.kind === 'finished' && outcome.summary.stopped === undefined)
-          aggregate.add(outcome.summary);
+          for (const each of [aggregate, rough]) each.add(outcome.summary);
       };
-      return { aggregate, add };
+      return { aggregate, rough, add };
     };
     const seeds = seedsOf(result.seeds[0]!, RUNS_FOR_SPREAD);
     const plan = { variants, seeds, collect, isPart: true, label: `${source.file}: measuring the curve` };
     const points: CurvePoint[] = [];
     for await (const { variant, collector, isComplete } of runVariants(plan, runner))
       if (isComplete && collector.aggregate.evaluator.runs.length > 0)
-        points.push({ ...axis.describe(variant.value), ...metricsOf(variant.scenario, collector.aggregate) });
+        points.push({
+          ...axis.describe(variant.value),
+          ...metricsOf(variant.scenario, collector.aggregate, collector.rough),
+        });
     return points;
   };
 
@@ -113,8 +120,14 @@ function withTimesOf({ evaluation: { trial, events } }: TestedValue, scenario: S
   return { ...timed, expect: timed.expect.filter(isBounded) };
 }
 
-function metricsOf(scenario: Scenario, aggregate: Aggregate): Omit<CurvePoint, 'text' | 'number'> {
-  const { expectations, rows, seeds } = aggregate.result();
+function metricsOf(
+  scenario: Scenario,
+  aggregate: Aggregate,
+  rough: Aggregate,
+): Omit<CurvePoint, 'text' | 'number'> {
+  const { expectations, rows, seeds } = (
+    aggregate.evaluator.steadiness.steadiness.kind === 'too short' ? rough : aggregate
+  ).result();
   const isOfClients = ({ of, operation, metric, quantile }: Row) =>
     operation === 'all' &&
     scenario.clients.some(({ name }) => name === of) &&
