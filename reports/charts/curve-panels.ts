@@ -19,7 +19,7 @@ export type Shared = Pick<SweptPanel, 'xs' | 'xTitle' | 'xUnit' | 'markers' | 'l
   readonly x: Spec;
 };
 
-export const HALF = { width: 272, height: 92 };
+export const HALF = { width: 272, height: 105 };
 const THIRD = { width: 160, height: 110 };
 const RESOURCES_MAX = 3;
 
@@ -65,7 +65,7 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
       ? curvePanel({
           ...shared,
           ...THIRD,
-          x: { ...shared.x, axis: { ...(shared.x.axis as Spec), tickCount: 4 } },
+          x: { ...shared.x, axis: { ...(shared.x.axis as Spec), tickCount: 3 } },
           heading,
           title: unitText(unit),
           rows,

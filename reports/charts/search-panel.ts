@@ -77,7 +77,9 @@ export function searchPanels(
     criterionPanel(deciding!, shown, { ...shared, width: WIDTH, height }, result),
     ...inRowsOf(
       2,
-      others.map((each) => criterionPanel(each, shown, { ...shared, ...HALF })),
+      others.map((each) =>
+        criterionPanel(each, shown, { ...shared, ...HALF, ...(others.length === 1 && { width: WIDTH }) }),
+      ),
     ),
     ...inRowsOf(3, curvePanels(result, shared)),
   ];

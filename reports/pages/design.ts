@@ -1,10 +1,10 @@
 /** Composes the design document of a scenario file: summary, system, capacity, latency, failure modes and assumptions. */
 
-import { formatCount } from '../../src/analysis/format.js';
+import { trimZeros } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
 import { groupedBy } from '../../src/kernel/collect.js';
-import { formatRatio } from '../../src/kernel/format.js';
+import { formatNumber, formatRatio } from '../../src/kernel/format.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { causeText, remedyText } from '../advice-text.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
@@ -19,7 +19,7 @@ import { costRemarks } from './cost.js';
 import type { Chapter } from './document.js';
 import { failureFindings, failureTable, harmfulOf, wordsOf, worstFailureText } from './failure-modes.js';
 import { measuredCell } from './metric-cells.js';
-import { basisOf, remark, resultPage, sentence } from './overview.js';
+import { basisOf, remark, resultPage, sentence, withUnitsJoined } from './overview.js';
 import {
   type Block,
   type ChartBlock,
@@ -41,7 +41,12 @@ export interface DesignParts {
   readonly assumptions: readonly Assumption[];
 }
 
-const asBlock = (each: Remark): Block => ({ kind: 'remark', role: 'finding', ...each });
+const asBlock = (each: Remark): Block => ({
+  kind: 'remark',
+  role: 'finding',
+  ...each,
+  text: withUnitsJoined(each.text, '\u00a0'),
+});
 
 const missingTexts = ({ missing }: DesignResult): string[] =>
   missing.length === 0
@@ -163,7 +168,9 @@ function headroomText({ limit }: DesignResult): string {
     return limit.interrupted ? 'Not measured' : 'None. No tested load is shown to meet the objectives';
   const share = Math.round(100 * (held / stated - 1));
   const isExact = failureAbove(limit) !== undefined && !distantFailureOf(limit) && !limit.interrupted;
-  const amount = share > 0 ? `${isExact ? '' : 'At least '}${formatCount(share)} %` : 'None';
+  const size =
+    share < 100 ? `${share} %` : `${trimZeros(formatNumber(held / stated, 2))} times the planned load`;
+  const amount = share > 0 ? `${isExact ? '' : 'At least '}${size}` : 'None';
   return `${amount}. The objectives hold up to ${loadText(limit, held)}, and the planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}`;
 }
 

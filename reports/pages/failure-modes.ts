@@ -8,7 +8,7 @@ import { joinedRange } from '../charts/text.js';
 import { timeText, whenText } from '../follow-up-text.js';
 import { reasonFact } from '../reason-text.js';
 import { measuredCell, metricText } from './metric-cells.js';
-import { remark } from './overview.js';
+import { remark, withUnitsJoined } from './overview.js';
 import { type Cell, left, type Remark, right, type Table, verdictCell } from './page.js';
 import { type StudyColumn, studyTable } from './study-table.js';
 
@@ -48,7 +48,8 @@ function recoveryCell({ recovery_s }: FailureMode): Cell {
   if (value === null) return { text: 'not in the run' };
   return {
     text: roughly(value),
-    ...(ciLow !== null && { interval: joinedRange(roughly(ciLow), roughly(ciHigh!)) }),
+    ...(ciLow !== null &&
+      roughly(ciLow) !== roughly(ciHigh!) && { interval: joinedRange(roughly(ciLow), roughly(ciHigh!)) }),
   };
 }
 
@@ -64,7 +65,8 @@ export function failureTable(modes: readonly FailureMode[], design: Design, hasI
   const columns: StudyColumn<FailureMode>[] = [
     {
       head: left('Failure', 10),
-      cellOf: ({ text, length_s }) => (length_s === usual ? text : `${text} (${timeText(length_s)})`),
+      cellOf: ({ text, length_s }) =>
+        length_s === usual ? text : `${text} (${withUnitsJoined(timeText(length_s), '\u00a0')})`,
     },
     ...(hasSeveralClients
       ? [{ head: left('Worst hit', 2), cellOf: ({ client = '' }: FailureMode) => client }]
@@ -104,8 +106,14 @@ export function failureTable(modes: readonly FailureMode[], design: Design, hasI
 export function failureFindings({ failureModes, missing }: DesignResult): Remark[] {
   const critical = (...kinds: readonly FailureMode['kind'][]) =>
     listed(
-      failureModes.flatMap(({ kind, of, isCritical, isIdle }) =>
-        isCritical && !isIdle && kinds.includes(kind) ? (kind === 'zone lost' ? `zone ${of}` : of) : [],
+      failureModes.flatMap(({ kind, of, node, isCritical, isIdle }) =>
+        isCritical && !isIdle && kinds.includes(kind)
+          ? kind === 'zone lost'
+            ? `zone ${of}`
+            : kind === 'node lost'
+              ? `${node} of ${of}`
+              : of
+          : [],
       ),
     ) || (missing.length > 0 ? 'none so far' : 'none');
   const folded = (label: string, modes: readonly FailureMode[]) =>

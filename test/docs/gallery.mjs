@@ -92,21 +92,13 @@ for (const [command, scenario, args, charts] of wanted) {
   }
 }
 
-/** The commands whose results make up the design document. */
-const REVIEW = [
-  ['run'],
-  ['limit'],
-  ['size', '--vary', 'nodes.postgres.count=3..5', '--slo', 'p99(users) < 100ms in every 10s'],
-  ['compare', '--set', 'nodes.postgres.count=4'],
-];
-
 if (words.length === 0 || words.includes('design-review')) {
-  const results = join(out, 'review');
   const document = join(root, 'reports/gallery/design-review');
-  for (const [command, ...args] of REVIEW)
-    foretell(command, 'scenarios/designs/web-stack.yaml', ...args, '--out', results);
-  foretell('report', join(results, 'web-stack'), '--out', join(out, 'document'));
+  foretell('report', 'scenarios/designs/web-stack.yaml', '--out', join(out, 'document'));
   rmSync(document, { recursive: true, force: true });
-  cpSync(join(out, 'document'), document, { recursive: true, filter: (path) => !path.endsWith('.html') });
+  cpSync(join(out, 'document'), document, {
+    recursive: true,
+    filter: (path) => !/\.(html|json)$/.test(path),
+  });
   console.log('reports/gallery/design-review/report.md');
 }

@@ -32,6 +32,7 @@ const failureMode = record(
     assumed,
     kind: oneOf('The kind of failure.', ['node lost', 'node slow', 'group unreachable', 'zone lost']),
     of: text('The node group or the zone.'),
+    node: text('Which node of the group fails, such as the leader.').exactOptional(),
     length_s: number('How long the fault lasts.'),
     client: text('The client group that suffers most. Absent if there are no clients.').exactOptional(),
     errors: estimate('The share of its operations during the fault that failed.'),

@@ -25,17 +25,26 @@ export function risesOf(scenario: Scenario): Period[] {
   });
 }
 
-export function gridOf(scenario: Scenario): Grid {
+export function gridOf(scenario: Scenario, hasImpact = scenario.timing?.hasImpact === true): Grid {
   const { expect, observe, warmUp, duration } = scenario;
   const required = [...expect, ...observe]
     .flatMap((each) => (each.kind === 'series' && each.window ? slidingWindows(each.window, scenario) : []))
-    .flatMap(({ from, to }) => [from, to]);
+    .flatMap(({ from, to }) => [from, to])
+    .concat(hasImpact ? impactCuts(scenario) : []);
   return createGrid({ warmUp, duration, required }, [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
     ...risesOf(scenario).flatMap(({ from, to }) => [from, to]),
     ...recoveryCuts(scenario),
   ]);
 }
+
+/** The time of a recovery is measured in steps of this share of the fault, up to three times its length. */
+const IMPACT_STEPS = 30;
+
+const impactCuts = ({ faults }: Scenario): number[] =>
+  faults.flatMap(({ at, duration = 0 }) =>
+    numbersFrom(1, 3 * IMPACT_STEPS).map((i) => at + Math.round((i * duration) / IMPACT_STEPS)),
+  );
 
 /** After a long warm-up, the windows are too coarse to show when the system has recovered. */
 function recoveryCuts(scenario: Scenario): number[] {

@@ -6,11 +6,12 @@ import { stocksOf } from '../../analysis/record/stocks.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { settlingOf, transientOf } from '../../analysis/stats/drift.js';
 import { cached } from '../../kernel/cached.js';
-import { numbersFrom } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { disturbedFrom } from './course.js';
 import { canBeDiluted } from './disturbed-bounds.js';
+import { gridOf } from './grid.js';
 
 interface Evaluated {
   readonly evaluations: readonly Evaluation[];
@@ -43,13 +44,17 @@ export const evaluationsOf = (
   });
 
 /**
- * When failures, latencies and queues are back at their levels from before the instant `from`, or have settled at
+ * When failures, latencies and queues are back at their levels from before the first disturbance, or have settled at
  * others. Returns `Infinity` if the run does not show that. Failures never count as settled, because a failover may end them.
  */
-export function recoveryOf({ timeSeries }: RunRecord, from: Instant): Instant {
-  const { grid } = timeSeries;
-  const start = cellAt(grid, from);
-  const cells = stocksOf(timeSeries, numbersFrom(0, grid.borders.length))
+export function recoveryOf(scenario: Scenario, { timeSeries }: RunRecord): Instant {
+  // A failure mode has finer cells, but must get the same times as its replay.
+  const grid = gridOf(scenario, false);
+  const start = cellAt(grid, disturbedFrom(scenario));
+  const cells = stocksOf(
+    timeSeries,
+    grid.borders.map((at) => cellAt(timeSeries.grid, at)),
+  )
     .filter(({ kind }) => kind !== 'use')
     .map(({ kind, levels, grain }) => {
       const after = levels.slice(start);

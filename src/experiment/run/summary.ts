@@ -20,7 +20,6 @@ import { type Expectation, evaluate } from '../../scenario/expectations/index.js
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Effects, effectsOf } from './acted.js';
-import { disturbedFrom } from './course.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 import type { Impact } from './impact.js';
 import { recoveryOf } from './outage.js';
@@ -130,7 +129,7 @@ export function summarise(
     stocks: stocksOf(record.timeSeries),
     ...(scenario.timing?.isChosen &&
       stopped === undefined && {
-        recoveredAt: Math.max(recoveryOf(record, disturbedFrom(scenario)), endOfPlans(scenario, record)),
+        recoveredAt: Math.max(recoveryOf(scenario, record), endOfPlans(scenario, record)),
       }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
     collected,

@@ -13,7 +13,7 @@ import { requirementsOf } from '../../verdict/trials.js';
 import { faultOf, placesOf } from '../losses.js';
 import { availabilityOf } from '../size/slo.js';
 
-export interface Mode extends Pick<FailureMode, 'kind' | 'of' | 'text'> {
+export interface Mode extends Pick<FailureMode, 'kind' | 'of' | 'node' | 'text'> {
   /** The fault in the notation of `--surviving`. */
   readonly fault: string;
   /** Whether the fault may start a failover. */
@@ -28,12 +28,12 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
     const roles = [...Object.keys(models.get(group.model)!.selectors ?? {}), ...rolesOfSteps(stepsOf(group))];
     const role = count > 1 ? roles.find((each) => IN_CHARGE.includes(each)) : undefined;
     // A sharded group has several leaders, and a group that changes its size may have no first node.
-    const node = role
+    const selector = role
       ? `random(${role}(${of}))`
       : group.lifecycle || count === 0
         ? `random(${of})`
         : `${of}/1`;
-    const subject = `${role ? `the ${role}` : count === 1 && !group.lifecycle ? 'the only node' : 'one node'} of ${of}`;
+    const node = role ? `the ${role}` : count === 1 && !group.lifecycle ? 'the only node' : 'one node';
     // `isolate` would leave the clients connected.
     const others = [
       ...(scenario.nodes.length > 1 ? [`others(all, ${of})`] : []),
@@ -44,11 +44,18 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
       {
         kind: 'node lost',
         of,
-        text: `${subject} lost`,
-        fault: `crash(${node})`,
+        node,
+        text: `${node} of ${of} lost`,
+        fault: `crash(${selector})`,
         mayFailOver: role !== undefined,
       },
-      { kind: 'node slow', of, text: `${subject} slow`, fault: `slow(${node}, by=${SLOWDOWN})` },
+      {
+        kind: 'node slow',
+        of,
+        node,
+        text: `${node} of ${of} slow`,
+        fault: `slow(${selector}, by=${SLOWDOWN})`,
+      },
       { kind: 'group unreachable', of, text: `${of} unreachable`, fault: `partition(${cut})` },
     ];
   });

@@ -34,6 +34,7 @@ export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
 }
 
 const LENGTH: Duration = 30 * SECOND;
+const LENGTH_STEP: Duration = 5 * SECOND;
 /** Timers decide the time of a failover, so it is measured at a light load. */
 const LIGHT_LOAD = 10;
 /** A fault lasts twice as long as a failover, so a design that copes has recovered by this share of it. */
@@ -136,7 +137,10 @@ async function lengthOf(
     { seeds: [timed.seed], collect },
     runner,
   );
-  return Math.max(LENGTH, Math.round((2 * (probe?.values[0]?.impact.failover ?? 0)) / SECOND) * SECOND);
+  return Math.max(
+    LENGTH,
+    Math.round((2 * (probe?.values[0]?.impact.failover ?? 0)) / LENGTH_STEP) * LENGTH_STEP,
+  );
 }
 
 async function runMode(
@@ -159,6 +163,7 @@ async function runMode(
     text: mode.text,
     kind: mode.kind,
     of: mode.of,
+    ...(mode.node && { node: mode.node }),
     length_s: length / SECOND,
     verdict,
     reasons,
@@ -192,7 +197,8 @@ function* examine(
 function estimateOf(values: readonly number[], max = Infinity): FailureMode['errors'] {
   if (values.length === 0 || !values.every(Number.isFinite))
     return { value: null, ciLow: null, ciHigh: null };
-  const interval = meanInterval(values);
+  // Equal values do not show a spread.
+  const interval = new Set(values).size > 1 && meanInterval(values);
   return {
     value: mean(values),
     ciLow: interval ? Math.max(0, interval.low) : null,

@@ -1,0 +1,112 @@
+/** `foretell report` with a scenario file, on a system whose failure modes follow from arithmetic. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type DesignResult, designResult } from '../../../src/analysis/results/design.js';
+import { foretellIn } from '../../support/foretell.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-design-'));
+const foretell = foretellIn(folder);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+writeFileSync(
+  join(folder, 'shop.yaml'),
+  `
+duration: 60s
+nodes:
+  api:
+    model: service
+    count: 2
+    price: { node: $50/month }
+    params: { cores: 1, operations: [ compute 100ms, call db.write, call tips ] }
+    calls: { db: { timeout: 200ms }, tips: { timeout: 50ms, fallback: value(null) } }
+  tips: { model: service, params: { operations: [ wait 10ms ] } }
+  db: { model: database, count: 2, params: { service: 2ms, failoverAfter: 20s } }
+clients:
+  users: { target: api, arrivals: poisson(8/s), balance: round-robin, timeout: 2s }
+expect: [ "p90(users) < 400ms" ]
+`,
+);
+
+let design: DesignResult;
+beforeAll(() => {
+  design = designResult.parse(
+    JSON.parse(foretell('report', 'shop.yaml', '--json', '--no-advice', '--jobs', '2').stdout),
+  );
+}, 300_000);
+
+const mode = (name: string) => design.failureModes.find(({ text }) => text === name)!;
+
+test('without health checks, one of two nodes takes half of the requests with it', () => {
+  const { errors, recovery_s, isCritical } = mode('one node of api lost');
+  expect(errors.value).toBeCloseTo(0.5, 1);
+  expect(Math.abs(recovery_s!.value! - 30)).toBeLessThan(2.5);
+  expect(isCritical).toBe(true);
+});
+
+test('the loss of a primary lasts twice its failover, which restores the SLO', () => {
+  const { length_s, errors, recovery_s, isCritical, verdict } = mode('the primary of db lost');
+  expect([length_s, verdict, isCritical]).toEqual([40, 'fail', false]);
+  expect(errors.value).toBeCloseTo(0.5, 1);
+  expect(Math.abs(recovery_s!.value! - 20)).toBeLessThan(2.5);
+});
+
+test('a group with a fallback is no hard dependency, and its rows are folded', () => {
+  const markdown = readFileSync(join(folder, design.files.markdown!), 'utf8');
+  expect(design.failureModes).toHaveLength(9);
+  expect(design.failureModes[0]!.kind).toBe('group unreachable');
+  expect(markdown).toContain('**Hard dependencies:** api and db.');
+  expect(markdown).toMatch(/\*\*Harmless:\*\*.*tips unreachable/);
+  expect(markdown).toContain('p90 latency of users below 400 ms');
+});
+
+test('the command of a row repeats its result', () => {
+  const { replay, expectations, period } = mode('db unreachable');
+  const args = replay.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
+  const replayed = JSON.parse(foretell(...args.slice(1), '--json', '--no-advice', '--no-report').stdout);
+  expect([replayed.period, replayed.expectations]).toEqual([period, expectations]);
+});
+
+test('the capacity curve goes from a light load to beyond the 20/s of two cores', () => {
+  const curve = design.limit!.curve!;
+  expect(curve.length).toBeGreaterThanOrEqual(8);
+  expect(curve[0]!.number).toBeLessThan(5);
+  expect(curve.at(-1)!.number).toBeGreaterThan(20);
+  for (const { number, rows } of curve)
+    expect(rows.find(({ of }) => of === 'api cores')!.value).toBeCloseTo(Math.min(1, number / 20), 1);
+});
+
+test('size measures the cost on both sides of its answer, but only for a report', () => {
+  const size = (...more: string[]) =>
+    JSON.parse(
+      foretell('size', 'shop.yaml', '--vary', 'nodes.api.count=1..3', '--json', '--no-advice', ...more)
+        .stdout,
+    );
+  const [drawn, plain] = [[], ['--no-report']].map((more) => size(...more));
+  expect(drawn.steps).toEqual(plain.steps);
+  expect(plain.curve).toBeUndefined();
+  const curve: NonNullable<DesignResult['limit']>['curve'] = drawn.curve;
+  expect(curve!.map(({ rows }) => Math.round(rows.find(({ metric }) => metric === 'cost')!.value!))).toEqual([
+    50, 100, 150, 200,
+  ]);
+});
+
+test('after the time limit, the document names what is missing', () => {
+  const { status, stdout } = foretell(
+    'report',
+    'shop.yaml',
+    '--json',
+    '--for',
+    '3s',
+    '--runs',
+    '200',
+    '--out',
+    'part',
+  );
+  expect(status).toBe(2);
+  expect(designResult.parse(JSON.parse(stdout)).missing).toContain('db unreachable');
+  expect(readFileSync(join(folder, 'part/report.md'), 'utf8')).toMatch(
+    /These parts are missing: .*db unreachable/,
+  );
+});
