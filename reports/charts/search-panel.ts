@@ -144,7 +144,14 @@ function rowsOf(criterion: Criterion, points: readonly Measured[], by: number) {
     criterion,
     points.flatMap((each) => (isTested(each) && each.verdict === 'pass' ? (at(each)?.value ?? []) : [])),
   );
-  const place = (value: number) => by * Math.min(range.high, Math.max(range.low, value));
+  // One wide interval must not flatten the curve either.
+  const top =
+    2 *
+    highest([
+      criterion.bound,
+      ...points.flatMap((each) => at(each)?.value ?? []).filter((value) => value <= range.high),
+    ]);
+  const place = (value: number) => by * Math.min(range.high, top || Infinity, Math.max(range.low, value));
   return points.map((point) => {
     const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
     const own = {
@@ -249,14 +256,16 @@ export function verticalAxis(
   const title = metric === '' ? unitText(unit) : withUnit(metric, unit);
   const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
   if (unit === 'ms') return inTimeUnit(axis);
-  if (unit !== 'ratio' || bound < 0.9) return axis;
+  if (unit !== 'ratio') return axis;
+  const upToAll = { title, tickCount: 5, labelExpr: "datum.value > 100 ? '' : datum.label" };
+  if (bound < 0.9) return { ...axis, axis: upToAll };
   const gap = highest(values.map((value) => 100 - value)) || 1;
   const scale = {
     domain: [tidy(Math.max(0, 100 - 1.25 * gap)), tidy(100 + (40 / height) * gap)],
     nice: false,
     zero: false,
   };
-  return { ...axis, scale, axis: { title, tickCount: 5, labelExpr: "datum.value > 100 ? '' : datum.label" } };
+  return { ...axis, scale, axis: upToAll };
 }
 
 /** Half the size of a mark and of a line of text, in pixels. */

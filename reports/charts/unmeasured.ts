@@ -49,7 +49,11 @@ function bandsOf(places: readonly Place[], x: Spec, width: number, height: numbe
     bands.push({ x: band.x, x2: edge(i + 1), reasons: [...band.reasons, missing] });
   });
   const labels = bands.map(({ x, x2, reasons }) => {
-    const text = [...new Set(reasons)].slice(0, 2).map(unmeasuredText).join(' or ');
+    const both = [...new Set(reasons)].slice(0, 2).map(unmeasuredText).join(' or ');
+    const text =
+      textWidth(both, LABEL_SIZE) + 6 <= Math.max(x2 - x, 0.8 * height)
+        ? both
+        : unmeasuredText(isUnbounded(reasons[0]) ? 'off the scale' : reasons[0]);
     return {
       text,
       x: (x + x2) / 2,

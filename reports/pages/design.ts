@@ -5,8 +5,8 @@ import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
 import { groupedBy } from '../../src/kernel/collect.js';
 import { formatNumber, formatRatio } from '../../src/kernel/format.js';
-import { firstFew } from '../../src/kernel/text.js';
-import { causeText, remedyText } from '../advice-text.js';
+import { firstFew, listed } from '../../src/kernel/text.js';
+import { remedyText } from '../advice-text.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
 import { stabilityFinding } from '../charts/stability-text.js';
@@ -56,6 +56,7 @@ const missingTexts = ({ missing }: DesignResult): string[] =>
 export function designChapters(design: DesignResult, { charts, assumptions }: DesignParts): Chapter[] {
   const { run, limit, question, failureModes } = design;
   const chart = (name: string) => charts.filter((each) => each.name === name);
+  const isTooShort = run.steadiness.kind === 'too short' && chart('latency-percentiles').length === 0;
   const stability = limit && stabilityFinding(limit);
   const chapters: Chapter[] = [
     {
@@ -73,9 +74,25 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
     { heading: 'System', blocks: chart('system-graph') },
     {
       heading: 'Capacity',
-      blocks: [...chart('limit'), ...(stability ? [paragraph(sentence(stability))] : [])],
+      blocks: [
+        ...chart('limit'),
+        ...(stability
+          ? [
+              paragraph(
+                `A separate test checks whether the design comes back after short disturbances, during which it may miss its objectives. ${sentence(stability)}`,
+              ),
+            ]
+          : []),
+      ],
     },
-    { heading: 'Latency', blocks: [...chart('latency-percentiles'), ...chart('critical-path')] },
+    {
+      heading: 'Latency',
+      blocks: [
+        ...chart('latency-percentiles'),
+        ...chart('critical-path'),
+        ...(isTooShort ? [note('The stated duration is too short for a chart of the percentiles.')] : []),
+      ],
+    },
     { heading: 'Failure modes', blocks: failureModes.length === 0 ? [] : failureBlocks(design) },
     { heading: 'Assumptions that matter', blocks: [{ kind: 'list', texts: mainAssumptions(design) }] },
     {
@@ -161,8 +178,11 @@ function verdictText(design: DesignResult): string {
   return `${lead} its objectives (SLO) ${conditions}: ${[what, whenText(followUp) ?? []].flat().join(', ')}`;
 }
 
-function headroomText({ limit }: DesignResult): string {
-  if (!limit?.load) return 'Not measured';
+function headroomText({ limit, missing }: DesignResult): string {
+  if (!limit?.load)
+    return missing.length > 0
+      ? 'Not measured'
+      : 'Not measured, because no clients have a load that can be raised';
   const { stated, held } = limit.load;
   if (held === null)
     return limit.interrupted ? 'Not measured' : 'None. No tested load is shown to meet the objectives';
@@ -176,7 +196,7 @@ function headroomText({ limit }: DesignResult): string {
 
 function bottleneckText({ limit }: DesignResult): string {
   if (limit?.bottleneck && limit.relief)
-    return `${capital(causeText(limit.bottleneck))}, confirmed by simulations that ${limit.relief.label}`;
+    return `${capital(listed(limit.bottleneck.map(({ subject }) => subject)))}, confirmed by simulations that ${limit.relief.label}`;
   const busiest = limit?.resources.find(({ size }) => size !== null);
   if (busiest === undefined) return limit ? 'None was confirmed' : 'Not measured';
   return `None was confirmed. The busiest resource at the limit is the ${busiest.resource} of ${busiest.group} (${formatRatio(busiest.utilisation)})`;
@@ -209,6 +229,7 @@ function failureBlocks(design: DesignResult): Block[] {
 
 /** The defaults that acted come first, because nobody has chosen them. */
 function mainAssumptions({ run, limit, failureModes }: DesignResult): string[] {
+  const period = limit?.answer && (limit.answer.period ?? run.period);
   const all = [
     { where: '', assumed: run.assumed },
     ...failureModes.map(({ text, assumed }) => ({ where: ` (with ${text})`, assumed })),
@@ -226,6 +247,11 @@ function mainAssumptions({ run, limit, failureModes }: DesignResult): string[] {
             3,
           )}.`,
         ]),
+    ...(period && run.expectations.some(({ metric }) => metric?.maximum)
+      ? [
+          `The capacity holds for the worst values within ${timeText(period.duration_s - period.warmUp_s)}. A longer period has higher peaks, and so a lower capacity.`,
+        ]
+      : []),
     ...[run.traffic ?? [], notReachedText(run.followUp) ?? [], warningTexts(run)].flat().map(sentence),
     'All numbers come from a simulation with the service times and the load in the appendix. They were not measured on the real system.',
   ];

@@ -8,7 +8,7 @@ import { joinedRange } from '../charts/text.js';
 import { timeText, whenText } from '../follow-up-text.js';
 import { reasonFact } from '../reason-text.js';
 import { measuredCell, metricText } from './metric-cells.js';
-import { remark, withUnitsJoined } from './overview.js';
+import { withUnitsJoined } from './overview.js';
 import { type Cell, left, type Remark, right, type Table, verdictCell } from './page.js';
 import { type StudyColumn, studyTable } from './study-table.js';
 
@@ -20,6 +20,8 @@ export const harmfulOf = ({ failureModes }: Design): FailureMode[] =>
 export const wordsOf = ({ objectives }: Design, text: string): string =>
   objectives.find((each) => each.text === text)?.words ?? text;
 
+const NONE = measuredCell(undefined);
+
 const roughly = (time_s: number): string =>
   timeText(time_s < 10 ? Number(time_s.toFixed(1)) : Math.round(time_s));
 
@@ -29,7 +31,9 @@ function missedText({ reasons, followUp, client }: FailureMode, { objectives }: 
     if (reason.kind !== 'expectation') return [];
     const { text, metric } = reason.expectation;
     const value =
-      metric?.value == null || metric.row.of === client ? '' : ` (${metricText(metric.value, metric.unit)})`;
+      metric?.value == null || metric.row.of === client
+        ? ''
+        : ` (${metric.name.split('(')[0]} ${metricText(metric.value, metric.unit)})`;
     return `${objectives.findIndex((each) => each.text === text) + 1}${value}`;
   });
   return [
@@ -43,7 +47,7 @@ function missedText({ reasons, followUp, client }: FailureMode, { objectives }: 
 }
 
 function recoveryCell({ recovery_s }: FailureMode): Cell {
-  if (recovery_s === undefined) return { text: '–' };
+  if (recovery_s === undefined) return NONE;
   const { value, ciLow, ciHigh } = recovery_s;
   if (value === null) return { text: 'not in the run' };
   return {
@@ -80,15 +84,20 @@ export function failureTable(modes: readonly FailureMode[], design: Design, hasI
       head: right('SLO back after', 8, { brief: 'Back after' }),
       cellOf: (mode) => shown(recoveryCell(mode)),
     },
-    ...(modes.some(({ lostWrites }) => lostWrites)
-      ? [
-          {
-            head: right('Lost writes', 7),
-            cellOf: ({ lostWrites }: FailureMode) =>
-              shown(measuredCell(lostWrites && { ...lostWrites, unit: 'count' })),
-          },
-        ]
-      : []),
+    {
+      head: right('Work done', 5),
+      cellOf: ({ goodput }) =>
+        goodput
+          ? shown({
+              ...measuredCell({ ...goodput, unit: 'ratio' }),
+              text: `${Math.round(100 * goodput.value!)} % (${goodput.of})`,
+            })
+          : NONE,
+    },
+    {
+      head: right('Lost writes', 7),
+      cellOf: ({ lostWrites }) => shown(measuredCell(lostWrites && { ...lostWrites, unit: 'count' })),
+    },
     {
       head: left('SLO', 9),
       cellOf: (mode) =>
@@ -99,11 +108,16 @@ export function failureTable(modes: readonly FailureMode[], design: Design, hasI
         }),
     },
   ];
-  return studyTable(modes, columns);
+  const isEmpty = (cell: Cell | string) => typeof cell !== 'string' && cell.text === NONE.text;
+  return studyTable(
+    modes,
+    columns.filter(({ cellOf }) => !modes.map(cellOf).every(isEmpty)),
+  );
 }
 
 /** Names the single points of failure and the hard dependencies, and folds the other rows. */
 export function failureFindings({ failureModes, missing }: DesignResult): Remark[] {
+  const remark = (label: string, text: string) => ({ label, text: `${text}.` });
   const critical = (...kinds: readonly FailureMode['kind'][]) =>
     listed(
       failureModes.flatMap(({ kind, of, node, isCritical, isIdle }) =>
@@ -133,23 +147,32 @@ export function failureFindings({ failureModes, missing }: DesignResult): Remark
 }
 
 export function worstFailureText(design: DesignResult): string {
-  const [worst] = harmfulOf(design);
+  const harmful = harmfulOf(design);
+  // Every design is down while its entry point is unreachable, so such a row leads only if it does lasting damage.
+  const worst =
+    harmful.find(
+      ({ kind, verdict, lostWrites, recovery_s }) =>
+        verdict === 'fail' &&
+        (kind !== 'group unreachable' || lostWrites?.value || recovery_s?.value === null),
+    ) ?? harmful[0];
+  const missing = harmful.filter(({ verdict }) => verdict === 'fail').length;
   const { length } = design.failureModes;
   if (worst === undefined)
     return length === 0
       ? 'Not measured'
       : `None of the ${formatCount(length, 'simulated failure')} does harm`;
-  const { text, length_s, errors, client, lostWrites, recovery_s, expectations } = worst;
+  const { text, length_s, errors, client, goodput, lostWrites, recovery_s, expectations } = worst;
   const missed = expectations.find(({ verdict }) => verdict === 'fail');
   const effects = [
     errors.value && `${metricText(errors.value, 'ratio')} of the requests of ${client} fail`,
+    !errors.value && goodput && `${goodput.of} does ${Math.round(100 * goodput.value!)} % of its usual work`,
     lostWrites?.value &&
       `${trimZeros(formatNumber(lostWrites.value, 2))} acknowledged writes are lost on average`,
     missed && !(errors.value && recovery_s) && `the design misses “${wordsOf(design, missed.text)}”`,
     recovery_s &&
       (recovery_s.value === null
         ? 'the SLO does not hold again within the run'
-        : `the SLO holds again after ${roughly(recovery_s.value)}`),
+        : `the SLO holds again ${roughly(recovery_s.value)} after the failure began`),
   ].filter((each) => typeof each === 'string');
-  return `With ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}`;
+  return `With ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}`;
 }

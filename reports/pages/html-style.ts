@@ -106,7 +106,7 @@ article td.left small { color: inherit; font-size: inherit; }
   article { font-size: 12px; line-height: 1.35; }
   article h2 { margin: 1rem 0 .4rem; }
   article :is(p, figure) { margin: .35rem 0; }
-  article :is(table, code, .question) { font-size: 11px; }
+  article :is(table, code, .question, .note) { font-size: 11px; }
   article :is(th, td) { padding-block: .15rem; }
   article .picture { border: 0; }
   article .picture img { zoom: .82; max-height: 52rem; }

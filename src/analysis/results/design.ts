@@ -37,6 +37,12 @@ const failureMode = record(
     client: text('The client group that suffers most. Absent if there are no clients.').exactOptional(),
     errors: estimate('The share of its operations during the fault that failed.'),
     p99_ms: estimate('The p99 latency of its successful operations during the fault.'),
+    goodput: estimate('')
+      .extend({ of: text('The group.') })
+      .describe(
+        'The work that consumers or closed-loop clients completed during the fault, as a share of their earlier rate. Present if it is below 0.75.',
+      )
+      .exactOptional(),
     recovery_s: estimate(
       'The time from the start of the fault until the missed bounds hold again. It is null if they do not by the end of a run. Absent if no bound is missed in the measured period.',
     ).exactOptional(),
@@ -47,7 +53,7 @@ const failureMode = record(
       'Whether three quarters of the operations of the client group fail, or the SLO is still missed in the last quarter of the fault. A lost node or zone is then a single point of failure, and an unreachable group is a hard dependency.',
     ),
     isHarmless: flag(
-      'Whether the SLO held, no write was lost, and the share of failed operations rose by less than 0.1 points.',
+      'Whether the SLO held, no write was lost, `goodput` is absent, and the share of failed operations rose by less than 0.1 points.',
     ),
     isIdle: mark(
       'Present if the fault affected nothing in the model. The verdict then says nothing about the design.',

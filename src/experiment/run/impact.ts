@@ -20,6 +20,8 @@ export interface Impact {
     readonly usualErrors: number;
     readonly p99: Duration | undefined;
   }[];
+  /** For consumers and closed-loop clients, the rate of completed work during the fault, as a share of that before it. Work that never begins is no error. */
+  readonly goodputs: readonly { readonly name: string; readonly share: number }[];
   /** For each expectation that bounds a series, the time from the start of the fault until it holds again, or `Infinity`. */
   readonly recoveries: readonly (Duration | undefined)[];
   /** The time until the first node took over a leading role, if one did so during the fault. */
@@ -29,9 +31,12 @@ export interface Impact {
 /** A bound without a window holds again if it does so for this long, and over the rest of the run. */
 const WINDOW: Duration = 10 * SECOND;
 
+/** Fewer completions do not show the usual rate. */
+const COMPLETED_MIN = 30;
+
 /** @param bounded the series of each expectation */
 export function impactOf(
-  { expect, faults, warmUp }: Scenario,
+  { expect, faults, warmUp, clients }: Scenario,
   record: TimeSeries,
   bounded: readonly (Series | undefined)[],
 ): Impact {
@@ -49,6 +54,19 @@ export function impactOf(
         usualErrors: errorsIn(cellsIn({ from: warmUp, to: (warmUp + from) / 2 })),
         p99: statisticOf(cellsIn(during), 0, 0.99)?.value,
       })),
+    goodputs: populationsOf(record)
+      .filter(
+        ({ kind, of }) =>
+          kind === 'consumer' ||
+          clients.some(({ name, arrivals }) => name === of && arrivals.kind === 'closed'),
+      )
+      .flatMap(({ of, cellsIn }) => {
+        const completedIn = (period: Period) => sumOf(cellsIn(period), ({ completed }) => completed);
+        const before = completedIn({ from: warmUp, to: from });
+        return before < COMPLETED_MIN
+          ? []
+          : { name: of, share: (completedIn(during) * (from - warmUp)) / before / duration! };
+      }),
     recoveries: bounded.map((series, i) => series && heldAgainAt(expect[i]!, series, record, from) - from),
     failover: failover && failover.at - from,
   };
@@ -69,7 +87,10 @@ function heldAgainAt(expectation: Expectation, series: Series, record: TimeSerie
   const starts = grid.borders.filter((at) => at >= start && at < end);
   const missedAt = starts.find((from) => !holdsAt(from));
   if (missedAt === undefined) return start;
-  const from = starts.find((at) => at > missedAt && holdsAt(at) && holdsIn({ from: at, to: end }));
+  const from = starts.find(
+    (at) =>
+      at > missedAt && holdsIn({ from: at, to: at + 1 }) && holdsAt(at) && holdsIn({ from: at, to: end }),
+  );
   if (from === undefined) return Infinity;
   // Work counts from when it was due, but the first work that meets the bound may still wait for the recovery.
   const median = seriesOf(record).find(

@@ -54,7 +54,7 @@ test('the loss of a primary lasts twice its failover, which restores the SLO', (
 
 test('a group with a fallback is no hard dependency, and its rows are folded', () => {
   const markdown = readFileSync(join(folder, design.files.markdown!), 'utf8');
-  expect(design.failureModes).toHaveLength(9);
+  expect(design.failureModes).toHaveLength(11);
   expect(design.failureModes[0]!.kind).toBe('group unreachable');
   expect(markdown).toContain('**Hard dependencies:** api and db.');
   expect(markdown).toMatch(/\*\*Harmless:\*\*.*tips unreachable/);

@@ -14,8 +14,8 @@ test('the first expectation that is not a cost leads, and the tightest follows',
 });
 
 test.each([
-  [200, 'lag (ms)'],
-  [20_000, 'lag (s)'],
+  [200, 'ms'],
+  [20_000, 's'],
 ])('a search with a bound of %i ms has the axis "%s"', (bound, title) => {
   const step = {
     number: 1,
@@ -34,5 +34,5 @@ test.each([
     answer: step,
     nextCheaper: null,
   };
-  expect(JSON.stringify(searchPanels(search as Search, [step], 'lag', 270))).toContain(title);
+  expect(JSON.stringify(searchPanels(search as Search, [step], 'lag', 270))).toContain(`"title":"${title}"`);
 });

@@ -20,12 +20,26 @@ const unmeasured = (step: SizingStep): SizingStep => ({
   failed: 0.4,
 });
 
-test('a value that fails without a metric has a mark, and its failed operations are drawn', () => {
+test('a value that fails without a metric has a mark', () => {
   const [first, ...others] = base.steps;
   const spec = sizingChart.spec({ ...base, steps: [unmeasured(first!), ...others] });
   expect(rowsIn(spec, 'verdict')).toContainEqual({ x: first!.number, verdict: VERDICTS.fail.label });
-  expect(rowsIn(spec, 'failed')).toContainEqual({ x: first!.number, failed: 0.4 });
-  expect(rowsIn(sizingChart.spec(base), 'failed')).toEqual([]);
+});
+
+test('a value that fails in too many runs is drawn beyond that bound, and not at its mean', () => {
+  const marksOf = (value: number) => {
+    const metric = { value, bound: 90, better: 'lower', unit: 'ms', violating: { runs: 4, of: 10 } };
+    const expectations = [
+      { text: base.slo, verdict: 'fail', metric },
+    ] as unknown as SizingStep['expectations'];
+    const steps = [base.answer!, { ...base.nextCheaper!, verdict: 'fail' as const, value, expectations }];
+    return rowsIn<{ verdict: string; value?: number }>(
+      sizingChart.spec({ ...base, steps }),
+      'verdict',
+    ).flatMap((row) => (row.verdict === VERDICTS.fail.label && row.value) || []);
+  };
+  expect(marksOf(80)).toEqual([40]);
+  expect(marksOf(120)).toEqual([120]);
 });
 
 test('a title that would be cut off does not spell out the SLO', () => {

@@ -41,21 +41,9 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
     ];
     const cut = others.length > 0 ? `split(${of}, [${others.join(', ')}])` : `isolate(${of})`;
     return [
-      {
-        kind: 'node lost',
-        of,
-        node,
-        text: `${node} of ${of} lost`,
-        fault: `crash(${selector})`,
-        mayFailOver: role !== undefined,
-      },
-      {
-        kind: 'node slow',
-        of,
-        node,
-        text: `${node} of ${of} slow`,
-        fault: `slow(${selector}, by=${SLOWDOWN})`,
-      },
+      ...ofNode(of, node, selector, role !== undefined),
+      // The other nodes may do most of the work, as read replicas do.
+      ...(role ? ofNode(of, 'a follower', `random(others(${role}(${of})))`, false) : []),
       { kind: 'group unreachable', of, text: `${of} unreachable`, fault: `partition(${cut})` },
     ];
   });
@@ -65,6 +53,11 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
   );
   return [...ofGroups, ...ofZones];
 }
+
+const ofNode = (of: string, node: string, selector: string, mayFailOver: boolean): Mode[] => [
+  { kind: 'node lost', of, node, text: `${node} of ${of} lost`, fault: `crash(${selector})`, mayFailOver },
+  { kind: 'node slow', of, node, text: `${node} of ${of} slow`, fault: `slow(${selector}, by=${SLOWDOWN})` },
+];
 
 /** The expectations that apply under any fault. The cost of an outage says nothing about that of a month. */
 export function objectivesOf(scenario: Scenario): readonly string[] {

@@ -4,7 +4,7 @@ import type { DesignResult, FailureMode } from '../../../analysis/results/design
 import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import { isIdle } from '../../../analysis/run-record.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
-import { groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { greatest, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { LOST_WRITES } from '../../../model/data-loss.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
@@ -39,6 +39,8 @@ const LENGTH_STEP: Duration = 5 * SECOND;
 const LIGHT_LOAD = 10;
 /** A fault lasts twice as long as a failover, so a design that copes has recovered by this share of it. */
 const RECOVERED_BY = 0.75;
+/** The share of the work from which on a design counts as up, or as down. */
+const MOST = 0.75;
 /** A row that is this close to its bound stays undecided. Its command tries more seeds. */
 const RUNS_MAX = 16;
 const STOPPING = { runsMax: RUNS_MAX };
@@ -96,6 +98,7 @@ const harmOf = (mode: FailureMode): number[] => [
   Math.round(100 * (mode.errors.value ?? 0)),
   Math.round(mode.recovery_s?.value ?? 0),
   Number(mode.verdict === 'fail'),
+  1 - (mode.goodput?.value ?? 1),
 ];
 
 const byHarm = (a: FailureMode, b: FailureMode): number =>
@@ -186,7 +189,11 @@ function* examine(
   const scenario = yield* chooseTimes(stated, models);
   const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
   const collector = collect();
-  yield { scenario, seeds: seedsOf(seeds[0]!, RUNS_FOR_SPREAD), collector };
+  yield {
+    scenario,
+    seeds: seedsOf(seeds[0]!, Math.max(RUNS_FOR_SPREAD, measured.evaluator.runs.length)),
+    collector,
+  };
   return {
     scenario,
     runs: collector.values,
@@ -206,7 +213,20 @@ function estimateOf(values: readonly number[], max = Infinity): FailureMode['err
   };
 }
 
-function effectsOf({ faults, expect }: Scenario, decision: Decision, runs: Runs) {
+/** The goodput of the group that completes least, if it has fallen clearly. */
+function goodputOf(runs: Runs): FailureMode['goodput'] {
+  const groups = groupedBy(
+    runs.flatMap(({ impact }) => impact.goodputs),
+    ({ name }) => name,
+  );
+  const all = Array.from(groups, ([of, own]) => ({ of, ...estimateOf(own.map(({ share }) => share)) }));
+  return greatest(
+    all.filter(({ value }) => value! < MOST),
+    ({ value }) => -value!,
+  );
+}
+
+function effectsOf({ faults, expect, clients: groups }: Scenario, decision: Decision, runs: Runs) {
   const { at, duration } = faults[0]!;
   const clients = [
     ...groupedBy(
@@ -229,18 +249,27 @@ function effectsOf({ faults, expect }: Scenario, decision: Decision, runs: Runs)
     decision.expectations[i]!.verdict === 'fail' && !isCorrectness(each) && !isElsewhere(decision) ? i : [],
   );
   // Without a series of its own, a bound counts as restored when the system has recovered.
-  const recoveries = runs.map(({ impact, recoveredAt = Infinity }) =>
-    Math.max(0, ...missed.map((i) => impact.recoveries[i] ?? recoveredAt - at)),
-  );
+  const recoveries = runs
+    .map(({ impact, recoveredAt = Infinity }) =>
+      Math.max(0, ...missed.map((i) => impact.recoveries[i] ?? recoveredAt - at)),
+    )
+    .filter((time) => time > 0)
+    // The last work of a fault may meet its bound only because the fault is about to end.
+    .map((time) => (time > RECOVERED_BY * duration! ? Math.max(time, duration!) : time));
   const losses = runs.map(({ measures }) =>
     measures.flatMap(({ key, values }) => (key === LOST_WRITES ? [...values] : [])),
   );
+  const goodput = goodputOf(runs);
+  // Behind open-loop clients, the work waits in a queue, and the SLO says whether that matters.
+  const undone = groups.every(({ arrivals }) => arrivals.kind === 'closed') ? 1 - (goodput?.value ?? 1) : 0;
   return {
     ...worst,
-    ...(missed.length > 0 && { recovery_s: estimateOf(recoveries.map((time) => time / SECOND)) }),
+    ...(goodput && { goodput }),
+    ...(recoveries.length > 0 && { recovery_s: estimateOf(recoveries.map((time) => time / SECOND)) }),
     ...(losses.flat().length > 0 && { lostWrites: estimateOf(losses.map((each) => sumOf(each))) }),
-    isCritical: added > RECOVERED_BY || mean(recoveries) > RECOVERED_BY * duration!,
-    isHarmless: decision.verdict === 'pass' && added < ADDED_ERRORS_MAX && sumOf(losses.flat()) === 0,
+    isCritical: Math.max(added, undone) > MOST || mean(recoveries) > RECOVERED_BY * duration!,
+    isHarmless:
+      decision.verdict === 'pass' && !goodput && added < ADDED_ERRORS_MAX && sumOf(losses.flat()) === 0,
     ...(runs.every((run) => run.faults.every(isIdle)) && { isIdle: true as const }),
   };
 }
