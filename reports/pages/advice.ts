@@ -7,6 +7,7 @@ import { formatDuration } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { SECOND } from '../../src/kernel/time.js';
 import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
+import { formatterOf } from '../expectation-reason.js';
 import { remark } from './overview.js';
 import type { Block, Remark } from './page.js';
 import { note, titled } from './page.js';
@@ -28,10 +29,20 @@ const SHORTFALLS: Readonly<Record<Closest['shortfall'], string>> = {
 
 export function causeRemarks({ diagnosis, cause }: Pick<Result, 'diagnosis' | 'cause'>): Remark[] {
   const [first, second] = diagnosis?.causes ?? [];
-  if (first === undefined) return [];
+  const path = diagnosis?.unloaded ? [remark('Path', unloadedText(diagnosis.unloaded))] : [];
+  if (first === undefined) return path;
   const lead = !isBottleneck(first) && cause?.faults.length ? 'The weak point is ' : '';
   const given = second === undefined ? '' : `, together with ${causeText(second)}`;
-  return [remark(isBottleneck(first) ? 'Bottleneck' : 'Cause', `${lead}${causeText(first)}${given}`)];
+  return [
+    remark(isBottleneck(first) ? 'Bottleneck' : 'Cause', `${lead}${causeText(first)}${given}`),
+    ...path,
+  ];
+}
+
+function unloadedText({ expectation, among, mean_ms, largest }: NonNullable<Diagnosis['unloaded']>): string {
+  const format = formatterOf({ unit: 'ms' });
+  const operations = among === 'all' ? 'the operations' : 'the slowest 1 % of the operations';
+  return `More capacity does not meet ${expectation}: even without queueing, ${operations} take ${format(mean_ms)} on average, of which ${format(largest.mean_ms)} is ${largest.hop}`;
 }
 
 export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Remark[] {

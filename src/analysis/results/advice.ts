@@ -122,6 +122,21 @@ export const diagnosis = record('What the search for a remedy has found and trie
       }).exactOptional(),
     },
   ).exactOptional(),
+  unloaded: record(
+    'Present if work and network alone exceed a bound on latency, and a run with more of every resource misses it too.',
+    {
+      expectation: text('The bound.'),
+      among: oneOf('The operations on the path: all successful ones, or their slowest 1 %.', [
+        'all',
+        'slowest',
+      ]),
+      mean_ms: number('The mean length of their critical path without its waits.'),
+      largest: record('The largest part of that path.', {
+        hop: text('The hop, such as work at db.'),
+        mean_ms: number('Its mean time.'),
+      }),
+    },
+  ).exactOptional(),
   tried: texts('The parts of the scenario that were changed, in the order of their first trial.'),
   runs: count('The number of runs of the whole search, including confirmations.'),
   runsToFirst: count('The number of runs until a change first passed.').exactOptional(),

@@ -1,4 +1,5 @@
 /** What a file plans over time, however long its runs are: single changes, cycles, and whether the load lasts. */
+import { groupedBy } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -74,7 +75,13 @@ export const ARRIVAL = 20 * MILLISECOND;
 /** The work that begins at known times: schedules, regular arrivals, and client groups that start late. */
 export const regularWork = (scenario: Scenario): { readonly from: Instant; readonly period: Duration }[] => [
   ...schedulesOf(scenario).map(({ period }) => ({ from: 0, period })),
-  ...scenario.clients.flatMap(({ from, arrivals }) => {
+  ...scenario.clients.flatMap(({ from, arrivals, schedule }) => {
+    // The first operation of each kind stands for the others.
+    if (schedule !== undefined)
+      return Array.from(groupedBy(schedule, ({ f }) => f).values(), ([first]) => ({
+        from: first!.at,
+        period: Infinity,
+      }));
     const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
     if (regular.kind === 'constant' && SECOND / regular.rate > ARRIVAL)
       return { from, period: SECOND / regular.rate };

@@ -31,6 +31,8 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
   readonly isOneChange?: true;
   /** Set if a change can be too large as well as too small, even where it helps. */
   readonly hasOptimum?: true;
+  /** Set if it makes fewer or later retries, hedged requests or reconnections. */
+  readonly curbsRepeats?: boolean;
   /** A factor on its priority. For example, a short step of a service has a low weight. */
   readonly weight: number;
 }
@@ -39,9 +41,13 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
 export const addsCapacity = ({ factor: { role }, direction }: Candidate): boolean =>
   (role === 'limit' || role === 'hardware') && direction !== 'less';
 
-/** Whether the candidate needs neither hardware nor new code. It may give something up only if the file chose the value. */
-export const isFree = ({ factor: { role }, givesUp, isStated }: Candidate): boolean =>
-  role === 'limit' || (role === 'setting' && (givesUp === undefined || isStated));
+/** Whether the candidate needs neither hardware nor new code. It may give something up only if the file chose the value, or if it curbs repeats. */
+export const isFree = ({ factor: { role }, givesUp, isStated, curbsRepeats }: Candidate): boolean =>
+  curbsRepeats || role === 'limit' || (role === 'setting' && (givesUp === undefined || isStated));
+
+/** Whether the candidate is a free change to the policy of an edge. */
+export const isFreePolicy = (candidate: Candidate): boolean =>
+  candidate.factor.callee !== undefined && isFree(candidate);
 
 /** Whether the candidate can break a feedback loop that sustains an overload. */
 export const breaksLoop = ({ against }: Candidate): boolean =>

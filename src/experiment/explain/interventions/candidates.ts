@@ -24,8 +24,8 @@ import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { printPolicy } from '../../../sim/calls/policy.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { loadOf } from '../../run/load.js';
-import { addsCapacity, type Candidate, type Editable, type Intervention } from './candidate.js';
-import { LONGER_DRAIN, SERVER_CHANGES } from './connection-changes.js';
+import { addsCapacity, breaksLoop, type Candidate, type Editable, type Intervention } from './candidate.js';
+import { idleOutlasting, LONGER_DRAIN, LONGER_IDLE, MORE_SLOTS } from './connection-changes.js';
 import {
   type Changes,
   changesByKind,
@@ -240,8 +240,17 @@ function ofConnections(group: NodeGroup, scenario: Scenario, stated: Stated): Ca
     byDefault: undefined,
   });
   const drains = lifecycle && scenario.clients.some((each) => holdersOf(scenario, each).includes(name));
+  const idleMin = idleOutlasting([
+    ...scenario.nodes.map(({ calls }) => calls[name]),
+    ...scenario.clients.filter(({ target }) => target === name),
+  ]);
+  const factorMax = Math.max(FACTOR_MAX.setting, (2 * idleMin) / (group.connections?.idle || Infinity));
   return [
-    ...ofSection(SERVER_CHANGES, siteOf, stated),
+    ...ofSite(siteOf('max'), MORE_SLOTS, stated),
+    ...ofSite({ ...siteOf('idle'), factorMax }, LONGER_IDLE, stated).map((each) => ({
+      ...each,
+      steps: each.steps.filter(({ settings }) => totalDuration(settings[0]!.value) >= idleMin),
+    })),
     ...(drains ? ofSite(siteOf('drain'), LONGER_DRAIN, stated) : []).map((each) =>
       withGracePeriod({ ...each, isStated: true }, group, stated, (drain) => lifecycle!.preStop + drain),
     ),
@@ -278,11 +287,13 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
       value: `attempts: ${printed.attempts}`,
     };
     return Object.entries(changes).flatMap(([key, own]) =>
-      ofSection({ [key]: own }, siteOf, stated).map((each) =>
-        key !== 'hedge' && each.against.includes('retries') && !each.against.includes('faults')
-          ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
-          : each,
-      ),
+      ofSection({ [key]: own }, siteOf, stated)
+        .map((each) =>
+          key !== 'hedge' && each.against.includes('retries') && !each.against.includes('faults')
+            ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
+            : each,
+        )
+        .map((each) => ({ ...each, curbsRepeats: REPEAT_KEYS.includes(key) && breaksLoop(each) })),
     );
   };
   return [
@@ -295,6 +306,9 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
     ...clients.flatMap((group) => ofEdge(group.name, group.target, group, true)),
   ];
 }
+
+/** The keys of a policy that decide how often and how soon an attempt is repeated. */
+const REPEAT_KEYS = ['attempts', 'backoff', 'budget', 'hedge', 'reconnect'];
 
 /** Sessions reconnect together, and their load falls on groups behind the callee, so the callee's pressure understates it. */
 const RECONNECT_WEIGHT = 3;

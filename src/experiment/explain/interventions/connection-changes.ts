@@ -1,6 +1,6 @@
 /** The changes that connections declare: for pools, for sessions, and for the nodes that hold them. */
 
-import { SECOND } from '../../../kernel/time.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
 import { printVariant } from '../../../language/variants.js';
 import { type Change, type ChangeOptions, change, type FailureKind } from '../../../model/change.js';
 import type { Policy, PooledConnection, SessionConnection } from '../../../model/policy.js';
@@ -57,6 +57,15 @@ function poolChanges(
   ].filter((each) => each !== false);
 }
 
+/** The shortest idle timeout of a server at which these callers close first. A shorter one only makes resets rarer. */
+export const idleOutlasting = (callers: readonly (Partial<Policy> | undefined)[]): Duration =>
+  Math.max(
+    0,
+    ...callers.map(({ connection } = {}) =>
+      connection && isPooled(connection) && connection.idle < Infinity ? connection.idle / BEFORE_SERVER : 0,
+    ),
+  );
+
 export const RECONNECT_CHANGES: readonly Change[] = [
   change.less(['latency', 'faults', 'errors']),
   change.more(['overload', 'collapse'], { givesUp: 'a prompt return of the sessions' }),
@@ -66,10 +75,6 @@ export const RECONNECT_CHANGES: readonly Change[] = [
   }),
 ];
 
-/** The keys of a node group's `connections`, except for `drain`. */
-export const SERVER_CHANGES = {
-  max: [change.limit(SLOTS)],
-  idle: [change.more(['errors', 'latency'])],
-};
-
+export const MORE_SLOTS = change.limit(SLOTS);
+export const LONGER_IDLE = change.more(['errors', 'latency']);
 export const LONGER_DRAIN = change.more(['errors', 'latency', 'overload'], { start: '10s' });

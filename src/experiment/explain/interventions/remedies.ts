@@ -5,7 +5,7 @@ import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advic
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
-import { addsCapacity, type Candidate, isFree } from './candidate.js';
+import { addsCapacity, type Candidate, isFree, isFreePolicy } from './candidate.js';
 import { changesDuration } from './ladder.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
@@ -22,11 +22,13 @@ import {
   isOfWork,
   isWithin,
   type Move,
+  relieves,
   type Screen,
   type Search,
   settingsOf,
 } from './search.js';
 import { cheapest, smallest, withoutNeedless } from './shrink.js';
+import { unloadedPath } from './unloaded.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
 export interface Trials extends Screen {
@@ -87,8 +89,14 @@ export async function searchRemedies(
   trials: Trials,
 ): Promise<Advised> {
   const isOutside = ({ factor }: Candidate) => factor.role === 'environment';
+  const unloaded = await unloadedPath(candidates, clues, trials);
+  // A busy resource may have to grow together with a shorter path.
+  const mayHelp = (each: Candidate) => !unloaded || !addsCapacity(each) || relieves(each, trials.base);
   const search = createSearch(
-    candidates.filter((each) => !isOutside(each)),
+    candidates
+      .filter((each) => !isOutside(each) && mayHelp(each))
+      // A repeat that violates safety calls for a guarantee, and not for fewer repeats.
+      .map((each) => (clues.isOfSafety ? { ...each, curbsRepeats: false } : each)),
     clues,
     trials,
   );
@@ -127,6 +135,7 @@ export async function searchRemedies(
       ...(closest && {
         closest: { ...remedyOf(closest), shortfall: closest.shortfall!, ...closest.remaining },
       }),
+      ...(unloaded && { unloaded }),
       tried,
       runs: trials.runs(),
       ...(runsToFirst !== undefined && { runsToFirst }),
@@ -201,6 +210,17 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
     if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
     if (hasSetting && sinceFirst > 0 && trials.spent() > ALTERNATIVES.spentMax) break;
   }
+  // Any capacity can hide a mistake in a policy, so the likeliest policies get their turn before it is accepted.
+  const needsCapacity = ({ moves }: Attempt) => moves.some(({ candidate }) => addsCapacity(candidate));
+  if (
+    passed.some(needsCapacity) &&
+    !passed.some(({ moves }) => isOfPolicy(moves)) &&
+    trials.spent() < 1 &&
+    !trials.isStopped()
+  )
+    await take(
+      (await search.advance({ priorityMin: ALTERNATIVES.priorityMin, isWanted: isFreePolicy })) ?? [],
+    );
   // Hardware hides most mistakes in the settings, such as a short TTL, and its candidates come first.
   for (let tried = 0; tried < FREE.variantsMax && bestRank() === RANK.hardware; ) {
     const found =
@@ -230,7 +250,7 @@ async function shrunkPasses(attempt: Attempt, search: Search, onPass: () => void
 /** The best variants come first. Faster code gets the last place among the remedies, because it also names a cause. */
 function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
   const sorted = passed.toSorted(
-    (a, b) => simplerFirst(a.moves, b.moves, compareCosts(a, b)) || Number(isClear(b)) - Number(isClear(a)),
+    (a, b) => simplerFirst(a, b, compareCosts(a, b)) || Number(isClear(b)) - Number(isClear(a)),
   );
   const work = sorted.filter(({ moves }) => isOfWork(moves)).slice(0, 1);
   const direct = mostDirect(sorted.map(({ moves }) => moves));
@@ -319,12 +339,17 @@ async function strengthen(hunted: readonly Tested[], search: Search, trials: Tri
 export const enlarged = (moves: readonly Move[], by: number, trials: Trials): readonly Move[] =>
   moves.reduce((all, { candidate }) => extended(all, candidate, trials, by) ?? all, moves);
 
-const RANK = { setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environment: 4 };
+const RANK = { curbsRepeats: -1, setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environment: 4 };
 
 const rankOf = (moves: readonly Move[]): number =>
   Math.max(
     ...moves.map(({ candidate }) =>
-      Math.max(RANK[candidate.factor.role], candidate.givesUp && !addsCapacity(candidate) ? RANK.givesUp : 0),
+      candidate.curbsRepeats
+        ? RANK.curbsRepeats
+        : Math.max(
+            RANK[candidate.factor.role],
+            candidate.givesUp && !addsCapacity(candidate) ? RANK.givesUp : 0,
+          ),
     ),
   );
 
@@ -350,15 +375,28 @@ const changesIn = (moves: readonly Move[]): number => {
   return settingsOf(separate).length + moves.length - separate.length;
 };
 
-const simplerFirst = (a: readonly Move[], b: readonly Move[], extraCost: number): number =>
-  rankOf(a) - rankOf(b) ||
-  extraCost ||
-  changesIn(a) - changesIn(b) ||
-  Number(isDirect(b)) - Number(isDirect(a));
+const isOfPolicy = (moves: readonly Move[]): boolean =>
+  moves.every(({ candidate }) => isFreePolicy(candidate));
+
+type Ranked = Pick<Tested, 'moves' | 'tightness'>;
+
+function simplerFirst(a: Ranked, b: Ranked, extraCost: number): number {
+  const prefer = (isBetter: (each: Ranked) => boolean) => Number(isBetter(b)) - Number(isBetter(a));
+  return (
+    rankOf(a.moves) - rankOf(b.moves) ||
+    extraCost ||
+    changesIn(a.moves) - changesIn(b.moves) ||
+    prefer(({ moves }) => moves.every(({ candidate }) => !candidate.givesUp || addsCapacity(candidate))) ||
+    // A change that uses none of the allowance has removed the failure, and not only made it rarer.
+    prefer(({ tightness }) => tightness === 0) ||
+    prefer(({ moves }) => isDirect(moves)) ||
+    prefer(({ moves }) => isOfPolicy(moves))
+  );
+}
 
 const betterFirst = (a: Tested, b: Tested): number =>
   Number(a.effect.breaks !== undefined) - Number(b.effect.breaks !== undefined) ||
-  simplerFirst(a.moves, b.moves, costDifference(a.effect.cost?.after, b.effect.cost?.after));
+  simplerFirst(a, b, costDifference(a.effect.cost?.after, b.effect.cost?.after));
 
 const provesCause = (tested: Confirmation): boolean =>
   [undefined, 'hunt', 'rare', 'harms'].includes(tested.shortfall) && !preventsWork(tested);

@@ -168,8 +168,10 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
 const overlap = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
 /** Whether a variant has room for the candidate, and changes none of its values yet. */
-export const canJoin = (moves: readonly Move[], { steps }: Candidate): boolean =>
-  moves.length < MOVES_MAX &&
+export const canJoin = (moves: readonly Move[], candidate: Candidate): boolean =>
+  moves.length < MOVES_MAX && isApart(moves, candidate);
+
+export const isApart = (moves: readonly Move[], { steps }: Candidate): boolean =>
   !settingsOf(moves).some(({ path }) => steps[0]!.settings.some((own) => overlap(own.path, path)));
 
 /** Whether the whole changes every value that the part changes. */
@@ -294,7 +296,7 @@ export function relieves(candidate: Candidate, { observation }: Score): boolean 
   return addsCapacity(candidate) && pressureAt(observation, group, resource) >= PRESSED;
 }
 
-export const pressureIn = ({ observation }: Score, group: string, resource: string) =>
+const pressureIn = ({ observation }: Score, group: string, resource: string) =>
   observation.pressures.find((each) => each.group === group && each.resource === resource);
 
 /** Limits cost nothing and hide each other, so those under pressure are also raised all at once. */
