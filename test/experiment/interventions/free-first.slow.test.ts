@@ -56,7 +56,7 @@ clients:
   ]);
 });
 
-test('a CPU limit is not raised beyond what the threads can use', async () => {
+test('throttled threads are reduced first, and their CPU limit is not raised beyond what they can use', async () => {
   const { result } = await advised(`
 duration: 1s
 warmUp: 200ms
@@ -67,6 +67,7 @@ network: { latency: 50us }
 clients:
   bench: { target: proxy, count: 6, arrivals: closed(think=0s) }
 expect: [ max(bench) < 40ms ]`);
+  expect(result.advice![0]!.set).toEqual({ 'nodes.proxy.params.cores': '2' });
   // A limit of 5 stops the threads for 100 ms × (1 - 5/6) = 17 ms, and one of 4 for 33 ms.
   expect(result.advice!.map(({ set }) => set)).toContainEqual({ 'nodes.proxy.resources.limits.cpu': '5' });
 });

@@ -20,6 +20,8 @@ export interface Observation extends Outcome {
   readonly valuesByRun: readonly (readonly number[])[];
   /** Whether a queue grows, or settles too slowly for runs of this length. */
   readonly isUnsettled: boolean;
+  /** Whether all load comes from clients that wait for each response. */
+  readonly isClosedLoop: boolean;
   readonly operations: number;
   /** The share of all client operations that did not succeed. */
   readonly failed: number;
@@ -69,6 +71,11 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
       steadiness.kind === 'growing' ||
       evaluator.steadiness.stocks.drifts().length > 0 ||
       expectations.some(({ reason }) => reason?.kind === 'too short'),
+    isClosedLoop:
+      scenario.clients.length > 0 &&
+      scenario.clients.every(
+        ({ arrivals, sessions, schedule }) => arrivals.kind === 'closed' && !sessions && !schedule,
+      ),
     operations,
     failed: shareWithout('succeeded'),
     disconnected: disconnectedIn(scenario, runs),

@@ -296,7 +296,7 @@ export function relieves(candidate: Candidate, { observation }: Score): boolean 
   return addsCapacity(candidate) && pressureAt(observation, group, resource) >= PRESSED;
 }
 
-const pressureIn = ({ observation }: Score, group: string, resource: string) =>
+export const pressureIn = ({ observation }: Score, group: string, resource: string) =>
   observation.pressures.find((each) => each.group === group && each.resource === resource);
 
 /** Limits cost nothing and hide each other, so those under pressure are also raised all at once. */

@@ -4,19 +4,18 @@
  */
 
 import { compareCosts, type Score } from './score.js';
-import { type Attempt, canJoin, extended, relieves, type Search } from './search.js';
+import { type Attempt, canJoin, extended, pressureIn, relieves, type Search } from './search.js';
 
 /** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
 const UTILISATION_MAX = 0.9;
 
-/** A group has no more headroom than its busiest resource, so a larger size of another one adds none. */
+/** A closed loop slows down with the system, so it can keep a resource of any size busy without overloading it. */
 const losesHeadroom = (before: Score, after: Score): boolean =>
+  !after.observation.isClosedLoop &&
   after.observation.pressures.some(
-    ({ group, utilisation }) => utilisation > Math.max(UTILISATION_MAX, 0.05 + busiestIn(before, group)),
+    ({ group, resource, utilisation }) =>
+      utilisation > Math.max(UTILISATION_MAX, 0.05 + (pressureIn(before, group, resource)?.utilisation ?? 0)),
   );
-
-const busiestIn = ({ observation }: Score, group: string): number =>
-  Math.max(0, ...observation.pressures.flatMap((each) => (each.group === group ? each.utilisation : [])));
 
 /** Whether a smaller variant passes as well as the generous one, or with a clear margin. */
 function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is Attempt {
