@@ -8,20 +8,34 @@ export const assumedTexts = (assumed: readonly Assumed[] = []): string[] =>
 
 /** Lists each setting once, with the variant in which it acted most. */
 export function assumedTextsOfVariants(
-  variants: readonly { readonly label: string; readonly assumed?: readonly Assumed[] | undefined }[],
+  variants: readonly { readonly text: string; readonly assumed?: readonly Assumed[] | undefined }[],
+  preposition: string,
 ): string[] {
-  const all = variants.flatMap(({ label, assumed = [] }) => assumed.map((each) => ({ ...each, label })));
+  const all = variants.flatMap(({ text, assumed = [] }) => assumed.map((each) => ({ ...each, text })));
   return [...groupedBy(all, ({ setting, effect }) => `${setting} ${effect}`).values()].map((alike) => {
     const most = greatest(alike, ({ amount }) => amount)!;
     const isSame = alike.length === variants.length && alike.every((each) => textOf(each) === textOf(most));
-    return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${most.label})`}.`;
+    return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${preposition} ${most.text})`}.`;
   });
 }
 
-function textOf({ setting, value, effect, event, amount }: Assumed): string {
+/** For readers who do not know the paths of settings. */
+export function assumedInWords(assumed: Assumed): string {
+  const [, group, ...keys] = assumed.setting.split('.').filter((key) => key !== 'params');
+  const name =
+    keys[0] === 'calls'
+      ? `${keys.slice(2).join(' ')} of calls from ${group} to ${keys[1]}`
+      : `${keys.join(' ')} of ${group}`;
+  return textOf(assumed, `Default ${keys.length > 0 ? name : assumed.setting} (${assumed.value})`);
+}
+
+function textOf(
+  { setting, value, effect, event, amount }: Assumed,
+  assumption = `${setting}=${value}`,
+): string {
   const number = amount >= 100 ? formatCount(Math.round(amount)) : trimZeros(formatNumber(amount, 2));
   const requests = `${number} ${number === '1' ? 'request' : 'requests'} per run`;
-  const assumption = `${setting}=${value}`;
+
   switch (effect) {
     case 'load':
       return assumption;

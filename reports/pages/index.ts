@@ -6,6 +6,7 @@
 
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { DesignResult } from '../../src/analysis/results/design.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { calibrationCharts } from '../charts/calibration.js';
@@ -27,19 +28,20 @@ import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
 import { calibrationCsv, composeCalibration } from './calibration-page.js';
-import { cheapestCsv, composeCheapest } from './cheapest-page.js';
+import { composeComparison } from './comparison-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
-import { composeComparison, composeSizing } from './decision-pages.js';
+import { designChapters } from './design.js';
 import type { DocumentPart } from './document.js';
+import { writeChapters } from './document.js';
 import { writeHtml } from './html-report.js';
 import { composeHunt } from './hunt-page.js';
-import { composeLimit } from './limit-page.js';
 import { writeMarkdown } from './markdown-report.js';
 import type { ResultPage } from './overview.js';
 import { type Block, type ChartBlock, type Drawn, leadingBlocks } from './page.js';
 import { printable } from './printable.js';
 import { composePage } from './run-page.js';
 import { PART_FILE, savedPart } from './saved-part.js';
+import { composeCheapest, composeLimit, composeSizing } from './search-pages.js';
 import { composeSweep } from './sweep-page.js';
 import { variantsOfComparison, variantsOfRun, variantsOfSweep } from './system-page.js';
 
@@ -138,17 +140,47 @@ export const renderComparison = reportOf(
   (result) => [result, variantsOfComparison(result)],
 );
 export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
-export const renderCheapest = reportOf(outOf(cheapestCharts), composeCheapest, cheapestCsv);
+export const renderCheapest = reportOf(outOf(cheapestCharts), composeCheapest, sizingCsv);
 export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
 export const renderCache = reportOf(outOf(missRatioCharts), composeCache, ({ rows }) => cacheCsv(rows));
 export const renderCalibration = reportOf(outOf(calibrationCharts), composeCalibration, calibrationCsv);
 /** Each failure has its own report, which the hunt's report links to. */
 export const renderHunt = reportOf(outOf(huntCharts), composeHunt, huntCsv);
 
+/** The design document. `run` is the report of `design.run`. */
+export async function renderDesign(
+  design: DesignResult,
+  run: ReportData,
+  options: ReportOptions,
+): Promise<Report> {
+  const files: Files = new Map();
+  const data = printableData(run);
+  const limit = printableData(design.limit);
+  const named = <Data>(charts: readonly Chart<Data>[], of: Data, ...names: string[]) =>
+    draw(
+      of,
+      { drawn: charts.filter((chart) => names.includes(chart.name) && chart.applies(of)) },
+      options,
+      files,
+    );
+  const charts = [
+    ...(await named(
+      systemCharts(variantsOfRun(data), data.diagram),
+      data.result,
+      'system-graph',
+      'critical-path',
+    )),
+    ...(limit ? await named(limitCharts, limit, 'limit') : []),
+    ...(await named(chooseCharts(data, undefined, []).drawn, data, 'latency-percentiles', 'dashboard')),
+  ];
+  const chapters = designChapters(design, { charts, assumptions: options.assumptions ?? [] });
+  return { files: new Map([...files, ...writeChapters(design.scenario, chapters)]), unknownCharts: [] };
+}
+
 /** Renders the chosen charts, as files and for the page. */
 async function draw<Data>(
   data: Data,
-  { drawn }: Choice<Data>,
+  { drawn }: Pick<Choice<Data>, 'drawn'>,
   options: ReportOptions,
   files: Files,
 ): Promise<ChartBlock[]> {
