@@ -28,7 +28,7 @@ import {
   settingsOf,
 } from './search.js';
 import { cheapest, smallest, withoutNeedless } from './shrink.js';
-import { unloadedPath } from './unloaded.js';
+import { mayShortenPath, unloadedPath } from './unloaded.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
 export interface Trials extends Screen {
@@ -91,7 +91,7 @@ export async function searchRemedies(
   const isOutside = ({ factor }: Candidate) => factor.role === 'environment';
   const unloaded = await unloadedPath(candidates, clues, trials);
   // A busy resource may have to grow together with a shorter path.
-  const mayHelp = (each: Candidate) => !unloaded || !addsCapacity(each) || relieves(each, trials.base);
+  const mayHelp = (each: Candidate) => !unloaded || mayShortenPath(each) || relieves(each, trials.base);
   const search = createSearch(
     candidates
       .filter((each) => !isOutside(each) && mayHelp(each))

@@ -26,6 +26,11 @@ export async function unloadedPath(
   return clues.failed.every((i) => usedBy(ample.observation.expectations[i]!) > 1) ? paths[0] : undefined;
 }
 
+/** A stated setting against an overload, such as a TTL, can also take work off the path. */
+export const mayShortenPath = (candidate: Candidate): boolean =>
+  !addsCapacity(candidate) &&
+  candidate.against.some((kind) => kind === 'latency' || (kind === 'overload' && candidate.isStated));
+
 /** The critical path that exceeds the expectation with this index even without its waits. */
 function pathBeyond(index: number, { scenario, system }: Clues, { expectations }: Observation): Unloaded {
   const bound = withoutWindow(scenario.expect[index]!);
