@@ -9,7 +9,9 @@ import { type Attempt, canJoin, extended, pressureIn, relieves, type Search } fr
 /** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
 const UTILISATION_MAX = 0.9;
 
+/** A closed loop slows down with the system, so it can keep a resource of any size busy without overloading it. */
 const losesHeadroom = (before: Score, after: Score): boolean =>
+  !after.observation.isClosedLoop &&
   after.observation.pressures.some(
     ({ group, resource, utilisation }) =>
       utilisation > Math.max(UTILISATION_MAX, 0.05 + (pressureIn(before, group, resource)?.utilisation ?? 0)),
