@@ -3,7 +3,7 @@
 import { trimZeros } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
-import { groupedBy } from '../../src/kernel/collect.js';
+import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { formatNumber, formatRatio } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { remedyText } from '../advice-text.js';
@@ -228,17 +228,18 @@ function failureBlocks(design: DesignResult): Block[] {
 }
 
 /** The defaults that acted come first, because nobody has chosen them. */
-function mainAssumptions({ run, limit, failureModes }: DesignResult): string[] {
+function mainAssumptions(design: DesignResult): string[] {
+  const { run, limit } = design;
   const period = limit?.answer && (limit.answer.period ?? run.period);
   const all = [
     { where: '', assumed: run.assumed },
-    ...failureModes.map(({ text, assumed }) => ({ where: ` (with ${text})`, assumed })),
+    ...harmfulOf(design).map(({ text, assumed }) => ({ where: `, with ${text}`, assumed })),
     { where: ' near the limit', assumed: limit?.assumed },
   ].flatMap(({ where, assumed = [] }) => assumed.map((each) => ({ ...each, where })));
   return [
-    ...[...groupedBy(all, ({ setting }) => setting).values()].map(
-      ([first]) => `${assumedInWords(first!)}${first!.where}.`,
-    ),
+    ...[...groupedBy(all, ({ setting }) => setting).values()]
+      .map((own) => greatest(own, ({ where, amount }) => (where === '' ? Infinity : amount))!)
+      .map((each) => `${assumedInWords(each)}${each.where}.`),
     ...(run.faults.length === 0
       ? []
       : [

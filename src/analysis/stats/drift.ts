@@ -34,6 +34,13 @@ export function driftOf(levels: readonly number[], grain: number, batches = BATC
   return isRising && troughs.at(-1)! - troughs.at(-3)! > slope / 2 ? slope / size : undefined;
 }
 
+/** Whether the last third of the levels falls significantly up to the end. */
+export const isDraining = (levels: readonly number[]): boolean =>
+  driftOf(
+    levels.slice(-Math.max(BATCHES, Math.ceil(levels.length / 3))).map((level) => -level),
+    1,
+  ) !== undefined;
+
 /** By how much the mean of `other` exceeds that of `settled`, or 0 if the spread of `settled` explains the difference. */
 export function shiftOf(other: readonly number[], settled: readonly number[], grain: number): number {
   if (other.length === 0 || settled.length < 2) return 0;

@@ -4,7 +4,7 @@ import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { cellAt } from '../../analysis/record/grid.js';
 import { stocksOf } from '../../analysis/record/stocks.js';
 import type { RunRecord } from '../../analysis/run-record.js';
-import { settlingOf, transientOf } from '../../analysis/stats/drift.js';
+import { isDraining, settlingOf, transientOf } from '../../analysis/stats/drift.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { cached } from '../../kernel/cached.js';
 import type { Instant } from '../../kernel/time.js';
@@ -65,7 +65,7 @@ export function recoveryOf(scenario: Scenario, { timeSeries }: RunRecord): Insta
       // The fault also hits the work that was in progress, which the last cells before it count.
       const usual = levels.slice(Math.floor(start / 4), Math.floor((3 * start) / 4));
       const back = settlingOf(after, usual, kind === 'latency' ? LATENCY_NOISE * mean(usual) : grain);
-      if (back < Infinity || kind === 'failures') return back;
+      if (back < Infinity || kind === 'failures' || (kind === 'queue' && isDraining(after))) return back;
       const settled = transientOf(after, grain);
       // Without a queue, a latency only fades, as while a cache refills. Waiting for that would dilute the outage.
       const unsettled = kind === 'queue' ? Infinity : 0;

@@ -9,7 +9,7 @@
  */
 
 import { windowStep } from '../../analysis/metrics/windows.js';
-import { transientOf } from '../../analysis/stats/drift.js';
+import { isDraining, transientOf } from '../../analysis/stats/drift.js';
 import { sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
@@ -219,7 +219,9 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
 /** Whether an expectation has failed, and a queue still grows after the last fault has ended. More time only adds to that. */
 const hasCollapsed = (trial: Trial): boolean =>
   trial.scenario.faults.every((each) => isPermanent(each) || each.duration !== undefined) &&
-  trial.evaluator.steadiness.stocks.drifts().some(({ kind }) => kind === 'queue') &&
+  trial.evaluator.steadiness.stocks
+    .drifts()
+    .some(({ kind, levels }) => kind === 'queue' && !isDraining(levels)) &&
   pendingIn(trial).length === 0 &&
   missesOf(trial).verdict === 'fail';
 
@@ -231,7 +233,7 @@ function lacksTime(trial: Trial): boolean {
   const isSending =
     scenario.clients.every((group) => endOf(group, scenario) < Infinity) &&
     goodputOf(merged, []).at(-1)!.offered > 0;
-  const isDraining =
+  const hasBacklog =
     !hasLastingLoad(scenario) &&
     evaluator.steadiness.stocks
       .all()
@@ -241,7 +243,7 @@ function lacksTime(trial: Trial): boolean {
       );
   return (
     isSending ||
-    isDraining ||
+    hasBacklog ||
     runs[0]!.faults.some(({ job }) => job?.isUnfinished) ||
     reasons.some((each) => durationWanted(each, trial) > 0)
   );

@@ -57,6 +57,17 @@ describe('a file without a duration', () => {
     expect(timesOf({ [ARRIVALS]: 'daily(5/s, peak=3, day=10min)' }).length_s).toBe(600);
   });
 
+  test('waits until the backlog of a fault has drained', () => {
+    const { scenario } = timesOf({
+      [STEPS]: '[compute 30ms]',
+      'clients.users.timeout': '10min',
+      faults: '[{ at: 10s, for: 30s, slow: api, by: 10 }]',
+    });
+    // 30 s × (50 - 6.7)/s = 1,300 requests drain at 16.7/s, and 90 % of them are gone at 110 s.
+    expect(Math.abs(scenario.timing!.outage!.to / SECOND - 110)).toBeLessThan(15);
+    expect(scenario.duration / SECOND).toBeGreaterThan(120);
+  });
+
   test('lets a burst drain', () => {
     const burst = {
       [ARRIVALS]: 'constant(52/s)',
