@@ -15,7 +15,7 @@ import type { Place } from './unmeasured.js';
 import { isUnbounded } from './unmeasured.js';
 
 /** What the panels of one chart share. */
-export type Shared = Pick<SweptPanel, 'xs' | 'xTitle' | 'xUnit' | 'markers' | 'legend'> & {
+export type Shared = Pick<SweptPanel, 'xs' | 'xTitle' | 'xUnit' | 'markers' | 'legend' | 'isScattered'> & {
   readonly x: Spec;
 };
 

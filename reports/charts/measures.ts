@@ -40,6 +40,10 @@ const boundsOn = (data: ReportData, rows: Rows): Bounded[] =>
       ),
   );
 
+/** The rows of the times that an expectation bounds, such as the lag of a queue. */
+export const boundedDurations = (data: ReportData): Rows =>
+  data.measures.filter((row) => row.unit === 'ms' && boundsOn(data, [row]).length > 0);
+
 /** Groups the rows by measure, with the measures that have a bound first, in the order of those bounds. Measures with only one number are omitted. */
 function measuresOf(data: ReportData): Rows[] {
   const all = [...groupedBy(data.measures, ({ measure }) => measure).values()];

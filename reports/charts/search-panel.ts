@@ -16,17 +16,17 @@ import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import type { Plot } from './swept-panel.js';
 import { curvePanel } from './swept-panel.js';
-import { briefValue, quantity, short, unitText, withUnit } from './text.js';
+import { briefValue, quantity, short, unitText } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes } from './unmeasured.js';
 
-export const VERDICTS = {
+const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
   fail: { label: 'fails', color: OKABE_ITO.vermillion, shape: 'cross' },
   inconclusive: { label: 'inconclusive', color: INK.line, shape: 'diamond' },
 };
 /** Values above this multiple of the bound are off the scale, because they would flatten the values near the bound. */
-export const SCALE_MAX = 5;
+const SCALE_MAX = 5;
 /** The most bounds that get a panel besides the deciding one. */
 const OTHER_BOUNDS_MAX = 3;
 
@@ -83,6 +83,25 @@ export function searchPanels(
     ),
     ...inRowsOf(3, curvePanels(result, shared)),
   ];
+}
+
+/** Draws the deciding bound of designs that differ in several parameters, so that no curve joins them. */
+export function scatterPanel(
+  result: Search,
+  metric: string,
+  markers: NonNullable<Shared['markers']>,
+  height: number,
+): Spec {
+  const { steps, parameter } = result;
+  const xs = steps.map(({ number }) => number);
+  const x = { ...metricsUpTo(highest(xs), parameterTitle(parameter)), field: 'x' };
+  const shared = { x, xs, xTitle: null, xUnit: null, legend: null, markers, isScattered: true };
+  return criterionPanel(
+    criteriaOf(result, steps, metric)[0]!,
+    steps,
+    { ...shared, width: WIDTH, height },
+    result,
+  );
 }
 
 const isTested = (point: Measured): point is SizingStep => 'verdict' in point;
@@ -194,7 +213,7 @@ function criterionPanel(
   const unplaced = tested.flatMap((row) =>
     result && !placed.includes(row) ? { x: row.x, verdict: row.verdict! } : [],
   );
-  const y = verticalAxis([...metricsIn(all), bound], '', criterion, height);
+  const y = verticalAxis([...metricsIn(all), bound], criterion, height);
   const kinds = Object.values(VERDICTS).filter(({ label }) =>
     tested.some(({ verdict }) => verdict === label),
   );
@@ -208,13 +227,14 @@ function criterionPanel(
     legend: result ? { title: null, offset: 4 } : null,
   });
   const verdicts = { x, color: byVerdict('color'), shape: byVerdict('shape') };
+  const places = shared.isScattered ? [] : all;
   const rows = all.map(({ verdict: _, ...row }) => row);
   const curve = curvePanel({
     ...shared,
     y,
     title: '',
     rows,
-    places: all,
+    places,
     names: [name],
     colors: [INK.line],
     isUnlabelled: true,
@@ -224,8 +244,8 @@ function criterionPanel(
     ...group(unplaced, { ...verdicts, y: { value: -MARK } }, [{ mark: { type: 'point' } }]),
   ];
   const layer = [
-    { layer: curve.layer! },
     ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+    { layer: curve.layer! },
     ...(marks.length > 0 ? [{ layer: marks }] : []),
     ...(result
       ? labels(
@@ -233,7 +253,7 @@ function criterionPanel(
           all.filter(({ value }) => value !== null),
           { ...shared, y },
           bound,
-          bandLabelBoxes(all, x, width, height),
+          bandLabelBoxes(places, x, width, height),
         )
       : []),
   ];
@@ -247,13 +267,12 @@ function criterionPanel(
 }
 
 /** A linear axis with room for labels. Shares near 100 % are not drawn from 0, because they would be indistinguishable. */
-export function verticalAxis(
+function verticalAxis(
   values: readonly number[],
-  metric: string,
   { unit, bound }: Pick<Search, 'unit' | 'bound'>,
   height: number,
 ): Spec {
-  const title = metric === '' ? unitText(unit) : withUnit(metric, unit);
+  const title = unitText(unit);
   const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
   if (unit === 'ms') return inTimeUnit(axis);
   if (unit !== 'ratio') return axis;
@@ -281,7 +300,7 @@ function labels(
   bound: number,
   reserved: readonly Box[],
 ): Spec[] {
-  const { answer, nextCheaper, parameter, unit, deciding, slo } = result;
+  const { answer, nextCheaper, parameter, unit } = result;
   const levelOf = (value: number) => height - pixelOn(y, value, height);
   const around = (left: number, level: number, dx: number, dy = dx): Box => ({
     x: left - dx,
@@ -301,6 +320,7 @@ function labels(
   const taken = [
     ...reserved,
     ...ofMarkers,
+    ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
     around(width / 2, levelOf(bound), width / 2, 1),
     ...points.flatMap(({ row, ...at }) => [
       around(at.x, at.y, MARK),
@@ -312,7 +332,7 @@ function labels(
     taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
     return { text, x: box.x, y: box.y + TEXT };
   };
-  const name = `SLO: ${short(deciding ?? slo, 60)}`;
+  const name = `SLO: ${quantity(result.bound, unit)}`;
   // The label of the bound stays next to its line, and preferably above its left end.
   const ofBound = place(name, textWidth(name, LABEL_SIZE), (box) => {
     const offset = box.y + TEXT - levelOf(bound);

@@ -115,7 +115,7 @@ export const requiredConfidence = ({
 
 /** The metric whose values are shown: `p99(users)`. */
 export const metricName = ({ slo, metric = slo }: Pick<Search, 'slo' | 'metric'>): string =>
-  short(metric, 40);
+  short(metric, 50);
 
 function survivingText(faults: Search['surviving'], worstPlace: string | undefined): string {
   const worst = worstPlace === undefined ? '' : ` (worst case: ${worstPlace})`;

@@ -53,6 +53,8 @@ export interface SweptPanel {
   readonly isUnlabelled?: boolean;
   /** Set if the panel is too narrow for labels beside its curves. */
   readonly hasLegend?: boolean;
+  /** Set if no line joins the points. */
+  readonly isScattered?: boolean;
   /** The swept values of all panels, in ascending order. */
   readonly xs: readonly number[];
   readonly xTitle: string | null;
@@ -100,7 +102,7 @@ export function curvePanel(panel: SweptPanel): Spec {
         offset: 4,
         columns: widestOf(names) > width / 4 ? 1 : 3,
         symbolSize: 60,
-        labelLimit: width - 20,
+        labelLimit: width + 10,
       },
     }),
     ...((isLabelled || panel.isUnlabelled) && { legend: null }),
@@ -112,7 +114,7 @@ export function curvePanel(panel: SweptPanel): Spec {
     ...unmeasuredBands(panel.places ?? [], x, width, height),
     ...group(panel.markers ?? [], { x }, [{ mark: { type: 'rule', style: 'helper' } }]),
     // Use dots if there is only one x value, because a line would be invisible.
-    ...(xs.length === 1
+    ...(xs.length === 1 || panel.isScattered
       ? dots(rows, encoding, { along: 'y', mark: { size } })
       : curves(rows, encoding, { mark: { point: { size } } })),
     ...group(hollow, { x, y: { ...y, field: 'value' } }, [

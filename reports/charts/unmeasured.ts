@@ -3,7 +3,7 @@
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue } from '../../src/analysis/results/result.js';
 import type { Box } from './free-place.js';
-import { atPixels, pixelOn, textsAt } from './pixels.js';
+import { atPixels, outlinedTextsAt, pixelOn, textsAt } from './pixels.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 
 /** Why a value is not drawn. */
@@ -84,7 +84,7 @@ export function unmeasuredBands(places: readonly Place[], x: Spec, width: number
       bands.map(({ x, x2, reasons }) => ({ x, x2, y: 0, y2: height, color: color(reasons) })),
       { type: 'rect', opacity: 0.12, stroke: null },
     ),
-    ...textsAt(
+    ...outlinedTextsAt(
       labels.filter(({ fits }) => fits),
       { align: 'center', color: INK.soft },
     ),

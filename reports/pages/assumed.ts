@@ -19,6 +19,8 @@ export function assumedTextsOfVariants(
   });
 }
 
+const spaced = (key: string): string => key.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+
 /** For readers who do not know the paths of settings. */
 export function assumedInWords(assumed: Assumed): string {
   const [, group, ...keys] = assumed.setting.split('.').filter((key) => key !== 'params');
@@ -26,7 +28,10 @@ export function assumedInWords(assumed: Assumed): string {
     keys[0] === 'calls'
       ? `${keys.slice(2).join(' ')} of calls from ${group} to ${keys[1]}`
       : `${keys.join(' ')} of ${group}`;
-  return textOf(assumed, `Default ${keys.length > 0 ? name : assumed.setting} (${assumed.value})`);
+  return textOf(
+    assumed,
+    `Default ${keys.length > 0 ? name.replace(/^\S+/, spaced) : assumed.setting} (${assumed.value})`,
+  );
 }
 
 function textOf(

@@ -17,8 +17,14 @@ import { assumedInWords } from './assumed.js';
 import { assumptionBlocks } from './assumptions.js';
 import { costRemarks } from './cost.js';
 import type { Chapter } from './document.js';
-import { failureFindings, failureTable, harmfulOf, wordsOf, worstFailureText } from './failure-modes.js';
-import { measuredCell } from './metric-cells.js';
+import {
+  estimateCell,
+  failureFindings,
+  failureTable,
+  harmfulOf,
+  wordsOf,
+  worstFailureText,
+} from './failure-modes.js';
 import { basisOf, remark, resultPage, sentence, withUnitsJoined } from './overview.js';
 import {
   type Block,
@@ -90,6 +96,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
       blocks: [
         ...chart('latency-percentiles'),
         ...chart('critical-path'),
+        ...chart('measures'),
         ...(isTooShort ? [note('The stated duration is too short for a chart of the percentiles.')] : []),
       ],
     },
@@ -101,12 +108,11 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
       blocks: [
         ...titled('The design over time', chart('dashboard')),
         ...titled(
-          'Failure modes with their 95 % confidence intervals',
+          'Harmless failures',
           capped(
             failureTable(
-              failureModes.filter(({ isIdle }) => !isIdle),
+              failureModes.filter(({ isHarmless }) => isHarmless),
               design,
-              true,
             ),
             Infinity,
           ),
@@ -184,8 +190,8 @@ function headroomText({ limit, missing }: DesignResult): string {
       ? 'Not measured'
       : 'Not measured, because no clients have a load that can be raised';
   const { stated, held } = limit.load;
-  if (held === null)
-    return limit.interrupted ? 'Not measured' : 'None. No tested load is shown to meet the objectives';
+  if (limit.interrupted && (held ?? 0) <= stated) return 'Not measured';
+  if (held === null) return 'None. No tested load is shown to meet the objectives';
   const share = Math.round(100 * (held / stated - 1));
   const isExact = failureAbove(limit) !== undefined && !distantFailureOf(limit) && !limit.interrupted;
   const size =
@@ -197,15 +203,16 @@ function headroomText({ limit, missing }: DesignResult): string {
 function bottleneckText({ limit }: DesignResult): string {
   if (limit?.bottleneck && limit.relief)
     return `${capital(listed(limit.bottleneck.map(({ subject }) => subject)))}, confirmed by simulations that ${limit.relief.label}`;
-  const busiest = limit?.resources.find(({ size }) => size !== null);
-  if (busiest === undefined) return limit ? 'None was confirmed' : 'Not measured';
+  if (limit === undefined || limit.interrupted) return 'Not measured';
+  const busiest = limit.resources.find(({ size }) => size !== null);
+  if (busiest === undefined) return 'None was confirmed';
   return `None was confirmed. The busiest resource at the limit is the ${busiest.resource} of ${busiest.group} (${formatRatio(busiest.utilisation)})`;
 }
 
 function objectiveTable({ objectives, run }: DesignResult): Block[] {
   const rows = objectives.map(({ text, words }, i) => {
     const own = run.expectations.find((each) => each.text === text);
-    const { interval, ...value } = measuredCell(own?.metric);
+    const { interval, ...value } = estimateCell(own?.metric);
     return [
       `${i + 1}. ${words}`,
       value,
@@ -220,7 +227,7 @@ function failureBlocks(design: DesignResult): Block[] {
   const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
   return [
     paragraph(
-      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A slow node takes ten times as long. Errors and latency are those of the requests during the failure, and the latency covers only successes. The time until the SLO is back counts from the start of the failure.`,
+      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group is silent, and its TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The time until the SLO is back counts from the start of the failure. Parentheses give 95 % confidence intervals.`,
     ),
     ...capped(failureTable(harmfulOf(design), design), Infinity),
     ...failureFindings(design).map(asBlock),

@@ -4,15 +4,15 @@ import { formatCount, trimZeros } from '../../src/analysis/format.js';
 import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
 import { formatNumber } from '../../src/kernel/format.js';
 import { listed } from '../../src/kernel/text.js';
-import { joinedRange } from '../charts/text.js';
+import { capital, joinedRange } from '../charts/text.js';
 import { timeText, whenText } from '../follow-up-text.js';
 import { reasonFact } from '../reason-text.js';
-import { measuredCell, metricText } from './metric-cells.js';
+import { type Measured, measuredCell, metricText } from './metric-cells.js';
 import { withUnitsJoined } from './overview.js';
 import { type Cell, left, type Remark, right, type Table, verdictCell } from './page.js';
 import { type StudyColumn, studyTable } from './study-table.js';
 
-type Design = Pick<DesignResult, 'failureModes' | 'objectives'>;
+type Design = Pick<DesignResult, 'failureModes' | 'objectives' | 'run'>;
 
 export const harmfulOf = ({ failureModes }: Design): FailureMode[] =>
   failureModes.filter(({ isHarmless, isIdle }) => !isHarmless && !isIdle);
@@ -25,17 +25,13 @@ const NONE = measuredCell(undefined);
 const roughly = (time_s: number): string =>
   timeText(time_s < 10 ? Number(time_s.toFixed(1)) : Math.round(time_s));
 
-/** Names the objectives that were missed by their numbers. The value is added unless the other columns imply it. */
-function missedText({ reasons, followUp, client }: FailureMode, { objectives }: Design): string {
-  const texts = reasons.flatMap((reason) => {
-    if (reason.kind !== 'expectation') return [];
-    const { text, metric } = reason.expectation;
-    const value =
-      metric?.value == null || metric.row.of === client
-        ? ''
-        : ` (${metric.name.split('(')[0]} ${metricText(metric.value, metric.unit)})`;
-    return `${objectives.findIndex((each) => each.text === text) + 1}${value}`;
-  });
+/** Names the objectives that were missed by their numbers. */
+function missedText({ reasons, followUp }: FailureMode, { objectives }: Design): string {
+  const texts = reasons.flatMap((reason) =>
+    reason.kind === 'expectation'
+      ? `${objectives.findIndex(({ text }) => text === reason.expectation.text) + 1}`
+      : [],
+  );
   return [
     ...(texts.length > 0
       ? [`${texts.length > 1 ? 'objectives' : 'objective'} ${listed(texts)}`]
@@ -59,13 +55,40 @@ function recoveryCell({ recovery_s }: FailureMode): Cell {
 
 const HELD = { pass: 'held', fail: 'missed', inconclusive: 'undecided' };
 
-export function failureTable(modes: readonly FailureMode[], design: Design, hasIntervals = false): Table {
+/** Omits an interval whose ends are equal as printed. */
+export function estimateCell(measured: Measured | undefined): Cell {
+  const { interval, ...cell } = measuredCell(measured);
+  return interval === undefined || interval === joinedRange(cell.text, cell.text)
+    ? cell
+    : { ...cell, interval };
+}
+
+const OBJECTIVE_COLUMNS_MAX = 2;
+
+/** The bounded metrics that the errors and the latency of the clients do not show, such as a lag. Those that are missed most come first. */
+function objectiveColumns({ objectives, failureModes, run }: Design): StudyColumn<FailureMode>[] {
+  const clients = run.rows.flatMap(({ metric, of }) => (metric === 'errors' ? of : []));
+  const resultOf = ({ expectations }: FailureMode, text: string) =>
+    expectations.find((each) => each.text === text);
+  const missesOf = (text: string) =>
+    failureModes.filter((mode) => resultOf(mode, text)?.verdict === 'fail').length;
+  return objectives
+    .filter(({ text }) => {
+      const metric = failureModes[0] && resultOf(failureModes[0], text)?.metric;
+      return metric !== undefined && !clients.includes(metric.row.of);
+    })
+    .sort((a, b) => missesOf(b.text) - missesOf(a.text))
+    .slice(0, OBJECTIVE_COLUMNS_MAX)
+    .map(({ text, subject }) => ({
+      head: right(/^p\d/.test(subject) ? subject : capital(subject), 7),
+      cellOf: (mode) => estimateCell(resultOf(mode, text)?.metric),
+    }));
+}
+
+export function failureTable(modes: readonly FailureMode[], design: Design): Table {
   const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
   const hasSeveralClients = new Set(design.failureModes.map(({ client }) => client)).size > 1;
-  const shown = ({ interval, ...cell }: Cell): Cell => ({
-    ...cell,
-    ...(hasIntervals && interval && { interval }),
-  });
+
   const columns: StudyColumn<FailureMode>[] = [
     {
       head: left('Failure', 10),
@@ -75,28 +98,31 @@ export function failureTable(modes: readonly FailureMode[], design: Design, hasI
     ...(hasSeveralClients
       ? [{ head: left('Worst hit', 2), cellOf: ({ client = '' }: FailureMode) => client }]
       : []),
-    { head: right('Errors', 9), cellOf: ({ errors }) => shown(measuredCell({ ...errors, unit: 'ratio' })) },
+    { head: right('Errors', 9), cellOf: ({ errors }) => estimateCell({ ...errors, unit: 'ratio' }) },
+    { head: left('Most frequent error', 1), cellOf: ({ error }) => error ?? NONE },
     {
       head: right('p99 latency', 6, { brief: 'p99' }),
-      cellOf: ({ p99_ms }) => shown(measuredCell({ ...p99_ms, unit: 'ms' })),
+      cellOf: ({ p99_ms }) => estimateCell({ ...p99_ms, unit: 'ms' }),
     },
+    ...objectiveColumns(design),
     {
       head: right('SLO back after', 8, { brief: 'Back after' }),
-      cellOf: (mode) => shown(recoveryCell(mode)),
+      cellOf: recoveryCell,
     },
     {
       head: right('Work done', 5),
       cellOf: ({ goodput }) =>
         goodput
-          ? shown({
-              ...measuredCell({ ...goodput, unit: 'ratio' }),
+          ? {
+              ...estimateCell({ ...goodput, unit: 'ratio' }),
               text: `${Math.round(100 * goodput.value!)} % (${goodput.of})`,
-            })
+            }
           : NONE,
     },
     {
       head: right('Lost writes', 7),
-      cellOf: ({ lostWrites }) => shown(measuredCell(lostWrites && { ...lostWrites, unit: 'count' })),
+      cellOf: ({ lostWrites }) =>
+        lostWrites?.value === 0 ? 'none seen' : estimateCell(lostWrites && { ...lostWrites, unit: 'count' }),
     },
     {
       head: left('SLO', 9),

@@ -22,6 +22,7 @@ import {
   limitCharts,
   sizingCharts,
 } from '../charts/index.js';
+import { boundedDurations } from '../charts/measures.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
 import type { Variant } from '../charts/system/text.js';
 import { systemCharts } from '../charts/system.js';
@@ -154,8 +155,15 @@ export async function renderDesign(
   options: ReportOptions,
 ): Promise<Report> {
   const files: Files = new Map();
-  const data = printableData(run);
-  const limit = printableData(design.limit);
+  // The readers do not know the scenario language.
+  const words = new Map(
+    design.objectives.flatMap(({ text, words, subject }) => [
+      [design.run.expectations.find((each) => each.text === text)?.metric?.name, subject],
+      [text, words],
+    ]),
+  );
+  const data = printableData({ ...run, measures: boundedDurations(run) }, words);
+  const limit = printableData(design.limit, words);
   const named = <Data>(charts: readonly Chart<Data>[], of: Data, ...names: string[]) =>
     draw(
       of,
@@ -171,7 +179,13 @@ export async function renderDesign(
       'critical-path',
     )),
     ...(limit ? await named(limitCharts, limit, 'limit') : []),
-    ...(await named(chooseCharts(data, undefined, []).drawn, data, 'latency-percentiles', 'dashboard')),
+    ...(await named(
+      chooseCharts(data, undefined, []).drawn,
+      data,
+      'latency-percentiles',
+      'measures',
+      'dashboard',
+    )),
   ];
   const chapters = designChapters(design, { charts, assumptions: options.assumptions ?? [] });
   return { files: new Map([...files, ...writeChapters(design.scenario, chapters)]), unknownCharts: [] };
@@ -224,13 +238,12 @@ async function drawSystems(
 }
 
 /** Removes control characters, which neither XML nor HTML allows but names in a scenario may contain. */
-function printableData<Data>(data: Data): Data {
+function printableData<Data>(data: Data, replacements?: ReadonlyMap<unknown, string>): Data {
+  const walk = (value: unknown): unknown => {
+    if (typeof value === 'string') return printable(replacements?.get(value) ?? value);
+    if (Array.isArray(value)) return value.map(walk);
+    if (typeof value !== 'object' || value === null) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [printable(key), walk(inner)]));
+  };
   return walk(data) as Data;
-}
-
-function walk(value: unknown): unknown {
-  if (typeof value === 'string') return printable(value);
-  if (Array.isArray(value)) return value.map(walk);
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [printable(key), walk(inner)]));
 }

@@ -29,8 +29,8 @@ import { type Decision, decide } from './verdict/verdict.js';
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
   readonly settings?: readonly Setting[];
   readonly sensitivity?: boolean;
-  /** The least number of runs if the stopping rule decides it. */
-  readonly runsMin?: number;
+  /** The least number of runs if the stopping rule decides it, given the events of the first one. */
+  readonly runsMin?: (events: number) => number;
   /** Whether to search for the causes and remedies of a failure. */
   readonly advice?: boolean;
   /** Whether the verdict is that of the measured period alone. */
@@ -295,7 +295,11 @@ function collectRuns(
       if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
     },
     get wanted() {
-      if (isOpenEnded(request, scenario)) return Math.max(experiment.needed, request.runsMin ?? 0);
+      if (isOpenEnded(request, scenario))
+        return Math.max(
+          experiment.needed,
+          request.runsMin?.(experiment.evaluator.runs[0]?.events ?? Infinity) ?? 0,
+        );
       return precision && precision.wanted + experiment.done - experiment.finished;
     },
   };

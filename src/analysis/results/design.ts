@@ -36,6 +36,7 @@ const failureMode = record(
     length_s: number('How long the fault lasts.'),
     client: text('The client group that suffers most. Absent if there are no clients.').exactOptional(),
     errors: estimate('The share of its operations during the fault that failed.'),
+    error: text('The most frequent reason for those failures.').exactOptional(),
     p99_ms: estimate('The p99 latency of its successful operations during the fault.'),
     goodput: estimate('')
       .extend({ of: text('The group.') })
@@ -70,6 +71,7 @@ export const designResult = record('Output of foretell report for a scenario fil
     record('An expectation.', {
       text: text('The expectation as written.'),
       words: text('What it requires.'),
+      subject: text('The metric that it bounds, or the property that it checks.'),
     }),
   ),
   run: result,

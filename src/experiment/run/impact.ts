@@ -18,6 +18,8 @@ export interface Impact {
     readonly name: string;
     readonly errors: number;
     readonly usualErrors: number;
+    /** The failures of each cell, by reason. */
+    readonly reasons: readonly (readonly [string, number])[];
     readonly p99: Duration | undefined;
   }[];
   /** For consumers and closed-loop clients, the rate of completed work during the fault, as a share of that before it. Work that never begins is no error. */
@@ -52,6 +54,7 @@ export function impactOf(
         name: of,
         errors: errorsIn(cellsIn(during)),
         usualErrors: errorsIn(cellsIn({ from: warmUp, to: (warmUp + from) / 2 })),
+        reasons: cellsIn(during).flatMap(({ reasons = [] }) => [...reasons]),
         p99: statisticOf(cellsIn(during), 0, 0.99)?.value,
       })),
     goodputs: populationsOf(record)

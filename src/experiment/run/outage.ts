@@ -5,7 +5,6 @@ import { cellAt } from '../../analysis/record/grid.js';
 import { stocksOf } from '../../analysis/record/stocks.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { isDraining, settlingOf, transientOf } from '../../analysis/stats/drift.js';
-import { mean } from '../../analysis/stats/interval.js';
 import { cached } from '../../kernel/cached.js';
 import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
@@ -44,9 +43,6 @@ export const evaluationsOf = (
     return own?.checked && whole.verdict !== 'fail' ? own : whole;
   });
 
-/** The mean latency of a short period differs from the usual one by this share through chance alone. */
-const LATENCY_NOISE = 0.25;
-
 /**
  * When failures, latencies and queues are back at their levels from before the first disturbance, or have settled at
  * others. Returns `Infinity` if the run does not show that. Failures never count as settled, because a failover may end them.
@@ -64,7 +60,7 @@ export function recoveryOf(scenario: Scenario, { timeSeries }: RunRecord): Insta
       const after = levels.slice(start);
       // The fault also hits the work that was in progress, which the last cells before it count.
       const usual = levels.slice(Math.floor(start / 4), Math.floor((3 * start) / 4));
-      const back = settlingOf(after, usual, kind === 'latency' ? LATENCY_NOISE * mean(usual) : grain);
+      const back = settlingOf(after, usual, grain);
       if (back < Infinity || kind === 'failures' || (kind === 'queue' && isDraining(after))) return back;
       const settled = transientOf(after, grain);
       // Without a queue, a latency only fades, as while a cache refills. Waiting for that would dilute the outage.

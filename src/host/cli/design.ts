@@ -12,7 +12,7 @@ import { objectivesOf } from '../../experiment/search/failure-modes/list.js';
 import { runFailureModes } from '../../experiment/search/failure-modes/run.js';
 import { quoted } from '../../kernel/text.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
-import { inWords } from '../../scenario/expectations/words.js';
+import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { tryFolder, writeFile } from '../files/read-write.js';
 import { openScenario } from '../files/scenario-file.js';
@@ -34,7 +34,9 @@ export interface DesignOptions
 }
 
 /** One run can decide a verdict, but the chart of the tail needs more. */
-const RUNS_MIN = 4;
+const TAIL = { events: 1_000_000, runsMin: 4, runsMax: 50 };
+const runsForTail = (events: number): number =>
+  Math.max(TAIL.runsMin, Math.min(TAIL.runsMax, Math.floor(TAIL.events / events)));
 
 /** Returns the exit code, which says only whether the document is complete. */
 export async function reportDesign(file: string, options: DesignOptions): Promise<number> {
@@ -47,7 +49,7 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     const ran = await runScenario(
       source,
       loaded,
-      { ...options, settings, follow: 'system', runsMin: RUNS_MIN },
+      { ...options, settings, follow: 'system', runsMin: runsForTail },
       runner,
     );
     if (ran === undefined) return undefined;
@@ -77,7 +79,11 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     question,
     version,
     seeds,
-    objectives: expect.map((each) => ({ text: each.text, words: inWords(each) })),
+    objectives: expect.map((each) => ({
+      text: each.text,
+      words: inWords(each),
+      subject: subjectInWords(each),
+    })),
     run: ran.result,
     ...parts,
     rerun: `foretell report ${quoted(file)}${flags.join('')}`,

@@ -45,13 +45,19 @@ export const lognormal: DistributionKeyword<Lognormal> = {
   divided: ({ mu, ...rest }, by) => ({ ...rest, mu: mu - log(by) }),
 };
 
-/** Prints the distribution by its percentiles if that is exact, and otherwise by `mu` and `sigma`. */
+/** Prints the distribution by its percentiles or its moments if that is exact, and otherwise by `mu` and `sigma`. */
 function print({ mu, sigma }: Lognormal, amount: Amount): string {
   const p50 = Math.round(exp(mu));
   const p99 = Math.round(exp(mu + sigma * normalQuantile(0.99)));
   if (p50 > 0 && p99 >= p50 && p99 <= Number.MAX_SAFE_INTEGER) {
     const same = lognormalFromPercentiles({ p50, p99 });
     if (same.mu === mu && same.sigma === sigma) return `lognormal(p50=${amount(p50)}, p99=${amount(p99)})`;
+  }
+  const law = lognormalLaw(mu, sigma);
+  const [mean, sd] = [Math.round(law.mean), Math.round(Math.sqrt(law.variance))];
+  if (mean > 0 && sd > 0 && mean + sd <= Number.MAX_SAFE_INTEGER) {
+    const same = lognormalFromMoments({ mean, sd });
+    if (same.mu === mu && same.sigma === sigma) return `lognormal(mean=${amount(mean)}, sd=${amount(sd)})`;
   }
   return `lognormal(mu=${mu}, sigma=${sigma})`;
 }

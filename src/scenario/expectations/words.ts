@@ -13,18 +13,25 @@ export function inWords(expectation: Expectation): string {
   if (expectation.kind === 'in every')
     return `${inWords(expectation.inner)} in every ${time(expectation.window)}`;
   const metric = boundedBy(expectation);
-  const name = (metric?.name ?? expectation.text).replace(
-    /^([\w.-]+)\(([^()]*)\)/,
-    (_, keyword: string, of: string) => {
-      const isLatency = expectation.kind === 'bound' && metric!.unit === 'duration';
-      return `${NOUNS[keyword] ?? keyword.replaceAll('-', ' ')}${isLatency ? ' latency' : ''} ${metric ? 'of' : 'for'} ${of.replaceAll('.', ' ')}`;
-    },
-  );
+  const name = subjectInWords(expectation);
   if (metric === undefined) return name;
   const { unit, bound, comparison } = metric;
   const currency = currencyOf(unit);
   const format = currency ? formatCost(currency) : (FORMATS[unit] ?? formatNumber);
   return `${name} ${RELATIONS[comparison]} ${trimZeros(format(bound))}`;
+}
+
+/** Returns what the expectation is about, such as `p99 latency of users in the worst 10 s`. */
+export function subjectInWords(expectation: Expectation): string {
+  if (expectation.kind === 'in every')
+    return `${subjectInWords(expectation.inner)} in the worst ${time(expectation.window)}`;
+  const metric = boundedBy(expectation);
+  const isLatency = expectation.kind === 'bound' && metric!.unit === 'duration';
+  return (metric?.name ?? expectation.text).replace(
+    /^([\w.-]+)\(([^()]*)\)/,
+    (_, keyword: string, of: string) =>
+      `${NOUNS[keyword] ?? keyword.replaceAll('-', ' ')}${isLatency ? ' latency' : ''} ${metric ? 'of' : 'for'} ${of.replaceAll('.', ' ')}`,
+  );
 }
 
 const RELATIONS = { '<': 'below', '<=': 'at most', '>': 'above', '>=': 'at least' };

@@ -41,7 +41,8 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
     ];
     const cut = others.length > 0 ? `split(${of}, [${others.join(', ')}])` : `isolate(${of})`;
     return [
-      ...ofNode(of, node, selector, role !== undefined),
+      // The single node of a regional group stands for a managed service with nodes in every zone.
+      ...(count === 1 && group.placement?.isRegional ? [] : ofNode(of, node, selector, role !== undefined)),
       // The other nodes may do most of the work, as read replicas do.
       ...(role ? ofNode(of, 'a follower', `random(others(${role}(${of})))`, false) : []),
       { kind: 'group unreachable', of, text: `${of} unreachable`, fault: `partition(${cut})` },

@@ -226,6 +226,13 @@ function goodputOf(runs: Runs): FailureMode['goodput'] {
   );
 }
 
+function commonErrorOf(reasons: readonly (readonly [string, number])[]): Pick<FailureMode, 'error'> {
+  const [error] =
+    greatest([...groupedBy(reasons, ([reason]) => reason)], ([, own]) => sumOf(own, ([, count]) => count)) ??
+    [];
+  return error === undefined ? {} : { error };
+}
+
 function effectsOf({ faults, expect, clients: groups }: Scenario, decision: Decision, runs: Runs) {
   const { at, duration } = faults[0]!;
   const clients = [
@@ -239,6 +246,7 @@ function effectsOf({ faults, expect, clients: groups }: Scenario, decision: Deci
       own.map(({ errors }) => errors),
       1,
     ),
+    ...commonErrorOf(own.flatMap(({ reasons }) => reasons)),
     p99_ms: estimateOf(own.flatMap(({ p99 }) => (p99 === undefined ? [] : p99 / MILLISECOND))),
     added: mean(own.map(({ errors, usualErrors }) => errors - usualErrors)),
   }));
