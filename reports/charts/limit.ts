@@ -190,5 +190,7 @@ function trialPanels(result: LimitResult): Spec[] {
 /** A title that does not fit would displace the bottleneck from the line below it. */
 function titleOf(result: LimitResult): string {
   const finding = limitFinding(result, `with ${sloText(result)}`);
-  return fitTitle(finding).rest ? limitFinding(result, 'within its SLO') : finding;
+  return fitTitle(finding).rest || (result.requirements && !result.surviving)
+    ? limitFinding(result, 'within its SLO')
+    : finding;
 }

@@ -40,9 +40,11 @@ const boundsOn = (data: ReportData, rows: Rows): Bounded[] =>
       ),
   );
 
-/** The rows of the times that an expectation bounds, such as the lag of a queue. */
-export const boundedDurations = (data: ReportData): Rows =>
-  data.measures.filter((row) => row.unit === 'ms' && boundsOn(data, [row]).length > 0);
+/** The rows of the times that an expectation bounds, directly or as one of `series`. */
+export const boundedDurations = (data: ReportData, series: readonly string[]): Rows =>
+  data.measures.filter(
+    (row) => row.unit === 'ms' && (series.includes(row.key) || boundsOn(data, [row]).length > 0),
+  );
 
 /** Groups the rows by measure, with the measures that have a bound first, in the order of those bounds. Measures with only one number are omitted. */
 function measuresOf(data: ReportData): Rows[] {

@@ -16,7 +16,7 @@ import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import type { Plot } from './swept-panel.js';
 import { curvePanel } from './swept-panel.js';
-import { briefValue, quantity, short, unitText } from './text.js';
+import { brief, briefValue, quantity, short, unitText } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes } from './unmeasured.js';
 
@@ -332,7 +332,7 @@ function labels(
     taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
     return { text, x: box.x, y: box.y + TEXT };
   };
-  const name = `SLO: ${quantity(result.bound, unit)}`;
+  const name = `SLO: ${(unit === 'ms' ? brief : quantity)(result.bound, unit)}`;
   // The label of the bound stays next to its line, and preferably above its left end.
   const ofBound = place(name, textWidth(name, LABEL_SIZE), (box) => {
     const offset = box.y + TEXT - levelOf(bound);

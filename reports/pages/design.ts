@@ -231,6 +231,9 @@ function failureBlocks(design: DesignResult): Block[] {
     ),
     ...capped(failureTable(harmfulOf(design), design), Infinity),
     ...failureFindings(design).map(asBlock),
+    note(
+      'A part is a single point of failure or a hard dependency if the SLO stays missed without it, or if most work stops.',
+    ),
   ];
 }
 

@@ -82,8 +82,9 @@ export function writeChapters(title: string, chapters: readonly Chapter[]): Map<
     writeMarkdown(blocks),
   ]);
   const html = chapters.flatMap(({ heading, blocks, isAppendix }) => [
-    `<h2${isAppendix ? ' class="appendix"' : ''}>${escapeHtml(heading)}</h2>`,
+    `<section><h2${isAppendix ? ' class="appendix"' : ''}>${escapeHtml(heading)}</h2>`,
     writeHtml(blocks.map(asImage)),
+    '</section>',
   ]);
   const charts = chapters.flatMap(({ blocks }) => blocksOf(blocks, 'chart'));
   return new Map([

@@ -99,7 +99,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
       ? [{ head: left('Worst hit', 2), cellOf: ({ client = '' }: FailureMode) => client }]
       : []),
     { head: right('Errors', 9), cellOf: ({ errors }) => estimateCell({ ...errors, unit: 'ratio' }) },
-    { head: left('Most frequent error', 1), cellOf: ({ error }) => error ?? NONE },
+    { head: left('Usual error', 1), cellOf: ({ error }) => error ?? NONE },
     {
       head: right('p99 latency', 6, { brief: 'p99' }),
       cellOf: ({ p99_ms }) => estimateCell({ ...p99_ms, unit: 'ms' }),
@@ -114,8 +114,8 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
       cellOf: ({ goodput }) =>
         goodput
           ? {
-              ...estimateCell({ ...goodput, unit: 'ratio' }),
-              text: `${Math.round(100 * goodput.value!)} % (${goodput.of})`,
+              text: `${Math.round(100 * goodput.value!)} %`,
+              small: `by ${goodput.of}`,
             }
           : NONE,
     },

@@ -83,7 +83,7 @@ figure { max-width: 46rem; }
 .diagram figure { max-width: none; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
-article th.right { white-space: normal; }
+article th.right { white-space: normal; } article td.right small { white-space: nowrap; }
 .diagram .picture { width: fit-content; max-width: 100%; }
 .overview .picture svg, .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
@@ -110,7 +110,8 @@ article th.right { white-space: normal; }
   article :is(table, code, .question, .note) { font-size: 11px; }
   article :is(th, td) { padding-block: .15rem; }
   article .picture { border: 0; }
-  article .table:not(.appendix ~ *) { break-inside: avoid; }
+  article section:has(> .table, > ul):not(:has(figure, .appendix)) { break-inside: avoid; }
+  article table:has(th:nth-child(7)) { font-size: 10px; } article :is(th, td) { min-width: 0; }
   article .picture img { zoom: .82; max-height: 52rem; }
   details:not([open]), .details:not(:has([open])) { display: none; }
 }

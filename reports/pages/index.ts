@@ -162,7 +162,8 @@ export async function renderDesign(
       [text, words],
     ]),
   );
-  const data = printableData({ ...run, measures: boundedDurations(run) }, words);
+  const series = design.objectives.flatMap((each) => each.series ?? []);
+  const data = printableData({ ...run, measures: boundedDurations(run, series) }, words);
   const limit = printableData(design.limit, words);
   const named = <Data>(charts: readonly Chart<Data>[], of: Data, ...names: string[]) =>
     draw(
@@ -240,7 +241,15 @@ async function drawSystems(
 /** Removes control characters, which neither XML nor HTML allows but names in a scenario may contain. */
 function printableData<Data>(data: Data, replacements?: ReadonlyMap<unknown, string>): Data {
   const walk = (value: unknown): unknown => {
-    if (typeof value === 'string') return printable(replacements?.get(value) ?? value);
+    if (typeof value === 'string')
+      return printable(
+        replacements
+          ? value
+              .split(' and ')
+              .map((part) => replacements.get(part) ?? part)
+              .join(' and ')
+          : value,
+      );
     if (Array.isArray(value)) return value.map(walk);
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [printable(key), walk(inner)]));

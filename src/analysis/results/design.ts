@@ -72,6 +72,9 @@ export const designResult = record('Output of foretell report for a scenario fil
       text: text('The expectation as written.'),
       words: text('What it requires.'),
       subject: text('The metric that it bounds, or the property that it checks.'),
+      series: text(
+        'The name of the recorded series that it bounds, if that differs from the metric.',
+      ).exactOptional(),
     }),
   ),
   run: result,

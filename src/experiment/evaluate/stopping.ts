@@ -16,7 +16,7 @@ import { scalable } from '../../model/control-plane.js';
 import { electsLeader } from '../../model/extensions.js';
 import { reachedFrom } from '../../scenario/called-groups.js';
 import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
-import { type Expectation, isMetric } from '../../scenario/expectations/index.js';
+import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { selectorsOf } from '../../sim/faults/index.js';
@@ -73,9 +73,10 @@ export function settledVerdict(
   const verdict = verdictOf(found, earlyStandardOf(standard));
   if (verdict === 'inconclusive' || verdict !== verdictOf(found, standard)) return undefined;
   if (verdict === 'pass' && hasThinTail(expectation, found)) return undefined;
-  const isExtreme = verdict === 'pass' && isMetric(expectation) && expectation.metric.kind === 'max';
+  const { unit, bound, isMaximum } = boundedBy(withoutWindow(expectation))!;
+  const isExtreme = verdict === 'pass' && isMaximum;
   if (runs >= (isExtreme ? RUNS_FOR_MAXIMUM : RUNS_FOR_SPREAD)) return verdict;
-  const { unit, bound } = boundedBy(expectation)!;
+
   const sizes = [found.value!, bound].map((each) => (unit === 'ratio' && bound > 0.5 ? 1 - each : each));
   const isClear = Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes);
   return isClear && (isSteady || verdict === 'fail' || runs >= RUNS_FOR_SPREAD) ? verdict : undefined;

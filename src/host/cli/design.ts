@@ -12,6 +12,8 @@ import { objectivesOf } from '../../experiment/search/failure-modes/list.js';
 import { runFailureModes } from '../../experiment/search/failure-modes/run.js';
 import { quoted } from '../../kernel/text.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { tryFolder, writeFile } from '../files/read-write.js';
@@ -79,11 +81,7 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     question,
     version,
     seeds,
-    objectives: expect.map((each) => ({
-      text: each.text,
-      words: inWords(each),
-      subject: subjectInWords(each),
-    })),
+    objectives: expect.map(objectiveOf),
     run: ran.result,
     ...parts,
     rerun: `foretell report ${quoted(file)}${flags.join('')}`,
@@ -105,6 +103,16 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     options.json,
   );
   return result.missing.length === 0 ? EXIT.pass : exitUnlessInterrupted('inconclusive');
+}
+
+function objectiveOf(expectation: Expectation): DesignResult['objectives'][number] {
+  const series = boundedBy(expectation)?.series?.name;
+  return {
+    text: expectation.text,
+    words: inWords(expectation),
+    subject: subjectInWords(expectation),
+    ...(series && { series }),
+  };
 }
 
 async function capacityOf(

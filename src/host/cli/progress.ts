@@ -28,6 +28,9 @@ const SEND_EVERY_MS = 1000;
 const SHOW_AFTER_MS = 300;
 export const WIPE = '\r\u001b[K';
 
+/** A label begins with the path of a file, and may go on with a rate such as `40/s`. */
+const withoutFolder = (label: string): string => label.replace(/^.*?(?=: |$)/, (path) => basename(path));
+
 /** Creates the progress line of a command. It prints nothing if the command ends quickly. */
 export function progressLine({ logProgress = false }: ProgressOptions): ProgressLine {
   if (isConfined()) return sentProgress();
@@ -39,7 +42,7 @@ export function progressLine({ logProgress = false }: ProgressOptions): Progress
       const now = performance.now();
       if (now < next) return;
       next = now + (logProgress ? LOG_EVERY_MS : EVERY_MS);
-      const line = `${basename(path)}: ${text()}`;
+      const line = `${withoutFolder(path)}: ${text()}`;
       // Truncate the line to the terminal's width, because a wrapped line cannot be erased.
       stderr.write(logProgress ? `${line}\n` : `${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
     },
@@ -112,7 +115,7 @@ function sentProgress(): ProgressLine {
     show(path, text) {
       if (performance.now() < next) return;
       next = performance.now() + SEND_EVERY_MS;
-      send({ progress: `${basename(path)}: ${text()}` });
+      send({ progress: `${withoutFolder(path)}: ${text()}` });
     },
     end() {},
   };

@@ -1,8 +1,10 @@
 /** `foretell report` with a scenario file, on a system whose failure modes follow from arithmetic. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { designChapters } from '../../../reports/pages/design.js';
 import { type DesignResult, designResult } from '../../../src/analysis/results/design.js';
 import { foretellIn } from '../../support/foretell.js';
 
@@ -43,6 +45,7 @@ test('without health checks, one of two nodes takes half of the requests with it
   expect(errors.value).toBeCloseTo(0.5, 1);
   expect(Math.abs(recovery_s!.value! - 30)).toBeLessThan(2.5);
   expect(isCritical).toBe(true);
+  expect(mode('one node of api lost').error).toBe('connection refused');
 });
 
 test('the loss of a primary lasts twice its failover, which restores the SLO', () => {
@@ -59,6 +62,45 @@ test('a group with a fallback is no hard dependency, and its rows are folded', (
   expect(markdown).toContain('**Hard dependencies:** api and db.');
   expect(markdown).toMatch(/\*\*Harmless:\*\*.*tips unreachable/);
   expect(markdown).toContain('p90 latency of users below 400 ms');
+});
+
+test('an interrupted search claims neither a headroom nor a bottleneck', () => {
+  const { bottleneck: _, ...limit } = design.limit!;
+  const stopped = { ...limit, interrupted: true as const, load: { ...limit.load!, held: 8 } };
+  const unmeasuredIn = (result: DesignResult) =>
+    designChapters(result, { charts: [], assumptions: [] })[0]!.blocks.flatMap((block) =>
+      block.kind === 'remark' && block.text.startsWith('Not measured') ? block.label : [],
+    );
+  expect(unmeasuredIn({ ...design, limit: stopped })).toEqual(['Headroom', 'Bottleneck']);
+  expect(unmeasuredIn(design)).toEqual([]);
+});
+
+test('the capacity chart names its bounds in words', () => {
+  const chart = readFileSync(join(folder, 'out/report/charts/limit.svg'), 'utf8');
+  expect(chart).toContain('p90 latency of users');
+  expect(chart).not.toContain('p90(users)');
+});
+
+test('without clients, a scheduler is a single point of failure because its work stops', () => {
+  writeFileSync(
+    join(folder, 'jobs.yaml'),
+    `
+nodes:
+  cron: { model: service, params: { schedule: { tick: 1s }, operations: { tick: [ repeat 3: [ publish jobs ] ] } } }
+  jobs: { model: queue, params: { consumers: workers } }
+  workers: { model: service, count: 2, params: { threads: 2, operations: [ wait 100ms ] } }
+expect: [ "lag(workers) < 5s" ]
+`,
+  );
+  const { failureModes } = designResult.parse(
+    JSON.parse(foretell('report', 'jobs.yaml', '--json', '--runs', '3', '--out', 'jobs').stdout),
+  );
+  const [cron, workers] = ['cron', 'workers'].map(
+    (group) => failureModes.find(({ kind, of }) => kind === 'node lost' && of === group)!,
+  );
+  expect(cron!.goodput!.value).toBeLessThan(0.05);
+  expect([cron!.isCritical, workers!.isCritical]).toEqual([true, false]);
+  expect(readFileSync(join(folder, 'jobs/report.md'), 'utf8')).toMatch(/Lag of workers.*Work done/);
 });
 
 test('the command of a row repeats its result', () => {
