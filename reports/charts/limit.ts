@@ -121,7 +121,7 @@ const SEVERITY = ['recovers', 'drains', 'unknown', 'collapses'];
 /** The two triggers with the worst outcomes. Beside a curve, only those from which the system does not recover. */
 const shownTrials = ({ stability, curve }: LimitResult): readonly TrialResult[] =>
   (stability?.trials ?? [])
-    .filter(({ outcome }) => !curve || outcome === 'collapses' || outcome === 'unknown')
+    .filter(({ outcome }) => !curve || outcome === 'collapses')
     .toSorted((a, b) => SEVERITY.indexOf(b.outcome) - SEVERITY.indexOf(a.outcome) || b.within_s - a.within_s)
     .slice(0, 2);
 

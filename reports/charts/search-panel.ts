@@ -72,13 +72,16 @@ export function searchPanels(
     legend: null,
     markers,
   };
+  // Beyond an overload, the value of a short run depends only on its length.
+  const overload = (isOfLoad && steps.find(({ missing }) => missing === 'growing')?.number) || Infinity;
+  const drawn = shown.filter((point) => isTested(point) || point.number < overload);
   const [deciding, ...others] = criteriaOf(result, shown, metric);
   return [
-    criterionPanel(deciding!, shown, { ...shared, width: WIDTH, height }, result),
+    criterionPanel(deciding!, drawn, { ...shared, width: WIDTH, height }, result),
     ...inRowsOf(
       2,
       others.map((each) =>
-        criterionPanel(each, shown, { ...shared, ...HALF, ...(others.length === 1 && { width: WIDTH }) }),
+        criterionPanel(each, drawn, { ...shared, ...HALF, ...(others.length === 1 && { width: WIDTH }) }),
       ),
     ),
     ...inRowsOf(3, curvePanels(result, shared)),

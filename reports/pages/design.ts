@@ -1,15 +1,16 @@
 /** Composes the design document of a scenario file: summary, system, capacity, latency, failure modes and assumptions. */
 
-import { trimZeros } from '../../src/analysis/format.js';
+import { formatCount } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
+import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
-import { formatNumber, formatRatio } from '../../src/kernel/format.js';
+import { formatRatio } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { remedyText } from '../advice-text.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
-import { stabilityFinding } from '../charts/stability-text.js';
+import { evidenceText } from '../charts/stability-text.js';
 import { capital } from '../charts/text.js';
 import { notReachedText, timeText, whenText } from '../follow-up-text.js';
 import { reasonFact, warningTexts } from '../reason-text.js';
@@ -60,15 +61,14 @@ const missingTexts = ({ missing }: DesignResult): string[] =>
     : [`The command was stopped early. These parts are missing: ${missing.join('; ')}.`];
 
 export function designChapters(design: DesignResult, { charts, assumptions }: DesignParts): Chapter[] {
-  const { run, limit, question, failureModes } = design;
+  const { run, limit, failureModes } = design;
   const chart = (name: string) => charts.filter((each) => each.name === name);
   const isTooShort = run.steadiness.kind === 'too short' && chart('latency-percentiles').length === 0;
-  const stability = limit && stabilityFinding(limit);
+
   const chapters: Chapter[] = [
     {
       heading: 'Summary',
       blocks: [
-        ...(question === '' ? [] : [{ kind: 'question', text: question } as const]),
         ...missingTexts(design).map(
           (text): Block => ({ kind: 'remark', role: 'warning', label: 'Warning', text }),
         ),
@@ -80,16 +80,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
     { heading: 'System', blocks: chart('system-graph') },
     {
       heading: 'Capacity',
-      blocks: [
-        ...chart('limit'),
-        ...(stability
-          ? [
-              paragraph(
-                `A separate test checks whether the design comes back after short disturbances, during which it may miss its objectives. ${sentence(stability)}`,
-              ),
-            ]
-          : []),
-      ],
+      blocks: [...chart('limit'), ...(limit ? recoveryBlocks(limit) : [])],
     },
     {
       heading: 'Latency',
@@ -194,10 +185,13 @@ function headroomText({ limit, missing }: DesignResult): string {
   if (held === null) return 'None. No tested load is shown to meet the objectives';
   const share = Math.round(100 * (held / stated - 1));
   const isExact = failureAbove(limit) !== undefined && !distantFailureOf(limit) && !limit.interrupted;
-  const size =
-    share < 100 ? `${share} %` : `${trimZeros(formatNumber(held / stated, 2))} times the planned load`;
-  const amount = share > 0 ? `${isExact ? '' : 'At least '}${size}` : 'None';
-  return `${amount}. The objectives hold up to ${loadText(limit, held)}, and the planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}`;
+
+  const amount = share > 0 ? `${isExact ? '' : 'At least '}${formatCount(share)} %` : 'None';
+  const busiest = limit.resources.find(({ size }) => size !== null);
+  const use = busiest
+    ? `, where the busiest resource ${limit.hasTimedFaults ? 'peaks' : 'is'} at ${formatRatio(busiest.utilisation)}`
+    : '';
+  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. The objectives hold up to ${loadText(limit, held)}${use}`;
 }
 
 function bottleneckText({ limit }: DesignResult): string {
@@ -223,11 +217,22 @@ function objectiveTable({ objectives, run }: DesignResult): Block[] {
   return capped(table(['Objective', right('Simulated'), right('95 % interval'), 'Result'], rows));
 }
 
+function recoveryBlocks(limit: LimitResult): Block[] {
+  const { stability, hasTimedFaults } = limit;
+  if (!stability?.trials.length) return [];
+  return [
+    paragraph(
+      `Short disturbances were tested at ${loadText(limit, stability.load)}${hasTimedFaults ? ', without the planned faults' : ''}:`,
+    ),
+    { kind: 'list', texts: stability.trials.map(evidenceText).map(sentence) },
+  ];
+}
+
 function failureBlocks(design: DesignResult): Block[] {
   const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
   return [
     paragraph(
-      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group is silent, and its TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The time until the SLO is back counts from the start of the failure. Parentheses give 95 % confidence intervals.`,
+      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group is silent, and its TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The time until the SLO is back counts from the start of the failure. ${design.failureModes.some(({ goodput }) => goodput) ? 'The work done is relative to the usual rate, and is shown if it is below 75 %. ' : ''}Parentheses give 95 % confidence intervals.`,
     ),
     ...capped(failureTable(harmfulOf(design), design), Infinity),
     ...failureFindings(design).map(asBlock),

@@ -26,9 +26,9 @@ const roughly = (time_s: number): string =>
   timeText(time_s < 10 ? Number(time_s.toFixed(1)) : Math.round(time_s));
 
 /** Names the objectives that were missed by their numbers. */
-function missedText({ reasons, followUp }: FailureMode, { objectives }: Design): string {
+function missedText({ verdict, reasons, followUp }: FailureMode, { objectives }: Design): string {
   const texts = reasons.flatMap((reason) =>
-    reason.kind === 'expectation'
+    reason.kind === 'expectation' && reason.expectation.verdict === verdict
       ? `${objectives.findIndex(({ text }) => text === reason.expectation.text) + 1}`
       : [],
   );
@@ -141,20 +141,20 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
   );
 }
 
+/** The share of errors tells an outage from a lack of capacity. */
+function partText({ kind, of, node, errors }: FailureMode): string {
+  const part = kind === 'zone lost' ? `zone ${of}` : kind === 'node lost' ? `${node} of ${of}` : of;
+  return errors.value === null ? part : `${part} (${Math.round(100 * errors.value)} % errors)`;
+}
+
 /** Names the single points of failure and the hard dependencies, and folds the other rows. */
 export function failureFindings({ failureModes, missing }: DesignResult): Remark[] {
   const remark = (label: string, text: string) => ({ label, text: `${text}.` });
   const critical = (...kinds: readonly FailureMode['kind'][]) =>
     listed(
-      failureModes.flatMap(({ kind, of, node, isCritical, isIdle }) =>
-        isCritical && !isIdle && kinds.includes(kind)
-          ? kind === 'zone lost'
-            ? `zone ${of}`
-            : kind === 'node lost'
-              ? `${node} of ${of}`
-              : of
-          : [],
-      ),
+      failureModes
+        .filter(({ kind, isCritical, isIdle }) => isCritical && !isIdle && kinds.includes(kind))
+        .map(partText),
     ) || (missing.length > 0 ? 'none so far' : 'none');
   const folded = (label: string, modes: readonly FailureMode[]) =>
     modes.length === 0 ? [] : remark(label, modes.map(({ text }) => text).join('; '));
@@ -200,5 +200,5 @@ export function worstFailureText(design: DesignResult): string {
         ? 'the SLO does not hold again within the run'
         : `the SLO holds again ${roughly(recovery_s.value)} after the failure began`),
   ].filter((each) => typeof each === 'string');
-  return `With ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}`;
+  return `${worst === harmful[0] || worst.kind === 'group unreachable' ? 'With' : 'Apart from the outage of a whole group: with'} ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}`;
 }

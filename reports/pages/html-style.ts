@@ -84,6 +84,7 @@ figure { max-width: 46rem; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
 article th.right { white-space: normal; } article td.right small { white-space: nowrap; }
+article table:has(th:nth-child(7)) .tag + small { display: block; font-size: .85em; }
 .diagram .picture { width: fit-content; max-width: 100%; }
 .overview .picture svg, .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }

@@ -18,7 +18,7 @@ import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
 import { simulateAndFollow, systemOf } from './run/follow.js';
-import { impactOf } from './run/impact.js';
+import { impactOf, restoredAt } from './run/impact.js';
 import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { outageOf } from './run/outage.js';
@@ -100,12 +100,17 @@ export function evaluateRecord(
 }
 
 function withImpact(summary: RunSummary, scenario: Scenario, { timeSeries }: RunRecord): RunSummary {
-  if (!scenario.timing?.hasImpact || scenario.faults.length === 0) return summary;
+  const { hasImpact, isChosen } = scenario.timing ?? {};
+  if (!(hasImpact || isChosen) || scenario.faults.length === 0) return summary;
   const all = seriesOf(timeSeries, quantilesOf(scenario));
   const bounded = scenario.expect.map((each) =>
     isStatistical(each) ? boundedSeries(withoutWindow(each), all) : undefined,
   );
-  return { ...summary, impact: impactOf(scenario, timeSeries, bounded) };
+  return {
+    ...summary,
+    restoredAt: restoredAt(scenario, timeSeries, bounded),
+    ...(hasImpact && { impact: impactOf(scenario, timeSeries, bounded) }),
+  };
 }
 
 /** Repeats a run up to its recovery, if bounds apply to that period alone. */

@@ -53,6 +53,8 @@ export interface RunSummary
   readonly stocks: readonly Stock[];
   /** If the duration was chosen, when the system had recovered from its faults and changes of load; see `outage.ts`. */
   readonly recoveredAt?: Instant;
+  /** When the bounds that the faults have violated hold again; see `restoredAt`. */
+  readonly restoredAt?: Instant | undefined;
   /** The same run, measured only from the first fault until the recovery. */
   readonly duringOutage?: RunSummary;
   readonly impact?: Impact;

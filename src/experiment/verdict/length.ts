@@ -264,7 +264,8 @@ function withOutage(
     ),
   );
   const ends = evaluator.runs[0]!.faults.map(({ from, to }) => (to < piloted.duration ? to : from));
-  const to = Math.min(duration, Math.max(recoveredAt, ...ends));
+  const { restoredAt = Infinity } = evaluator.runs[0]!;
+  const to = Math.min(duration, Math.max(Math.min(recoveredAt, restoredAt), ...ends));
   const limited = { ...scenario, timing: { ...timing!, outage: { from, to: to > from ? to : duration } } };
   return from < duration && outageOf(limited) ? limited : scenario;
 }

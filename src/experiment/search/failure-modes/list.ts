@@ -42,7 +42,7 @@ export function modesOf({ scenario, models }: LoadedScenario): Mode[] {
     const cut = others.length > 0 ? `split(${of}, [${others.join(', ')}])` : `isolate(${of})`;
     return [
       // The single node of a regional group stands for a managed service with nodes in every zone.
-      ...(count === 1 && group.placement?.isRegional ? [] : ofNode(of, node, selector, role !== undefined)),
+      ...(count === 1 && group.placement?.isRegional ? [] : ofNode(of, node, selector, count > 1)),
       // The other nodes may do most of the work, as read replicas do.
       ...(role ? ofNode(of, 'a follower', `random(others(${role}(${of})))`, false) : []),
       { kind: 'group unreachable', of, text: `${of} unreachable`, fault: `partition(${cut})` },
