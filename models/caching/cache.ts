@@ -6,7 +6,6 @@ import {
   change,
   demand,
   duration,
-  type Json,
   type Model,
   type NodeId,
   orNone,
@@ -16,16 +15,10 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
-import {
-  ALGORITHMS,
-  createReplicas,
-  keyOf,
-  layoutOf,
-  member,
-  partitionerOf,
-} from '../kit/partitioners/index.js';
+import { ALGORITHMS } from '../kit/partitioners/index.js';
 import { rule, withinGroup } from '../kit/rule.js';
 import { serveAside } from './cache/aside.js';
+import { holdersIn } from './cache/holders.js';
 import { commonCacheFields, handlers, requestThrough, serveInvalidate } from './cache/node.js';
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
 import { respondToPeer } from './cache/replicas.js';
@@ -151,23 +144,6 @@ export const cache: Model<Server> = {
     },
   },
 };
-
-/** Returns a function that lists the nodes that cache a key, starting with the key's owner. */
-function holdersIn(
-  group: Pick<Context<Server>, 'params' | 'members' | 'name'>,
-): (key: Json) => readonly NodeId[] {
-  const {
-    members,
-    params: { partitioner, replicas },
-  } = group;
-  if (members.length === 1 || partitioner === 'none') return () => members;
-  const layout = layoutOf(
-    partitioner,
-    members.map((id) => member(group.name(id))),
-  );
-  const placesOf = createReplicas(partitionerOf(layout), replicas);
-  return (key) => placesOf(keyOf(String(key), layout.settings.hash)).map((place) => members[place]!);
-}
 
 /** Forwards a request to the key's nodes, one after another. A write is not retried if it may already have been applied. */
 function* forwardToHolders(request: Request, holders: readonly NodeId[], ctx: Context<Server>): Process {

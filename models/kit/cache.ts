@@ -1,7 +1,9 @@
 /** A cache with JSON keys for use in models. See docs/how-to/eviction-policies.md. */
 
+import { objectList } from '../../src/kernel/collect.js';
 import type { Json } from '../../src/model/index.js';
 import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';
+import type { KeyCache } from './eviction/cache.js';
 import { type Cause, createKeyCache, REDIS_EMPTY_BYTES } from './eviction/index.js';
 import { itemsIn as memcachedItemsIn } from './eviction/policies/memcached/slabs.js';
 import { memoryOf as redisMemoryOf } from './eviction/policies/redis/memory.js';
@@ -58,8 +60,8 @@ export function createCache<V = Json>(
   const { capacity, memory, valueSize, admitSize } = sizesOf(settings);
   // The clock of `keys` starts at 0, but the host's may start earlier to replay the time before a run.
   const origin = Math.min(0, host.monotonicClock());
-  const entries = new Map<number, Entry<V>>();
-  const keys = createKeyCache(policyOf(settings), {
+  const entries = new Entries<V>();
+  const keys: KeyCache = createKeyCache(policyOf(settings), {
     ...settings,
     capacity: memory > 0 ? memory : capacity,
     repair: true,
@@ -67,23 +69,25 @@ export function createCache<V = Json>(
     admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
     random: () => host.random(),
     onEvict(id, cause) {
-      const entry = entries.get(id)!;
-      entries.delete(id);
-      onEvict?.(entry, cause);
+      onEvict?.(entryAt(id), cause);
+      entries.set(keys.slotOf(id));
     },
   });
   const current = () => {
     keys.advance(host.monotonicClock() - origin);
     return keys;
   };
+  const entryAt = (id: number) => entries.get(keys.slotOf(id), keys.expiresAt(id) + origin);
   /** Returns the entry only if its key matches, because two different keys can hash to the same id. */
   const entryOf = (id: number, key: Json) => {
-    const entry = entries.get(id)!;
+    const entry = entryAt(id);
     return entry.key === key || JSON.stringify(entry.key) === JSON.stringify(key) ? entry : undefined;
   };
   const remove = (id: number) => {
-    current().remove(id);
-    return entries.delete(id);
+    const slot = current().slotOf(id);
+    const wasCached = keys.remove(id);
+    if (wasCached) entries.set(slot);
+    return wasCached;
   };
   return {
     get(key) {
@@ -96,23 +100,50 @@ export function createCache<V = Json>(
     },
     set(key, value, { size = valueSize, ttl } = {}) {
       const id = idOf(key);
+      const old = current().slotOf(id);
       const stored =
-        size <= (admitSize || Infinity) &&
-        current().insert(id, memory > 0 ? Math.ceil(size) : 1, Infinity, ttl);
-      if (stored) entries.set(id, { key, value, expiresAt: keys.expiresAt(id) + origin });
+        size <= (admitSize || Infinity) && keys.insert(id, memory > 0 ? Math.ceil(size) : 1, Infinity, ttl);
+      // An entry whose size changes may move to another slot, or be refused.
+      if (old !== keys.slotOf(id)) entries.set(old);
+      if (stored) entries.set(keys.slotOf(id), key, value);
       else remove(id);
       return stored;
     },
     restore(entry) {
       const id = idOf(entry.key);
       if (current().restore(id, memory > 0 ? Math.ceil(valueSize) : 1, entry.expiresAt - origin))
-        entries.set(id, entry);
+        entries.set(keys.slotOf(id), entry.key, entry.value);
     },
     delete: (key) => remove(idOf(key)),
-    entries: () => [...entries.values()].filter(({ expiresAt }) => expiresAt > host.monotonicClock()),
+    entries: () =>
+      entries
+        .keys()
+        .map((key) => entryAt(idOf(key)))
+        .filter(({ expiresAt }) => expiresAt > host.monotonicClock()),
     count: () => current().count,
     used: () => current().used,
   };
+}
+
+/** The key and the value in each slot. A cache may have millions, so they are kept in one list. */
+class Entries<V> {
+  private readonly pairs = objectList<Json | V | undefined>();
+
+  get(slot: number, expiresAt: number): Entry<V> {
+    return { key: this.pairs[2 * slot] as Json, value: this.pairs[2 * slot + 1] as V, expiresAt };
+  }
+
+  /** Without a key, it empties the slot. */
+  set(slot: number, key?: Json, value?: V): void {
+    const { pairs } = this;
+    while (pairs.length <= 2 * slot) pairs.push(undefined, undefined);
+    pairs[2 * slot] = key;
+    pairs[2 * slot + 1] = value;
+  }
+
+  keys(): Json[] {
+    return this.pairs.filter((each, i) => i % 2 === 0 && each !== undefined) as Json[];
+  }
 }
 
 /** The number of entries of the size `valueSize` that fit into a cache. */

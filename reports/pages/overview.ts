@@ -33,6 +33,8 @@ export interface Overview {
   readonly verdict?: Verdict;
   /** One sentence that says what was found, with the numbers. */
   readonly answer: string;
+  /** A second sentence, about tests that follow the answer. */
+  readonly sequel?: string | undefined;
   /** Set if the answer only restates checks: how many of them pass. */
   readonly briefAnswer?: string | undefined;
   /** Facts that limit trust in the answer. They are the last lines that a writer cuts. */
@@ -125,6 +127,7 @@ function textBlocks(overview: Overview): Block[] {
       kind: 'answer',
       verdict,
       text: answer,
+      ...(overview.sequel && { text: `${answer} ${overview.sequel}`, sequel: overview.sequel }),
       ...(overview.briefAnswer && { brief: overview.briefAnswer }),
     }),
     ...ranked(

@@ -49,6 +49,8 @@ type Content =
   /** One sentence that says what was found. A command such as `size` has no verdict. If the sentence only restates checks, a screen that has them shows `brief`, or nothing. */
   | {
       readonly kind: 'answer';
+      /** The end of `text`, if it is known later than the rest. A terminal starts it on a new line. */
+      readonly sequel?: string;
       readonly brief?: string;
       readonly verdict?: Verdict | undefined;
       readonly text: string;

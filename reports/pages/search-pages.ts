@@ -92,13 +92,15 @@ const TIMED_FAULTS = hinted(
 export function limitOverview(result: LimitResult): StudyOverview {
   const shared = searchOverview(result);
   const stability = stabilityFindings(result);
+  const recovery = stabilityFinding(result);
   const isUrgent = collapseOf(result) ?? result.stability?.margin ?? result.stability?.meanTimes;
   return {
     ...shared,
     ...(isUrgent && { numbers: onlyKeyRows(shared.numbers!) }),
     warnings: [...shared.warnings, ...(result.hasTimedFaults ? [TIMED_FAULTS] : [])],
     topic: result.parameter.path === 'load' ? 'How much load does the design sustain?' : topicOf(result),
-    answer: [limitFinding(result), stabilityFinding(result) ?? []].flat().map(sentence).join(' '),
+    answer: sentence(limitFinding(result)),
+    sequel: recovery && sentence(recovery),
     findings: [
       ...(isUrgent ? stability : []),
       ...ifAny('Bottleneck', undecidedText(result)),

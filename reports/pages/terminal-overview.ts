@@ -94,8 +94,8 @@ const footerOf = (all: readonly Block[], shown: readonly Block[]): Remark[] =>
 
 function head(title: string, blocks: readonly Block[], writing: Writing): string[] {
   const { width, paint, isWhole } = writing;
-  const { verdict, text, brief } = blocksOf(blocks, 'answer')[0] ?? {};
-  const answer = brief === undefined || isWhole ? text : undefined;
+  const { verdict, text, brief, sequel = '' } = blocksOf(blocks, 'answer')[0] ?? {};
+  const answer = brief === undefined || isWhole ? text?.replace(sequel, '').trimEnd() : undefined;
   const label = verdict === undefined ? '' : `${verdictLabel(verdict)}  `;
   const margin = verdict === undefined ? INDENT.length : 'PASS  '.length;
   const lines = (text: string, max: number) => wrapped(text, width - margin, isWhole ? Infinity : max);
@@ -103,7 +103,9 @@ function head(title: string, blocks: readonly Block[], writing: Writing): string
   const answered =
     answer === undefined
       ? []
-      : lines(verdict === undefined ? `Answer: ${answer}` : answer, TEXT_LINES_MAX.answer);
+      : [verdict === undefined ? `Answer: ${answer}` : answer, sequel].flatMap((part) =>
+          part ? lines(part, TEXT_LINES_MAX.answer) : [],
+        );
   const room = width - label.length;
   const [first = '', ...rest] = isWhole ? wrap(printable(title), room) : [clip(printable(title), room)];
   return [

@@ -4,6 +4,7 @@
  *
  * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
+import type { Verdict } from '../../src/analysis/verdict.js';
 import { type Block, blocksOf, type Drawn, leadingBlocks, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
 import { leadLines, overviewLines } from './terminal-overview.js';
@@ -36,6 +37,16 @@ export const printed =
     const width = Math.max(WIDTH_MIN, options.width);
     return `${overviewLines(page, { width, paint: painter(options.color) }).join('\n')}\n`;
   };
+
+/** The first line of the output of a result with a verdict. */
+export function verdictLine(
+  title: string,
+  verdict: Verdict,
+  { width, color, verbose = false }: TerminalOptions,
+): string {
+  const writing = { width: Math.max(WIDTH_MIN, width), paint: painter(color), isWhole: verbose };
+  return `${leadLines(title, [{ kind: 'answer', verdict, text: '' }], writing)[0]}\n`;
+}
 
 /** Lines of at most `width` columns (except paths and commands), ending in a newline. */
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {

@@ -41,6 +41,8 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly onDecision?: (result: Result) => Promise<void>;
   /** Receives the report before the search for remedies begins. */
   readonly onVerdict?: (report: ReportData) => void;
+  /** Receives each remedy of a long search when it is confirmed. The result may have better ones. */
+  readonly onRemedy?: Failing['onRemedy'];
 }
 
 export type Source = Pick<ScenarioFile, 'file' | 'load' | 'loadAgain' | 'values' | 'copies'>;
@@ -117,7 +119,7 @@ export async function runScenario(
     }
     const report = await advise(
       { ...concluded.report, result, detail },
-      { source, settings, shown: scenario },
+      { source, settings, shown: scenario, onRemedy: request.onRemedy },
       request,
       runner,
     );
@@ -201,7 +203,8 @@ async function withOwnVerdict(
   runner: Runner,
 ): Promise<Remedy> {
   const settings = [...given, ...Object.entries(remedy.set).map(([path, value]) => ({ path, value }))];
-  const plain = { ...request, settings, advice: false, sensitivity: false };
+  const { onDecision: _, ...silent } = request;
+  const plain = { ...silent, settings, advice: false, sensitivity: false };
   const ran = runner.stopped
     ? undefined
     : await runScenario(source, await source.load(settings), plain, runner);

@@ -5,7 +5,7 @@ export function countHolding(length: number, holds: (index: number) => boolean):
   let low = 0;
   let high = length;
   while (low < high) {
-    const middle = (low + high) >>> 1;
+    const middle = Math.floor((low + high) / 2);
     if (holds(middle)) low = middle + 1;
     else high = middle;
   }

@@ -130,4 +130,8 @@ export const isRead = ({ f }: RequestSpec, { params: { cachedOperations: reads }
 export const isSet = ({ f }: RequestSpec, { params: { setOperations: sets }, kinds }: Ctx): boolean =>
   kinds.kindOf(f) === 'write' || f === 'put' || f === 'set' || sets.includes(f);
 
-export const ok = (value: Json = null): CallResult => ({ ok: true, value, degraded: false });
+/** Most keys were never written, so their entries share one result. */
+const OK_NULL: CallResult = { ok: true, value: null, degraded: false };
+
+export const ok = (value: Json = null): CallResult =>
+  value === null ? OK_NULL : { ok: true, value, degraded: false };

@@ -111,6 +111,11 @@ export class KeyCache {
     return true;
   }
 
+  /** The number of a cached key's entry, from 1. It stays the same while the key is cached, and is then reused. */
+  slotOf(key: number): Slot {
+    return this.table.find(key);
+  }
+
   /** When a cached key expires, jitter included. */
   expiresAt(key: number): number {
     return this.store.expiry.get(this.table.find(key));

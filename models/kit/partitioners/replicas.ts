@@ -13,6 +13,7 @@ export const replicasOf = (partitioner: Partitioner, key: Key, count: number): r
 
 /** Returns a function that computes replica sets, for use with many keys. */
 export function createReplicas(partitioner: Partitioner, count: number): (key: Key) => readonly number[] {
+  if (count === 1) return (key) => [partitioner.owner(key)];
   const zones = new Set(partitioner.members.map(({ zone }) => zone)).size;
   return (key) => choose(partitioner, key, count, zones);
 }
@@ -23,12 +24,12 @@ function choose(partitioner: Partitioner, key: Key, count: number, zones: number
   const chosen: number[] = [];
   const passed: number[] = [];
   for (const candidate of partitioner.order(key)) {
-    if (chosen.length >= count) break;
     const { zone } = members[candidate]!;
     if (used.size < zones && used.has(zone)) passed.push(candidate);
     else chosen.push(candidate);
     used.add(zone);
     if (used.size === zones) chosen.push(...passed.splice(0));
+    if (chosen.length >= count) break;
   }
   return [...chosen, ...passed].slice(0, count);
 }

@@ -102,6 +102,14 @@ export class SeriesRecorder {
     this.level(group, name, count);
   }
 
+  /** Returns the flows without changing them. The latest successes may be missing. */
+  flowsSoFar(): Pick<TimeSeries, 'flows' | 'grid'> {
+    return {
+      grid: this.grid,
+      flows: Array.from(this.flows.values(), ({ identity, cells }) => ({ ...identity, cells })),
+    };
+  }
+
   /** Returns the record up to now. The periods of faults are known only after the run. */
   finish(faults: readonly RecordedEvent[] = []): TimeSeries {
     for (const flow of this.flows.values()) flow.flush();
@@ -111,9 +119,9 @@ export class SeriesRecorder {
       return { ...spec, members: gauges.map(({ node, capacity, cells }) => ({ node, capacity, cells })) };
     });
     return {
-      grid: this.grid,
+      ...this.flowsSoFar(),
       end: Math.min(this.clock.now, this.grid.duration),
-      flows: Array.from(this.flows.values(), ({ identity, cells }) => ({ ...identity, cells })),
+
       resources,
       measures: this.measures.map(({ identity, cells }) => ({ ...identity, cells })),
       events: faults.concat(...this.events.values()).sort((a, b) => a.at - b.at),

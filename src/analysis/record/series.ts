@@ -36,7 +36,7 @@ export interface Population {
   cellsIn(period: Period): FlowCell[];
 }
 
-export function populationsOf({ flows, grid }: TimeSeries): Population[] {
+export function populationsOf({ flows, grid }: Pick<TimeSeries, 'flows' | 'grid'>): Population[] {
   const used = flows.filter(({ cells }) => cells.some((cell) => cell !== undefined));
   const clients = groupedBy(
     used.filter(({ kind, isKeyClass }) => kind === 'client' && !isKeyClass),

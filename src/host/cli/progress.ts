@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
 import type { Runner, WorkEstimate } from '../../experiment/run/runs.js';
 import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
-import { formatDuration } from '../../kernel/format.js';
+import { formatDuration, formatRatio } from '../../kernel/format.js';
 import { isConfined } from '../files/confinement.js';
 import { send } from '../mcp/messages.js';
 
@@ -61,8 +61,9 @@ export function progressText(
     estimate,
     runs = estimate?.runs,
     atMost = false,
+    isEarly = false,
     limitMs = Infinity,
-  }: Shown & { readonly estimate?: WorkEstimate | undefined },
+  }: Shown & { readonly estimate?: WorkEstimate | undefined; readonly isEarly?: boolean },
   done: number,
   ms: number,
   workers?: number,
@@ -71,28 +72,42 @@ export function progressText(
   const most = atMost ? 'at most ' : estimate === undefined ? '' : 'about ';
   const worked = clocks.reduce((sum, { now, duration }) => sum + now / duration, done);
   const wholeMs = estimate === undefined ? ((runs ?? Infinity) * ms) / worked : ms / estimate.share;
-  const leftMs = Math.max(0, Math.min(wholeMs, limitMs) - ms);
+  const leftMs = isEarly ? Infinity : Math.max(0, Math.min(wholeMs, limitMs) - ms);
   const [clock] = clocks;
   return [
     ...(runs === 1 && clock ? [] : [`${done}${runs === undefined ? '' : ` of ${most}${runs}`} runs`]),
     ...(workers === undefined ? [] : [formatCount(workers, 'worker')]),
     clock ? simulatedText(clock) : `${((done / ms) * 1000).toFixed(1)}/s`,
+    ...(clock?.soFar ? [provisionalText(clock.soFar)] : []),
     ...(Number.isFinite(leftMs) ? [`${most}${timeText(leftMs / 1000)} left`] : []),
   ].join(', ');
 }
 
-/** The speed of a run is measured after this time, when most of its code has been compiled. */
-const NOTICE_AFTER_MS = 1500;
+const provisionalText = ({ p99, errors }: NonNullable<RunClock['soFar']>): string =>
+  `${p99 === undefined || errors > 0.01 ? `${formatRatio(errors)} failed` : `p99 ${formatDuration(p99)}`} so far`;
+
+/** A run is slow while its code is being compiled, so its speed is measured after this time, and for as long again. */
+const STARTING_MS = 3000;
+
+/** Returns a function that tells how long the whole run takes in ms, or `undefined` while that is unknown. */
+export function createSpeedometer(): (ms: number, clock: RunClock | undefined) => number | undefined {
+  let firstMs: number | undefined;
+  let start: { readonly ms: number; readonly now: number } | undefined;
+  return (ms, clock) => {
+    // A run stays at time 0 while its warm start is prepared.
+    if (!clock?.now) return undefined;
+    firstMs ??= ms;
+    if (ms - firstMs < STARTING_MS) return undefined;
+    if (start === undefined || clock.now < start.now) start = { ms, now: clock.now };
+    if (ms - start.ms < STARTING_MS || clock.now === start.now) return undefined;
+    return ((ms - start.ms) * clock.duration) / (clock.now - start.now);
+  };
+}
+
 const LONG_RUN_MS = 3_600_000;
 
 /** Says so if the first run would take more than an hour. That is more often a mistyped value than an intention. */
-export function longRunNotice(
-  done: number,
-  ms: number,
-  [clock]: readonly RunClock[] = [],
-): string | undefined {
-  if (done > 0 || !clock?.now || ms < NOTICE_AFTER_MS) return undefined;
-  const wholeMs = (ms * clock.duration) / clock.now;
+export function longRunNotice(wholeMs: number, clock: RunClock): string | undefined {
   if (wholeMs < LONG_RUN_MS) return undefined;
   return `at its present speed, one run would take about ${timeText(wholeMs / 1000)} (${formatDuration(0 + clock.now)} of ${formatDuration(0 + clock.duration)} simulated so far). Check the arrival rates and the duration`;
 }

@@ -112,23 +112,32 @@ export function print<R extends object>(result: R, text: Text<R>, json = false):
   );
 }
 
-/** The first paragraph of the output holds the answer, which does not wait for remedies or curves. */
-export function inTwoParts<R>(
+/** The first paragraph of the output holds the answer. Its lines are printed as soon as they are known. */
+export function inParts<R>(
   text: Text<R>,
   { json, verbose = false }: Pick<OutputOptions, 'json' | 'verbose'>,
 ) {
   const headOf = (whole: string) => whole.slice(0, whole.indexOf('\n\n') + 1);
-  let isHeadWritten = false;
+  const written = new Set<string>();
+  const unwritten = (head: string) => head.split(/(?<=\n)/).filter((line) => !written.has(line));
+  const printLines = (compose: (options: TerminalOptions) => string): void => {
+    if (json || isConfined()) return;
+    const lines = unwritten(compose({ ...terminalOptions(), verbose }));
+    for (const line of lines) written.add(line);
+    process.stdout.write(pasteable(lines.join('')));
+  };
+  const printAnswer = (result: R): void => printLines((options) => headOf(text(result, options)));
   return {
+    printLines,
+    printAnswer,
+    /** Like `printAnswer`, when only remedies or curves remain. */
     printHead(result: R): void {
       markVerdictFinal();
-      isHeadWritten = !json && !isConfined();
-      if (isHeadWritten)
-        process.stdout.write(pasteable(headOf(text(result, { ...terminalOptions(), verbose }))));
+      printAnswer(result);
     },
     rest(result: R, options: TerminalOptions): string {
       const whole = text(result, options);
-      return isHeadWritten ? whole.slice(headOf(whole).length) : whole;
+      return unwritten(headOf(whole)).join('') + whole.slice(headOf(whole).length);
     },
   };
 }

@@ -14,7 +14,15 @@ import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createInProcess } from '../executors/in-process.js';
 import { version } from '../files/version.js';
 import { EXIT, exitOf } from './exit.js';
-import { longRunNotice, type ProgressOptions, progressLine, progressText, WIPE } from './progress.js';
+import {
+  createSpeedometer,
+  longRunNotice,
+  type ProgressLine,
+  type ProgressOptions,
+  progressLine,
+  progressText,
+  WIPE,
+} from './progress.js';
 
 export interface RunnerOptions extends RunOptions, ProgressOptions {
   /** The number of concurrent runs. The default is one per core, or 1 if there are too few runs to justify threads. */
@@ -92,8 +100,6 @@ export async function withRunner<T>(
   let journal: string | undefined;
   const deadline = performance.now() + limitMs;
   const isStopped = () => interrupted || performance.now() >= deadline;
-  const line = progressLine({ logProgress });
-  let isWarned = false;
   // A model that calls `process.exit(0)` in this thread would otherwise look like success.
   const onExit = (code: number) => {
     if (here.running === undefined) return;
@@ -130,29 +136,11 @@ export async function withRunner<T>(
         others ??= createWorkerPool(options, threads);
         return others;
       },
-      progress(work) {
-        const began = performance.now();
-        const limited = {
-          ...work,
-          limitMs: Math.min(work.limitMs ?? Infinity, isStopped() ? Infinity : deadline - began),
-        };
-        // The time before a run leaves time 0, as in the preparation of a warm start, says nothing about its speed.
-        let preparingMs = 0;
-        return {
-          update(done, before = '', clocks, estimate) {
-            const ms = performance.now() - began;
-            if (clocks?.[0]?.now === 0) preparingMs = ms;
-            const notice = isWarned ? undefined : longRunNotice(done, ms - preparingMs, clocks);
-            if (notice !== undefined) printLine(`${work.label}: ${notice}`);
-            isWarned ||= notice !== undefined;
-            line.show(
-              work.label,
-              () => before + progressText({ ...limited, estimate }, done, ms, others?.workers, clocks),
-            );
-          },
-          end: line.end,
-        };
-      },
+      progress: progressOn(
+        progressLine({ logProgress }),
+        () => (isStopped() ? Infinity : deadline - performance.now()),
+        () => others?.workers,
+      ),
       report: printLine,
       pause: () => setImmediate(),
       within(ms) {
@@ -167,6 +155,42 @@ export async function withRunner<T>(
     process.off('SIGINT', onInterrupt);
     process.off('exit', onExit);
   }
+}
+
+function progressOn(
+  line: ProgressLine,
+  leftMs: () => number,
+  workers: () => number | undefined,
+): Runner['progress'] {
+  let isWarned = false;
+  return (work) => {
+    const began = performance.now();
+    const limited = {
+      ...work,
+      limitMs: Math.min(work.limitMs ?? Infinity, leftMs()),
+    };
+    const timeOfRun = createSpeedometer();
+    return {
+      update(done, before = '', clocks, estimate) {
+        const ms = performance.now() - began;
+        const clock = done === 0 ? clocks?.[0] : undefined;
+        const runMs = timeOfRun(ms, clock);
+        const notice = isWarned || !runMs ? undefined : longRunNotice(runMs, clock!);
+        // The slow start of the first run says nothing about the time that is left.
+        const steadyMs = runMs ? (runMs * clock!.now) / clock!.duration : ms;
+        const shown = {
+          ...limited,
+          limitMs: limited.limitMs - ms + steadyMs,
+          estimate,
+          isEarly: clock !== undefined && !runMs,
+        };
+        if (notice !== undefined) printLine(`${work.label}: ${notice}`);
+        isWarned ||= notice !== undefined;
+        line.show(work.label, () => before + progressText(shown, done, steadyMs, workers(), clocks));
+      },
+      end: line.end,
+    };
+  };
 }
 
 function onInterrupt(): void {

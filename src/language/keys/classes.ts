@@ -4,6 +4,7 @@
  */
 
 import { cached } from '../../kernel/cached.js';
+import { countHolding, numbersFrom, put } from '../../kernel/collect.js';
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import { didYouMean, oneOf } from '../suggest.js';
@@ -24,9 +25,8 @@ const BLOCK = 100;
 
 const unclassified: Classifier = () => undefined;
 
-/** The shares must add up to 1, unless one class is the rest. */
-export function classifier(classes: readonly KeyClass[]): Classifier {
-  if (classes.length === 0) return unclassified;
+/** The `top` classes take the first keys. Each share then takes a part of the keys that are left, and `last` gets the rest. */
+function layoutOf(classes: readonly KeyClass[]) {
   let topCount = 0;
   let left = 1;
   const tops: { readonly name: string; readonly end: number }[] = [];
@@ -41,6 +41,13 @@ export function classifier(classes: readonly KeyClass[]): Classifier {
     }
   }
   const last = (classes.find(({ kind }) => kind === 'rest') ?? shares.pop())!.name;
+  return { topCount, tops, shares, last };
+}
+
+/** The shares must add up to 1, unless one class is the rest. */
+export function classifier(classes: readonly KeyClass[]): Classifier {
+  if (classes.length === 0) return unclassified;
+  const { topCount, tops, shares, last } = layoutOf(classes);
   return (key) => {
     if (key === undefined || key === null) return undefined;
     const number = numberOf(key) ?? topCount + hashOf(typeof key === 'string' ? key : JSON.stringify(key));
@@ -97,10 +104,39 @@ export interface OneClass {
   readonly classes: readonly KeyClass[];
 }
 
-/** The keys below `count` that belong to the class, in ascending order. */
-export const keysOfClass = cached(({ name, classes }: OneClass, count: number): readonly number[] => {
-  const classOf = classifier(classes);
-  const keys: number[] = [];
-  for (let key = 0; key < count; key++) if (classOf(key) === name) keys.push(key);
-  return keys;
-});
+/** The keys of a class with the lowest ranks are kept once they are known. */
+const KNOWN_MAX = 131_072;
+
+/** The keys below `count` that belong to the class, in ascending order. They are computed on demand. */
+export const keysOfClass = cached(
+  ({ name, classes }: OneClass, count: number): { readonly length: number; at(rank: number): number } => {
+    const { topCount, tops, shares } = layoutOf(classes);
+    const top = tops.findIndex((each) => each.name === name);
+    if (top >= 0 || count <= topCount) {
+      const from = tops[top - 1]?.end ?? 0;
+      return { length: Math.max(0, Math.min(count, tops[top]?.end ?? 0) - from), at: (rank) => from + rank };
+    }
+    const classOf = classifier(classes);
+    const keysIn = (block: number) =>
+      numbersFrom(topCount + block * BLOCK, BLOCK).filter((key) => key < count && classOf(key) === name);
+    const countBefore = (block: number) => {
+      let left = block * BLOCK;
+      for (const each of shares) {
+        const taken = Math.round(left * each.ofLeft);
+        if (each.name === name) return taken;
+        left -= taken;
+      }
+      return left;
+    };
+    const blocks = Math.floor((count - topCount) / BLOCK);
+    const known = new Map<number, number>();
+    const find = (rank: number) => {
+      const block = countHolding(blocks, (i) => countBefore(i + 1) <= rank);
+      return keysIn(block)[rank - countBefore(block)]!;
+    };
+    return {
+      length: countBefore(blocks) + keysIn(blocks).length,
+      at: (rank) => (rank < KNOWN_MAX ? (known.get(rank) ?? put(known, rank, find(rank))) : find(rank)),
+    };
+  },
+);

@@ -67,7 +67,7 @@ export function keyPicker(keys: Keys, draw: Stream): () => number {
     const { only, ...all } = keys;
     const members = keysOfClass(only, keys.count);
     const pick = keyPicker({ ...all, count: members.length } as Keys, draw);
-    return () => members[pick()]!;
+    return () => members.at(pick());
   }
   if (keys.count === 1) return () => 0;
   const [keyword, of] = keywordOf(KEY_CHOICES, keys);

@@ -26,8 +26,7 @@ export interface KeyBand {
   readonly each: number;
 }
 
-/** Maximum number of keys, because a table of that length is built. */
-export const KEYS_MAX = 10_000_000;
+export const KEYS_MAX = 10_000_000_000;
 
 export const countOf = (expression: Expression): Read<number> =>
   wholeOf(expression, 'a number of keys', 1, KEYS_MAX);

@@ -1,7 +1,7 @@
 /** Each client uses one key that no other client uses, such as the record of one user. */
 import { andThen } from '../arguments.js';
 import { ok } from '../expression.js';
-import { argumentsOf, KEYS_MAX, type KeyChoice } from './key-choice.js';
+import { argumentsOf, type KeyChoice } from './key-choice.js';
 
 export interface OwnKeys {
   readonly kind: 'own';
@@ -19,7 +19,17 @@ export const own: KeyChoice<OwnKeys> = {
   picker: () => () => 0,
 };
 
-export const isOwnKey = (key: unknown): boolean => typeof key === 'number' && key > KEYS_MAX;
+/** The keys of clients fit into a 32-bit column of a program's database. */
+const FIRST = 10_000_001;
+/** A scenario has at most 400,000 clients. */
+const END = FIRST + 400_000;
 
-/** The key of a client, by its 0-based number among all clients. Every other distribution picks smaller keys. */
-export const ownKey = (client: number): number => KEYS_MAX + 1 + client;
+/** A larger key space has some ordinary keys for which this holds too. */
+export const isOwnKey = (key: unknown): boolean => typeof key === 'number' && key >= FIRST && key < END;
+
+/** The key of a client, by its 0-based number among all clients. */
+export const ownKey = (client: number): number => FIRST + client;
+
+/** Replaces a drawn key that belongs to one of the `clients` with a neighbour. */
+export const unownedKey = (key: number, clients: number): number =>
+  key >= FIRST && key < FIRST + clients ? key - clients : key;

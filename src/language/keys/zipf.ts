@@ -2,7 +2,7 @@
 
 import { cached } from '../../kernel/cached.js';
 import { andThen, numberOf } from '../arguments.js';
-import type { Law } from '../distributions/law.js';
+
 import { zipfLaw } from '../distributions/zipf.js';
 import { type Expression, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
@@ -47,7 +47,9 @@ export const zipf: KeyChoice<ZipfKeys> = {
   },
 };
 
-/** A table can take a second to compute, so the variants and client groups of a scenario share the latest few. */
+type Law = ReturnType<typeof zipfLaw>;
+
+/** The variants and client groups of a scenario share the latest few tables. */
 const recent: (Omit<ZipfKeys, 'kind'> & { readonly law: Law })[] = [];
 const RECENT_MAX = 3;
 

@@ -3,7 +3,6 @@
  * unless a check needs them to meet. If a result depends on the popularity of the keys, the file is asked for them.
  */
 import { type Keys, printKeys } from '../../language/keys/index.js';
-import { KEYS_MAX } from '../../language/keys/key-choice.js';
 import { defaultRules } from '../../model/defaults.js';
 import { OperationKinds } from '../../model/operations.js';
 import { handlerFor } from '../../sim/steps/compile.js';
@@ -22,7 +21,7 @@ import type { NodeGroup, Scenario } from '../scenario.js';
 import type { ModelOf } from './balance.js';
 import type { IsStated, Unstated } from './unstated.js';
 
-const MANY_KEYS: Keys = { kind: 'uniform', count: KEYS_MAX };
+const MANY_KEYS: Keys = { kind: 'uniform', count: 10_000_000 };
 
 /** A result that depends on the popularity of the keys of a client group. */
 export interface NeedOfKeys {

@@ -163,7 +163,13 @@ export interface BalancePort {
 
 /** Returns the member that follows `member` in the list. Retries use this order. */
 export const memberAfter = (members: readonly NodeId[], member: NodeId): NodeId =>
-  members[(members.indexOf(member) + 1) % members.length]!;
+  members[(positionOf(members, member) + 1) % members.length]!;
+
+/** The nodes of a whole group have consecutive ids, so most lists need no search. */
+function positionOf(members: readonly NodeId[], member: NodeId): number {
+  const offset = member - members[0]!;
+  return offset >= 0 && members[offset] === member ? offset : members.indexOf(member);
+}
 
 export function createBalancer(data: Exclude<Balance, PrimaryBalance>, port: BalancePort): Balancer {
   const { members, place, uniform } = port;
@@ -257,7 +263,7 @@ function roundRobin(members: readonly NodeId[], place: number): Balancer {
     pick: ({ f }) => (leaders.size === 0 ? undefined : leaders.get(f)) ?? members[turn++ % members.length]!,
     // Vary the retry target. Otherwise the next member in the list would get all the load of a member that is down.
     second: (first) =>
-      members[(members.indexOf(first) + 1 + (second++ % (members.length - 1))) % members.length]!,
+      members[(positionOf(members, first) + 1 + (second++ % (members.length - 1))) % members.length]!,
     next: (member) => memberAfter(members, member),
     named: (member, { f }) => void leaders.set(f, member),
     avoid(member) {

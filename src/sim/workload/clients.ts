@@ -165,7 +165,7 @@ class Driver {
     const targets = world.groups.get(target)!.members;
     this.edges = mapped(members, (id) => world.callers.edge(world.nodes[id]!, targets, undefined));
     this.schedule = group.schedule;
-    this.mix = new Mix(group, stream, world.kinds);
+    this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
     const firstClient = world.nodes.findIndex((node) => node.group.model === undefined);
     this.ownKeys = isOwnKeys(group.keys) ? members.map((id) => ownKey(id - firstClient)) : undefined;
     this.transactions = keyspace && new Transactions(group, keyspace, stream);

@@ -1,6 +1,6 @@
 /** Determines the classes of keys that a client group uses. */
 import { cached } from '../../kernel/cached.js';
-import { classifier, type KeyClass } from '../../language/keys/classes.js';
+import { type KeyClass, keysOfClass } from '../../language/keys/classes.js';
 import type { Keys } from '../../language/keys/index.js';
 
 interface Sender {
@@ -20,12 +20,9 @@ export function keyClassesOf(group: Sender, classes: readonly KeyClass[] | undef
   return keys.only === undefined ? classesBelow(classes, keys.count) : [keys.only.name];
 }
 
-const classesBelow = cached((classes: readonly KeyClass[], count: number): readonly string[] => {
-  const classOf = classifier(classes);
-  const found = new Set<string | undefined>();
-  for (let key = 0; key < count && found.size < classes.length; key++) found.add(classOf(key));
-  return classes.map(({ name }) => name).filter((name) => found.has(name));
-});
+const classesBelow = cached((classes: readonly KeyClass[], count: number): readonly string[] =>
+  classes.map(({ name }) => name).filter((name) => keysOfClass({ name, classes }, count).length > 0),
+);
 
 /** Lists the key classes that no client group uses. The list is empty if no group sends single-key operations. */
 export function emptyKeyClasses(

@@ -9,6 +9,7 @@ import { mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import { keyPicker } from '../../language/keys/index.js';
+import { ownKey, unownedKey } from '../../language/keys/own.js';
 import type { RequestSpec } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { ClientGroup } from './client-group.js';
@@ -31,7 +32,13 @@ export class Mix {
   private readonly lastSeen = new Map<Json, Json>();
   private written = 0;
 
-  constructor(group: ClientGroup, stream: (purpose: string) => Stream, kinds: OperationKinds) {
+  /** @param clients returns at least the number of clients in the scenario, whose own keys are never drawn */
+  constructor(
+    group: ClientGroup,
+    stream: (purpose: string) => Stream,
+    kinds: OperationKinds,
+    clients = () => 0,
+  ) {
     this.kinds = mapped(group.operations, ({ f, weight }) => ({
       f,
       weight,
@@ -39,7 +46,8 @@ export class Mix {
     }));
     this.compares = this.kinds.some(({ f }) => f === 'cas');
     this.draw = stream('operations');
-    this.key = keyPicker(group.keys, stream('keys'));
+    const pick = keyPicker(group.keys, stream('keys'));
+    this.key = group.keys.count < ownKey(0) ? pick : () => unownedKey(pick(), clients());
   }
 
   /** The next operation. `own` is the key of its client, if the group has `keys: own`. */

@@ -127,7 +127,8 @@ export class Callers {
     const { name: group, model, promotions } = first.group;
     const stated = (isPlain ? undefined : node.group.calls[via?.group ?? group]) ?? NOT_STATED;
     const all = first.group.members;
-    const isWholeGroup = members.length === all.length && members.every((id, i) => id === all[i]);
+    const isWholeGroup =
+      members === all || (members.length === all.length && members.every((id, i) => id === all[i]));
     const balance = isWholeGroup && given?.balance === undefined ? balanceFor(model) : undefined;
     const isOneGroup = isWholeGroup || members.every((id) => world.nodes[id]?.group === first.group);
     const flowTo = (id: NodeId) =>
@@ -185,6 +186,8 @@ export class Callers {
   /** Keeps the members of an edge up to date if some of them belong to a group whose nodes come and go. */
   private follow(edge: Edge, callee: readonly NodeId[]): void {
     const { nodes } = this.world;
+    const first = nodes[callee[0]!]!.group;
+    if (callee === first.members && !hasEndpoints(first)) return;
     const groups = new Set(callee.flatMap((id) => (hasEndpoints(nodes[id]?.group) ? nodes[id]!.group : [])));
     for (const group of groups)
       (this.following.get(group) ?? put(this.following, group, new Set<Edge>())).add(edge);

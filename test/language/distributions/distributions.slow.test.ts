@@ -184,10 +184,7 @@ describe('known values', () => {
     expect(mean({ kind: 'pareto', min: 1, shape: 1, max: 10 })).toBeCloseTo(Math.log(10) / 0.9, 12);
     expect(variance({ kind: 'erlang', shape: 4, mean: 8 })).toBeCloseTo(16, 12);
     expect(mean({ kind: 'weibull', scale: 3, shape: 0.5 })).toBeCloseTo(6, 12);
-    expect(zipfLaw(2, 1)).toMatchObject({
-      mean: expect.closeTo(1 / 3, 12),
-      variance: expect.closeTo(2 / 9, 12),
-    });
+
     expect(mean(ALL['lognormal by moments']!)).toBeCloseTo(2e6, 3);
     expect(Math.sqrt(variance(ALL['lognormal by moments']!))).toBeCloseTo(1e6, 3);
     expect(

@@ -60,10 +60,19 @@ export const DISCRETE: Record<string, Distribution> = {
 
 export const ALL: Record<string, Distribution> = { ...CONTINUOUS, ...DISCRETE };
 
+/** The moments come from the definition, and not from the sampler. */
+function ranks(count: number, exponent: number): Law {
+  const law = zipfLaw(count, exponent);
+  const weights = Array.from({ length: count }, (_, rank) => (rank + 1) ** -exponent);
+  const sum = (power: number) => weights.reduce((total, weight, rank) => total + weight * rank ** power, 0);
+  const mean = sum(1) / sum(0);
+  return { ...law, above: (x) => 1 - law.below(x), mean, variance: sum(2) / sum(0) - mean ** 2 };
+}
+
 /** Distributions of ranks, which the scenario language does not offer as distributions. */
 export const RANKS: Record<string, Law> = {
-  zipf: zipfLaw(20, 0.99),
-  'zipf, many ranks': zipfLaw(100_000, 0.8),
+  zipf: ranks(20, 0.99),
+  'zipf, many ranks': ranks(300_000, 0.8),
 };
 
 export const LAWS: Record<string, Law> = {

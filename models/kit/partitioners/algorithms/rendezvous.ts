@@ -22,32 +22,39 @@ export const rendezvous: Algorithm = {
   build({ members, settings }: Layout): Partitioner {
     const hashes = members.map(({ id }) => HASHES[settings.hash].hash(id));
     const weights = members.map(({ weight }) => weight);
-    const score = scorer(hashes, weights);
-    const owner = (key: Key) => {
-      let best = 0;
-      let highest = score(key, 0);
-      for (let member = 1; member < members.length; member++) {
-        const own = score(key, member);
-        if (own > highest) {
-          best = member;
-          highest = own;
-        }
+    // If all weights are equal, the logarithm does not change the order.
+    const isWeighted = weights.some((weight) => weight !== weights[0]);
+    const scores = members.map(() => Number.NaN);
+    const owner = ({ high, low }: Key) => {
+      for (let member = 0; member < scores.length; member++) {
+        const uniform = draw(high, low, hashes[member]!);
+        scores[member] = isWeighted ? weights[member]! / -log(uniform) : uniform;
       }
-      return best;
+      return highestOf(scores);
     };
-    const order = (key: Key) => {
-      const scores = members.map((_, member) => score(key, member));
-      return members.map((_, member) => member).sort((a, b) => scores[b]! - scores[a]! || a - b);
-    };
+    const order = (key: Key) => byScore(owner(key), scores.slice());
     return { members, owner, order };
   },
 };
 
-/** Creates the score function. If all weights are equal, it skips the logarithm, which does not change the order. */
-function scorer(hashes: readonly Word[], weights: readonly number[]): (key: Key, member: number) => number {
-  const uniform = ({ high, low }: Key, member: number) => draw(high, low, hashes[member]!);
-  if (weights.every((weight) => weight === weights[0])) return uniform;
-  return (key, member) => weights[member]! / -log(uniform(key, member));
+function highestOf(scores: readonly number[]): number {
+  let best = 0;
+  for (let member = 1; member < scores.length; member++) if (scores[member]! > scores[best]!) best = member;
+  return best;
+}
+
+/** Most callers need only this many members, which are found faster than all can be sorted. */
+const SELECTED_MAX = 8;
+
+/** Yields the members by falling score. It overwrites `scores`. */
+function* byScore(owner: number, scores: number[]): Iterable<number> {
+  for (let i = 0, best = owner; i < Math.min(SELECTED_MAX, scores.length); i++, best = highestOf(scores)) {
+    yield best;
+    scores[best] = -1;
+  }
+  yield* [...scores.keys()]
+    .filter((member) => scores[member]! >= 0)
+    .sort((a, b) => scores[b]! - scores[a]! || a - b);
 }
 
 /** Hashes a key and a member to a uniformly distributed number in (0, 1). */

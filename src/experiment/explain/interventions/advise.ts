@@ -1,6 +1,7 @@
 /** Explains a failed experiment, and finds the changes that make it pass. */
 
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
+import type { Remedy } from '../../../analysis/results/advice.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
 import { isCost } from '../../../analysis/results/subject.js';
@@ -43,6 +44,8 @@ interface SafetyChecks {
 
 /** The budget counts simulated work, so that it is the same on every machine. */
 const SEARCH_BUDGET = { events: 20_000_000, runsMin: 28, runsMax: 120 };
+/** With runs of this many events, a search takes long enough to report its remedies one by one. */
+const LONG_SEARCH_EVENTS = 300_000;
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
 const SCREEN_SEEDS_MAX = 8;
 /** The runs of a confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
@@ -60,6 +63,7 @@ export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'rea
 export interface Failing extends Editable {
   /** The scenario of the runs that the report shows. */
   readonly shown: Scenario;
+  readonly onRemedy?: ((remedy: Remedy) => void) | undefined;
 }
 
 /** Adds causes and remedies to the report of a repairable failure. `isWanted` restricts the changes to try. */
@@ -73,27 +77,33 @@ export async function withAdvice(
   const { result, detail, diagram } = report;
   const times = timesOfFailure(design.shown, result);
   const benchOf = (own: Editable, label: string) => createBench(own, label, runner, times);
-  const bench = benchOf(design, 'searching for a remedy');
-  const clues = cluesOf(bench.load([])!, report);
-  const screen = await screenOf(bench, clues, [
-    ...new Set([detail.seed, ...result.seeds, ...seedsOf(result.seeds[0]!, SCREEN_SEEDS_MAX)]),
-  ]);
+  const clues = cluesOf(benchOf(design, '').load([])!, report);
+  const seeds = [...new Set([detail.seed, ...result.seeds, ...seedsOf(result.seeds[0]!, SCREEN_SEEDS_MAX)])];
+  const createTrials = async () => {
+    const bench = benchOf(design, 'searching for a remedy');
+    const screen = await screenOf(bench, clues, seeds);
+    return (
+      screen &&
+      trialsOf({
+        design,
+        bench,
+        benchOf,
+        clues,
+        screen,
+        result,
+        runner,
+        safety: hunt?.(bench, clues, detail.seed),
+      })
+    );
+  };
+  const trials = await createTrials();
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
-  if (screen === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
-  const advised = await searchRemedies(
-    candidatesOf(design).filter(isWanted),
-    clues,
-    trialsOf({
-      design,
-      bench,
-      benchOf,
-      clues,
-      screen,
-      result,
-      runner,
-      safety: hunt?.(bench, clues, detail.seed),
-    }),
-  );
+  if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
+  const candidates = candidatesOf(design).filter(isWanted);
+  const onRemedy = trials.base.observation.events < LONG_SEARCH_EVENTS ? undefined : design.onRemedy;
+  // The early confirmation has its own budget and seeds, so that the result does not depend on who listens.
+  const early = onRemedy && (await createTrials());
+  const advised = await searchRemedies(candidates, clues, trials, early && { onRemedy, trials: early });
   const [cause] = advised.diagnosis.causes;
   return {
     ...report,

@@ -83,10 +83,41 @@ const ALTERNATIVES = { afterSetting: 8, otherwise: 16, priorityMin: 0.15, spentM
 /** If only hardware has passed, it then tries this many variants that cost nothing. */
 const FREE = { variantsMax: 12, priorityMin: 0.03, spentMax: 0.5 };
 
+/** Learns of remedies while the search goes on. The first clear pass is confirmed at once, with `trials`. */
+interface Listener {
+  readonly trials: Trials;
+  onRemedy(remedy: Remedy): void;
+}
+
+interface Hooks {
+  passed(attempt: Attempt): Promise<void>;
+  tested(all: readonly Tested[]): void;
+}
+
+function hooksFor({ trials, onRemedy }: Listener, clues: Clues): Hooks {
+  const reported = new Set<string>();
+  let isFirst = true;
+  const tested: Hooks['tested'] = (all) => {
+    for (const remedy of all.filter(isRemedy).map(remedyOf)) {
+      if (!reported.has(remedy.label)) onRemedy(remedy);
+      reported.add(remedy.label);
+    }
+  };
+  return {
+    tested,
+    async passed(attempt) {
+      if (!isFirst || !isClear(attempt) || isOfWork(attempt.moves)) return;
+      isFirst = false;
+      tested(await test(attempt, createSearch([], clues, trials), trials));
+    },
+  };
+}
+
 export async function searchRemedies(
   candidates: readonly Candidate[],
   clues: Clues,
   trials: Trials,
+  listener?: Listener,
 ): Promise<Advised> {
   const isOutside = ({ factor }: Candidate) => factor.role === 'environment';
   const unloaded = await unloadedPath(candidates, clues, trials);
@@ -101,8 +132,13 @@ export async function searchRemedies(
     trials,
   );
   let runsToFirst: number | undefined;
-  const tested = await testPassing(search, trials, () => {
-    runsToFirst ??= trials.runs();
+  const hooks = listener && hooksFor(listener, clues);
+  const tested = await testPassing(search, trials, {
+    async passed(attempt) {
+      runsToFirst ??= trials.runs();
+      await hooks?.passed(attempt);
+    },
+    tested: (all) => hooks?.tested(all),
   });
   if (!tested.some(isRemedy))
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), search, trials)));
@@ -172,10 +208,10 @@ function withoutExtensions(sorted: readonly Tested[]): Tested[] {
 }
 
 /** Tests the variants that pass. If fresh seeds refute all of them, the search goes on. */
-async function testPassing(search: Search, trials: Trials, onPass: () => void): Promise<Tested[]> {
+async function testPassing(search: Search, trials: Trials, hooks: Hooks): Promise<Tested[]> {
   const tested: Tested[] = [];
   while (!tested.some((each) => isRemedy(each) || failsOnlyHunt(each))) {
-    const passed = await nextPassing(search, trials, onPass);
+    const passed = await nextPassing(search, trials, hooks.passed);
     if (passed.length === 0) break;
     for (const attempt of inOrderOfTesting(passed)) {
       const remedies = tested.filter(isRemedy);
@@ -183,13 +219,18 @@ async function testPassing(search: Search, trials: Trials, onPass: () => void): 
       if (remedies.length === REMEDIES_MAX || trials.spent() >= allowed) break;
       if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
         tested.push(...(await test(attempt, search, trials)));
+      hooks.tested(tested);
     }
   }
   return tested.length > 0 ? tested : testUndecided(search, trials);
 }
 
 /** Advances the search until variants pass and their alternatives have been tried, or until the budget is spent. */
-async function nextPassing(search: Search, trials: Trials, onPass: () => void): Promise<readonly Attempt[]> {
+async function nextPassing(
+  search: Search,
+  trials: Trials,
+  onPass: Hooks['passed'],
+): Promise<readonly Attempt[]> {
   const passed: Attempt[] = [];
   // A design may be close to its bound for other reasons. A narrow pass then counts if the change did most of the work.
   const isConvincing = (each: Attempt) => isClear(each) || gainOf(each, trials.base) >= 0.5;
@@ -235,14 +276,14 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
 }
 
 /** The forms of a passing variant without needless and costly moves. There are none if it does harm. */
-async function shrunkPasses(attempt: Attempt, search: Search, onPass: () => void): Promise<Attempt[]> {
+async function shrunkPasses(attempt: Attempt, search: Search, onPass: Hooks['passed']): Promise<Attempt[]> {
   // A generous change may break a bound, such as that on cost, which a smaller one keeps.
   const extendsPass = search.attempts.some(
     (each) => each.isMet && each.moves.length < attempt.moves.length && isWithin(each.moves, attempt.moves),
   );
   const fitting = attempt.isHarmful && !extendsPass ? await smallest(attempt, search) : attempt;
   if (fitting.isHarmful) return [];
-  onPass();
+  await onPass(fitting);
   const needed = await withoutNeedless(fitting, search);
   return [await cheapest(needed, search), needed];
 }

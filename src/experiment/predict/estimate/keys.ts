@@ -140,8 +140,7 @@ function sharesOf(
 }
 
 /**
- * Divides the keys into bands. A run tabulates Zipf's law key by key, which is too slow for an estimate, so each band
- * uses the weight of its middle key.
+ * Divides the keys into bands. Each band has the weight of its middle key, which needs no table.
  */
 function bandsOf(keys: Keys): Load['keys']['bands'] | undefined {
   if (keys.kind !== 'zipf' && keys.kind !== 'shifting') return keyBands(keys);

@@ -9,6 +9,8 @@ import type { Instant } from '../../../kernel/time.js';
 export interface RunClock {
   readonly now: Instant;
   readonly duration: Instant;
+  /** Provisional values of the busiest client group since the warm-up. The p99 is that of the successes, in ns. */
+  readonly soFar?: { readonly p99: number | undefined; readonly errors: number } | undefined;
 }
 
 export type ClockListener = (clock: RunClock) => void;

@@ -4,7 +4,12 @@
  */
 
 import type { StationRecorders } from '../../../analysis/metrics/station/recorder.js';
+import { statisticOf } from '../../../analysis/record/durations.js';
+import type { Period } from '../../../analysis/record/grid.js';
+import { populationsOf } from '../../../analysis/record/series.js';
+import type { TimeSeries } from '../../../analysis/record/time-series.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
 import { END_OF_TIME, type Instant, SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Sessions } from '../../../sim/sessions/sessions.js';
@@ -12,7 +17,7 @@ import type { Clients } from '../../../sim/workload/clients.js';
 import { createCheckpoints } from '../../../sim/world/contents.js';
 import { watchCondition } from '../../../sim/world/eventually.js';
 import type { World } from '../../../sim/world/world.js';
-import { clockListener } from './clock-listener.js';
+import { type ClockListener, clockListener, type RunClock } from './clock-listener.js';
 import { type Needs, needsOf } from './needs.js';
 
 /** Number of samples within the shortest convergence time limit. */
@@ -79,6 +84,37 @@ export interface RunDriver {
   finish(): Pick<RunRecord, 'contents' | 'unmet'>;
 }
 
+/** Provisional values are renewed after this many events. */
+const EVENTS_PER_READING = 250_000;
+
+function reporterOf(
+  { kernel, recorder }: World,
+  { warmUp, duration }: Scenario,
+  listener: ClockListener | undefined,
+): () => void {
+  let nextReport = listener ? EVENTS_PER_REPORT : Infinity;
+  let nextReading = EVENTS_PER_READING;
+  let soFar: RunClock['soFar'];
+  return () => {
+    if (kernel.events < nextReport) return;
+    nextReport = kernel.events + EVENTS_PER_REPORT;
+    if (kernel.events >= nextReading) {
+      nextReading += EVENTS_PER_READING;
+      soFar = valuesOf(recorder.flowsSoFar(), { from: warmUp, to: duration });
+    }
+    listener!({ now: Math.min(kernel.now, duration), duration, ...(soFar && { soFar }) });
+  };
+}
+
+function valuesOf(record: Pick<TimeSeries, 'flows' | 'grid'>, period: Period): RunClock['soFar'] {
+  const clients = populationsOf(record).filter(({ kind, isPart }) => kind === 'client' && !isPart);
+  const busiest = greatest(clients, ({ cellsIn }) => sumOf(cellsIn(period), ({ due }) => due));
+  const cells = busiest?.cellsIn(period) ?? [];
+  const failed = sumOf(cells, (cell) => cell.failed);
+  const { value: p99, population = 0 } = statisticOf(cells, 0, 0.99) ?? {};
+  return failed + population === 0 ? undefined : { p99, errors: failed / (failed + population) };
+}
+
 export function createRunDriver(scenario: Scenario, world: World, needs: Needs): RunDriver {
   const { duration, maxEvents } = scenario;
   const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
@@ -106,12 +142,7 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
     listener && world.programs
       ? Math.max(STEP_WITH_PROGRAMS, Math.ceil(duration / LISTENED_STEPS))
       : Infinity;
-  let nextReport = EVENTS_PER_REPORT;
-  const report = () => {
-    if (kernel.events < nextReport) return;
-    nextReport = kernel.events + EVENTS_PER_REPORT;
-    listener?.({ now: Math.min(kernel.now, duration), duration });
-  };
+  const report = reporterOf(world, scenario, listener);
   return {
     runTo(until) {
       arrived = false;

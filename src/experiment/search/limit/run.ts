@@ -51,6 +51,8 @@ export interface Limited {
 export type LimitRequest = Omit<Sizing, 'axis'> & {
   readonly axis: Axis | undefined;
   readonly request: StabilityRequest;
+  /** Receives the limit before its bottleneck and its stability are tested. */
+  readonly onAnswer?: ((result: LimitResult) => void) | undefined;
 };
 
 const CUT_SHORT =
@@ -92,7 +94,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const sessions = sumOf(scenario.clients, (each) => each.sessions?.count ?? 0);
   let result: LimitResult = {
     ...found,
-    ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
+
     ...(await searchAtEnd(ofLoad ? economical(sizing) : sizing, sized, runner)),
     kind: 'limit',
     rerun: found.rerun + flagsOf(search.request),
@@ -106,42 +108,58 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     ...(hasTimedFaults && { hasTimedFaults }),
     resources: [],
   };
+  const settings = [...fixed, ...(chosen ? axis.settingsAt(chosen.number) : [])];
+  const sustained = source.loadAgain(settings).scenario;
+  if (chosen) result = withSustained(result, sized, scenario, sustained, ofLoad);
+  search.onAnswer?.(result);
+  if (isKnown) result = { ...result, ...(await bottleneckOf(sizing, sized, runner)) };
   let replays: Limited['replays'] = new Map();
-  if (chosen !== undefined) {
-    const { period } = found.answer!;
-    const { metrics, job } = chosen.evaluation;
-    const settings = [...fixed, ...axis.settingsAt(chosen.number)];
-    const loaded = source.loadAgain(settings);
-    const held = loadOf(loaded.scenario);
-    const beyond = sized.tried.flatMap(({ evaluation: evaluated }) =>
-      evaluated.verdict === 'fail' ? evaluated.metrics : [],
-    );
-    const resources = resourcesOf(scenario, metrics, beyond, held?.stated, hasTimedFaults, job);
-    result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
-    const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
-    if (daily) result = { ...result, daily };
-    // The triggers need a load that the design sustains indefinitely.
-    const burst = held && burstIn(withPeriod(loaded.scenario, period));
-    if (burst !== undefined) result = { ...result, burst_s: burst / SECOND };
-    if (burst === undefined && load !== undefined && held !== undefined && !sized.interrupted) {
-      const atLimit = { source, settings, load: held, metrics, period, seed: found.seeds[0]! };
-      // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
-      const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
-      const lab = createLaboratory(atLimit, tested, load.stated, runner);
-      const stability = await stabilityOf(
-        lab,
-        resources.map(({ group }) => group),
-        search.request,
-      );
-      const needs = ofLoad && isKnown && !runner.stopped && (await needsOf(sizing, load, result, runner));
-      result = { ...result, stability, ...(needs && { needs }) };
-      if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
-      replays = lab.replays;
-    }
+  const held = loadOf(sustained);
+  // The triggers need a load that the design sustains indefinitely.
+  if (chosen && result.burst_s === undefined && load && held && !sized.interrupted) {
+    const { metrics } = chosen.evaluation;
+    const atLimit = {
+      source,
+      settings,
+      load: held,
+      metrics,
+      period: found.answer!.period,
+      seed: found.seeds[0]!,
+    };
+    // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
+    const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
+    const lab = createLaboratory(atLimit, tested, load.stated, runner);
+    const groups = result.resources.map(({ group }) => group);
+    const stability = await stabilityOf(lab, groups, search.request);
+    const needs = ofLoad && isKnown && !runner.stopped && (await needsOf(sizing, load, result, runner));
+    result = { ...result, stability, ...(needs && { needs }) };
+    if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
+    replays = lab.replays;
   }
-
   const measureCurve = curveAt(sizing, sized, ofLoad ? loadsAround(result) : valuesAround(axis, sized));
   return { result, replays, measureCurve, undecided: isUndecided(sized), interrupted: runner.stopped };
+}
+
+/** Adds the load and the resources of `sustained`, which is the scenario at the limit. */
+function withSustained(
+  result: LimitResult,
+  { chosen, tried }: Sized,
+  stated: Scenario,
+  sustained: Scenario,
+  ofLoad: boolean,
+): LimitResult {
+  const { metrics, job } = chosen!.evaluation;
+  const held = loadOf(sustained);
+  const beyond = tried.flatMap(({ evaluation }) => (evaluation.verdict === 'fail' ? evaluation.metrics : []));
+  const daily = ofLoad && dailyLoadOf(sustained, held);
+  const burst = held && burstIn(withPeriod(sustained, result.answer!.period));
+  return {
+    ...result,
+    resources: resourcesOf(stated, metrics, beyond, held?.stated, result.hasTimedFaults === true, job),
+    load: result.load && { ...result.load, held: held?.stated ?? null },
+    ...(daily && { daily }),
+    ...(burst !== undefined && { burst_s: burst / SECOND }),
+  };
 }
 
 /** A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive. */

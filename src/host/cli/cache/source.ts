@@ -31,7 +31,7 @@ export async function sourceOf({
 }: CacheOptions): Promise<Source> {
   if (/^\w+\(/.test(name) && !existsSync(name)) {
     const keys = readKeys(name);
-    const limit = requests ?? Math.max(1_000_000, 10 * keys.count);
+    const limit = requests ?? Math.min(100_000_000, Math.max(1_000_000, 10 * keys.count));
     return { keys, isPipe: false, limit, open: () => generated(keys, seed) };
   }
   if (name === '-' && isatty(0))

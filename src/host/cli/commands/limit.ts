@@ -6,7 +6,7 @@ import { limitSummary } from '../../../../reports/pages/search-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import type { Runner } from '../../../experiment/run/runs.js';
-import { runLimit } from '../../../experiment/search/limit/run.js';
+import { type LimitRequest, runLimit } from '../../../experiment/search/limit/run.js';
 import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { loopOf } from '../../../experiment/sustaining-loop.js';
@@ -20,7 +20,7 @@ import { EXIT, UsageError } from '../exit.js';
 import {
   hashOf,
   homeOf,
-  inTwoParts,
+  inParts,
   keepAndPrint,
   type OutputOptions,
   originOf,
@@ -57,8 +57,11 @@ export async function planLimit(source: ScenarioFile, options: Omit<LimitOptions
   const { fixed } = losses[0]!;
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const varied = vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary];
-  const search = async (runner: Runner) => {
-    const found = await worstOf(losses, (each) => runLimit({ source, fixed: each, axis, request }, runner));
+  const search = async (runner: Runner, listener?: LimitRequest['onAnswer']) => {
+    const onAnswer = losses.length === 1 && !losses[0]!.place ? listener : undefined;
+    const found = await worstOf(losses, (each) =>
+      runLimit({ source, fixed: each, axis, request, onAnswer }, runner),
+    );
     if (found === undefined) return undefined;
     const noted = { ...found.result, notes: [...notes, ...found.result.notes!] };
     return { ...found, result: withInputNotes(noted, scenario, varied, stopCause()) };
@@ -72,9 +75,9 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const { search } = await planLimit(source, options);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const output = inTwoParts(limitSummary, options);
+  const output = inParts(limitSummary, options);
   const found = await withRunner(options, async (runner) => {
-    const limited = await search(runner);
+    const limited = await search(runner, output.printAnswer);
     if (limited === undefined || !options.report || limited.interrupted) return limited;
     output.printHead(limited.result);
     return { ...limited, result: { ...limited.result, curve: await limited.measureCurve(runner) } };

@@ -2,25 +2,19 @@
 
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
 import { summary } from '../../../../reports/pages/run-page.js';
-import type { TerminalOptions } from '../../../../reports/pages/terminal.js';
+import { type TerminalOptions, verdictLine } from '../../../../reports/pages/terminal.js';
+import type { Remedy } from '../../../analysis/results/advice.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
+import { codeOf } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { browse, pageOf, wayToPage } from '../page.js';
-import {
-  contentsOf,
-  homeOf,
-  inTwoParts,
-  keepAndPrint,
-  type OutputOptions,
-  originOf,
-  slug,
-} from '../results.js';
+import { contentsOf, homeOf, inParts, keepAndPrint, type OutputOptions, originOf, slug } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -40,6 +34,8 @@ export const run = (files: readonly string[], options: RunCommandOptions): Promi
     const data = await runFile(file, { ...options, advice }, runner, first);
     return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
   });
+
+const foundText = ({ label }: Remedy): string => `Confirmed: ${label}. The search goes on.`;
 
 /** Runs one scenario file. Returns `undefined` if it was interrupted too early for any result. */
 export async function runFile(
@@ -62,8 +58,17 @@ export async function runFile(
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
   const textOf = (report: ReportData, terminal: TerminalOptions) =>
     `${first ? '' : '\n'}${summary(report, terminal)}`;
-  const { printHead: onVerdict, rest } = inTwoParts(textOf, options);
-  const ran = await runScenario(source, loaded, { ...options, settings, follow, onVerdict }, runner);
+  const { printLines, printHead, rest } = inParts(textOf, options);
+  const listeners: ScenarioRequest = {
+    async onDecision({ scenario, verdict }) {
+      // The user's own code has yet to show that it repeats its runs.
+      if (codeOf(loaded.modelFiles).length === 0)
+        printLines((terminal) => `${first ? '' : '\n'}${verdictLine(scenario, verdict, terminal)}`);
+    },
+    onVerdict: printHead,
+    ...(!options.json && { onRemedy: (remedy) => runner.report(foundText(remedy)) }),
+  };
+  const ran = await runScenario(source, loaded, { ...options, settings, follow, ...listeners }, runner);
   if (ran === undefined) return undefined;
   const { seeds, digest } = ran.result;
   const result = await keepAndPrint(

@@ -2,6 +2,7 @@
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/search-pages.js';
+import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
@@ -18,7 +19,7 @@ import { EXIT, UsageError } from '../exit.js';
 import {
   hashOf,
   homeOf,
-  inTwoParts,
+  inParts,
   keepAndPrint,
   type OutputOptions,
   originOf,
@@ -52,9 +53,9 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
   const home = homeOf(options.out, file);
   tryFolder(home);
 
-  const output = inTwoParts(sizingSummary, options);
+  const output = inParts(sizingSummary, options);
   const sized = await withRunner(options, async (runner) => {
-    const found = await search({ source, axis, request }, losses, runner);
+    const found = await search({ source, axis, request }, losses, runner, output.printAnswer);
     if (found === undefined) return undefined;
     const result = withInputNotes(found.result, scenario, varied, stopCause());
     if (!options.report || found.interrupted) return { ...found, result };
@@ -88,15 +89,18 @@ async function search(
   { source, axis, request }: Omit<Sizing, 'fixed'> & { readonly request: Pick<SizeOptions, 'sensitivity'> },
   losses: readonly Loss[],
   runner: Runner,
+  onAnswer: (result: SizingResult) => void,
 ) {
   const worst = await worstOf(losses, async (each) => {
     const sizing = { source, fixed: each, axis, request };
     const one = await runSizing(sizing, runner);
-    return one && { ...one, sizing, result: { ...one.result, ...(await bottleneckOf(sizing, one, runner)) } };
+    return one && { ...one, sizing };
   });
   if (worst === undefined) return undefined;
   const atEnd = await searchAtEnd(worst.sizing, worst, runner);
-  const found = { ...worst, result: { ...worst.result, ...atEnd } };
+  onAnswer({ ...worst.result, ...atEnd });
+  const bottleneck = await bottleneckOf(worst.sizing, worst, runner);
+  const found = { ...worst, result: { ...worst.result, ...bottleneck, ...atEnd } };
   if (!request.sensitivity) return found;
   const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
   const sensitivity = await sensitivityOfSize(found.sizing, found, runner);

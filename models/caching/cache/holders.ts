@@ -1,0 +1,56 @@
+/** Finds the nodes of a sharded cache that hold a key. */
+import type { Json, NodeId } from '../../../src/model/index.js';
+import { createReplicas, keyOf, layoutOf, member, partitionerOf } from '../../kit/partitioners/index.js';
+
+/** Lists the nodes that cache a key, starting with the key's owner. */
+type Holders = (key: Json) => readonly NodeId[];
+
+interface Group {
+  readonly params: {
+    readonly partitioner: Parameters<typeof layoutOf>[0] | 'none';
+    readonly replicas: number;
+  };
+  readonly members: readonly NodeId[];
+  name(node: NodeId): string;
+}
+
+/** The nodes of a group and its callers share one function. */
+const byMembers = new WeakMap<readonly NodeId[], Pick<Group, 'params'> & { readonly holders: Holders }>();
+
+export function holdersIn(group: Group): Holders {
+  const { members, params } = group;
+  const known = byMembers.get(members);
+  if (known?.params.partitioner === params.partitioner && known.params.replicas === params.replicas)
+    return known.holders;
+  const holders = createHolders(group);
+  byMembers.set(members, { params, holders });
+  return holders;
+}
+
+/** A request needs the holders of its key at each hop, so those of this many recent keys are kept. */
+const RECENT = 1024;
+
+function createHolders(group: Group): Holders {
+  const {
+    members,
+    params: { partitioner, replicas },
+  } = group;
+  if (members.length === 1 || partitioner === 'none') return () => members;
+  const layout = layoutOf(
+    partitioner,
+    members.map((id) => member(group.name(id))),
+  );
+  const placesOf = createReplicas(partitionerOf(layout), replicas);
+  const singles = members.map((id) => [id]);
+  const keys = new Array<Json | undefined>(RECENT).fill(undefined);
+  const holders = new Array<readonly NodeId[]>(RECENT).fill(members);
+  return (key) => {
+    const slot = typeof key === 'number' ? key & (RECENT - 1) : 0;
+    if (keys[slot] !== key) {
+      const places = placesOf(keyOf(String(key), layout.settings.hash));
+      keys[slot] = key;
+      holders[slot] = places.length === 1 ? singles[places[0]!]! : places.map((place) => members[place]!);
+    }
+    return holders[slot]!;
+  };
+}
