@@ -4,13 +4,14 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
+import { type TrialResult, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { formatRatio } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { remedyText } from '../advice-text.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
-import { evidenceText } from '../charts/stability-text.js';
+import { evidenceText, roughTime } from '../charts/stability-text.js';
 import { capital } from '../charts/text.js';
 import { notReachedText, timeText, whenText } from '../follow-up-text.js';
 import { reasonFact, warningTexts } from '../reason-text.js';
@@ -191,7 +192,10 @@ function headroomText({ limit, missing }: DesignResult): string {
   const use = busiest
     ? `, where the busiest resource ${limit.hasTimedFaults ? 'peaks' : 'is'} at ${formatRatio(busiest.utilisation)}`
     : '';
-  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. The objectives hold up to ${loadText(limit, held)}${use}`;
+  const isFragile = limit.stability?.trials.some(
+    ({ outcome }) => outcome === 'unknown' || outcome === 'collapses',
+  );
+  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. The objectives hold up to ${loadText(limit, held)}${use}${isFragile ? `. At ${loadText(limit, limit.stability!.load)}, the design may not recover from a short disturbance` : ''}`;
 }
 
 function bottleneckText({ limit }: DesignResult): string {
@@ -217,6 +221,11 @@ function objectiveTable({ objectives, run }: DesignResult): Block[] {
   return capped(table(['Objective', right('Simulated'), right('95 % interval'), 'Result'], rows));
 }
 
+const disturbanceText = (trial: TrialResult): string =>
+  trial.outcome === 'unknown'
+    ? `After ${triggerText(trial)}, no recovery is confirmed within ${roughTime(trial.within_s)}`
+    : evidenceText(trial);
+
 function recoveryBlocks(limit: LimitResult): Block[] {
   const { stability, hasTimedFaults } = limit;
   if (!stability?.trials.length) return [];
@@ -224,7 +233,7 @@ function recoveryBlocks(limit: LimitResult): Block[] {
     paragraph(
       `Short disturbances were tested at ${loadText(limit, stability.load)}${hasTimedFaults ? ', without the planned faults' : ''}:`,
     ),
-    { kind: 'list', texts: stability.trials.map(evidenceText).map(sentence) },
+    { kind: 'list', texts: stability.trials.map(disturbanceText).map(sentence) },
   ];
 }
 
@@ -232,7 +241,7 @@ function failureBlocks(design: DesignResult): Block[] {
   const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
   return [
     paragraph(
-      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group is silent, and its TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The time until the SLO is back counts from the start of the failure. ${design.failureModes.some(({ goodput }) => goodput) ? 'The work done is relative to the usual rate, and is shown if it is below 75 %. ' : ''}Parentheses give 95 % confidence intervals.`,
+      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group and a lost zone are silent, and their TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The objectives count a failed request as too slow, and apply until the recovery. The time until the SLO is back counts from the start of the failure. ${design.failureModes.some(({ goodput }) => goodput) ? 'The work done is relative to the usual rate, and is shown if it is below 75 %. ' : ''}Parentheses give 95 % confidence intervals.`,
     ),
     ...capped(failureTable(harmfulOf(design), design), Infinity),
     ...failureFindings(design).map(asBlock),

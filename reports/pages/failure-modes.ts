@@ -102,7 +102,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
     { head: left('Usual error', 1), cellOf: ({ error }) => error ?? NONE },
     {
       head: right('p99 latency', 6, { brief: 'p99' }),
-      cellOf: ({ p99_ms }) => estimateCell({ ...p99_ms, unit: 'ms' }),
+      cellOf: ({ p99_ms, errors }) => (errors.value! > 0.99 ? NONE : estimateCell({ ...p99_ms, unit: 'ms' })),
     },
     ...objectiveColumns(design),
     {
@@ -144,7 +144,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
 /** The share of errors tells an outage from a lack of capacity. */
 function partText({ kind, of, node, errors }: FailureMode): string {
   const part = kind === 'zone lost' ? `zone ${of}` : kind === 'node lost' ? `${node} of ${of}` : of;
-  return errors.value === null ? part : `${part} (${Math.round(100 * errors.value)} % errors)`;
+  return errors.value ? `${part} (${trimZeros(formatNumber(100 * errors.value, 2))} % errors)` : part;
 }
 
 /** Names the single points of failure and the hard dependencies, and folds the other rows. */
@@ -200,5 +200,5 @@ export function worstFailureText(design: DesignResult): string {
         ? 'the SLO does not hold again within the run'
         : `the SLO holds again ${roughly(recovery_s.value)} after the failure began`),
   ].filter((each) => typeof each === 'string');
-  return `${worst === harmful[0] || worst.kind === 'group unreachable' ? 'With' : 'Apart from the outage of a whole group: with'} ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}`;
+  return `${worst === harmful[0] || worst.kind === 'group unreachable' ? 'With' : 'Outages of whole groups aside, with'} ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}`;
 }

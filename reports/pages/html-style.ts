@@ -84,7 +84,7 @@ figure { max-width: 46rem; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
 article th.right { white-space: normal; } article td.right small { white-space: nowrap; }
-article table:has(th:nth-child(7)) .tag + small { display: block; font-size: .85em; }
+article table:has(th:nth-child(6)) .tag + small { display: block; font-size: .85em; }
 .diagram .picture { width: fit-content; max-width: 100%; }
 .overview .picture svg, .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
@@ -110,7 +110,7 @@ article table:has(th:nth-child(7)) .tag + small { display: block; font-size: .85
   article :is(p, figure) { margin: .35rem 0; }
   article :is(table, code, .question, .note) { font-size: 11px; }
   article :is(th, td) { padding-block: .15rem; }
-  article .picture { border: 0; }
+  article .picture { border: 0; } article p:has(+ ul) { break-after: avoid; }
   article section:has(> .table, > ul):not(:has(figure, .appendix)) { break-inside: avoid; }
   article table:has(th:nth-child(7)) { font-size: 10px; } article :is(th, td) { min-width: 0; }
   article .picture img { zoom: .82; max-height: 52rem; }
