@@ -17,6 +17,7 @@ import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
 import type { FinishedRun, Point } from './run/job.js';
 import type { Runner } from './run/runs.js';
+import { isSameData } from './run/same-data.js';
 import { settingText } from './run/seeds.js';
 import type { ClockListener } from './run/simulate/clock-listener.js';
 import type { RunSummary } from './run/summary.js';
@@ -243,7 +244,10 @@ async function runSeeds(
   const seeds = seedsRequested({ ...request, ...most }, loaded.scenario);
   let runs: Runs | undefined;
   const collect = (variant: Point) =>
-    (runs = runs?.scenario === variant.scenario ? runs : collectRuns(variant, seeds, request, runner));
+    (runs =
+      runs && isSameData(runs.scenario, variant.scenario)
+        ? runs
+        : collectRuns(variant, seeds, request, runner));
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
   const isBuiltIn = codeOf(loaded.modelFiles).length === 0;
   const simulateHere = isBuiltIn ? (seed: string) => runs!.experiment.simulate(seed) : undefined;
@@ -253,8 +257,11 @@ async function runSeeds(
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
   const point = { ...loaded, name: file };
-  // The last pilot run is often the run that the report shows.
-  const keep = (scenario: Scenario) => simulateHere && collect({ ...point, scenario }).experiment.simulate;
+  // The last pilot run is often the run that the report shows, unless it leaves the faults out.
+  const keep = (scenario: Scenario) =>
+    simulateHere && (scenario.faults.length > 0 || loaded.scenario.faults.length === 0)
+      ? collect({ ...point, scenario }).experiment.simulate
+      : undefined;
   const scenario =
     (await runProcedure(chooseTimes(loaded.scenario, loaded.models), point, runner, keep)) ?? loaded.scenario;
   await runVariant({ ...point, scenario, simulateHere }, { seeds, collect, advanced }, runner);

@@ -59,10 +59,12 @@ const importsByLoader = {
 
 /**
  * After a backlog, V8 would allocate all later requests in the old generation, where they stay until a full collection.
- * The flag precedes the chunks, because the code cache is valid only for the flags with which it was made.
+ * By default, the old generation may also grow to four times its live size between collections.
+ * The flags precede the chunks, because the code cache is valid only for the flags with which it was made.
  */
 const YOUNG_OBJECTS = `import { setFlagsFromString } from 'node:v8';
-setFlagsFromString('--no-allocation-site-pretenuring');`;
+setFlagsFromString('--no-allocation-site-pretenuring');
+setFlagsFromString('--heap-growing-percent=50');`;
 
 /** Generates the ES module that loads the chunk of an entry point. */
 function entryOf({ name, fileName, exports }) {

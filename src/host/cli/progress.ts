@@ -70,7 +70,7 @@ export function progressText(
   clocks: readonly RunClock[] = [],
 ): string {
   const most = atMost ? 'at most ' : estimate === undefined ? '' : 'about ';
-  const worked = clocks.reduce((sum, { now, duration }) => sum + now / duration, done);
+  const worked = workedOf(done, clocks);
   const wholeMs = estimate === undefined ? ((runs ?? Infinity) * ms) / worked : ms / estimate.share;
   const leftMs = isEarly ? Infinity : Math.max(0, Math.min(wholeMs, limitMs) - ms);
   const [clock] = clocks;
@@ -89,18 +89,23 @@ const provisionalText = ({ p99, errors }: NonNullable<RunClock['soFar']>): strin
 /** A run is slow while its code is being compiled, so its speed is measured after this time, and for as long again. */
 const STARTING_MS = 3000;
 
-/** Returns a function that tells how long the whole run takes in ms, or `undefined` while that is unknown. */
-export function createSpeedometer(): (ms: number, clock: RunClock | undefined) => number | undefined {
+/** The number of runs that are done, with the fractions of those in progress. */
+export const workedOf = (done: number, clocks: readonly RunClock[]): number =>
+  clocks.reduce((sum, { now, duration }) => sum + now / duration, done);
+
+/** Returns a function that takes the elapsed time and the work done, and gives the time per run in ms once it is known. */
+export function createSpeedometer(): (ms: number, worked: number) => number | undefined {
   let firstMs: number | undefined;
-  let start: { readonly ms: number; readonly now: number } | undefined;
-  return (ms, clock) => {
+  let start: { readonly ms: number; readonly worked: number } | undefined;
+  return (ms, worked) => {
     // A run stays at time 0 while its warm start is prepared.
-    if (!clock?.now) return undefined;
+    if (worked === 0) return undefined;
     firstMs ??= ms;
     if (ms - firstMs < STARTING_MS) return undefined;
-    if (start === undefined || clock.now < start.now) start = { ms, now: clock.now };
-    if (ms - start.ms < STARTING_MS || clock.now === start.now) return undefined;
-    return ((ms - start.ms) * clock.duration) / (clock.now - start.now);
+    start ??= { ms, worked };
+    return ms - start.ms < STARTING_MS || worked <= start.worked
+      ? undefined
+      : (ms - start.ms) / (worked - start.worked);
   };
 }
 

@@ -6,12 +6,12 @@
  */
 
 import { rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { RunOptions } from '../../experiment/run/job.js';
 import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createInProcess } from '../executors/in-process.js';
+import { createThreads } from '../executors/threads.js';
 import { version } from '../files/version.js';
 import { EXIT, exitOf } from './exit.js';
 import {
@@ -22,6 +22,7 @@ import {
   progressLine,
   progressText,
   WIPE,
+  workedOf,
 } from './progress.js';
 
 export interface RunnerOptions extends RunOptions, ProgressOptions {
@@ -37,16 +38,6 @@ export interface RunnerOptions extends RunOptions, ProgressOptions {
 
 const printLine = (line: string): void =>
   void process.stderr.write(`${process.stderr.isTTY ? WIPE : ''}${line}\n`);
-
-/** With fewer runs than this, starting threads costs more time than it saves. */
-const MIN_RUNS_FOR_THREADS = 4;
-/**
- * Every thread compiles the simulator anew, which takes more than a second of CPU time. A search therefore stays in
- * this thread until its next step has enough events for several seconds, or until the search as a whole is long.
- */
-const STEP_EVENTS_MAX = 10_000_000;
-const SEARCH_EVENTS_MAX = 20_000_000;
-const SEARCH_MS_MAX = 60_000;
 
 const DUPLICATE_SIGNAL_MS = 200;
 
@@ -95,7 +86,8 @@ export async function withRunner<T>(
 ): Promise<T> {
   const options: RunOptions = { queue, shuffleTies, histories: history ? 'all' : 'needed' };
   const here = createInProcess(options);
-  /** The executor for other threads or machines, if one was started. */
+  const threads = createThreads(here, options, jobs);
+  /** The executor for other machines, if one was started. */
   let others: Executor | undefined;
   let journal: string | undefined;
   const deadline = performance.now() + limitMs;
@@ -128,13 +120,7 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const threads =
-          jobs ??
-          (isWorthThreads(here.cost, runs, isPart, others !== undefined) ? availableParallelism() : 1);
-        if (threads === 1) return here;
-        const { createWorkerPool } = await import('../executors/worker-pool.js');
-        others ??= createWorkerPool(options, threads);
-        return others;
+        return threads.executor(runs, isPart);
       },
       progress: progressOn(
         progressLine({ logProgress }),
@@ -152,6 +138,7 @@ export async function withRunner<T>(
     return result;
   } finally {
     await others?.end();
+    await threads.end();
     process.off('SIGINT', onInterrupt);
     process.off('exit', onExit);
   }
@@ -171,13 +158,14 @@ function progressOn(
     };
     const timeOfRun = createSpeedometer();
     return {
-      update(done, before = '', clocks, estimate) {
+      update(done, before = '', clocks = [], estimate) {
         const ms = performance.now() - began;
-        const clock = done === 0 ? clocks?.[0] : undefined;
-        const runMs = timeOfRun(ms, clock);
-        const notice = isWarned || !runMs ? undefined : longRunNotice(runMs, clock!);
-        // The slow start of the first run says nothing about the time that is left.
-        const steadyMs = runMs ? (runMs * clock!.now) / clock!.duration : ms;
+        const [clock] = clocks;
+        const worked = workedOf(done, clocks);
+        const runMs = clock && timeOfRun(ms, worked);
+        const notice = isWarned || done > 0 || !runMs ? undefined : longRunNotice(runMs, clock!);
+        // A slow start and remembered runs say nothing about the time that is left.
+        const steadyMs = runMs ? runMs * worked : ms;
         const shown = {
           ...limited,
           limitMs: limited.limitMs - ms + steadyMs,
@@ -199,14 +187,4 @@ function onInterrupt(): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, DUPLICATE_SIGNAL_MS);
   // Without a handler, the second Ctrl-C ends the process even while this thread is busy.
   process.off('SIGINT', onInterrupt);
-}
-
-function isWorthThreads(
-  { lastEvents, events, cpuMs }: ReturnType<typeof createInProcess>['cost'],
-  runs: number,
-  isPart: boolean,
-  hasThreads: boolean,
-): boolean {
-  const isCostly = runs * lastEvents > STEP_EVENTS_MAX || events > SEARCH_EVENTS_MAX || cpuMs > SEARCH_MS_MAX;
-  return isPart ? hasThreads || (runs > 1 && isCostly) : runs >= MIN_RUNS_FOR_THREADS;
 }

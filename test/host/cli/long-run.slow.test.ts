@@ -25,7 +25,7 @@ test('a run of a few minutes gets no notice', () => {
 
 test('the estimate waits for the slow start of a run, and leaves it out', () => {
   const timeOfRun = createSpeedometer();
-  const at = (ms: number, seconds: number) => timeOfRun(ms, { now: seconds * 1e9, duration: 60e9 });
+  const at = (ms: number, seconds: number) => timeOfRun(ms, seconds / 60);
   expect([at(9000, 0), at(10_000, 0.01), at(13_000, 0.1), at(15_000, 1.1)].filter(Boolean)).toEqual([]);
   expect(at(17_000, 2.1)).toBeCloseTo(120_000);
 });

@@ -94,7 +94,11 @@ interface Hooks {
   tested(all: readonly Tested[]): void;
 }
 
-function hooksFor({ trials, onRemedy }: Listener, clues: Clues): Hooks {
+function hooksFor(
+  { trials, onRemedy }: Listener,
+  clues: Clues,
+): Hooks & { readonly early: readonly Tested[] } {
+  const early: Tested[] = [];
   const reported = new Set<string>();
   let isFirst = true;
   const tested: Hooks['tested'] = (all) => {
@@ -104,11 +108,13 @@ function hooksFor({ trials, onRemedy }: Listener, clues: Clues): Hooks {
     }
   };
   return {
+    early,
     tested,
     async passed(attempt) {
       if (!isFirst || !isClear(attempt) || isOfWork(attempt.moves)) return;
       isFirst = false;
-      tested(await test(attempt, createSearch([], clues, trials), trials));
+      early.push(...(await test(attempt, createSearch([], clues, trials), trials)));
+      tested(early);
     },
   };
 }
@@ -140,6 +146,7 @@ export async function searchRemedies(
     },
     tested: (all) => hooks?.tested(all),
   });
+  if (trials.isStopped()) tested.push(...(hooks?.early.filter(isRemedy) ?? []));
   if (!tested.some(isRemedy))
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), search, trials)));
   const remedies = withoutExtensions(withoutNarrow(tested.filter(isRemedy)).sort(betterFirst));

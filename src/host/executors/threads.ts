@@ -1,0 +1,50 @@
+/** Decides which threads execute the runs of a command. The outcomes do not depend on it. */
+import { availableParallelism } from 'node:os';
+import type { RunOptions } from '../../experiment/run/job.js';
+import type { Executor, Runner } from '../../experiment/run/runs.js';
+import { createAssisted } from './assisted.js';
+import type { InProcess } from './in-process.js';
+
+/** If the cost of a run is unknown, threads are started for this many runs. */
+const RUNS_MIN = 4;
+/** A new thread takes about as long to load and compile the simulator as a warm one takes for this many events. */
+const START_EVENTS = 1_500_000;
+/** The same as a time, for programs, whose events are few and slow. */
+const START_MS = 20_000;
+/** With more cores, the workers would wait too long for their next job while this thread is busy. */
+const ASSISTED_CORES_MAX = 3;
+
+/** @param jobs the number of threads, if the user has chosen it */
+export function createThreads(
+  here: InProcess,
+  options: RunOptions,
+  jobs: number | undefined,
+): Pick<Runner, 'executor'> & Pick<Executor, 'end'> {
+  const cores = jobs ?? availableParallelism();
+  let workers: Executor | undefined;
+  let assisted: Executor | undefined;
+  let areWorkersAlone = jobs !== undefined;
+  return {
+    async executor(runs = Infinity, isPart = false) {
+      const { lastEvents, events, cpuMs } = here.cost;
+      const isLongStep = (runs - 1) * lastEvents > START_EVENTS;
+      const isLong = isLongStep || (lastEvents < START_EVENTS && (events > START_EVENTS || cpuMs > START_MS));
+      areWorkersAlone ||= isPart ? isLong && runs > 2 && cores > ASSISTED_CORES_MAX : runs >= RUNS_MIN;
+      // The first runs of an experiment stay here, where the report can keep them.
+      if (
+        cores === 1 ||
+        (jobs === undefined && !(isPart ? isLong || workers : runs >= RUNS_MIN || isLongStep))
+      )
+        return here;
+      const { createWorkerPool } = await import('./worker-pool.js');
+      workers ??= createWorkerPool(options, cores);
+      if (areWorkersAlone) return workers;
+      assisted ??= createAssisted(here, workers, !isLongStep);
+      return assisted;
+    },
+    async end() {
+      await assisted?.end();
+      await workers?.end();
+    },
+  };
+}
