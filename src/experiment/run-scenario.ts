@@ -8,13 +8,14 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type Models, type ScenarioFile } from '../scenario/source.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
-import { addsRuns, BUDGET } from './evaluate/stopping.js';
+import { addsRuns, BUDGET, RUNS_FOR_SPREAD } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import type { Failing } from './explain/interventions/advise.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
+import { runAhead } from './run/ahead.js';
 import type { FinishedRun, Point } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { isSameData } from './run/same-data.js';
@@ -257,14 +258,18 @@ async function runSeeds(
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
   const point = { ...loaded, name: file };
+  const ahead = runAhead(point, most ? seeds.slice(1, RUNS_FOR_SPREAD) : [], runner);
   // The last pilot run is often the run that the report shows, unless it leaves the faults out.
-  const keep = (scenario: Scenario) =>
-    simulateHere && (scenario.faults.length > 0 || loaded.scenario.faults.length === 0)
-      ? collect({ ...point, scenario }).experiment.simulate
-      : undefined;
+  const keep = (scenario: Scenario) => {
+    if (scenario.faults.length === 0 && loaded.scenario.faults.length > 0) return undefined;
+    ahead(scenario);
+    return simulateHere && collect({ ...point, scenario }).experiment.simulate;
+  };
   const scenario =
     (await runProcedure(chooseTimes(loaded.scenario, loaded.models), point, runner, keep)) ?? loaded.scenario;
+  ahead(scenario);
   await runVariant({ ...point, scenario, simulateHere }, { seeds, collect, advanced }, runner);
+  ahead();
   return { ...runs!, reached };
 }
 

@@ -60,6 +60,8 @@ export interface Runner {
    * @param isPart whether the runs are one step of a longer experiment
    */
   executor(runs: number | undefined, isPart?: boolean): Promise<Executor>;
+  /** Executes a run on a core that would otherwise be idle. Absent if there is none. */
+  readonly spare?: Executor['run'] | undefined;
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
   /** Prints a line on stderr. */

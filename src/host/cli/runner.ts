@@ -127,6 +127,7 @@ export async function withRunner<T>(
         () => (isStopped() ? Infinity : deadline - performance.now()),
         () => others?.workers,
       ),
+      spare: on === undefined ? threads.spare : undefined,
       report: printLine,
       pause: () => setImmediate(),
       within(ms) {

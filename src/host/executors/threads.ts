@@ -1,9 +1,11 @@
 /** Decides which threads execute the runs of a command. The outcomes do not depend on it. */
+
 import { availableParallelism } from 'node:os';
 import type { RunOptions } from '../../experiment/run/job.js';
 import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createAssisted } from './assisted.js';
 import type { InProcess } from './in-process.js';
+import { createWorkerPool } from './worker-pool.js';
 
 /** If the cost of a run is unknown, threads are started for this many runs. */
 const RUNS_MIN = 4;
@@ -19,12 +21,21 @@ export function createThreads(
   here: InProcess,
   options: RunOptions,
   jobs: number | undefined,
-): Pick<Runner, 'executor'> & Pick<Executor, 'end'> {
+): Pick<Runner, 'executor' | 'spare'> & Pick<Executor, 'end'> {
   const cores = jobs ?? availableParallelism();
   let workers: Executor | undefined;
   let assisted: Executor | undefined;
   let areWorkersAlone = jobs !== undefined;
+  let hasEnded = false;
+  const ahead: Promise<unknown>[] = [];
+  const spare: Executor['run'] = (job, isOver) => {
+    workers ??= createWorkerPool(options, cores);
+    const outcome = workers.run(job, () => hasEnded || isOver?.() === true);
+    ahead.push(outcome);
+    return outcome;
+  };
   return {
+    ...(jobs === undefined && cores > 1 && { spare }),
     async executor(runs = Infinity, isPart = false) {
       const { lastEvents, events, cpuMs } = here.cost;
       const isLongStep = (runs - 1) * lastEvents > START_EVENTS;
@@ -36,13 +47,15 @@ export function createThreads(
         (jobs === undefined && !(isPart ? isLong || workers : runs >= RUNS_MIN || isLongStep))
       )
         return here;
-      const { createWorkerPool } = await import('./worker-pool.js');
+
       workers ??= createWorkerPool(options, cores);
       if (areWorkersAlone) return workers;
-      assisted ??= createAssisted(here, workers, !isLongStep);
+      assisted ??= createAssisted(here, workers, !isLongStep && ahead.length === 0);
       return assisted;
     },
     async end() {
+      hasEnded = true;
+      await Promise.allSettled(ahead);
       await assisted?.end();
       await workers?.end();
     },

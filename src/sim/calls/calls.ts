@@ -381,6 +381,7 @@ export class Calls implements Engine {
     const { operation, to } = attempt;
     const { edge } = operation;
     attempt.over = true;
+    if (attempt.armed !== undefined) attempt.armed.attempt = undefined;
     if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.kernel.now);
     remove(operation, attempt);
     edge.transport?.release(attempt, how);

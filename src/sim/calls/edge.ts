@@ -340,8 +340,8 @@ export class Attempt {
   to: NodeId = -1;
   sentAt: Instant = 0;
   endsAt: Instant = 0;
-  /** Whether an event has been scheduled for the attempt's timeout. */
-  armed = false;
+  /** The payload of the event that has been scheduled for the attempt's timeout. It lets go of an attempt that is over. */
+  armed: { attempt: Attempt | undefined } | undefined = undefined;
   hops = 0;
   /** Whether the callee has started work on this attempt. If so, no other attempt of the operation is in progress. */
   begun = false;

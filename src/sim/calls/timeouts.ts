@@ -23,9 +23,9 @@ export class Timeouts {
     private readonly waiting: Waiting,
     private readonly expired: (attempt: Attempt) => void,
   ) {
-    this.event = kernel.handler((_caller, _, attempt) => {
-      const { over, endsAt } = attempt as Attempt;
-      if (!over && endsAt <= kernel.now) expired(attempt as Attempt);
+    this.event = kernel.handler((_caller, _, armed) => {
+      const { attempt } = armed as NonNullable<Attempt['armed']>;
+      if (attempt !== undefined && !attempt.over && attempt.endsAt <= kernel.now) expired(attempt);
     });
     const sweep = kernel.handler(() => this.sweep());
     this.timer = kernel.timer(sweep, 0, 0);
@@ -45,7 +45,7 @@ export class Timeouts {
       this.wakeFor(attempt);
       return;
     }
-    attempt.armed = false;
+    attempt.armed = undefined;
     this.arm(attempt);
   }
 
@@ -61,8 +61,8 @@ export class Timeouts {
    */
   arm(attempt: Attempt): void {
     if (attempt.armed) return;
-    attempt.armed = true;
-    this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.caller, 0, attempt);
+    attempt.armed = { attempt };
+    this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.caller, 0, attempt.armed);
   }
 
   private sweep(): void {
@@ -74,7 +74,7 @@ export class Timeouts {
       if (attempt === undefined || attempt.armed) continue;
       if (attempt.endsAt > this.kernel.now) this.arm(attempt);
       else {
-        attempt.armed = true;
+        attempt.armed = { attempt };
         this.expired(attempt);
       }
     }
