@@ -26,6 +26,7 @@ jobs:
           - coverage-stopping
           - errata
           - fencing
+          - full-size
           - generator
           - log
           - metamorphic

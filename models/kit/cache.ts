@@ -1,6 +1,5 @@
 /** A cache with JSON keys for use in models. See docs/how-to/eviction-policies.md. */
 
-import { objectList } from '../../src/kernel/collect.js';
 import type { Json } from '../../src/model/index.js';
 import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';
 import type { KeyCache } from './eviction/cache.js';
@@ -127,7 +126,7 @@ export function createCache<V = Json>(
 
 /** The key and the value in each slot. A cache may have millions, so they are kept in one list. */
 class Entries<V> {
-  private readonly pairs = objectList<Json | V | undefined>();
+  private readonly pairs: (Json | V | undefined)[] = [undefined, undefined];
 
   get(slot: number, expiresAt: number): Entry<V> {
     return { key: this.pairs[2 * slot] as Json, value: this.pairs[2 * slot + 1] as V, expiresAt };

@@ -20,7 +20,7 @@ import { brief, briefValue, quantity, short, unitText } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes } from './unmeasured.js';
 
-const VERDICTS = {
+export const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
   fail: { label: 'fails', color: OKABE_ITO.vermillion, shape: 'cross' },
   inconclusive: { label: 'inconclusive', color: INK.line, shape: 'diamond' },

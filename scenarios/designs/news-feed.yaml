@@ -3,8 +3,9 @@
 # A job writes a post to 100 timelines in 52 ms. A celebrity's post becomes 200 such jobs, which occupy the three writers for
 # 3.5 s. Ordinary posts wait behind those jobs, unless they have a higher priority.
 #
-#     foretell sweep scenarios/designs/news-feed.yaml
+#     foretell sweep scenarios/designs/news-feed.yaml --set size=small
 #     foretell run scenarios/designs/news-feed.yaml
+#     foretell run scenarios/designs/news-feed.yaml --set size=full
 #     foretell size scenarios/designs/news-feed.yaml --vary nodes.writers.count --runs 5
 #     foretell limit scenarios/designs/news-feed.yaml --runs 5
 name: A news feed with fan-out on write
@@ -42,6 +43,18 @@ expect:
   - p95(fan-out.done) < 500ms # ordinary posts
   - lag(writers) < 6s # all posts
 sweep:
+  size:
+    small: {}
+    full: # 36,000 reads a second need 144 cores, and 360 posts a second need 19 writers
+      clients.readers.arrivals: poisson(36k/s)
+      clients.readers.keys: uniform(100M)
+      clients.authors.arrivals: poisson(360/s)
+      clients.authors.keys: uniform(100M)
+      nodes.api.count: 30
+      nodes.api.params.cores: 8
+      nodes.posts.params.cores: 32
+      nodes.writers.count: 40
+      nodes.feeds.count: 4
   order:
     posts first: {}
     first in, first out: { nodes.fan-out.params.priorities: [] }

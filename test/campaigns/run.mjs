@@ -32,6 +32,7 @@ const CAMPAIGNS = {
     `${ZOO} --clean 300`,
     'vitest run --config test/campaigns/vitest.config.ts --maxWorkers 2',
   ],
+  'full-size': [BUILD, `${VITEST} test/campaigns/full-size`],
   generator: [BUILD, `${VITEST} test/generator`],
   'hunt-speed': [BUILD, 'node test/zoo/speed.mjs'],
   log: [BUILD, hunt('streaming/log-hunt.yaml')],

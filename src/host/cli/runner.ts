@@ -127,7 +127,8 @@ export async function withRunner<T>(
         () => (isStopped() ? Infinity : deadline - performance.now()),
         () => others?.workers,
       ),
-      spare: on === undefined ? threads.spare : undefined,
+      // Under a time limit, one complete run is worth more than three unfinished ones.
+      spare: on === undefined && limitMs === Infinity ? threads.spare : undefined,
       report: printLine,
       pause: () => setImmediate(),
       within(ms) {

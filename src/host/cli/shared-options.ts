@@ -95,7 +95,7 @@ export function simulates(command: Command): Command {
   return command
     .option(
       '--jobs <n>',
-      'number of parallel runs; does not affect the result (default: one per core, or 1 for fewer than 4 runs and for short searches)',
+      'number of parallel runs; does not affect the result (default: one per core, or 1 while the work is too short to pay for a thread)',
       wholeNumber('--jobs', 1, JOBS_MAX),
     )
     .option(

@@ -99,13 +99,19 @@ export function createPool(start: () => Promise<Thread>, concurrency: number): E
 function createThread(worker: Worker): Thread {
   let died: WorkerDeath | undefined;
   let why: string | undefined;
+  let isEnding = false;
   /** The scenario that the thread has received last. */
   let ready: Point | undefined;
   let settle = (_: WorkerReply | WorkerDeath) => {};
   let continues = (_: RunClock) => true;
   worker.on('message', (message: WorkerReply | Advanced) => {
+    // A thread that is being ended keeps its place in the pool until it has exited.
+    if (isEnding) return;
     if (message.kind !== 'advanced') settle(message);
-    else if (!continues(message.clock)) void worker.terminate();
+    else if (!continues(message.clock)) {
+      isEnding = true;
+      void worker.terminate();
+    }
   });
   // Both of these errors are followed by an `exit` event.
   worker.on('error', (error: unknown) => {

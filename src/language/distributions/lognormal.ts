@@ -54,7 +54,8 @@ function print({ mu, sigma }: Lognormal, amount: Amount): string {
     if (same.mu === mu && same.sigma === sigma) return `lognormal(p50=${amount(p50)}, p99=${amount(p99)})`;
   }
   const law = lognormalLaw(mu, sigma);
-  const [mean, sd] = [Math.round(law.mean), Math.round(Math.sqrt(law.variance))];
+  const mean = Math.round(law.mean);
+  const sd = Math.round(Math.sqrt(law.variance));
   if (mean > 0 && sd > 0 && mean + sd <= Number.MAX_SAFE_INTEGER) {
     const same = lognormalFromMoments({ mean, sd });
     if (same.mu === mu && same.sigma === sigma) return `lognormal(mean=${amount(mean)}, sd=${amount(sd)})`;

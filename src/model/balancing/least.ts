@@ -1,11 +1,13 @@
 /** The balancing algorithms least connections and peak EWMA. */
-import { exp } from '../../kernel/math.js';
-import { type Duration, SECOND } from '../../kernel/time.js';
+
+import { exp, log } from '../../kernel/math.js';
+import type { Duration } from '../../kernel/time.js';
 import type { Candidate, Picker } from './picker.js';
 import { Ranking } from './ranking.js';
+import { Tournament } from './tournament.js';
 
-/** The latency assumed for a server that has outstanding requests but has never responded. */
-const UNKNOWN_LATENCY: Duration = 1000 * SECOND;
+/** A server that has outstanding requests but has never responded ranks behind all others. */
+const UNKNOWN_COST = 1e30;
 
 /**
  * Least connections, as in HAProxy. Idle servers are preferred regardless of their weight. Ties go to the server whose
@@ -34,36 +36,26 @@ export function peakEwma<S extends Candidate>(
   decay: Duration,
   now: () => number,
 ): Picker<S> {
-  // `decayed` is a server's average at the time `decayedAt`. Later decay scales all averages by the same factor and
-  // keeps their order, so `pick` can compare the stored values without computing an exponential.
-  const averages = servers.map(() => ({ latency: 0, at: 0, decayed: 0 }));
-  let decayedAt = 0;
-  const keptSince = (at: number) => exp((at - now()) / decay);
+  const averages = servers.map(() => ({ latency: 0, at: 0 }));
+  // Decay scales all averages by the same factor. The logarithm of a cost at time 0 therefore keeps its rank.
   const costOf = ({ index, load, weight }: S): number => {
-    const { latency, decayed } = averages[index]!;
-    return (latency === 0 ? load * UNKNOWN_LATENCY : decayed * (load + 1)) / weight;
+    const { latency, at } = averages[index]!;
+    if (weight === 0) return Infinity;
+    if (latency === 0) return load === 0 ? -Infinity : (load * UNKNOWN_COST) / weight;
+    return log((latency * (load + 1)) / weight) + at / decay;
   };
+  const costs = new Tournament(servers.map(costOf));
+  const update = (server: S) => costs.set(server.index, costOf(server));
   return {
-    pick(allowed) {
-      let best: S | undefined;
-      let least = Infinity;
-      for (const server of servers) {
-        const cost = costOf(server);
-        if (cost >= least || !allowed(server)) continue;
-        best = server;
-        least = cost;
-      }
-      return best;
-    },
-    attemptEnded({ index }, latency) {
-      const keptByAll = keptSince(decayedAt);
-      for (const each of averages) each.decayed *= keptByAll;
-      decayedAt = now();
-      const average = averages[index]!;
-      const kept = keptSince(average.at);
+    pick: (allowed) => servers[costs.lowest((index) => allowed(servers[index]!))],
+    weightChanged: update,
+    loadChanged: update,
+    attemptEnded(server, latency) {
+      const average = averages[server.index]!;
+      const kept = exp((average.at - now()) / decay);
       average.latency = Math.max(latency, average.latency * kept + latency * (1 - kept));
-      average.decayed = average.latency;
-      average.at = decayedAt;
+      average.at = now();
+      update(server);
     },
   };
 }

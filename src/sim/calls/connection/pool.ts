@@ -4,6 +4,7 @@
  * The pool opens a connection when an attempt finds none with a free stream, and closes it when it is idle, old or
  * broken. It has no maximum of its own: the policy `limit` bounds the attempts, and so the connections.
  */
+
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import type { OwnPool } from '../../../model/connections.js';
 import { CONNECT, type Failure, type NodeId } from '../../../model/message.js';
@@ -13,6 +14,7 @@ import { FREE_CONNECTION } from '../connection.js';
 import type { Attempt, Edge, Operation } from '../edge.js';
 import { type Engine, RESET } from '../engine.js';
 import type { Response } from '../outgoing.js';
+import { FreeConnections, without } from './free.js';
 import type { Release, Transport } from './transport.js';
 
 /** Connections end at random within this part of `maxAge`, so that they do not all reopen together. */
@@ -52,6 +54,9 @@ export class Connection {
   expiresAt: Instant = Infinity;
   /** When the pool next checks whether it is idle or old. */
   checkAt: Instant = Infinity;
+  /** Its neighbours among the free connections. */
+  older: Connection | undefined = undefined;
+  newer: Connection | undefined = undefined;
   /** Set while the server holds it. */
   server: ServerEnd | undefined = undefined;
   /** Learns how the handshake ends, if a model has begun it. */
@@ -70,8 +75,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   readonly isSerial: boolean;
   closed = 0;
   private readonly all = new Set<Connection>();
-  /** The connections with a free stream. The last was freed most recently. */
-  private readonly free: Connection[] = [];
+  private readonly free = new FreeConnections<Connection>();
   /** The attempts whose handshake has failed, and which wait for another connection. */
   private readonly rejected: Attempt[] = [];
   private ownMax: number | undefined = undefined;
@@ -145,7 +149,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
       return true;
     const connection = this.find(attempt.to) ?? this.open(attempt.to);
     attempt.connection = connection;
-    if (connection.attempts.push(attempt) === this.spec.streams) without(this.free, connection);
+    if (connection.attempts.push(attempt) === this.spec.streams) this.free.remove(connection);
     return connection.state === 'open';
   }
 
@@ -231,7 +235,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   retire(connection: Connection): void {
     if (connection.state === 'closed' || connection.state === 'opening') return;
     connection.state = 'retired';
-    without(this.free, connection);
+    this.free.remove(connection);
     if (connection.attempts.length === 0) this.close(connection);
   }
 
@@ -239,13 +243,11 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
 
   /** The most recently freed connection to this node, or to any node. */
   private find(to: NodeId | undefined): Connection | undefined {
-    const { free } = this;
-    for (let i = free.length - 1; i >= 0; i--) {
-      const connection = free[i]!;
-      if (this.engine.port.kernel.now >= connection.expiresAt) this.retire(connection);
-      else if (connection.to === (to ?? connection.to)) return connection;
+    for (;;) {
+      const connection = this.free.last(to);
+      if (connection === undefined || this.engine.port.kernel.now < connection.expiresAt) return connection;
+      this.retire(connection);
     }
-    return undefined;
   }
 
   private open(to: NodeId): Connection {
@@ -272,7 +274,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     connection.state = 'closed';
     this.closed++;
     this.all.delete(connection);
-    without(this.free, connection);
+    this.free.remove(connection);
     this.servers.close(connection);
   }
 
@@ -317,11 +319,4 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
       else next();
     });
   }
-}
-
-function without<T>(items: T[], item: T): void {
-  const at = items.lastIndexOf(item);
-  if (at < 0) return;
-  if (at === items.length - 1) items.pop();
-  else items.splice(at, 1);
 }
