@@ -258,7 +258,12 @@ async function runSeeds(
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
   const point = { ...loaded, name: file };
-  const ahead = runAhead(point, most ? seeds.slice(1, RUNS_FOR_SPREAD) : [], runner);
+  const ahead = runAhead(
+    point,
+    most || seeds.length <= RUNS_FOR_SPREAD ? seeds.slice(1, RUNS_FOR_SPREAD) : [],
+    runner,
+    !most,
+  );
   // The last pilot run is often the run that the report shows, unless it leaves the faults out.
   const keep = (scenario: Scenario) => {
     if (scenario.faults.length === 0 && loaded.scenario.faults.length > 0) return undefined;

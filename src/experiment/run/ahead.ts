@@ -19,11 +19,16 @@ const OPERATIONS_MIN = 250_000;
 const isLarge = ({ clients, duration }: Scenario): boolean =>
   sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * duration >= OPERATIONS_MIN * SECOND;
 
-/** Returns a function that takes the scenario of the next run, or none at the end, and drops the runs of any other. */
+/**
+ * Returns a function that takes the scenario of the next run, or none at the end, and drops the runs of any other.
+ *
+ * @param areFixed whether the seeds are needed whatever the first run shows
+ */
 export function runAhead(
   point: Omit<Point, 'scenario'>,
   seeds: readonly string[],
   runner: Runner,
+  areFixed = false,
 ): (scenario?: Scenario) => void {
   let current: Scenario | undefined;
   return (scenario) => {
@@ -33,7 +38,7 @@ export function runAhead(
       !scenario ||
       !runner.spare ||
       !isLarge(scenario) ||
-      changesOf(scenario).length === 0 ||
+      (!areFixed && changesOf(scenario).length === 0) ||
       needsPilots(scenario)
     )
       return;

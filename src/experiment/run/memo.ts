@@ -38,7 +38,9 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
   const entry = entryFor(entries, point);
   const key = JSON.stringify([seed, seed === point.followed]);
   const known = entry.outcomes.get(key);
-  if (known !== undefined) return known;
+  // A run that was started ahead may have been dropped just before it became necessary.
+  if (known !== undefined)
+    return known.then((each) => (each.kind === 'lost' && each.isDropped ? run() : each));
   const promised = run();
   entry.outcomes.set(key, promised);
   let isKept = false;

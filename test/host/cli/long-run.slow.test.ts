@@ -2,7 +2,10 @@
 
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
+import { type RunClock, withClockListener } from '../../../src/experiment/run/simulate/clock-listener.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { createSpeedometer, longRunNotice } from '../../../src/host/cli/progress.js';
+import { loadScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
 import { foretellIn } from '../../support/foretell.js';
 
@@ -28,4 +31,18 @@ test('the estimate waits for the slow start of a run, and leaves it out', () => 
   const at = (ms: number, seconds: number) => timeOfRun(ms, seconds / 60);
   expect([at(9000, 0), at(10_000, 0.01), at(13_000, 0.1), at(15_000, 1.1)].filter(Boolean)).toEqual([]);
   expect(at(17_000, 2.1)).toBeCloseTo(120_000);
+});
+
+test('a long run reports its values so far, which does not change it', async () => {
+  const { scenario, models } = await loadScenario(
+    write(`duration: 10s
+nodes: { api: { model: service, params: { operations: [ wait 8ms, fail 10% ] } } }
+clients: { users: { target: api, arrivals: poisson(8000/s) } }`),
+  );
+  const run = () => simulate(scenario, models, { seed: '1', histories: 'needed' }).record.digest;
+  const clocks: RunClock[] = [];
+  expect(withClockListener((clock) => clocks.push(clock), run)).toBe(run());
+  const { p99, errors } = clocks.at(-1)!.soFar!;
+  expect(p99! / 1e6).toBeCloseTo(10, 0);
+  expect(errors).toBeCloseTo(0.1, 1);
 });

@@ -235,7 +235,7 @@ describe('sizing', () => {
     expect(titleOf(spec)).toBe('desk servers = 4 is the smallest value that meets p99(users) < 90ms');
     expect(subtitleOf(spec)).toContain('3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms).');
     expect(texts(spec)).toEqual(
-      expect.arrayContaining(['4 passes: 51.1 ms', '3 fails: 99.3 ms', 'SLO: p99(users) < 90ms']),
+      expect.arrayContaining(['4 passes: 51.1 ms', '3 fails: 99.3 ms', 'SLO: 90 ms']),
     );
   });
 

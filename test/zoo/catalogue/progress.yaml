@@ -3,8 +3,8 @@ mutants:
   - name: a sticky client never switches to another node
     source: Raft §8
     file: src/sim/calls/balance.ts
-    find: members.indexOf(member) + 1
-    replace: members.indexOf(member) + 0
+    find: positionOf(members, member) + 1) % members.length]
+    replace: positionOf(members, member) + 0) % members.length]
     scenario: test/scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
   - name: a lost snapshot is not sent again
