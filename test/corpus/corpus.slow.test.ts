@@ -15,8 +15,8 @@ const out = mkdtempSync(join(tmpdir(), 'foretell-corpus-'));
 const foretell = foretellIn(CORPUS);
 afterAll(() => rmSync(out, { recursive: true }));
 
-/** These questions simulate hours or days, so only `npm run campaign -- full` runs them. */
-const LONG = /^trial-6\/(0[2347]|09|1[012])/;
+/** These questions simulate hours, days or a very high load, so only `npm run campaign -- full` runs them. */
+const LONG = /^trial-(6\/(0[2347]|09|1[012])|9\/)/;
 
 const questions = readdirSync(CORPUS, { recursive: true, encoding: 'utf8' }).filter(
   (path) => path.endsWith('.yaml') && !path.includes('/drafts/') && effort(!LONG.test(path), true),
