@@ -39,6 +39,8 @@ const ROWS: Readonly<Record<string, (count: number) => string>> = {
   tiers: (count) => `front: ${service(count / 2, 'call back')}, back: ${service(count / 2)}`,
   'lb-round-robin': balanced('round-robin'),
   'lb-least-connections': balanced('least-connections'),
+  'nginx-round-robin': balanced('round-robin, like: nginx'),
+  'nginx-least-connections': balanced('least-connections, like: nginx'),
   'lb-random': balanced('random'),
   'cache-jump': cached('jump'),
   'cache-rendezvous': cached('rendezvous'),

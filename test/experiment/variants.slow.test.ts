@@ -45,7 +45,7 @@ function counting(outcomeOf = ({ point, seed }: Job): Outcome => runJob(point, s
   return Object.assign(runnerOf({ atOnce: 4, run, async end() {} }), { jobs });
 }
 
-const stub = ({ seed }: Job) => ({ kind: 'finished', seed }) as Outcome;
+const stub = ({ seed }: Job) => ({ kind: 'finished', seed, summary: { events: 100 } }) as Outcome;
 const collect = () => collectFinished(({ seed }) => seed);
 const run = (point: Point, runs: number, runner: Runner) =>
   runVariant(point, { seeds: seedsOf('1', runs), collect }, runner);
@@ -120,6 +120,8 @@ describe('the memo', () => {
     };
     expect(await jobsFor(pointOf(), 2)).toBe(2);
     expect(await jobsFor(pointOf(), 3)).toBe(1);
+    expect(await jobsFor(pointOf({ maxEvents: 101 }), 3)).toBe(0);
+    expect(await jobsFor(pointOf({ maxEvents: 99 }), 3)).toBe(3);
     expect(await jobsFor(pointOf({ duration: '11s' }), 3)).toBe(3);
     expect(await jobsFor({ ...pointOf(), followed: '1' }, 3)).toBe(1);
     expect(await jobsFor({ ...pointOf(), models: new Map() }, 3)).toBe(3);

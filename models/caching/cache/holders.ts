@@ -29,6 +29,11 @@ export function holdersIn(group: Group): Holders {
 
 /** A request needs the holders of its key at each hop, so those of this many recent keys are kept. */
 const RECENT = 1024;
+/**
+ * Rendezvous hashing scores every node for each key. In a larger group jump hashing stands in for it: both place each
+ * key independently and uniformly, and the members of a cache never change.
+ */
+const SCORED_MAX = 64;
 
 function createHolders(group: Group): Holders {
   const {
@@ -37,7 +42,7 @@ function createHolders(group: Group): Holders {
   } = group;
   if (members.length === 1 || partitioner === 'none') return () => members;
   const layout = layoutOf(
-    partitioner,
+    partitioner === 'rendezvous' && members.length > SCORED_MAX ? 'jump' : partitioner,
     members.map((id) => member(group.name(id))),
   );
   const placesOf = createReplicas(partitionerOf(layout), replicas);

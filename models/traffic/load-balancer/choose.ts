@@ -2,7 +2,7 @@
 import { boundServer } from './affinity.js';
 import { isDisabled, notePick } from './nginx-failures.js';
 import { HAPROXY, isHash, type Params } from './params.js';
-import { isFull } from './slots.js';
+import { isFull, restrict } from './slots.js';
 import type { Ctx, Job, Level, Server, State } from './types.js';
 
 /**
@@ -14,6 +14,7 @@ type Choice = Server | 'any' | undefined;
 export function choose(state: State, job: Job, ctx: Ctx): Choice {
   const bound = job.tried.length === 0 ? boundServer(state, job, ctx) : undefined;
   if (bound !== undefined) return bound;
+  for (const server of job.tried) restrict(state, server);
   const { levels } = state;
   const first = levels.length === 1 ? 0 : drawLevel(levels, ctx);
   for (let i = 0; i < levels.length; i++) {

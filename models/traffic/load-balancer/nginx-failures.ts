@@ -6,7 +6,8 @@
  */
 import { SECOND } from '../../../src/model/index.js';
 import { NGINX } from './params.js';
-import type { Ctx, Server } from './types.js';
+import { restrict } from './slots.js';
+import type { Ctx, Server, State } from './types.js';
 
 /** How long requests can still fail after the servers have recovered. Only nginx disables all servers at once. */
 export const outageOf = ({
@@ -38,7 +39,8 @@ export function noteSuccess(server: Server): void {
   if (server.failedAt < server.checkedAt) server.fails = 0;
 }
 
-export function noteFailure(server: Server, ctx: Ctx): void {
+export function noteFailure(state: State, server: Server, ctx: Ctx): void {
+  restrict(state, server);
   const { maxFails } = ctx.params;
   if (++server.fails === maxFails) ctx.count('ejections');
   server.failedAt = secondOf(ctx);

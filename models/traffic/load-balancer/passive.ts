@@ -20,7 +20,7 @@ export function observe(
   if (like === NGINX) {
     // nginx counts an error that it forwards to the client as a success. It never disables its only server.
     if (failure === undefined || (failure === 'error' && !isRetried)) noteSuccess(server);
-    else if (state.servers.size > 1) noteFailure(server, ctx);
+    else if (state.servers.size > 1) noteFailure(state, server, ctx);
   } else if (failure === undefined) server.fails = 0;
   else if (server.up && ++server.fails >= maxFails) eject(state, server, ctx);
 }

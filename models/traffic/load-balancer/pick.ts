@@ -10,7 +10,7 @@ import {
 import { type Key, keyOf } from '../../kit/partitioners/index.js';
 import { HAPROXY, NGINX } from './params.js';
 import { haproxyRoundRobin } from './pick/haproxy-round-robin.js';
-import { nginxLeastConnections } from './pick/nginx-least-connections.js';
+
 import type { RequestPicker } from './pick/picker.js';
 import { consistentHash, haproxyRandom } from './pick/ring.js';
 import { roundRobin } from './pick/round-robin.js';
@@ -35,7 +35,9 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicke
     case 'first':
       return { pick: (allowed) => servers.find(allowed) };
     case 'least-connections':
-      return like === NGINX ? nginxLeastConnections(servers) : leastConnections(servers);
+      return like === NGINX
+        ? smoothWeighted(servers, ({ load, weight }) => load / weight)
+        : leastConnections(servers);
     case 'peak-ewma':
       return peakEwma(servers, decay, () => ctx.monotonicClock());
     case 'random':

@@ -12,6 +12,10 @@ export function addLoad({ levels }: State, server: Server, by: number): void {
   if (server.listed) levels[server.level]!.picker.loadChanged?.(server);
 }
 
+export function restrict({ levels }: State, server: Server): void {
+  if (server.listed) levels[server.level]!.picker.restricted?.(server);
+}
+
 /** Adds a job to a server's load, or removes it. With `balancePer: connection`, the load counts connections instead. */
 export function addRequests(state: State, { client }: Job, server: Server, by: number, ctx: Ctx): void {
   if (client === undefined || ctx.params.balancePer !== 'connection') addLoad(state, server, by);
@@ -20,6 +24,7 @@ export function addRequests(state: State, { client }: Job, server: Server, by: n
 export function takeSlot(state: State, job: Job, server: Server, ctx: Ctx): void {
   job.server = server;
   server.active++;
+  if (isFull(server)) restrict(state, server);
   addRequests(state, job, server, 1, ctx);
   const { slots } = state;
   if (slots?.isByServer) job.since = ctx.monotonicClock();

@@ -1,7 +1,7 @@
 /** The mean stocks of the runs so far, and those that have not settled. */
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Stock } from '../../analysis/record/stocks.js';
-import { BATCHES, driftOf, shiftOf } from '../../analysis/stats/drift.js';
+import { BATCHES, driftOf, shiftOf, transientOf } from '../../analysis/stats/drift.js';
 import { RISE_MIN } from '../../analysis/stats/growth.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { put, sumOf } from '../../kernel/collect.js';
@@ -41,6 +41,12 @@ export function trackStocks(scenario: Scenario) {
     const use = sums.get(`use ${group} ${name}`);
     return use?.levels.slice(first()).every((sum) => sum / runs > use.limit - use.grain) === true;
   };
+  /** Nothing waits while the servers fill from empty, so a queue is compared with its length after that time. */
+  const afterFilling = (stock: Stock): Stock => {
+    const use = sums.get(`use ${stock.group} ${stock.name}`);
+    const filling = use === undefined ? 0 : transientOf(use.levels, use.grain * runs);
+    return filling < BEGINNING * windows ? { ...stock, levels: stock.levels.slice(filling) } : stock;
+  };
   return {
     add({ stocks, faults, stopped }: Pick<RunSummary, 'stocks' | 'faults' | 'stopped'>): void {
       if (stopped !== undefined) return;
@@ -68,7 +74,7 @@ export function trackStocks(scenario: Scenario) {
           const rise =
             (isShort ? undefined : driftOf(levels.slice(first()), grain, batches())) ??
             (isShort || 2 * levels.at(-1)! < limit
-              ? buildUpOf(stock, !isShort && isNeverIdle(stock))
+              ? buildUpOf(afterFilling(stock), !isShort && isNeverIdle(stock))
               : undefined);
           if (rise === undefined) return [];
           const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
@@ -82,7 +88,7 @@ export function trackStocks(scenario: Scenario) {
         const measured = stock.levels.slice(Math.ceil(warmUp / step));
         const last = measured.slice(-Math.min(windows - first(), Math.ceil(measured.length / 3)));
         return (
-          buildUpOf(stock) !== undefined ||
+          buildUpOf(afterFilling(stock)) !== undefined ||
           (longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0)
         );
       }),

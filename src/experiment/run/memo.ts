@@ -11,7 +11,7 @@ import type { Point } from './job.js';
 import type { Job, Outcome, Runner, Work } from './runs.js';
 import { isSameData } from './same-data.js';
 
-export const MEMO_BYTES_MAX = 32 * 2 ** 20;
+export const MEMO_BYTES_MAX = 64 * 2 ** 20;
 const MEMO_VARIANTS_MAX = 64;
 /** Work with more runs than this bypasses the memo, because it would displace its own outcomes before any reuse. */
 export const MEMO_RUNS_MAX = 200;
@@ -40,14 +40,17 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
   const known = entry.outcomes.get(key);
   // A run that was started ahead may have been dropped just before it became necessary.
   if (known !== undefined)
-    return known.then((each) => (each.kind === 'lost' && each.isDropped ? run() : each));
+    return known.then((each) =>
+      (each.kind === 'lost' && each.isDropped) || reachesLimit(each, point) ? run() : each,
+    );
   const promised = run();
   entry.outcomes.set(key, promised);
   let isKept = false;
   try {
     const outcome = await promised;
     const isPartial =
-      point.scenario.stopsIfHopeless && outcome.kind === 'finished' && outcome.summary.stopped;
+      outcome.kind === 'finished' &&
+      ((point.scenario.stopsIfHopeless && outcome.summary.stopped) || reachesLimit(outcome, point));
     isKept = outcome.kind !== 'lost' && !isPartial && reserve(entry, outcome);
     return outcome;
   } finally {
@@ -57,9 +60,13 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
   }
 }
 
+/** The limit on events affects only the runs that reach it, so variants that differ in it share all other runs. */
+const reachesLimit = (outcome: Outcome, { scenario }: Point): boolean =>
+  outcome.kind === 'finished' && outcome.summary.events >= scenario.maxEvents;
+
 function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
-  const content = [{ ...scenario, stopsIfHopeless: false }, models];
+  const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0 }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
     index < 0

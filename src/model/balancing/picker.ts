@@ -21,6 +21,8 @@ export interface Picker<S extends Candidate> {
   pick(allowed: (server: S) => boolean): S | undefined;
   weightChanged?(server: S, before: number): void;
   loadChanged?(server: S): void;
+  /** The server has a new penalty, or the next pick may not allow it. */
+  restricted?(server: S): void;
   attemptEnded?(server: S, latency: Duration): void;
 }
 

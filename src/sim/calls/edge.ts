@@ -122,12 +122,15 @@ export class Edge {
   /**
    * `stated` is the policy from the scenario file, and overrides `given`. `given` is the policy that the model passed
    * with its first call. Shared state such as the breaker is configured once, from these two policies.
+   *
+   * A port is several times as large as an edge, and is rarely needed again. The edge therefore does not keep it.
    */
   constructor(
-    private readonly port: EdgePort,
+    private readonly portOf: () => EdgePort,
     private readonly stated: Partial<Policy>,
     given: Partial<Policy> | undefined,
   ) {
+    const port = portOf();
     this.stated = withProgram(stated);
     this.base = withDefaults(this.stated);
     const policy = given === undefined ? this.base : complete(given, this.stated);
@@ -145,7 +148,7 @@ export class Edge {
       router,
       now: port.now,
       rankOf: port.rankOf,
-      uniform: () => this.uniform(),
+      uniform: this.uniform.bind(this),
     };
     this.isName = port.name !== undefined;
     this.resolver = port.name ? this.resolverOf(policy, port.name) : port.via?.resolver;
@@ -194,7 +197,7 @@ export class Edge {
   }
 
   private resolverOf({ resolve }: Policy, name: NamePort<Edge>): Resolver<Edge> {
-    const { now, startedAt } = this.port;
+    const { now, startedAt } = this.portOf();
     return new Resolver(resolve, name, { now, startedAt, uniform: () => this.uniform() });
   }
 
@@ -212,7 +215,8 @@ export class Edge {
 
   /** If there are no members, calls are refused at once. */
   private replaceMembers(members: readonly NodeId[]): void {
-    const { port, shared, balancer } = this;
+    const port = this.portOf();
+    const { shared, balancer } = this;
     const balancing = { ...port, members, uniform: () => this.uniform() };
     this.members = members.length === 0 ? port.members.slice(0, 1) : members;
     this.balancer = succeedBalancer(
@@ -225,7 +229,7 @@ export class Edge {
 
   /** The edge on which a request travels. It differs from this edge only if the callee is a name. */
   carrying(request: RequestSpec): Edge {
-    return this.resolver === undefined ? this : (this.resolver.edgeFor(request) ?? this.port.via ?? this);
+    return this.resolver === undefined ? this : (this.resolver.edgeFor(request) ?? this.portOf().via ?? this);
   }
 
   /** Reports a successful attempt to the policies that adapt. */
@@ -241,7 +245,7 @@ export class Edge {
 
   /** Returns a uniform random number in [0, 1). */
   uniform(): number {
-    this.stream ??= this.port.stream();
+    this.stream ??= this.portOf().stream();
     return this.stream();
   }
 
@@ -260,7 +264,8 @@ export class Edge {
     if (given !== this.given) {
       if (!hasSameFields(given, this.given)) this.merged = complete(given, this.stated);
       // The first call may have been one without a connection, such as a health check.
-      if (isPooled(this.merged.connection) && !this.isName) this.transport ??= this.port.poolFor(this.merged);
+      if (isPooled(this.merged.connection) && !this.isName)
+        this.transport ??= this.portOf().poolFor(this.merged);
       this.given = given;
     }
     return this.merged;

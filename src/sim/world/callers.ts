@@ -131,10 +131,9 @@ export class Callers {
       members === all || (members.length === all.length && members.every((id, i) => id === all[i]));
     const balance = isWholeGroup && given?.balance === undefined ? balanceFor(model) : undefined;
     const isOneGroup = isWholeGroup || members.every((id) => world.nodes[id]?.group === first.group);
-    const flowTo = (id: NodeId) =>
-      world.recorder.flow('edge', node.group.name, world.nodes[id]?.group.name ?? group);
+
     const edge: Edge = new Edge(
-      {
+      () => ({
         caller: node.id,
         clock: node.clock,
         callee: to,
@@ -158,15 +157,22 @@ export class Callers {
         ),
         via,
         startedAt: node.startedAt,
-        flow: flowTo(first.id),
-        flows: isOneGroup ? undefined : new Map(members.map((id) => [id, flowTo(id)])),
+        flow: world.recorder.flow('edge', node.group.name, group),
+        flows: isOneGroup
+          ? undefined
+          : new Map(
+              members.map((id) => [
+                id,
+                world.recorder.flow('edge', node.group.name, world.nodes[id]?.group.name ?? group),
+              ]),
+            ),
         onBreakerChange: () => this.recordBreakers(node, group),
         retryAllowance: () => world.recorder.allowance(node.name, `retry budget to ${group}`, first.id),
         poolFor: (policy) => this.handshakes.poolFor(edge, policy, first),
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>
           world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),
-      },
+      }),
       balance === undefined ? stated : { balance, ...stated },
       given,
     );

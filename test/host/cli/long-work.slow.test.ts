@@ -53,6 +53,23 @@ test('Ctrl-C interrupts a long run in the main thread', async () => {
   expect(JSON.parse(stdout).reasons[0].kind).toBe('shortened');
 });
 
+test('a long search announces its first remedy, and Ctrl-C keeps it', async () => {
+  const slow = [
+    'nodes.api.params.threads=6',
+    'expect=[p99(app) < 30ms]',
+    'duration=150s',
+    'clients.app.arrivals=constant(1100/s)',
+  ].flatMap((each) => ['--set', each]);
+  const child = spawn(process.execPath, [CLI, 'run', 'a.yaml', '--no-report', ...slow], {
+    cwd,
+    env: { ...process.env, FORETELL_NO_ADVICE: undefined },
+  });
+  child.stderr.on('data', (text) => /Confirmed: /.test(text) && !child.killed && child.kill('SIGINT'));
+  const stdout = Buffer.concat(await child.stdout.toArray()).toString();
+  expect(child.killed).toBe(true);
+  expect(stdout).toMatch(/Next: Raise the /);
+});
+
 test('--for ends a sweep with the completed points, and a comparison with the completed pairs', () => {
   const sweep = foretell('sweep', '--set', 'duration=5s,100h', '--runs', '1', '--for', '2s');
   expect([sweep.status, sweep.result.points.length]).toEqual([2, 1]);

@@ -53,6 +53,7 @@ export function nginxHash<S extends Candidate>(
   const table = servers.flatMap((server) => new Array<S>(server.weight).fill(server));
   const fallback = smoothWeighted(servers);
   return {
+    ...fallback,
     pick(allowed, request) {
       const { low } = keyOf(request);
       for (let i = 0; i <= REHASHES_MAX; i++) {

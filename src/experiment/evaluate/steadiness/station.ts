@@ -145,9 +145,21 @@ export const isSpared = (sums: StationSums, operation: string | undefined): bool
  * known. `roomMax` limits the number of jobs at one node.
  */
 export function memoryOf(sums: StationSums, stated: StatedQueue | undefined, roomMax = Infinity): Memory {
-  if (stated?.load === undefined) return { correlation: correlationTime(measured(sums, roomMax)), queues: 1 };
+  if (stated?.load === undefined) {
+    const queue = measured(sums, roomMax);
+    return { correlation: correlationTime(queue), queues: independentParts(sums, queue.load) };
+  }
   // With random routing, the queues of several nodes are independent.
   return { correlation: NS_PER_S * correlationTime(stated.load), queues: sums.nodes };
+}
+
+/**
+ * A balancer may couple the queues of nodes. Parts of a group are still independent if each is so large that its spare
+ * capacity covers the fluctuation of its load (the square-root staffing rule; Halfin & Whitt, Oper. Res. 29, 1981).
+ */
+function independentParts({ busy, time, nodes }: StationSums, load: number): number {
+  const spare = Math.max(0, 1 - load) / SHORTFALL_ERRORS;
+  return Math.max(1, Math.min(nodes, Math.floor((spare * spare * busy) / Math.max(1, time))));
 }
 
 /** Whether nearly all servers were busy during the last two thirds of each run. */
