@@ -91,9 +91,15 @@ export function runCase(
     watchHandlers(scenario, world, exercised);
     options.steer?.(world);
   };
-  const { record } = simulate(scenario, models, { seed, ...options, steer, histories: 'all' });
-  addExercised(scenario, record, exercised);
   const needsDisturbance = scenario.expect.some(({ kind }) => kind === 'recovers' || kind === 'own');
+  const { record } = simulate(scenario, models, {
+    seed,
+    ...options,
+    steer,
+    histories: 'all',
+    hasOneWindow: !needsDisturbance,
+  });
+  addExercised(scenario, record, exercised);
   return evaluated(
     scenario,
     record,

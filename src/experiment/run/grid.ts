@@ -48,9 +48,10 @@ const impactCuts = ({ faults }: Scenario): number[] =>
 
 /** After a long warm-up, the windows are too coarse to show when the system has recovered. */
 function recoveryCuts(scenario: Scenario): number[] {
+  if (!scenario.timing?.isChosen) return [];
   const from = disturbedFrom(scenario);
   const length = scenario.duration - from;
-  if (!scenario.timing?.isChosen || length > from) return [];
+  if (length > from) return [];
   return numbersFrom(1, Math.floor(length / windowStep(length))).map((i) => from + i * windowStep(length));
 }
 

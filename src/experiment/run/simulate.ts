@@ -81,6 +81,8 @@ export interface SimulateOptions {
   readonly histories?: 'all' | 'needed';
   /** If false, a group without a whole history keeps no operations for a report either. */
   readonly isShown?: boolean;
+  /** Records the whole run as one window. This is faster, for a caller that reads no time series. */
+  readonly hasOneWindow?: boolean;
   /** Also measures the bounds during faults and bursts; see `disturbed-bounds.ts`. */
   readonly watchesDisturbances?: boolean;
   /** Freezes messages and disk records, to detect models that share state. */

@@ -1,5 +1,6 @@
 /** Builds the world of a run from a scenario. */
 
+import { createGrid } from '../../../analysis/record/grid.js';
 import { mapped, numbersFrom } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { createFastQueue } from '../../../kernel/queue/fast.js';
@@ -38,6 +39,7 @@ export function buildWorld(
   options: Pick<WorldOptions, 'seed' | 'streams' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'> & {
     readonly queue?: 'fast' | 'heap';
     readonly journal?: Journal;
+    readonly hasOneWindow?: boolean;
   },
   observers: {
     readonly trace: Trace | undefined;
@@ -50,7 +52,7 @@ export function buildWorld(
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const settings: WorldOptions = {
     seed: options.seed,
-    grid: gridOf(scenario),
+    grid: options.hasOneWindow ? createGrid(scenario, [], Number(scenario.duration)) : gridOf(scenario),
     streams: options.streams,
     onEvent: options.onEvent,
     spans: options.spans,
