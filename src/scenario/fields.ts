@@ -102,6 +102,18 @@ const networkFields = (outside: Outside) => {
       about:
         'The median one-way latency between the zones of a region, and between a region’s clients and its zones. The key `latency` then applies within a zone, and its variation is the jitter of all links. The default is 0.5 ms more than the median of `latency`.',
     }).optional(),
+    zoneBandwidth: field({
+      is: 'bandwidth',
+      positive: true,
+      about:
+        'The bandwidth from each zone to each other zone of its region. All traffic between their nodes shares it. The default is unlimited.',
+    }).optional(),
+    regionBandwidth: field({
+      is: 'bandwidth',
+      positive: true,
+      about:
+        'The bandwidth from each region to each other region. All traffic between their nodes shares it. The default is unlimited.',
+    }).optional(),
     price: z.unknown().optional(),
     links: z.unknown().optional(),
   };
@@ -144,6 +156,9 @@ const nodeFields = {
   placement: z.unknown().optional(),
   params: z.unknown().optional(),
   resources: z.unknown().optional(),
+  bandwidth: z.unknown().optional(),
+  requestSize: z.unknown().optional(),
+  responseSize: z.unknown().optional(),
   runtime: z.unknown().optional(),
   calls: z.unknown().optional(),
   connections: z.unknown().optional(),
@@ -242,6 +257,9 @@ const clientFields = (outside: Outside) => ({
       'When operations start, usually as a rate of requests per second (RPS or QPS). Rates apply to the client group as a whole. Required, unless the group has a script, a schedule or sessions.',
   }),
   operations: z.unknown().optional(),
+  size: z.unknown().optional(),
+  requestSize: z.unknown().optional(),
+  responseSize: z.unknown().optional(),
   transactions: z.unknown().optional(),
   schedule: z.unknown().optional(),
   script: field({

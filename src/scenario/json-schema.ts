@@ -25,6 +25,7 @@ import { expressionRef, GROUP_NAME, paramsSchema, type Schema } from './params-s
 import { placeSchemas } from './places/schema.js';
 import { priceFields, trafficFields } from './price.js';
 import type { Family } from './scenario.js';
+import { bandwidthFields } from './sizes.js';
 
 /** The keys that each group needs. */
 const COMPLETE_GROUPS: Schema = {
@@ -72,6 +73,15 @@ export function fileJsonSchema(
         ...section(fields.client, {
           placement: places.ofClients,
           operations: operations(),
+          size: sizes(
+            'The size of the data (payload): of the response for a read, and of the request for any other operation.',
+          ),
+          requestSize: sizes(
+            'The size of a request (payload, upload). Calls, messages and replication that pass its data on have the same size. A single size does not apply to reads.',
+          ),
+          responseSize: sizes(
+            'The size of a successful response (download), also in the calls that fetch its data. A single size does not apply to writes. The operation push stands for the frames that sessions receive.',
+          ),
           schedule: {
             type: 'array',
             description:
@@ -289,6 +299,28 @@ const named = (description: string, of: string, minProperties: number): Schema =
   minProperties,
 });
 
+const sizes = (about: string): Schema => ({
+  type: ['string', 'number', 'object'],
+  additionalProperties: { type: ['string', 'number'] },
+  description: `${about} Write a size, a distribution, or one of them for each operation.`,
+  examples: ['20kB', 'exponential(1MB)'],
+});
+
+const trafficOfNodes = (): Schema => ({
+  bandwidth: {
+    ...section(bandwidthFields),
+    type: ['string', 'number', 'object'],
+    description:
+      'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
+  },
+  requestSize: sizes(
+    'The size of the requests that the group receives, and of the values that it stores. The default is the size of the request for which the call is made. A single size does not apply to reads.',
+  ),
+  responseSize: sizes(
+    'The size of the successful responses of the group. The default is the size that the clients state, or else that of the data which the group holds or has fetched. A single size does not apply to writes.',
+  ),
+});
+
 function operations(): Schema {
   const { $schema: _, ...weight } = z.toJSONSchema(weightField, { io: 'input' }) as unknown as Schema;
   return {
@@ -354,6 +386,7 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
       description:
         'How nodes start and stop in a group that changes size, or that has `runtime.memory`. An orchestrator then lists the ready nodes, so callers and balancers stop using a crashed node after `discovery`, even without health checks.',
     },
+    ...trafficOfNodes(),
     price: {
       ...section(priceFields),
       description: 'The prices from which the cost of the group is computed.',

@@ -14,10 +14,11 @@ import type { OperationSteps } from '../sim/steps/index.js';
 import { measuresOfSteps, rolesOfSteps } from '../sim/steps/measures.js';
 import { allSteps } from '../sim/steps/parts.js';
 import { isPush, type PushStep } from '../sim/steps/push.js';
+import type { Bandwidth, Sizes } from '../sim/wire/sizes.js';
 import type { ServerConnections } from '../sim/world/server-connections.js';
 import type { Price } from './price.js';
 
-export interface NodeGroup extends PodSpec {
+export interface NodeGroup extends PodSpec, Sizes {
   readonly name: string;
   /** The name of a model, or the path of a custom model or a program. */
   readonly model: string;
@@ -35,6 +36,7 @@ export interface NodeGroup extends PodSpec {
   /** Only a group that changes size has this field. `count` is then its initial size. */
   readonly lifecycle?: Lifecycle;
   readonly price?: Price;
+  readonly bandwidth?: Bandwidth;
   /** The entries under `versions`, if there are any. The first version need not be among them. */
   readonly versions?: readonly Version[];
   /** The faults that are assumed never to happen to the group; see `never.ts`. */

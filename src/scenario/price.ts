@@ -1,7 +1,8 @@
 /** The prices of a node group: the key `price`. */
+
+import * as z from 'zod';
 import type { Currency } from '../analysis/cost.js';
 import { field } from '../language/field.js';
-import { notation } from '../language/quantity-format.js';
 import { type Amounts, type PodSpec, requestsOf } from '../sim/pods/resources.js';
 import { type Money, moneyPer } from './money.js';
 
@@ -19,8 +20,6 @@ export const PRICE_KEYS = [
 
 export interface Price extends Readonly<Record<(typeof PRICE_KEYS)[number], Money | undefined>> {
   readonly currency: Currency;
-  /** In bytes. */
-  readonly responseSize: number | undefined;
 }
 
 const price = (kind: Parameters<typeof moneyPer>[0], example: string, about: string) =>
@@ -76,12 +75,10 @@ export const priceFields = {
     'The price of the data that the nodes send to other nodes and to clients.',
   ),
   ...trafficFields,
-  responseSize: field({
-    is: 'size',
-    positive: true,
-    about:
-      'The mean size of a successful response, for the prices of data and for links with a bandwidth. Other messages have 256 bytes, unless the model states their size.',
-  }).optional(),
+  responseSize: z
+    .unknown()
+    .optional()
+    .meta({ description: 'The former place of the `responseSize` of the group.' }),
 };
 
 /** The CPU and memory for which one node pays. An amount is `undefined` if the group does not state it. */
@@ -98,7 +95,5 @@ export const currencyIn = (nodes: readonly { readonly price?: Price }[]): Curren
   nodes.find(({ price }) => price !== undefined)?.price?.currency;
 
 /** Returns the prices as a scenario file writes them. */
-export const printPrice = (given: Price): Readonly<Record<string, string | undefined>> => ({
-  ...Object.fromEntries(PRICE_KEYS.map((key) => [key, given[key]?.text])),
-  responseSize: given.responseSize === undefined ? undefined : notation('size', given.responseSize),
-});
+export const printPrice = (given: Price): Readonly<Record<string, string | undefined>> =>
+  Object.fromEntries(PRICE_KEYS.map((key) => [key, given[key]?.text]));

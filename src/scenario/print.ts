@@ -50,6 +50,7 @@ import { NOT_WHEN_LISTENING } from './read/sessions.js';
 import { usedOperations } from './read/unsent.js';
 import { restartsAsPods, slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
+import { printBandwidth, printSizes } from './sizes.js';
 import { withoutDefaultStart } from './time-of-day.js';
 import { entriesOf } from './timing.js';
 
@@ -86,6 +87,8 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     network: unlessEmpty({
       ...withoutDefaults(network),
       zoneLatency: network.zoneLatency === undefined ? undefined : durationNotation(network.zoneLatency),
+      zoneBandwidth: network.zoneBandwidth && notation('bandwidth', network.zoneBandwidth),
+      regionBandwidth: network.regionBandwidth && notation('bandwidth', network.regionBandwidth),
       links: unlessEmpty(network.links.map(ruleTree)),
     }),
     clients: unlessEmpty(
@@ -234,6 +237,8 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
       group.lifecycle && countOf(group.name) !== group.count
         ? (unlessEmpty(printLifecycle(group.lifecycle)) ?? (restartsAsPods(group) ? {} : undefined))
         : undefined,
+    bandwidth: group.bandwidth && printBandwidth(group.bandwidth),
+    ...printSizes(group),
     price: group.price && unlessEmpty(printPrice(group.price)),
     versions:
       group.versions && countOf(group.name) !== group.count
@@ -344,6 +349,7 @@ export function clientTree(
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),
     restarts: unless(amount(group.restarts ?? 0), 0),
+    ...printSizes(group),
     keys: printKeys(group.keys),
     keyClass: group.keys.only?.name,
     object: unless(group.object, inferredObject(group)),

@@ -204,6 +204,9 @@ export type { NodeGroup, ParamSetting } from './node-group.js';
 export interface Network extends Link {
   /** The median one-way latency between the zones of a region, if the scenario states it. */
   readonly zoneLatency?: Duration;
+  /** The bytes per second that all traffic from one zone, or region, to another shares. */
+  readonly zoneBandwidth?: number;
+  readonly regionBandwidth?: number;
   /** Overrides for specific links. The first rule that matches both ends applies. */
   readonly links: readonly (Link & {
     readonly from: Selector;

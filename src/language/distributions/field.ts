@@ -6,7 +6,7 @@ import { expectedQuantity } from '../quantity.js';
 import { DISTRIBUTION_SYNTAX, type Distribution, parseDistribution } from './index.js';
 
 export const distribution = (
-  of: 'duration' | 'ratio',
+  of: 'duration' | 'ratio' | 'size',
   doc: string,
   outside: Outside,
 ): z.ZodType<Distribution> =>

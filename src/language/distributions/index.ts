@@ -71,7 +71,7 @@ export const variance = (d: Distribution): number => lawOf(d).variance;
 export const mean = (d: Distribution): number => lawOf(d).mean;
 
 /** Prints a distribution, such as `uniform(150ms, 300ms)`. A constant is printed as its value alone. */
-export function printDistribution(d: Distribution, of: 'duration' | 'ratio' = 'duration'): string {
+export function printDistribution(d: Distribution, of: 'duration' | 'ratio' | 'size' = 'duration'): string {
   const [keyword, data] = keywordOf(ALL, d);
   const text = keyword.print(
     data,

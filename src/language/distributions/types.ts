@@ -122,7 +122,7 @@ export type Amount = (value: number) => string;
 
 export interface Context extends Outside {
   /** Kind of the values. */
-  readonly of: 'duration' | 'time' | 'ratio';
+  readonly of: 'duration' | 'time' | 'ratio' | 'size';
   /** Reads a nested distribution. */
   readonly inner: (expression: Expression) => Read<Distribution>;
 }

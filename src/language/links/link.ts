@@ -39,7 +39,8 @@ export const linkFields = (outside: Outside) => ({
   bandwidth: field({
     is: 'bandwidth',
     positive: true,
-    about: 'The bandwidth of each link. Messages queue while the link is busy.',
+    about:
+      'The bandwidth from one node to one other node. Every pair has its own. For a limit on all traffic of a node, set `bandwidth` in its group.',
   }),
 });
 

@@ -1,4 +1,5 @@
 /** Reads the key `clients`. */
+
 import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
 import { join, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
@@ -21,6 +22,7 @@ import { readObject } from './operations.js';
 import { readSchedule } from './schedule.js';
 import { checkScript } from './script.js';
 import { checkSessions, onlyListens } from './sessions.js';
+import { readClientSizes } from './sizes.js';
 import { sentAs, type Workload } from './transactions.js';
 
 /**
@@ -82,7 +84,15 @@ export function readClients(
     };
     const schedule = readSchedule(context, section, path, sketch.groups, duration);
     if (!isComplete(complete)) return [];
-    const group = asClientGroup(complete, defaults);
+    const sent = [
+      ...(onlyListens(section) ? [] : complete.operations.map(({ f }) => sentAs(f, transactions))),
+      ...(complete.sessions ? ['push'] : []),
+    ];
+    const sizes = readClientSizes(
+      { context, path, kinds: sketch.kinds, operations: schedule ? undefined : sent },
+      section,
+    );
+    const group = { ...asClientGroup(complete, defaults), ...sizes };
     return schedule === undefined ? group : scheduled(group, schedule);
   });
   const traced = clients.filter(({ keys }) => keys.kind === 'trace');

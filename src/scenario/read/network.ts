@@ -34,13 +34,13 @@ export function readNetwork(
       hint: undefined,
     });
   if (context.regions?.length === 0)
-    for (const key of ['zoneLatency', 'price'] as const)
+    for (const key of ['zoneLatency', 'zoneBandwidth', 'regionBandwidth', 'price'] as const)
       reportNoEffect(context, at(key), join('network', key), {
         needs: 'a scenario with regions',
         hint: `add regions at the top level of the file, or remove ${key}`,
         causes: ['regions'],
       });
-  const { zoneLatency } = values;
+  const { zoneLatency, zoneBandwidth, regionBandwidth } = values;
   const network = asLink(values);
   const rules = items
     .slice(0, MOST_RULES)
@@ -50,6 +50,8 @@ export function readNetwork(
     : {
         ...network,
         ...(zoneLatency !== undefined && { zoneLatency }),
+        ...(zoneBandwidth !== undefined && { zoneBandwidth }),
+        ...(regionBandwidth !== undefined && { regionBandwidth }),
         links: rules.filter((rule) => rule !== undefined),
       };
 }

@@ -43,6 +43,7 @@ import { readPrice, type TrafficPrices } from './price.js';
 import { resourceHints } from './resource-hints.js';
 import { withScript } from './script.js';
 import { withSessions } from './sessions.js';
+import { readNodeSizes } from './sizes.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
 
@@ -56,7 +57,7 @@ const FORMER = {
 /** Names with a special meaning in selectors. */
 const TAKEN: readonly string[] = ['all'];
 
-type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
+export type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
 export type ClientSection = ReturnType<typeof readFields<AllFields['client']>>;
 
 /** Groups as in the file, before references to other groups are resolved. */
@@ -313,6 +314,7 @@ export function readNodes(
       ...(versions.length > 0 && { versions }),
       ...(lifecycle && { lifecycle }),
       ...(price && { price }),
+      ...readNodeSizes({ context, path, kinds: sketch.kinds, operations: declared.operations }, section),
       ...(section.values.never && { never: section.values.never }),
       clock: { offset, drift },
       disk: { sync, onCrash },

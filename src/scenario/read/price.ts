@@ -48,7 +48,7 @@ export function readPrice(
   const shared = model.program === undefined && !isInfrastructure(model) ? traffic : {};
   const node: Node = given ?? { kind: 'map', entries: [], offset: 0 };
   const read = readFields(context, node, path, priceFields, node.offset);
-  const { node: ofNode, core, memory, request, execution, transfer, responseSize } = read.values;
+  const { node: ofNode, core, memory, request, execution, transfer } = read.values;
   const { betweenZones = shared.betweenZones, betweenRegions = shared.betweenRegions } = read.values;
   const prices = { node: ofNode, core, memory, request, execution, transfer, betweenZones, betweenRegions };
   const report = (key: keyof typeof priceFields, expected: string, hint: string) => {
@@ -90,9 +90,8 @@ export function readPrice(
   if (context.regions?.length === 0)
     for (const key of TRAFFIC_KEYS)
       never(key, 'a scenario with regions', 'add regions, or use the price transfer');
-  if ((read.node('transfer') ?? betweenZones ?? betweenRegions) === undefined)
-    never('responseSize', 'a price for transfer', 'set transfer, or remove responseSize');
+
   return currency === undefined || PRICE_KEYS.every((key) => prices[key] === undefined)
     ? undefined
-    : { currency, ...prices, responseSize };
+    : { currency, ...prices };
 }

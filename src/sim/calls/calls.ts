@@ -372,6 +372,7 @@ export class Calls implements Engine {
 
   private sendCancel({ operation, id, to }: Attempt): void {
     const { edge, policy } = operation;
+    this.port.abandoned?.(id);
     if (policy.cancel !== 'never' && this.waiting.find(id) !== undefined)
       this.port.send(edge.caller, to, { kind: CANCEL, id } as Message);
   }

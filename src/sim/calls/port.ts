@@ -18,6 +18,8 @@ export interface CallsPort {
   readonly count: (node: NodeId, what: string) => void;
   /** Counts a request that reached the timeout of its policy or of its handshake, or a node that is down. */
   readonly countFailure?: (edge: Edge, cause: 'timeout' | 'handshake' | 'refused', timeout: number) => void;
+  /** The caller no longer waits for the response to this request. */
+  readonly abandoned?: (request: number) => void;
   readonly name: (node: NodeId) => string;
   /** Whether the node exists and can respond to requests. */
   readonly canRespond: (node: NodeId) => boolean;

@@ -118,6 +118,7 @@ const ofNodes = hitsNodes<Degrade>({
       link: compilePartialLink(link),
       affected: 0,
       arrives: 0,
+      transferring: 0,
     };
     const { overrides } = world.network;
     overrides.push(override);
@@ -125,7 +126,7 @@ const ofNodes = hitsNodes<Degrade>({
       nodes: ids(nodes),
       unit: 'messages on degraded links',
       affected: () => override.affected,
-      settledAt: () => override.arrives,
+      settledAt: () => Math.max(override.arrives, override.transferring > 0 ? world.kernel.now : 0),
       end: () => {
         overrides.splice(overrides.indexOf(override), 1);
       },

@@ -5,11 +5,13 @@
  * receivers are counted by route, so no event or object exists for a single session. Every session of the key that had
  * begun when the message was pushed either receives it or misses it.
  */
+
 import type { Misfit } from '../../analysis/results/machines.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Broadcast, broadcasts } from '../../model/connections.js';
 import type { Request } from '../../model/message.js';
+import { MESSAGE_BYTES } from '../wire/sizes.js';
 import { spendCpu } from '../world/listener.js';
 import type { Node } from '../world/node.js';
 import type { World } from '../world/world.js';
@@ -32,6 +34,8 @@ interface Push {
   readonly since: Instant;
   readonly sender: Node;
   readonly sentAt: Instant;
+  /** The size of its frame, if the scenario has sizes or bandwidths. */
+  readonly bytes: number | undefined;
   /** Whether the sender has stopped waiting for the broker. */
   isGivenUp: boolean;
   deliveries: readonly Delivery[];
@@ -109,8 +113,9 @@ export class Pushes {
     this.fanOut(push, broker, broadcast);
   }
 
-  private create(sender: Node, group: SessionGroup, { id, f, key }: Request): Push {
-    const { kernel, lineage } = this.world;
+  private create(sender: Node, group: SessionGroup, request: Request): Push {
+    const { id, f, key } = request;
+    const { kernel, lineage, payloads } = this.world;
     const { table } = group;
     const [first, end] =
       typeof key === 'number' ? [table.firstOf(key), table.firstOf(key + 1)] : [0, table.count];
@@ -133,6 +138,7 @@ export class Pushes {
       since: lineage?.pushed(id, group.name) ?? kernel.now,
       sender,
       sentAt: kernel.now,
+      bytes: payloads && Math.max(MESSAGE_BYTES, payloads.ofPush(sender.id, request, group.name)),
       isGivenUp: false,
       deliveries: [],
       open: 0,
@@ -173,6 +179,12 @@ export class Pushes {
         continue;
       }
       const at = kernel.now + delay + (node === from ? 0 : network.latency(from.id, node.id));
+      if (push.bytes !== undefined) {
+        const arrived = (count: number) =>
+          count > 0 ? this.arrive(push, [delivery]) : this.end(push, delivery, 0);
+        push.group.at(at, () => this.transfer([node, from], push.bytes!, 1, arrived));
+        continue;
+      }
       if (at !== arrival) {
         arriving = [];
         arrival = at;
@@ -196,24 +208,57 @@ export class Pushes {
   }
 
   private written(push: Push, delivery: Delivery, cpu: Duration): void {
-    const { group, since } = push;
+    const { group, bytes } = push;
     let delivered = 0;
+    let open = 1;
     for (let each: Receivers | undefined = delivery.receivers; each !== undefined; each = each.next) {
       const { route, count, departures } = each;
       if (route.isDead || group.routes.isBlocked(route)) continue;
       const left = route.departures === departures ? count : Math.min(count, countOn(push, route));
-      const latency = this.world.kernel.now + group.routes.latency(route) - since;
-      const instants = Math.min(left, INSTANTS_MAX, Math.max(1, Math.floor(cpu / MILLISECOND)));
-      for (let i = 0; i < instants; i++) {
-        const part = Math.floor(((i + 1) * left) / instants) - Math.floor((i * left) / instants);
-        group.measures.delivery(since, latency - Math.round((i * cpu) / instants), part);
+      if (bytes === undefined || left === 0) {
+        delivered += this.received(push, route, left, cpu);
+        continue;
       }
-      delivered += left;
+      open++;
+      this.transfer(route.path, bytes, left, (arrived) => {
+        if (!delivery.isOver) delivered += this.received(push, route, arrived, cpu);
+        if (--open === 0) this.end(push, delivery, delivered);
+      });
     }
-    this.end(push, delivery, delivered);
+    if (--open === 0) this.end(push, delivery, delivered);
+  }
+
+  /** Transfers `count` frames from the last node of a path to its first, and reports how many have arrived. */
+  private transfer(
+    path: readonly Node[],
+    bytes: number,
+    count: number,
+    ended: (arrived: number) => void,
+  ): void {
+    const { network, observers } = this.world;
+    const from = path.at(-1)!.id;
+    const to = path.at(-2)!.id;
+    const frames = { kind: 'frame', payload: count * bytes };
+    observers?.sent(from, to, frames);
+    network.transferFrames(from, to, bytes, count, (isComplete) => {
+      if (isComplete && path.length > 2) this.transfer(path.slice(0, -1), bytes, count, ended);
+      else ended(isComplete ? count : 0);
+    });
+  }
+
+  /** Records the latencies of `count` sessions, and returns their number. */
+  private received({ group, since }: Push, route: Route, count: number, cpu: Duration): number {
+    const latency = this.world.kernel.now + group.routes.latency(route) - since;
+    const instants = Math.min(count, INSTANTS_MAX, Math.max(1, Math.floor(cpu / MILLISECOND)));
+    for (let i = 0; i < instants; i++) {
+      const part = Math.floor(((i + 1) * count) / instants) - Math.floor((i * count) / instants);
+      group.measures.delivery(since, latency - Math.round((i * cpu) / instants), part);
+    }
+    return count;
   }
 
   private end(push: Push, delivery: Delivery, delivered: number): void {
+    if (delivery.isOver) return;
     delivery.isOver = true;
     push.delivered += delivered;
     missed(push, delivery.count - delivered);

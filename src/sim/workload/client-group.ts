@@ -7,10 +7,11 @@ import type { Keys } from '../../language/keys/index.js';
 import type { Policy } from '../../model/policy.js';
 import type { Placement } from '../places/placement.js';
 import type { SessionsSpec } from '../sessions/spec.js';
+import type { Sizes } from '../wire/sizes.js';
 import type { TransactionKinds } from './transaction-kinds/index.js';
 import type { Line } from './transaction-kinds/script.js';
 
-export interface ClientGroup extends Policy {
+export interface ClientGroup extends Policy, Sizes {
   readonly name: string;
   /** Number of client nodes. With open-loop arrivals, each has as many sessions as it needs. */
   readonly count: number;

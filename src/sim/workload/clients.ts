@@ -254,9 +254,10 @@ class Driver {
     if (now >= group.until || this.started >= group.maxOperations) return;
     const ordinal = ++this.started;
     const listed = this.schedule?.[ordinal - 1];
+    const operationSeed = this.firstOperationSeed + ordinal;
     const drawn =
       listed === undefined
-        ? this.mix.next(this.connected?.table.key[connection] ?? this.ownKeys?.[client])
+        ? this.draw(client, connection, operationSeed)
         : { f: listed.f, key: listed.key, value: listed.value };
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
@@ -264,7 +265,7 @@ class Driver {
     const recorded = recorder.invoke(session.number, recordedRequest(request, transaction), now, intendedAt);
     world.work.onArrival?.(world.nodes[world.groups.get(group.name)!.members[client]!]!, 1);
     this.regions?.began(client, session.number, intendedAt);
-    const operationSeed = this.firstOperationSeed + ordinal;
+
     world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);
     const keyClass = world.keyClasses.of(request.key);
     if (this.lastFlow?.identity.part !== drawn.f) this.lastFlow = this.flowOf(drawn.f, false);
@@ -307,6 +308,15 @@ class Driver {
     const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);
     const outgoing = receivers === undefined ? pending : { ...pending, receivers };
     world.callers.calls.call(edge, outgoing, this.responseHandler);
+  }
+
+  private draw(client: number, connection: number, operationSeed: number): RequestSpec {
+    const request = this.mix.next(this.connected?.table.key[connection] ?? this.ownKeys?.[client]);
+    const { payloads, programs } = this.world;
+    // A program may store its values as integers.
+    return payloads === undefined || programs !== undefined
+      ? request
+      : payloads.marked(this.group.name, request, operationSeed);
   }
 
   private flowOf(part: string, isKeyClass: boolean): FlowRecorder {

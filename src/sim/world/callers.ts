@@ -91,6 +91,7 @@ export class Callers {
       run: (node, run) => world.callback(nodes[node]!, run),
       count: (node, what) => nodes[node]!.ctx.count(what),
       countFailure: this.countFailure.bind(this),
+      abandoned: (id) => world.network.transfers?.abandon(id),
       name: (node) => nodes[node]!.name,
       canRespond: (node) =>
         nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,

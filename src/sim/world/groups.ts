@@ -43,7 +43,7 @@ export interface GroupOptions {
   readonly disk?: { readonly sync: Distribution; readonly onCrash: 'lose' | 'tear' };
   readonly requested?: Group['requested'];
   readonly connections?: Group['connections'] | undefined;
-  readonly responseSize?: number | undefined;
+
   /** Call policies of its nodes, by callee. */
   readonly calls?: Readonly<Record<string, Partial<Policy>>>;
   /** The message handler for nodes without a model. */
@@ -69,7 +69,7 @@ export function createGroup(
     checked,
     onCrash: options.disk?.onCrash ?? 'lose',
     requested: options.requested ?? { cpu: undefined, memory: undefined },
-    responseSize: options.responseSize,
+
     calls: options.calls ?? {},
     prepared: options.prepared,
     onRead: undefined,

@@ -91,6 +91,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.held = undefined;
   node.memory?.stop();
   world.work.crashed(node);
+  world.network.transfers?.crashed(node.id);
   world.pipes?.crashed(node);
   world.programs?.crashed(node);
   world.callers.crash(node);

@@ -1,24 +1,26 @@
 /** Creates the network of a world, and supplies it with message sizes and with random streams named after nodes. */
 
 import type { Message, Reply, Request } from '../../model/message.js';
+import type { Payloads } from '../wire/payloads.js';
+import { MESSAGE_BYTES } from '../wire/sizes.js';
+import { Transfers } from '../wire/transfers.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
-import { type CompiledLink, type LinkRule, Network, type NetworkPort } from './network.js';
+import { Network, type NetworkPort } from './network.js';
 import type { Node } from './node.js';
+import type { WorldOptions } from './options.js';
 
 /** What the network needs from the world. */
 type NetworkHost = Pick<
   WorldCore,
   'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'giveUp' | 'asNode'
->;
-
-const DEFAULT_BYTES = 256;
+> & { readonly payloads: Payloads | undefined };
 
 /** Creates the network. `deliver` is the number of the event handler that delivers a message. */
 export function networkOf(
   world: NetworkHost,
   deliver: number,
-  { link, linkRules = [] }: { readonly link: CompiledLink; readonly linkRules?: readonly LinkRule[] },
+  { link, linkRules = [], bandwidths }: Pick<WorldOptions, 'link' | 'linkRules' | 'bandwidths'>,
 ): Network {
   const { kernel, trace, nodes } = world;
   const port: NetworkPort = {
@@ -27,25 +29,26 @@ export function networkOf(
     topology: world.topology,
     stream: (node: number, purpose: string) => world.stream(`net/${nodes[node]!.name}/${purpose}`),
     bytes: (from: number, to: number, message: Message) => bytesOf(world, nodes[from]!, nodes[to]!, message),
-    meter: (from: number, to: number) =>
-      world.meters.of(nodes[from]!, { name: `link to ${nodes[to]!.group.name}`, capacity: 1 }, to),
+    hasSharedLimits: bandwidths !== undefined,
+    createTransfers: () => new Transfers(world, bandwidths),
     giveUp: (reason: string) => world.giveUp(reason),
-    trace: trace && ((from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate)),
+    trace:
+      trace &&
+      ((from, to, message, at, fate, sentAt = kernel.now) =>
+        trace.message(from, to, message, sentAt, at, fate)),
   };
   return new Network(port, link, linkRules);
 }
 
-/**
- * Returns the size of a message. The scenario may state the size of successful responses, and the sender's model the
- * size of its own messages. Other messages have a default size. The model that serves a request adds its payload.
- */
-export function bytesOf(world: NetworkHost, from: Node, to: Node, message: Message): number {
-  const { model, responseSize } = from.group;
-  if (responseSize !== undefined && message.kind === 'reply' && (message as Reply).status === 'ok')
-    return responseSize;
+/** The size of a message: that of its payload, or the size that the models declare for it, whichever is larger. */
+export const bytesOf = (world: NetworkHost, from: Node, to: Node, message: Message): number =>
+  Math.max(world.payloads?.of(from.id, message) ?? 0, declaredBytes(world, from, to, message));
+
+function declaredBytes(world: NetworkHost, from: Node, to: Node, message: Message): number {
+  const { model } = from.group;
   const server = message.kind === 'request' ? to : message.kind === 'reply' ? from : undefined;
   const payload = server?.group.model?.payloadBytes?.(message as Request | Reply, server.ctx.params) ?? 0;
   if (model?.bytes === undefined || handlerOf(from.group, message.kind) === undefined)
-    return DEFAULT_BYTES + payload;
+    return MESSAGE_BYTES + payload;
   return world.asNode(from, () => model.bytes!(message, from.ctx.params)) + payload;
 }

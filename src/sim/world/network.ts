@@ -6,15 +6,18 @@
  * so that nodes do not affect each other's random numbers. Only links with limited bandwidth or ordered delivery need
  * memory for each pair of nodes.
  */
+
 import { cached } from '../../kernel/cached.js';
 import { copyOf, objectList, put, sumOf } from '../../kernel/collect.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
-import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Link } from '../../language/links/link.js';
-import type { Message, NodeId } from '../../model/message.js';
+import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
+import { RESET } from '../calls/engine.js';
 import type { Topology } from '../places/regions.js';
+import type { Transfers } from '../wire/transfers.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
@@ -46,16 +49,14 @@ export interface Override {
   affected: number;
   /** The arrival time of the last message that the override affected. */
   arrives: Instant;
+  /** The number of such messages that are still being transferred. */
+  transferring: number;
 }
 
 /** The link for a pair of nodes; `undefined` if the rule does not apply. */
 export type LinkRule = (from: NodeId, to: NodeId) => CompiledLink | undefined;
 
 export type Fate = 'delivered' | 'partition' | 'held' | 'loss' | 'corrupt' | 'down';
-
-interface LinkMeter {
-  scheduled(end: Instant): void;
-}
 
 export interface NetworkPort {
   readonly kernel: Kernel;
@@ -64,13 +65,21 @@ export interface NetworkPort {
   readonly topology?: Topology | undefined;
   readonly stream: (node: NodeId, purpose: string) => Stream;
   readonly bytes: (from: NodeId, to: NodeId, message: Message) => number;
-  /** Opens the meter of a link with a limited bandwidth. */
-  readonly meter: (from: NodeId, to: NodeId) => LinkMeter;
+  /** Whether nodes, zones or regions have a bandwidth. */
+  readonly hasSharedLimits: boolean;
+  readonly createTransfers: () => Transfers;
   /** Ends the run because a maximum was exceeded. */
   readonly giveUp: (reason: string) => void;
   /** Called for every message while a trace is recorded. */
   readonly trace?:
-    | ((from: NodeId, to: NodeId, message: Message, at: Instant | undefined, fate: Fate) => void)
+    | ((
+        from: NodeId,
+        to: NodeId,
+        message: Message,
+        at: Instant | undefined,
+        fate: Fate,
+        sentAt?: Instant,
+      ) => void)
     | undefined;
 }
 
@@ -129,7 +138,10 @@ export class Network {
   private duplicated = 0;
   private dropped = 0;
   private readonly senders = objectList<Sender | undefined>();
-  private readonly limited = new Map<number, { freeAt: Instant; readonly meter: LinkMeter }>();
+  /** Created by the first message that may meet a limited bandwidth. */
+  transfers: Transfers | undefined = undefined;
+  /** The number of messages that are being transferred. */
+  private transferring = 0;
   private readonly lastArrival = new Map<number, Instant>();
   /** The fixed latency for the fast path in `send`, or -1 if the network is not simple enough for that path. */
   private readonly always: Duration;
@@ -139,7 +151,7 @@ export class Network {
     private readonly byDefault: CompiledLink,
     private readonly linkRules: readonly LinkRule[],
   ) {
-    const plain = linkRules.length === 0 && isPlain(byDefault);
+    const plain = linkRules.length === 0 && isPlain(byDefault) && !port.hasSharedLimits;
     this.distances = port.topology?.distances;
     this.siteCount = (port.topology?.sites.size ?? 0) + 1;
     this.always = plain ? byDefault.fixed : -1;
@@ -182,7 +194,8 @@ export class Network {
   /** Returns the message counts for the conservation audit. A retransmission counts as another message. */
   balance(): Balance {
     const { sent, duplicated, delivered, dropped, rules, port } = this;
-    const pending = port.kernel.pendingOf(port.deliver) + sumOf(rules, ({ held }) => held.length);
+    const pending =
+      port.kernel.pendingOf(port.deliver) + this.transferring + sumOf(rules, ({ held }) => held.length);
     return { of: 'network messages', entered: sent + duplicated, ended: { delivered, dropped }, pending };
   }
 
@@ -233,9 +246,7 @@ export class Network {
       return false;
     }
     const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
-    const at = this.carry(inOrder(link), from, to, message, latency);
-    for (const override of this.overrides)
-      if (override.applies(from, to, message)) override.arrives = Math.max(override.arrives, at);
+    this.carry(inOrder(link), from, to, message, latency, this.overridesOf(from, to, message));
     return true;
   }
 
@@ -301,9 +312,7 @@ export class Network {
     }
     const duplicated = link.duplicate > 0 && sender.duplicate() < link.duplicate;
     if (duplicated && message.kind === 'request') carried = Object.assign(copyOf(carried), { duplicated });
-    const at = this.carry(link, from, to, carried, latency);
-    for (const override of this.overrides)
-      if (override.applies(from, to, message)) override.arrives = Math.max(override.arrives, at);
+    this.carry(link, from, to, carried, latency, this.overridesOf(from, to, message));
     if (duplicated) {
       this.duplicated++;
       const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
@@ -311,43 +320,108 @@ export class Network {
     }
   }
 
-  private carry(link: CompiledLink, from: NodeId, to: NodeId, message: Message, latency: Duration): Instant {
-    const { kernel } = this.port;
-    const isFree = link.bandwidth === Infinity && link.order === 'any';
-    const delay = latency + this.distance(from, to);
-    const at = isFree ? kernel.now + delay : this.arrivalInTurn(link, from, to, message, delay);
-    this.port.trace?.(from, to, message, at, 'delivered');
-    kernel.post(at, this.port.deliver, to, from, message);
-    return at;
+  private overridesOf(from: NodeId, to: NodeId, message: Message): readonly Override[] | undefined {
+    return this.overrides.length === 0
+      ? undefined
+      : this.overrides.filter((each) => each.applies(from, to, message));
   }
 
-  /** The arrival time of a message that may have to wait for earlier messages. */
-  private arrivalInTurn(
+  private carry(
     link: CompiledLink,
     from: NodeId,
     to: NodeId,
     message: Message,
     latency: Duration,
-  ): Instant {
-    let at = this.port.kernel.now;
-    if (link.bandwidth !== Number.POSITIVE_INFINITY) {
-      const pair = from * PAIR + to;
-      const state =
-        this.limited.get(pair) ?? put(this.limited, pair, { freeAt: 0, meter: this.port.meter(from, to) });
-      at =
-        Math.max(at, state.freeAt) +
-        Math.round((this.port.bytes(from, to, message) / link.bandwidth) * SECOND);
-      state.freeAt = at;
-      state.meter.scheduled(at);
-    }
-    at += latency;
+    overrides?: readonly Override[],
+  ): void {
+    const mayWait = link.bandwidth !== Infinity || this.transfers !== undefined || this.port.hasSharedLimits;
+    if (!mayWait || !this.transfer(link, from, to, message, latency, overrides))
+      this.propagate(link, from, to, message, latency, overrides);
+  }
+
+  /** Starts the transfer of a message. Returns false if no bandwidth delays it. */
+  private transfer(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+    overrides: readonly Override[] = [],
+  ): boolean {
+    this.transfers ??= this.port.createTransfers();
+    const inlets = this.transfers.inletsBetween(from, to, link.bandwidth);
+    if (inlets.length === 0 && !(link.order === 'fifo' && this.transfers.isBusy(from, to))) return false;
+    const sentAt = this.port.kernel.now;
+    const attempt =
+      message.kind === 'request' || message.kind === 'reply' ? (message as Reply).id : undefined;
+    const count = (by: number) => {
+      this.transferring += by;
+      for (const each of overrides) each.transferring += by;
+    };
+    const ended = (isComplete: boolean) => {
+      count(-1);
+      if (isComplete) return this.propagate(link, from, to, message, latency, overrides, sentAt);
+      this.port.trace?.(from, to, message, undefined, 'loss', sentAt);
+      if (attempt === undefined) this.dropped++;
+      else if (message.kind === 'reply') this.reset(link, from, to, attempt, latency);
+      else this.reset(link, to, (message as Request).from, attempt, latency);
+    };
+    count(1);
+    const bytes = this.port.bytes(from, to, message);
+    this.transfers.begin({
+      from,
+      to,
+      inlets,
+      bytes,
+      count: 1,
+      isInOrder: link.order === 'fifo' || attempt === undefined,
+      attempt,
+      ended,
+    });
+    return true;
+  }
+
+  /** The caller receives a connection reset in place of a request or a response that was cut off. */
+  private reset(link: CompiledLink, from: NodeId, to: NodeId, id: number, latency: Duration): void {
+    this.propagate(link, from, to, { kind: 'reply', from, id, ...RESET } as Reply, latency, undefined);
+  }
+
+  /** Transfers `count` frames of sessions, which are not messages. `ended` is called at once if no bandwidth delays them. */
+  transferFrames(
+    from: NodeId,
+    to: NodeId,
+    bytes: number,
+    count: number,
+    ended: (isComplete: boolean) => void,
+  ): void {
+    this.transfers ??= this.port.createTransfers();
+    const inlets =
+      from === to ? [] : this.transfers.inletsBetween(from, to, this.linkOf(from, to, UNSENT).bandwidth);
+    if (inlets.length === 0) ended(true);
+    else
+      this.transfers.begin({ from, to, inlets, bytes, count, isInOrder: false, attempt: undefined, ended });
+  }
+
+  /** Delivers a message whose last byte leaves now. */
+  private propagate(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+    overrides: readonly Override[] | undefined,
+    sentAt?: Instant,
+  ): void {
+    const { kernel } = this.port;
+    let at = kernel.now + latency + this.distance(from, to);
     if (link.order === 'fifo') {
       // Keep arrivals at least 1 ns apart, so that they stay in order even if simultaneous events are shuffled.
       const pair = from * PAIR + to;
-      at = Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1);
-      this.lastArrival.set(pair, at);
+      at = put(this.lastArrival, pair, Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1));
     }
-    return at;
+    this.port.trace?.(from, to, message, at, 'delivered', sentAt);
+    kernel.post(at, this.port.deliver, to, from, message);
+    if (overrides !== undefined) for (const each of overrides) each.arrives = Math.max(each.arrives, at);
   }
 
   private linkOf(from: NodeId, to: NodeId, message: Message): CompiledLink {

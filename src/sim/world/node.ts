@@ -45,8 +45,7 @@ export interface Group {
   readonly checked: Readonly<Record<string, number>>;
   /** Effect of a crash on unsynced writes, unless the fault overrides it. */
   readonly onCrash: 'lose' | 'tear';
-  /** The size of a successful response in bytes, if the scenario states it. */
-  readonly responseSize: number | undefined;
+
   /** Call policies of its nodes by callee, as stated in the file. */
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
   /** Returns the value that `init` receives at the first start of a node. */

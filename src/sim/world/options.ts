@@ -7,6 +7,8 @@ import type { EventWatch } from '../../kernel/watched.js';
 import type { KeyClass } from '../../language/keys/classes.js';
 import type { DeclaredOperations } from '../../model/operations.js';
 import type { Topology } from '../places/regions.js';
+import type { GroupSizes } from '../wire/sizes.js';
+import type { Bandwidths } from '../wire/transfers.js';
 import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
@@ -24,6 +26,9 @@ export interface WorldOptions {
   /** The grid of the time series. Without one, nothing is recorded. */
   readonly grid?: Grid | undefined;
   readonly link: CompiledLink;
+  /** The sizes of every group. Without them, messages carry no payload. */
+  readonly sizes?: ReadonlyMap<string, GroupSizes> | undefined;
+  readonly bandwidths?: Bandwidths | undefined;
   readonly linkRules?: readonly LinkRule[];
   readonly topology?: Topology | undefined;
   readonly keyClasses?: readonly KeyClass[] | undefined;

@@ -26,6 +26,7 @@ import { OperationKinds } from '../../model/operations.js';
 import type { Process } from '../../model/process.js';
 import { REFUSED } from '../calls/engine.js';
 import { HANDSHAKE } from '../calls/request.js';
+import { Payloads } from '../wire/payloads.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { WorldCore } from './core.js';
@@ -75,6 +76,7 @@ export class World implements WorldCore {
   readonly inboxes: Inboxes;
   readonly stations: Stations;
   readonly callers: Callers;
+  readonly payloads: Payloads | undefined;
   readonly work = new Work(this);
   readonly quorums = new Quorums(this);
   lineage: Lineage | undefined = undefined;
@@ -168,6 +170,9 @@ export class World implements WorldCore {
     this.stations = new Stations(stations, nodes, options.watch);
     this.network = networkOf(this, this.event.deliver, options);
     this.callers = new Callers(this);
+    this.payloads =
+      options.sizes &&
+      new Payloads(this, options.sizes, (node, id) => this.callers.calls.attemptOf(node, id) !== undefined);
   }
 
   /** Adds a group of nodes with consecutive ids. The nodes start in id order, before the first event of the run. */
@@ -255,9 +260,10 @@ export class World implements WorldCore {
 
   // ---- messages
 
-  send(from: NodeId, to: NodeId, message: Message): void {
+  send(from: NodeId, to: NodeId, given: Message): void {
     const group = this.nodes[to]?.group;
-    if (group === undefined) throw new Error(`a ${message.kind} was sent to ${to}, which is not a node`);
+    if (group === undefined) throw new Error(`a ${given.kind} was sent to ${to}, which is not a node`);
+    const message = this.payloads === undefined ? given : this.payloads.sized(from, to, given);
     if (group === this.nodes[from]?.group && from !== to) group.peerMessages++;
     this.spans?.requests.sent(from, to, message);
     this.observers?.sent(from, to, message);

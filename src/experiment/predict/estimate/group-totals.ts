@@ -66,7 +66,7 @@ export function groupOf(
       .filter(({ rate }) => rate > 0)
       .sort((a, b) => b.rate - a.rate),
     sentPerSecond: total('sent', 'peak'),
-    responseSize: stated!.price?.responseSize ?? null,
+    responseSize: null,
     storage:
       stored === 0
         ? null

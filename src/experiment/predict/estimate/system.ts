@@ -288,7 +288,7 @@ export class System implements Surroundings {
     const routeBack = { ...route, skew: at.busiest };
     const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, servers, route);
     const reply = { ...at, times, spread: servers, awaited, busiest: route.skew };
-    const responseSize = bytes === 0 ? 0 : (to.stated?.price?.responseSize ?? bytes);
+    const responseSize = bytes === 0 ? 0 : bytes;
     const back = this.send(responseSize, reply, to, from, at.spread, routeBack);
     const inTime = timeUntil(callee.outcome, policy.timeout);
     if (times > 0 && inTime < time * (1 - ROUNDING) && (from.model !== undefined || policy.attempts > 1))

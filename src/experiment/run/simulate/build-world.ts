@@ -13,6 +13,7 @@ import { holdersOf } from '../../../scenario/called-groups.js';
 import { ownMeasuresOf, versionsOf } from '../../../scenario/node-group.js';
 import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
+import { bandwidthsIn, sizesIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
 import { isInstant } from '../../../sim/faults/index.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
@@ -64,6 +65,8 @@ export function buildWorld(
       scenario.regions &&
       topologyOf(scenario.regions, scenario.network.latency, scenario.network.zoneLatency),
     linkRules: linkRules(scenario, () => world),
+    sizes: sizesIn(scenario, models),
+    bandwidths: bandwidthsIn(scenario),
     freeze: options.freeze ?? false,
     shuffleTies: options.shuffleTies ?? false,
     trace,
@@ -112,7 +115,6 @@ export function buildWorld(
       clock: group.clock,
       disk: group.disk,
       requested: requestsOf(group),
-      responseSize: group.price?.responseSize,
     });
     attachPods(world, added, group, sharesCores(group, scenario.nodes, models));
   }

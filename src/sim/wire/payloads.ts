@@ -1,0 +1,203 @@
+/**
+ * Gives each message the size of the data that it carries. Models do not take part, so none can lose a size.
+ *
+ * Sizes follow calls: a request has the size of the request for which it is made, and a response that of the data
+ * which was fetched for it. Sizes also follow values. Each value that a client writes is a unique number with a marked
+ * fraction, such as 17.0625, by which it is recognised in any message, however a model has stored or batched it.
+ */
+import { put } from '../../kernel/collect.js';
+import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
+import { enqueues } from '../../model/extensions.js';
+import type { Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
+import type { WorldCore } from '../world/core.js';
+import { compileDraw } from '../world/draw.js';
+import { carriesData, fetchesFor, type GroupSizes, isStoring, type Sizes, statedSize } from './sizes.js';
+
+const MARK = 1 / 16;
+/** Values that are nested deeper in a message are not found. */
+const DEPTH_MAX = 10;
+/** The maximum size of each table. Beyond it, the older half is forgotten. */
+const ENTRIES_MAX = 2_000_000;
+
+/** A request or a reply with its payload in bytes. */
+type Sized<M> = M & { readonly payload?: number };
+
+/** A request that has no response yet. */
+interface Exchange {
+  readonly request: Request;
+  readonly parent: Exchange | undefined;
+  readonly bytes: number;
+  /** The size of the response, if the server or the client states it. */
+  readonly responseBytes: number | undefined;
+  /** The same size, if it applies to the calls of the server too. */
+  readonly wanted: number | undefined;
+  /** The largest response to a call that was made for this request. */
+  fetched: number;
+}
+
+type Port = Pick<WorldCore, 'nodes' | 'kinds' | 'stream'>;
+
+export class Payloads {
+  private readonly exchanges = new Map<number, Exchange>();
+  /** The size of each written value, by its whole part. */
+  private readonly values = [0];
+  /** For each group, the values that it has received with another size. */
+  private readonly resized = new Map<string, Map<number, number>>();
+  private readonly marksValues: boolean;
+  private readonly salt: number;
+
+  /** @param isAwaited whether a node still waits for the response to its request */
+  constructor(
+    private readonly world: Port,
+    private readonly sizes: ReadonlyMap<string, GroupSizes>,
+    private readonly isAwaited: (node: NodeId, request: number) => boolean,
+  ) {
+    this.marksValues = [...sizes.values()].some(({ requestSize }) => requestSize !== undefined);
+    this.salt = Math.floor(world.stream('payloads')() * 2 ** 32);
+  }
+
+  /** Marks the value of a client's operation. */
+  marked(group: string, request: RequestSpec, operationSeed: number): RequestSpec {
+    const { f, value } = request;
+    if (!this.marksValues || !carriesData('requestSize', f, this.world.kinds)) return request;
+    const bytes = this.draw(group, 'requestSize', { ...request, operationSeed });
+    if (value === null && bytes === undefined) return request;
+    const mark = this.values.push(bytes ?? 0) - 1 + MARK;
+    return { ...request, value: Array.isArray(value) ? [value[0]!, mark] : mark };
+  }
+
+  /** Returns the message to send in place of this one. */
+  sized(from: NodeId, to: NodeId, message: Sized<Message>): Sized<Message> {
+    // A request that a node passes on as it is keeps its size.
+    if (message.kind === 'request' && (message as Request).from === from)
+      return { ...message, payload: this.requested(from, to, message as Request) };
+    return message.kind === 'reply'
+      ? { ...message, payload: this.responded(from, to, message as Reply) }
+      : message;
+  }
+
+  /** The payload of a message, in bytes. */
+  of(from: NodeId, message: Message): number {
+    if (message.kind === 'request' || message.kind === 'reply' || message.kind === 'frame')
+      return (message as Sized<Message>).payload ?? 0;
+    return this.bytesIn(message, this.groupOf(from));
+  }
+
+  /** The size of the frame that a node pushes to the sessions of a client group while it handles a request. */
+  ofPush(from: NodeId, request: Request, sessions: string): number {
+    return (
+      this.draw(sessions, 'responseSize', { ...request, f: 'push' }, true) ??
+      (this.of(from, request) ||
+        this.bytesIn(request.value, this.groupOf(from)) ||
+        (this.exchanges.get(request.id)?.fetched ?? 0))
+    );
+  }
+
+  private requested(from: NodeId, to: NodeId, request: Request): number {
+    const { kinds, nodes } = this.world;
+    const { id, value } = request;
+    const receiver = this.groupOf(to);
+    const parent = this.exchanges.get(request.parent ?? Number.NaN);
+    const stated = this.draw(receiver, 'requestSize', request);
+    const bytes = stated === undefined ? this.passedOn(from, request, parent) : stated * (request.items ?? 1);
+    const written = Array.isArray(value) && request.f === 'cas' ? value[1] : value;
+    if (bytes > 0 && this.isValue(written) && bytes !== this.values[written - MARK])
+      remember(this.resized.get(receiver) ?? put(this.resized, receiver, new Map()), written, bytes);
+    const own = this.draw(receiver, 'responseSize', request);
+    const isFetch = parent !== undefined && fetchesFor(nameOf(request), nameOf(parent.request), kinds);
+    const ofClient = nodes[from]!.group.model
+      ? undefined
+      : this.draw(this.groupOf(from), 'responseSize', request);
+    const wanted = own !== undefined ? undefined : isFetch ? parent.wanted : ofClient;
+    const responseBytes = own === undefined ? wanted : own * (request.items ?? 1);
+    remember(this.exchanges, id, { request, parent, bytes, responseBytes, wanted, fetched: 0 });
+    // No connection opens to a node that is down.
+    return nodes[to]!.mode === 'down' ? 0 : bytes;
+  }
+
+  /** The size of a request whose receiver states none. */
+  private passedOn(from: NodeId, request: Request, parent: Exchange | undefined): number {
+    const { kinds, nodes } = this.world;
+    const { name, model } = nodes[from]!.group;
+    const { f, value, items = 1 } = request;
+    const inherited = parent?.bytes ?? 0;
+    const hasData = carriesData('requestSize', f, kinds);
+    const carried = hasData ? this.bytesIn(f === 'cas' && Array.isArray(value) ? value[1] : value, name) : 0;
+    // A bulk call has only the value of one of its items.
+    if (carried > 0)
+      return typeof value === 'number' && parent?.request.items === undefined ? items * carried : carried;
+    if (model === undefined || (parent === undefined && enqueues.of(model)))
+      return this.draw(name, 'requestSize', request) ?? 0;
+    if (!hasData) return parent?.request.f === f ? inherited : 0;
+    return inherited || (isStoring(f, kinds) ? (parent?.fetched ?? 0) : 0);
+  }
+
+  private responded(from: NodeId, to: NodeId, { id, status, value, code }: Reply): number {
+    const exchange = this.exchanges.get(id);
+    this.exchanges.delete(id);
+    const group = this.groupOf(from);
+    const { mayMiss, valueSize = 0 } = this.sizes.get(group)!;
+    const hasData = code === 'known-null' || (status === 'ok' && !(mayMiss && value === null));
+    if (exchange === undefined || !hasData || !this.isAwaited(to, id)) return 0;
+    const { request, responseBytes, fetched, parent } = exchange;
+    const { kinds } = this.world;
+    const found = () =>
+      Math.max(this.bytesIn(value, group), fetched) || (kinds.isRead(request.f) ? valueSize : 0);
+    const isAcknowledgement =
+      !carriesData('responseSize', request.f, kinds) || (value !== null && value === request.value);
+    const bytes = responseBytes ?? (isAcknowledgement ? 0 : found());
+    if (parent !== undefined) parent.fetched = Math.max(parent.fetched, bytes);
+    return bytes;
+  }
+
+  /** Draws the size that a group states. All reads of a key return the same size. */
+  private draw(
+    group: string,
+    key: keyof Sizes,
+    request: RequestSpec & Pick<Request, 'operationSeed'>,
+    isNamed = false,
+  ): number | undefined {
+    const { kinds } = this.world;
+    const sizes = this.sizes.get(group)!;
+    const law = isNamed ? sizes[key]?.[request.f] : statedSize(sizes, key, nameOf(request), kinds);
+    if (law === undefined) return undefined;
+    const isByKey = key === 'responseSize' && kinds.isRead(request.f) && typeof request.key === 'number';
+    const seed = mix(isByKey ? (request.key as number) : request.operationSeed, this.salt);
+    return compileDraw(law).of(drawFrom(seed, hashOf(key)));
+  }
+
+  /** The total size of the distinct values in some data, as a group holds them. */
+  private bytesIn(data: unknown, group: string): number {
+    if (!this.marksValues) return 0;
+    const resized = this.resized.get(group);
+    const seen = new Set<unknown>();
+    const visit = (part: unknown, depth: number): number => {
+      const isValue = this.isValue(part);
+      if ((!isValue && (typeof part !== 'object' || part === null)) || depth > DEPTH_MAX || seen.has(part))
+        return 0;
+      seen.add(part);
+      if (isValue) return resized?.get(part) ?? this.values[part - MARK]!;
+      let sum = 0;
+      for (const each of part instanceof Map || part instanceof Set ? part : Object.values(part!))
+        sum += visit(each, depth + 1);
+      return sum;
+    };
+    return visit(data, 0);
+  }
+
+  private isValue(data: unknown): data is number {
+    return typeof data === 'number' && data % 1 === MARK && data < this.values.length;
+  }
+
+  private groupOf(node: NodeId): string {
+    return this.world.nodes[node]!.group.name;
+  }
+}
+
+const nameOf = ({ name, f }: RequestSpec): string => name ?? f;
+
+function remember<V>(table: Map<number, V>, key: number, value: V): void {
+  if (table.size >= ENTRIES_MAX)
+    for (const old of [...table.keys()].slice(0, ENTRIES_MAX / 2)) table.delete(old);
+  table.set(key, value);
+}
