@@ -11,6 +11,7 @@ import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Broadcast, broadcasts } from '../../model/connections.js';
 import type { Request } from '../../model/message.js';
+import { withPayload } from '../wire/payloads.js';
 import { MESSAGE_BYTES } from '../wire/sizes.js';
 import { spendCpu } from '../world/listener.js';
 import type { Node } from '../world/node.js';
@@ -238,8 +239,7 @@ export class Pushes {
     const { network, observers } = this.world;
     const from = path.at(-1)!.id;
     const to = path.at(-2)!.id;
-    const frames = { kind: 'frame', payload: count * bytes };
-    observers?.sent(from, to, frames);
+    observers?.sent(from, to, withPayload({ kind: 'frame' }, count * bytes));
     network.transferFrames(from, to, bytes, count, (isComplete) => {
       if (isComplete && path.length > 2) this.transfer(path.slice(0, -1), bytes, count, ended);
       else ended(isComplete ? count : 0);

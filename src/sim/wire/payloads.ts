@@ -5,7 +5,7 @@
  * which was fetched for it. Sizes also follow values. Each value that a client writes is a unique number with a marked
  * fraction, such as 17.0625, by which it is recognised in any message, however a model has stored or batched it.
  */
-import { put } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
 import { enqueues } from '../../model/extensions.js';
 import type { Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
@@ -19,8 +19,14 @@ const DEPTH_MAX = 10;
 /** The maximum size of each table. Beyond it, the older half is forgotten. */
 const ENTRIES_MAX = 2_000_000;
 
-/** A request or a reply with its payload in bytes. */
-type Sized<M> = M & { readonly payload?: number };
+/** The key of a message's payload in bytes. Models and traces do not see it. */
+const PAYLOAD = Symbol('payload');
+
+type Sized = Message & { readonly [PAYLOAD]?: number };
+
+export const withPayload = (message: Message, bytes: number): Sized => ({ ...message, [PAYLOAD]: bytes });
+
+export const payloadOf = (message: Sized): number => message[PAYLOAD] ?? 0;
 
 /** A request that has no response yet. */
 interface Exchange {
@@ -35,7 +41,7 @@ interface Exchange {
   fetched: number;
 }
 
-type Port = Pick<WorldCore, 'nodes' | 'kinds' | 'stream'>;
+type Port = Pick<WorldCore, 'nodes' | 'kinds' | 'stream' | 'network'>;
 
 export class Payloads {
   private readonly exchanges = new Map<number, Exchange>();
@@ -43,6 +49,8 @@ export class Payloads {
   private readonly values = [0];
   /** For each group, the values that it has received with another size. */
   private readonly resized = new Map<string, Map<number, number>>();
+  /** The values that each connection between two processes has carried. */
+  private readonly carried = new Map<string, Map<number, true>>();
   private readonly marksValues: boolean;
   private readonly salt: number;
 
@@ -67,27 +75,42 @@ export class Payloads {
   }
 
   /** Returns the message to send in place of this one. */
-  sized(from: NodeId, to: NodeId, message: Sized<Message>): Sized<Message> {
+  sized(from: NodeId, to: NodeId, message: Message): Message {
+    if (message.kind === 'reply') return withPayload(message, this.responded(from, to, message as Reply));
     // A request that a node passes on as it is keeps its size.
-    if (message.kind === 'request' && (message as Request).from === from)
-      return { ...message, payload: this.requested(from, to, message as Request) };
-    return message.kind === 'reply'
-      ? { ...message, payload: this.responded(from, to, message as Reply) }
-      : message;
+    if (message.kind === 'request')
+      return (message as Request).from === from
+        ? withPayload(message, this.requested(from, to, message as Request))
+        : message;
+    const bytes = this.marksValues && from !== to ? this.streamed(from, to, message) : 0;
+    return bytes === payloadOf(message) ? message : withPayload(message, bytes);
   }
 
-  /** The payload of a message, in bytes. */
-  of(from: NodeId, message: Message): number {
-    if (message.kind === 'request' || message.kind === 'reply' || message.kind === 'frame')
-      return (message as Sized<Message>).payload ?? 0;
-    return this.bytesIn(message, this.groupOf(from));
+  /**
+   * The payload of a model's own message. Models resend what is not acknowledged in time, where real software relies on
+   * TCP. A value therefore counts once on each connection.
+   */
+  private streamed(from: NodeId, to: NodeId, message: Message): number {
+    const { nodes, network } = this.world;
+    const values = this.valuesIn(message);
+    if (
+      values.length === 0 ||
+      nodes[to]!.mode === 'down' ||
+      network.rules.some((rule) => rule.action === 'drop' && rule.blocks(from, to))
+    )
+      return 0;
+    const connection = [from, to].map((id) => `${id} ${nodes[id]!.incarnation}`).join();
+    const carried = this.carried.get(connection) ?? put(this.carried, connection, new Map<number, true>());
+    const fresh = values.filter((value) => !carried.has(value));
+    for (const value of fresh) remember(carried, value, true);
+    return this.bytesIn(fresh, this.groupOf(from));
   }
 
   /** The size of the frame that a node pushes to the sessions of a client group while it handles a request. */
   ofPush(from: NodeId, request: Request, sessions: string): number {
     return (
       this.draw(sessions, 'responseSize', { ...request, f: 'push' }, true) ??
-      (this.of(from, request) ||
+      (payloadOf(request) ||
         this.bytesIn(request.value, this.groupOf(from)) ||
         (this.exchanges.get(request.id)?.fetched ?? 0))
     );
@@ -170,19 +193,21 @@ export class Payloads {
   private bytesIn(data: unknown, group: string): number {
     if (!this.marksValues) return 0;
     const resized = this.resized.get(group);
-    const seen = new Set<unknown>();
-    const visit = (part: unknown, depth: number): number => {
-      const isValue = this.isValue(part);
-      if ((!isValue && (typeof part !== 'object' || part === null)) || depth > DEPTH_MAX || seen.has(part))
-        return 0;
+    return sumOf(this.valuesIn(data), (value) => resized?.get(value) ?? this.values[value - MARK]!);
+  }
+
+  private valuesIn(data: unknown): number[] {
+    const values = new Set<number>();
+    const seen = new Set<object>();
+    const visit = (part: unknown, depth: number): void => {
+      if (this.isValue(part)) values.add(part);
+      if (typeof part !== 'object' || part === null || depth > DEPTH_MAX || seen.has(part)) return;
       seen.add(part);
-      if (isValue) return resized?.get(part) ?? this.values[part - MARK]!;
-      let sum = 0;
-      for (const each of part instanceof Map || part instanceof Set ? part : Object.values(part!))
-        sum += visit(each, depth + 1);
-      return sum;
+      for (const each of part instanceof Map || part instanceof Set ? part : Object.values(part))
+        visit(each, depth + 1);
     };
-    return visit(data, 0);
+    visit(data, 0);
+    return [...values];
   }
 
   private isValue(data: unknown): data is number {

@@ -51,7 +51,7 @@ export const carriesData = (key: keyof Sizes, f: string, kinds: OperationKinds):
 
 /** Whether a call of `f` fetches the data that the operation `parent` will return. */
 export const fetchesFor = (f: string, parent: string, kinds: OperationKinds): boolean =>
-  f === parent || (kinds.isRead(f) && kinds.isRead(parent));
+  f === parent || kinds.isRead(f);
 
 export function statedSize(
   sizes: Sizes,

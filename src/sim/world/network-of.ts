@@ -1,7 +1,7 @@
 /** Creates the network of a world, and supplies it with message sizes and with random streams named after nodes. */
 
 import type { Message, Reply, Request } from '../../model/message.js';
-import type { Payloads } from '../wire/payloads.js';
+import { payloadOf } from '../wire/payloads.js';
 import { MESSAGE_BYTES } from '../wire/sizes.js';
 import { Transfers } from '../wire/transfers.js';
 import type { WorldCore } from './core.js';
@@ -14,7 +14,7 @@ import type { WorldOptions } from './options.js';
 type NetworkHost = Pick<
   WorldCore,
   'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'giveUp' | 'asNode'
-> & { readonly payloads: Payloads | undefined };
+>;
 
 /** Creates the network. `deliver` is the number of the event handler that delivers a message. */
 export function networkOf(
@@ -42,7 +42,7 @@ export function networkOf(
 
 /** The size of a message: that of its payload, or the size that the models declare for it, whichever is larger. */
 export const bytesOf = (world: NetworkHost, from: Node, to: Node, message: Message): number =>
-  Math.max(world.payloads?.of(from.id, message) ?? 0, declaredBytes(world, from, to, message));
+  Math.max(payloadOf(message), declaredBytes(world, from, to, message));
 
 function declaredBytes(world: NetworkHost, from: Node, to: Node, message: Message): number {
   const { model } = from.group;

@@ -15,6 +15,19 @@ export const parts: Parts = [
     },
   },
   {
+    name: 'network card',
+    place: 'end',
+    build({ name, capacity, between }) {
+      const bytes = 1000 * between(10, 50);
+      const card = { bandwidth: { in: `${Math.round(capacity * bytes)}B/s` }, requestSize: `${bytes}B` };
+      return {
+        nodes: { [name]: { ...serviceOf(0.001), ...card } },
+        latency: 0.001 + 1 / capacity,
+        resource: { group: name, resource: 'network-in' },
+      };
+    },
+  },
+  {
     name: 'cores',
     place: 'middle',
     build(site, next) {

@@ -230,6 +230,7 @@ describe('rules per link', () => {
       link: compilePartialLink(link),
       affected: 0,
       arrives: 0,
+      transferring: 0,
     });
     const slower = override({ latency: constant(50) });
     const lossy = override({ loss: 1 });
