@@ -2,7 +2,7 @@
 
 import { currencyOf, formatCost, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import {
-  formatCount,
+  formatBitRate, formatCount,
   formatDuration,
   formatNumber,
   formatRatio,
@@ -40,6 +40,7 @@ export function quantity(value: number | null, unit: string): string {
   if (unit === 'ratio') return trimZeros(formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4));
   if (unit === 'ms' && Math.abs(value) >= LONG_MS) return formatDuration(value * 1e6);
   if (unit === '1/s') return `${number(value)} per s`;
+  if (unit === 'bytes/s') return formatBitRate(value);
   // Amounts of CPU and memory are settings, so they keep all digits.
   if (unit === 'cores')
     return Number.isInteger(value) ? formatCount(value, 'core') : `${Math.round(1000 * value)}m`;

@@ -1,5 +1,5 @@
 /** Words the values that a file does not state and that acted. Each line begins with the setting to write. */
-import { formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
+import { formatBitRate, formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
 import type { Assumed } from '../../src/analysis/results/assumed.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 
@@ -54,6 +54,9 @@ function textOf(
       return `${assumption}: ${event} (${number} per run)`;
     case 'waited':
       return `${assumption}: work waited, in a queue of ${number} on average`;
+    case 'sent':
+    case 'received':
+      return `${assumption}: a node ${effect} ${formatBitRate(amount)} on average`;
     case 'used':
     case 'used hardware':
       return `${assumption}: a node used ${number} on average`;

@@ -1,6 +1,7 @@
 /** The terminal output of `foretell estimate`: the result, and then each step with its arithmetic. */
 import { formatCost } from '../../src/analysis/cost.js';
 import {
+  formatBitRate,
   formatBytes,
   formatCount,
   formatDuration,
@@ -62,7 +63,7 @@ export function estimateText(
       `Nodes needed for a utilisation of ${percent(assumed.utilisation)}, without spares or replicas`,
       groups.flatMap((each) => nodeLines(each, result)),
     ],
-    ['Bandwidth at the peak', reached.flatMap(bandwidthLines), 'bandwidth (set price.responseSize)'],
+    ['Bandwidth at the peak', groups.flatMap(bandwidthLines), 'bandwidth (set responseSize)'],
     [
       'Storage growth at the mean write rate, if no write replaces data',
       groups.flatMap(storageLines),
@@ -287,17 +288,14 @@ function capacityLine(
   ];
 }
 
-function bandwidthLines({ name, operations, responseSize, sentPerSecond }: Group): Line[] {
+function bandwidthLines({ name, operations, responseSize, sentPerSecond, receivedPerSecond }: Group): Line[] {
   if (responseSize === null) return [];
   const requests = sumOf(operations, (each) => each.rate);
   const rest = sentPerSecond - requests * responseSize;
   const other = rest > sentPerSecond / 1000 ? ` + ${bytes(rest)}/s of other messages` : '';
-  return [
-    [
-      name,
-      `${rate(requests)} × ${bytes(responseSize)}${other} = ${bytes(sentPerSecond)}/s (${bytes(8 * sentPerSecond).replace('B', 'bit')}/s)`,
-    ],
-  ];
+  const sum = responseSize === 0 ? '' : `${rate(requests)} × ${bytes(responseSize)}${other} = `;
+  const total = (perSecond: number) => `${bytes(perSecond)}/s (${formatBitRate(perSecond)})`;
+  return [[name, `sends ${sum}${total(sentPerSecond)}; receives ${total(receivedPerSecond)}`]];
 }
 
 function storageLines({ name, storage }: Group): Line[] {

@@ -25,7 +25,8 @@ nodes:
   cdn:
     model: caching/http-proxy
     params: { upstream: storage, hitRatio: 95% }
-    price: { transfer: $0.02/GB, responseSize: 2MB }
+    responseSize: 2MB
+    price: { transfer: $0.02/GB }
 network:
   links: [ { from: cdn, to: viewers, latency: 15ms, bandwidth: 25Mbit/s } ]
 clients:

@@ -41,6 +41,14 @@ export function formatBytes(bytes: number): string {
   return `${trimZeros(formatNumber(value))} ${prefix}B`;
 }
 
+/** Formats bytes per second as network cards are rated: `960 Mbit/s`. */
+export function formatBitRate(bytesPerSecond: number): string {
+  let value = 8 * bytesPerSecond;
+  let power = 0;
+  for (; value >= 1000 && power < 4; power++) value /= 1000;
+  return `${trimZeros(formatNumber(value))} ${['', 'k', 'M', 'G', 'T'][power]}bit/s`;
+}
+
 export const MEBIBYTE = 1024 * 1024;
 
 /** Formats bytes in the unit in which results state memory: `412 MiB`. */

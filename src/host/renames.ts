@@ -29,6 +29,7 @@ export const RENAMES: readonly Rename[] = [
   // Keys and keywords of scenario files
   { kind: 'key', from: 'judge', to: 'observe' },
   { kind: 'key', from: 'words', to: 'plugins' },
+  { kind: 'moved', from: 'price.responseSize', to: 'responseSize' },
   { kind: 'value', models: [...CACHES, 'caching/http-proxy'], param: 'start', from: 'auto', to: 'warm' },
   { kind: 'step', from: 'answer', to: 'respond' },
   { kind: 'step', from: 'together', to: 'parallel' },

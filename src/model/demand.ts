@@ -95,7 +95,7 @@ export interface Called {
 interface Answer {
   /** The probability that the result is null, which `if missing` tests. */
   readonly missing?: number;
-  /** The size of the response; default 256. The scenario's `responseSize` overrides any size but 0, which means that there is no response. */
+  /** The size of the response; default 256. A larger payload overrides any size but 0, which means that there is no response. */
   readonly bytes?: number;
   /** The data in the request that is answered, which is added to its size; see `Model.payloadBytes`. */
   readonly requestBytes?: number;

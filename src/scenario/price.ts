@@ -1,6 +1,4 @@
 /** The prices of a node group: the key `price`. */
-
-import * as z from 'zod';
 import type { Currency } from '../analysis/cost.js';
 import { field } from '../language/field.js';
 import { type Amounts, type PodSpec, requestsOf } from '../sim/pods/resources.js';
@@ -75,10 +73,6 @@ export const priceFields = {
     'The price of the data that the nodes send to other nodes and to clients.',
   ),
   ...trafficFields,
-  responseSize: z
-    .unknown()
-    .optional()
-    .meta({ description: 'The former place of the `responseSize` of the group.' }),
 };
 
 /** The CPU and memory for which one node pays. An amount is `undefined` if the group does not state it. */

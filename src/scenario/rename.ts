@@ -8,6 +8,8 @@ export type Rename = { readonly from: string; readonly to: string } & (
   | { readonly kind: 'model' }
   /** A top-level key of a scenario file. */
   | { readonly kind: 'key' }
+  /** A key of a node group that was in one of its sections. `from` is `section.key`. */
+  | { readonly kind: 'moved' }
   | { readonly kind: 'step' }
   | { readonly kind: 'fault' }
   | { readonly kind: 'expectation' }

@@ -116,14 +116,32 @@ export function currentPath(
       (each, { from, to }) => each.replace(new RegExp(`(?<=\\.\\d+\\.)${escaped(from)}(?=\\.|$)`, 'g'), to),
       renamed(3, paramRenames(renames, modelOf(keys[1]!))),
     );
+  const moved = ofKind(renames, 'moved').find(({ from }) => path === `nodes.${keys[1]}.${from}`);
+  if (moved !== undefined) return `nodes.${keys[1]}.${moved.to}`;
   return keys[0] === 'faults' ? renamed(2, ofKind(renames, 'fault')) : renamed(0, ofKind(renames, 'key'));
 }
 
 function upgradeGroup(pass: Pass, group: Node, path: string, model: AnyModel | undefined): Node {
-  return mapValues(group, (value, key) => {
+  return mapValues(model ? moveKeys(pass, group, path) : group, (value, key) => {
     if (key !== 'params') return upgradeKeywords(pass, value, key);
     return model === undefined ? value : upgradeParams(pass, value, join(path, key), model);
   });
+}
+
+/** Moves keys out of the sections of a node group. */
+function moveKeys(pass: Pass, group: Node, path: string): Node {
+  if (group.kind !== 'map') return group;
+  const known = ofKind(pass.renames, 'moved');
+  const entries = group.entries.flatMap((section): Entry[] => {
+    const { key, value } = section;
+    const moved = entriesIn(value).filter((each) => known.some(({ from }) => from === `${key}.${each.key}`));
+    if (value.kind !== 'map' || moved.length === 0) return [section];
+    return [
+      { ...section, value: { ...value, entries: value.entries.filter((each) => !moved.includes(each)) } },
+      ...moved.map((each) => ({ ...section, ...each, key: `${key}.${each.key}` })),
+    ];
+  });
+  return entries.length === group.entries.length ? group : renameKeys(pass, { ...group, entries }, path, known);
 }
 
 function upgradeParams(pass: Pass, params: Node, path: string, model: AnyModel): Node {

@@ -41,11 +41,15 @@ describe('the cost of a month', () => {
     ['execution: $0.0001/s', 10 * 0.05 * SECONDS * 0.0001],
     // A request to db, and a response.
     ['transfer: $0.09/GB', (10 * (256 + 256) * SECONDS * 0.09) / 1e9],
-    ['transfer: $0.09/GB, responseSize: 20kB', (10 * (256 + 20_000) * SECONDS * 0.09) / 1e9],
   ])('with %s', (price, expected) => {
     const costs = costsOf(system(price));
     expect(costs['cost(api)']).toBeCloseTo(expected, 6);
     expect(costs.cost).toBeCloseTo(expected + 100, 6);
+  });
+
+  test('with the size of a response', () => {
+    const costs = costsOf(system('transfer: $0.09/GB').replace('count: 3', '$&, responseSize: 20kB'));
+    expect(costs['cost(api)']).toBeCloseTo((10 * (256 + 20_000) * SECONDS * 0.09) / 1e9, 6);
   });
 
   test.each([
@@ -86,7 +90,7 @@ clients:
 });
 
 const ALL =
-  'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB, responseSize: 1KiB';
+  'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB';
 
 test('prices do not change the digest, and a run without prices meters nothing', () => {
   const [plain, priced] = ['', ALL].map(
@@ -134,7 +138,6 @@ test.each([
   [system('node: €1/h'), 7, 'an amount in €'],
   [system('node: 1/h'), 6, 'an amount such as $0.096/h'],
   [system('node: $1/GB'), 6, 'an amount such as $0.096/h'],
-  [system('node: $1/h, responseSize: 1kB'), 6, 'a price for transfer'],
   [system('memory: $1/h'), 6, 'a memory request'],
   [system('core: $1/h').replace('cores: 2, ', ''), 6, 'a limited number of cores'],
   [

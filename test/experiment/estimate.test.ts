@@ -178,9 +178,9 @@ describe('resources', () => {
 });
 
 test('cost and bandwidth follow the mean and the peak rate', () => {
-  const price = { node: '$1/h', request: '$1/million', transfer: '$0.10/GB', responseSize: '10kB' };
+  const price = { node: '$1/h', request: '$1/million', transfer: '$0.10/GB' };
   const [api] = of(
-    { api: service(['wait 1ms'], {}, { count: 2, price }) },
+    { api: service(['wait 1ms'], {}, { count: 2, price, responseSize: '10kB' }) },
     { arrivals: 'daily(100/s, peak=3)' },
   ).groups;
   expect(api!.sentPerSecond).toEqual(near(3e6));

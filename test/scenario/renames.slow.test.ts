@@ -107,6 +107,16 @@ test('the last setting wins, whichever name it uses', () => {
   expect(read(service(''), former).warnings).toMatchObject([{ setting: `--set ${FORMER}=7`, from: 'queue' }]);
 });
 
+test('the responseSize of a price moves to its group', () => {
+  const text = (keys: string) => service('').replace('model: service', `model: service, ${keys}`);
+  const current = read(text('responseSize: 1kB')).scenario;
+  const former = text('price: { responseSize: 1kB }');
+  expect(read(former)).toMatchObject({ scenario: current, warnings: [{ from: 'price.responseSize' }] });
+  const setting = { path: 'nodes.api.price.responseSize', value: '1kB' };
+  expect(read(text('responseSize: 2kB'), setting).scenario).toEqual(current);
+  expect(parseScenario(text('responseSize: 1kB, price: { responseSize: 1kB }'), options).ok).toBe(false);
+});
+
 test('a file cannot have both names', () => {
   expect(parseScenario(service('queue: 5, queueLimit: 6'), options)).toMatchObject({
     problems: [{ path: CURRENT }],

@@ -1,25 +1,35 @@
 /** Lists the unstated values that acted in the runs of a scenario. */
 import { type Assumed, EFFECTS } from '../../analysis/results/assumed.js';
-import { sumOf } from '../../kernel/collect.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
 import { settingOf } from '../../scenario/defaults/unstated.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
 
-/** Returns the field `assumed` of a result. Each value appears once, with the first of its effects. */
+const DIRECTIONS: readonly Assumed['effect'][] = ['sent', 'received'];
+
+export const isOfBandwidth = ({ effect }: Assumed): boolean => DIRECTIONS.includes(effect);
+
+/**
+ * Returns the field `assumed` of a result. Each value appears once, with the first of its effects. Every node transfers
+ * data, so only the bandwidth of the busiest one appears.
+ */
 export function assumedIn(
   { unstated = [] }: Scenario,
   runs: readonly Pick<RunSummary, 'effects'>[],
 ): { readonly assumed?: readonly Assumed[] } {
-  const assumed = unstated.flatMap((each, i): Assumed[] => {
+  const all = unstated.flatMap((each, i): Assumed[] => {
     const { text: value, watch } = each;
     const meanOf = (effect: Assumed['effect']) =>
       sumOf(runs, ({ effects }) => effects?.[i]?.[effect] ?? 0) / runs.length;
+    const possible = watch?.kind === 'traffic' ? [greatest(DIRECTIONS, meanOf)!] : EFFECTS;
     // Every node has at least one unit of a resource.
-    const effect = EFFECTS.find((one) => meanOf(one) > (watch?.kind === 'unlimited' ? 1 : 0));
+    const effect = possible.find((one) => meanOf(one) > (watch?.kind === 'unlimited' ? 1 : 0));
     if (effect === undefined) return [];
     const event = watch?.kind === 'event' && { event: watch.name };
     return [{ setting: settingOf(each), value, effect, ...event, amount: meanOf(effect) }];
   });
+  const busiest = greatest(all.filter(isOfBandwidth), ({ amount }) => amount);
+  const assumed = all.filter((each) => !isOfBandwidth(each) || each === busiest);
   assumed.sort((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
   return assumed.length === 0 ? {} : { assumed };
 }

@@ -1,7 +1,5 @@
 /** What the runs of a scenario show about memory and restarts, and what they cannot show. */
 import { MEBIBYTE } from '../../analysis/format.js';
-import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { utilisationOf } from '../../analysis/metrics/resource.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { Result, Row } from '../../analysis/results/result.js';
@@ -11,7 +9,6 @@ import { greatest, groupedBy } from '../../kernel/collect.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { CPU_LIMIT } from '../../sim/pods/resources.js';
 import { changeOf } from '../run/constant-load.js';
 
 export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
@@ -98,18 +95,3 @@ export function podFieldsOf(runs: Runs, shown: string): Pick<Result, 'pods'> {
   );
   return pods.length === 0 ? {} : { pods };
 }
-
-/** The utilisation of each CPU limit. Under a limit, that of the cores says little. */
-export const cpuLimitRows = (metrics: Metrics): readonly Row[] =>
-  [...metrics.meters.values()]
-    .filter(({ name }) => name === CPU_LIMIT)
-    .map((limit) => ({
-      metric: 'utilisation',
-      of: `${limit.group} ${CPU_LIMIT}`,
-      operation: 'all',
-      value: utilisationOf(limit) ?? 0,
-      unit: 'ratio',
-      ciLow: null,
-      ciHigh: null,
-      runs: metrics.runs,
-    }));

@@ -5,6 +5,7 @@
  * in memory.
  */
 
+import { meterRows } from '../evaluate/meter-rows.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
@@ -31,7 +32,7 @@ import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
-import { cpuLimitRows, podFieldsOf, podRows } from '../evaluate/pods.js';
+import { podFieldsOf, podRows } from '../evaluate/pods.js';
 import { outcomeOfPeriod, type RunFacts } from '../evaluate/reasons.js';
 import { costRows } from '../evaluate/statistics/costs.js';
 import { extensionOf } from '../evaluate/statistics/extension.js';
@@ -211,7 +212,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     expectations,
     rows: [
       ...rows,
-      ...cpuLimitRows(merged),
+      ...meterRows(scenario, merged),
       ...peakRows(scenario, merged),
       ...sizes.rows(),
       ...podRows(runs),

@@ -1,4 +1,6 @@
 /** Measures what the unstated values of a scenario did in one run. */
+import { isRecorded, resultOf } from '../../analysis/observed.js';
+import { TRAFFIC } from '../../sim/wire/traffic.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
@@ -21,6 +23,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return {};
     case 'load':
       return { load: 1 };
+    case 'traffic':
+      return (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || {};
     case 'shedding':
       return { rejected: failed('shed', () => true) };
     case 'balancer':

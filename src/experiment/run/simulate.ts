@@ -4,6 +4,7 @@
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
 
+import { trafficObserver } from '../../sim/wire/traffic.js';
 import type { ServedRead } from '../../analysis/history/version-order.js';
 import { LiveMetrics } from '../../analysis/metrics/live-metrics.js';
 import { emptyMetrics, type Metrics } from '../../analysis/metrics/metrics.js';
@@ -233,13 +234,16 @@ function deploy(world: World, scenario: Scenario, models: Models): Control {
   return control;
 }
 
-/** Attaches the observers that the expectations, the sessions and the prices need. Returns the billing, if there are prices. */
+/** Attaches the observers that the expectations, the sessions, the sizes and the prices need. Returns the billing, if there are prices. */
 function observe(world: World, scenario: Scenario, needs: Needs) {
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
   sampleConnections(world);
   const billing = billingOf(scenario, world);
-  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
+  const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
+  const own = [billing?.observer, traffic].flatMap((observer) => (observer ? { observer, expectations: [] } : []));
+  const wanted = needs.recordings;
+  const recordings = own.length === 0 ? wanted : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
   world.observers = recordings && observersOf(world, recordings);
   world.lineage = lineageOf(scenario, world, needs);
   return billing;

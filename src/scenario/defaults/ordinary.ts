@@ -1,4 +1,5 @@
 /** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
+import { sizesIn } from '../sizes.js';
 import type { Node } from '../../language/document.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { isNull, type PathProblem } from '../../language/section.js';
@@ -43,6 +44,7 @@ export function withOrdinaryDefaults(
     ...keys.unstated,
     ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
     ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
+    ...unstatedBandwidths(scenario, models, isStated),
   ];
   return {
     scenario: withUnstated(scenario, unstated),
@@ -71,6 +73,15 @@ function unstatedLoad(
     ...entry('maxInFlight', String(maxInFlight), 'shedding'),
     ...(isMixed ? entry('operations', `{ ${shares.join(', ')} }`, 'load') : []),
   ];
+}
+
+/** Unlimited bandwidth can decide an answer only if the file states sizes. */
+function unstatedBandwidths(scenario: Scenario, models: Models, isStated: IsStated): readonly Unstated[] {
+  const sizes = [...(sizesIn(scenario, models)?.values() ?? [])];
+  if (!sizes.some((each) => each.requestSize ?? each.responseSize)) return [];
+  return scenario.nodes
+    .filter(({ name }) => !isStated('nodes', name, 'bandwidth'))
+    .map(({ name: group }) => ({ section: 'nodes', group, path: ['bandwidth'], text: 'unlimited', watch: { kind: 'traffic' } }));
 }
 
 const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathProblem => ({

@@ -35,6 +35,8 @@ export type Watch =
     }
   /** A node uses more than one unit of an unlimited resource on average. */
   | { readonly kind: 'unlimited'; readonly resource: string; readonly isHardware: boolean }
+  /** The nodes transfer data without a limit on their bandwidth. */
+  | { readonly kind: 'traffic' }
   /** The model records this counter or condition. */
   | { readonly kind: 'event'; readonly name: string }
   /** The value describes the load, so it acts in every run. */

@@ -9,6 +9,7 @@
  * {@link resolveBound} decides which form applies, because that depends on the scenario's groups.
  */
 
+import { type Bandwidth, NETWORK } from '../../sim/wire/sizes.js';
 import type { Share } from '../../analysis/metrics/metrics.js';
 import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
 import {
@@ -101,6 +102,7 @@ export interface Known {
   readonly keyClasses?: readonly KeyClass[] | undefined;
   /** The measured resources of each node group that was parsed without errors, by name. */
   readonly resources: ReadonlyMap<string, Readonly<Record<string, Resource>>>;
+  readonly bandwidths: ReadonlyMap<string, Bandwidth | undefined>;
 }
 
 /** Resolves the names in a bound, or returns what is wrong with them. */
@@ -120,6 +122,7 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
       ofPart(read, group) ??
       ofConnections(read, group) ??
       ofCpuLimit(read, group) ??
+      ofBandwidth(read, group, known) ??
       ofKeyClass(read, group, known) ??
       ofModel(read, group) ??
       ofStation(read as Bound, group, known)
@@ -376,12 +379,20 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
       expected: `a measure, a resource or an operation of ${of}`,
       hint: `did you mean ${of}.${meant}?`,
     };
-  const named = resource === undefined ? impliedResource(metric, statistic, specs, group) : { resource };
+  const named = resource === undefined ? impliedResource(metric, statistic, specs, metersOf(group, known)) : { resource };
   return { ...bound, operation: jobClass, station: { ...named, statistic: statistic ?? 'sojourn' } };
 }
 
 /** Only a group with a CPU limit has this measure. */
 const hasCpuLimit = (group: Group): boolean => THROTTLED in measuresOf(group);
+
+/** The limited resources of a group that have a utilisation, but no servers. */
+const metersOf = (group: Group, { bandwidths }: Known): readonly string[] => [
+  ...(hasCpuLimit(group) ? [CPU_LIMIT] : []),
+  ...(['in', 'out'] as const).flatMap((each) => (Number.isFinite(bandwidths.get(group.name)?.[each]) ? NETWORK[each] : [])),
+];
+
+const isOfNetwork = (resource: string | undefined) => resource === NETWORK.in || resource === NETWORK.out;
 
 /**
  * What a bound means if it names no resource. Work is timed and counted at the first resource. An unlimited resource has
@@ -391,12 +402,12 @@ function impliedResource(
   { kind }: Metric,
   statistic: StationPart['statistic'] | undefined,
   specs: Readonly<Record<string, Resource>>,
-  group: Group,
+  meters: readonly string[],
 ): Pick<StationPart, 'resource' | 'among'> {
   const names = Object.keys(specs);
   const limited = names.filter((name) => specs[name]!.servers < Infinity);
   if (kind === 'utilisation') {
-    const among = hasCpuLimit(group) ? [...limited, CPU_LIMIT] : limited;
+    const among = [...limited, ...meters];
     if (among.some((name) => name !== names[0])) return { resource: among[0]!, among };
   }
   const isOfQueue = kind === 'queue' || kind === 'delayed' || statistic === 'wait';
@@ -418,14 +429,27 @@ function ofCpuLimit(read: Bound | Measured, group: Group): Bound | Misuse | unde
   };
 }
 
-/** Windows follow the jobs of one resource, so they cannot apply to the busiest of several, or to a CPU limit. */
+/** Resolves `utilisation(api.network-out) < 70%`. */
+function ofBandwidth(read: Bound | Measured, group: Group, known: Known): Bound | Misuse | undefined {
+  if (read.kind !== 'bound' || !isOfNetwork(read.operation)) return undefined;
+  const { operation: resource, metric, during } = read;
+  if (metric.kind === 'utilisation' && during === 'always' && metersOf(group, known).includes(resource))
+    return { ...read, operation: undefined, station: { resource, statistic: 'sojourn' } };
+  return {
+    keyword: resource,
+    expected: 'the utilisation, over the whole run, of a group that has a bandwidth',
+    hint: `such as utilisation(${group.name}.${resource}) < 70%, with bandwidth: 1Gbps`,
+  };
+}
+
+/** Windows follow the jobs of one resource, so they cannot apply to the busiest of several, a CPU limit or a bandwidth. */
 export function misuseInWindows(bound: Bound | Measured): Misuse | undefined {
   if (bound.kind !== 'bound' || bound.station === undefined) return undefined;
   const { of, station } = bound;
   const { among = [station.resource] } = station;
-  if (among.length === 1 && among[0] !== CPU_LIMIT) return undefined;
+  if (among.length === 1 && among[0] !== CPU_LIMIT && !isOfNetwork(among[0])) return undefined;
   const examples = among.map((name) =>
-    name === CPU_LIMIT ? `mean(${of}.${THROTTLED})` : `utilisation(${of}.${name})`,
+    name === CPU_LIMIT ? `mean(${of}.${THROTTLED})` : isOfNetwork(name) ? `series(${of}, ${name}, busiest)` : `utilisation(${of}.${name})`,
   );
   return {
     keyword: of,

@@ -38,6 +38,7 @@ export function readExpectations(
       return measured.length === 0 ? [] : [[name, Object.fromEntries(measured)] as const];
     }),
   );
+  const bandwidths = new Map(nodes.map(({ name, bandwidth }) => [name, bandwidth]));
   const broken = [...groups.values()].filter(
     ({ name, kind }) => kind === 'nodes' && nodes.every((each) => each.name !== name),
   );
@@ -70,7 +71,7 @@ export function readExpectations(
       measured > 0 &&
       misfitOf(read.value, measured);
     const named =
-      misfit || resolveExpectation(read.value, { groups, resources, keyClasses: context.keyClasses });
+      misfit || resolveExpectation(read.value, { groups, resources, bandwidths, keyClasses: context.keyClasses });
     // An invalid group may have had prices.
     const isCost = 'kind' in named && named.kind === 'cost' && broken.length === 0;
     const resolved =

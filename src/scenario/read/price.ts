@@ -85,7 +85,7 @@ export function readPrice(
         `${model.name} has none; put this price on the nodes that serve the requests`,
       );
   else if (!('request' in model.on))
-    for (const key of ['request', 'execution', 'responseSize'] as const)
+    for (const key of ['request', 'execution'] as const)
       never(key, 'a group that receives requests', `${model.name} receives none`);
   if (context.regions?.length === 0)
     for (const key of TRAFFIC_KEYS)

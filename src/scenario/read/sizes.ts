@@ -1,6 +1,6 @@
 /** Reads `requestSize`, `responseSize` and `bandwidth`. */
 import type * as z from 'zod';
-import { childOf, type Node } from '../../language/document.js';
+import type { Node } from '../../language/document.js';
 import { join, readFields, received } from '../../language/section.js';
 import type { OperationKinds } from '../../model/operations.js';
 import {
@@ -27,12 +27,9 @@ export function readNodeSizes(
   place: Place,
   { node }: NodeSection,
 ): Sizes & { readonly bandwidth?: Bandwidth } {
-  const price = node('price');
-  const ofPrice = price && childOf(price, 'responseSize');
   const requestSize = readTable(place, 'requestSize', node('requestSize'));
   const responseSize =
-    readTable(place, 'responseSize', node('responseSize')) ??
-    readTable({ ...place, path: join(place.path, 'price') }, 'responseSize', ofPrice);
+    readTable(place, 'responseSize', node('responseSize'));
   const bandwidth = readBandwidth(place, node('bandwidth'));
   return {
     ...(requestSize && { requestSize }),

@@ -85,7 +85,7 @@ export const FAILURES: Readonly<Record<string, Readonly<Record<string, Overrides
   video: {
     'one encoder': { 'nodes.encoders.count': '1' },
     'over budget': { 'nodes.encoders.count': '8' },
-    'large segments': { 'nodes.cdn.price.responseSize': '3.2MB' },
+    'large segments': { 'nodes.cdn.responseSize': '3.2MB' },
   },
   'web-crawler': {
     'one queue': { 'nodes.frontier.params.maxUnackedPerKey': 'unlimited' },

@@ -93,7 +93,18 @@ test.each([
 ])('limit names the bandwidth of a saturated link: %s', (network, subject) => {
   const nodes = `
   api: { model: service, params: { operations: [ call files ] } }
-  files: { model: service, price: { transfer: $0.01/GB, responseSize: 10KB } }`;
+  files: { model: service, responseSize: 10KB }`;
   const found = limit(design(nodes, 'mean(users) < 30ms', `network: { ${network} }`));
   expect(named(found)).toEqual([subject]);
+});
+
+test.each([
+  ['1MB/s', '1GB/s', 'the bandwidth of files'],
+  ['1GB/s', '1MB/s', 'the bandwidth between zones'],
+])('limit names the narrower of a card of %s and a shared link of %s', (card, link, subject) => {
+  const nodes = `
+  api: { model: service, placement: a, params: { operations: [ call files ] } }
+  files: { model: service, placement: b, responseSize: 10KB, bandwidth: ${card} }`;
+  const rest = `regions: { us: { zones: [ a, b ] } }\nnetwork: { zoneBandwidth: ${link} }`;
+  expect(named(limit(design(nodes, 'mean(users) < 30ms', rest)))).toEqual([subject]);
 });

@@ -26,7 +26,7 @@ test('a response of the stated size takes its time on a link with a bandwidth', 
 duration: 2s
 network: { latency: 0s, bandwidth: 10MB/s }
 nodes:
-  api: { model: service, params: { operations: [ respond ok ] }, price: { transfer: $1/GB, responseSize: 1MB } }
+  api: { model: service, params: { operations: [ respond ok ] }, responseSize: 1MB }
 clients: { app: { target: api, arrivals: constant(2/s) } }`,
     {},
   );

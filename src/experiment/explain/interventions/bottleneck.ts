@@ -112,7 +112,8 @@ async function bestAttempt(
 }
 
 /** A limit may only wait for hardware, more nodes enlarge all resources of a group, and less work always helps. */
-function rankOf({ factor: { role, resource } }: Candidate): number {
+function rankOf({ factor: { role, resource }, relieves }: Candidate): number {
+  if (role === 'hardware' && relieves) return 1;
   if (resource === undefined) return role === 'work' ? 4 : 3;
   return role === 'hardware' ? 1 : 2;
 }

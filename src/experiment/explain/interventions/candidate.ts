@@ -33,6 +33,8 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
   readonly hasOptimum?: true;
   /** Set if it makes fewer or later retries, hedged requests or reconnections. */
   readonly curbsRepeats?: boolean;
+  /** The resources that it relieves, if there are several. Without a group, they may belong to any group. */
+  readonly relieves?: { readonly group?: string; readonly resources: readonly string[] };
   /** A factor on its priority. For example, a short step of a service has a low weight. */
   readonly weight: number;
 }

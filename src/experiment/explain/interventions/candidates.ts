@@ -1,5 +1,7 @@
 /** Lists everything that a search may change in a scenario, from what parameters and families declare. */
 
+import { linksIn } from '../../../scenario/sizes.js';
+import { NETWORK, SIZE_KEYS } from '../../../sim/wire/sizes.js';
 import type { Factor } from '../../../analysis/results/advice.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
@@ -56,6 +58,8 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
       ofProposals,
     ),
     ...ofLinks(scenario, stated),
+    ...ofSharedBandwidths(scenario, stated),
+    ...ofSizes(scenario, stated),
     ...ofEnvironment(scenario, stated),
   ].flatMap((each) => withoutStated(each, stated));
 }
@@ -344,9 +348,12 @@ function ofProposals(sizes: readonly Proposal[]): Candidate {
   };
 }
 
+/** A large transfer is slow even on an idle link. */
+const MORE_BANDWIDTH: Change = { role: 'hardware', to: 'more', against: ['overload', 'latency'] };
+const LEVELS = ['zone', 'region'] as const;
+
 /** The bandwidth of the network and of each link rule, if it is limited. The queue of a link is a resource of the sender. */
 function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
-  const more: Change = { role: 'hardware', to: 'more', against: ['overload'] };
   const all = {
     section: 'network',
     key: 'bandwidth',
@@ -363,9 +370,47 @@ function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
       group,
       subject: `the bandwidth ${group === receiver ? `within ${group}` : `from ${group} to ${receiver}`}`,
     };
-    return ofSite(site, { ...more, resource: `link to ${receiver}` }, stated);
+    return ofSite(site, { ...MORE_BANDWIDTH, resource: `link to ${receiver}` }, stated);
   });
-  return [...ofSite(all, more, stated), ...ofRules].filter(addsCapacity);
+  return [...ofSite(all, MORE_BANDWIDTH, stated), ...ofRules].filter(addsCapacity);
+}
+
+/** The bandwidth of the nodes of each group, and of the links between zones and between regions. */
+function ofSharedBandwidths(scenario: Scenario, stated: Stated): Candidate[] {
+  const raised = (section: string, key: string, subject: string, relieves: NonNullable<Candidate['relieves']>) =>
+    ofSite({ ...relieves, section, key, subject, byDefault: undefined }, MORE_BANDWIDTH, stated).map((each) => ({ ...each, relieves }));
+  const ofNodes = { bandwidth: [NETWORK.in, NETWORK.out], 'bandwidth.in': [NETWORK.in], 'bandwidth.out': [NETWORK.out] };
+  return [
+    ...scenario.nodes.flatMap(({ name: group }) =>
+      Object.entries(ofNodes).flatMap(([key, resources]) => raised(`nodes.${group}`, key, `the ${key} of ${group}`, { group, resources })),
+    ),
+    ...LEVELS.flatMap((level) =>
+      raised('network', `${level}Bandwidth`, `the bandwidth between ${level}s`, { resources: linksIn(scenario, level) }),
+    ),
+  ].filter(addsCapacity);
+}
+
+/** A size is a fact about the work. Its data may cross any channel. */
+function ofSizes(scenario: Scenario, stated: Stated): Candidate[] {
+  const groups = [...scenario.nodes, ...scenario.clients].map(({ name }) => name);
+  const resources = [
+    ...Object.values(NETWORK),
+    ...LEVELS.flatMap((level) => linksIn(scenario, level)),
+    ...groups.map((name) => `link to ${name}`),
+  ];
+  return [...stated.values.keys()].flatMap((path) => {
+    const [section, group = '', key = '', ...operation] = path.split('.');
+    if (!groups.includes(group) || !['size', ...SIZE_KEYS].includes(key)) return [];
+    const site = {
+      section: `${section}.${group}`,
+      key: [key, ...operation].join('.'),
+      group,
+      subject: `the ${key} of ${[group, ...operation].join('.')}`,
+      byDefault: undefined,
+      isDistribution: true,
+    };
+    return ofSite(site, change.work(['latency', 'overload', 'cost']), stated).map((each) => ({ ...each, relieves: { resources } }));
+  });
 }
 
 function ofEnvironment(scenario: Scenario, stated: Stated): Candidate[] {

@@ -22,7 +22,7 @@ const WHOLE_NUMBERS = [...ROUND_NUMBERS.filter(Number.isInteger), 7, 9].sort((a,
 /**
  * Returns the values within `factorMax`, the nearest first. The list is empty if the text has no number above 0.
  *
- * @param isDistribution whether all durations are scaled together; otherwise only the first number changes
+ * @param isDistribution whether all durations, or all sizes, are scaled together; otherwise only the first number changes
  */
 export function ladderOf(
   text: string,
@@ -31,8 +31,8 @@ export function ladderOf(
   isDistribution: boolean,
 ): Rung[] {
   const numbers = numbersIn(text).filter(({ number }) => number > 0);
-  const durations = isDistribution ? numbers.filter((each) => durationOf(each) !== undefined) : [];
-  const changed = durations.length > 0 ? durations : numbers.slice(0, 1);
+  const amounts = isDistribution ? numbers.filter((each) => durationOf(each) !== undefined || isSize(each)) : [];
+  const changed = amounts.length > 0 ? amounts : numbers.slice(0, 1);
   const [first] = changed;
   if (first === undefined) return [];
   const current = durationOf(first) ?? first.number;
@@ -56,6 +56,8 @@ function durationOf({ number, unit }: NumberIn): number | undefined {
   const read = unit === '' || unit === 'm' ? undefined : parseQuantity('duration', `${number}${unit}`);
   return read?.ok ? read.value : undefined;
 }
+
+const isSize = ({ unit }: NumberIn): boolean => unit !== '' && parseQuantity('size', `1${unit}`).ok;
 
 function scaledText(text: string, numbers: readonly NumberIn[], ratio: number): string {
   const rounded = (value: number) => Number((value * ratio).toPrecision(2));

@@ -1,5 +1,6 @@
 /** Reduces the runs of a variant to what a search compares: verdicts, successes, cost and the pressure on resources. */
 
+import type { Candidate } from './candidate.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis/metrics/resource.js';
@@ -112,6 +113,15 @@ export const pressureAt = ({ pressures }: Observation, group?: string, resource?
       each.group === group && each.resource === (resource ?? each.resource) ? each.value : [],
     ),
   );
+
+/** The highest pressure on the resources that a candidate relieves. */
+export function pressureOn(observation: Observation, { factor, relieves }: Candidate): number {
+  if (relieves === undefined) return pressureAt(observation, factor.group, factor.resource);
+  const relieved = observation.pressures.filter(
+    ({ group, resource }) => group === (relieves.group ?? group) && relieves.resources.includes(resource),
+  );
+  return Math.max(0, ...relieved.map(({ value }) => value));
+}
 
 /** The pressure on a resource that rejects work, or on a saturated one without a queue. */
 const PRESSURE_WITHOUT_QUEUE = 0.7;

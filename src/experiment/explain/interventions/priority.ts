@@ -21,7 +21,7 @@ import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { addsCapacity, breaksLoop, type Candidate } from './candidate.js';
 import { totalDuration } from './ladder.js';
-import { type Observation, pressureAt } from './observation.js';
+import { type Observation, pressureAt, pressureOn } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
 export interface Clues {
@@ -93,6 +93,10 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     const own =
       factor.callee === undefined && subjects.includes(group ?? '') && role === 'setting' ? DEFAULT : 0;
     const general = Math.max(likely, own) * weight * (isStated ? 1 : DEFAULT) * (givesUp ? GIVING_UP : 1);
+    if (candidate.relieves)
+      return addsCapacity(candidate)
+        ? Math.max(pressureOn(observation, candidate), 0.3 * general)
+        : NEIGHBOUR * Math.max(pressureOn(observation, candidate), general);
     // A release stops one node after another, so a shorter timer can be waited out several times.
     if (!addsCapacity(candidate)) return Math.max(NEIGHBOUR * general, isReplaced ? ALIKE * waited : 0);
     return resource === undefined

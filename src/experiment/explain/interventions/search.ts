@@ -9,7 +9,7 @@
 import { greatest, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
-import { pressureAt } from './observation.js';
+import { pressureOn } from './observation.js';
 import { type Clues, priorityIn } from './priority.js';
 import { type Score, usedBy } from './score.js';
 
@@ -292,8 +292,7 @@ const outlastsRun = ({ isMet, observation: { verdict, expectations } }: Score, {
 
 /** Whether the candidate enlarges a resource that is under pressure in this variant. */
 export function relieves(candidate: Candidate, { observation }: Score): boolean {
-  const { group, resource } = candidate.factor;
-  return addsCapacity(candidate) && pressureAt(observation, group, resource) >= PRESSED;
+  return addsCapacity(candidate) && pressureOn(observation, candidate) >= PRESSED;
 }
 
 export const pressureIn = ({ observation }: Score, group: string, resource: string) =>

@@ -53,6 +53,6 @@ function pathBeyond(index: number, { scenario, system }: Clues, { expectations }
 const allCapacities = (candidates: readonly Candidate[], screen: Screen): readonly Move[] =>
   candidates.filter(addsCapacity).reduce<readonly Move[]>((moves, candidate) => {
     const { group, resource } = candidate.factor;
-    const by = group !== undefined && resource === undefined ? 2 : Infinity;
+    const by = group !== undefined && resource === undefined && !candidate.relieves ? 2 : Infinity;
     return (isApart(moves, candidate) && extended(moves, candidate, screen, by)) || moves;
   }, []);

@@ -112,7 +112,7 @@ function ranked(
     )
     .map(
       ({
-        each: { causedBy, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
+        each: { causedBy, nodesFor, isHeld, isChannel, waitsFor, waitsForGroup, serversPerQueue, ...shown },
         factor,
       }) => ({
         ...shown,

@@ -66,7 +66,8 @@ export function groupOf(
       .filter(({ rate }) => rate > 0)
       .sort((a, b) => b.rate - a.rate),
     sentPerSecond: total('sent', 'peak'),
-    responseSize: null,
+    receivedPerSecond: total('received', 'peak'),
+    responseSize: total('payloads', 'peak') > 0 ? total('responses', 'peak') / (sumOf(own, (visit) => rateOf(visit, 'peak')) || 1) : null,
     storage:
       stored === 0
         ? null

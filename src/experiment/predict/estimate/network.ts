@@ -1,4 +1,5 @@
 /** The mean latency and the bandwidth between two groups. */
+import { linkBetween } from '../../../sim/wire/sizes.js';
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
 import { mean, variance } from '../../../language/distributions/index.js';
@@ -18,6 +19,8 @@ export interface Path {
   slowest(count: number): number;
   /** Bytes per second from one node to one other node. */
   readonly bandwidth: number;
+  /** The limited links between zones or regions, each with the share of the messages that cross it. */
+  readonly links: readonly { readonly resource: string; readonly capacity: number; readonly share: number }[];
   /** The shares of the messages that cross zones within a region, and that cross regions. */
   readonly betweenZones: number;
   readonly betweenRegions: number;
@@ -90,9 +93,18 @@ export function pathBetween(
       farthest +
       Math.min(Math.sqrt(log(count) * variance(latency)), (count - 1) * mean(latency)),
     bandwidth: rulesFor(touches).bandwidth,
+    links: from.model && to.model ? pairs.flatMap(({ a, b, share }) => (a && b ? linksOf(network, a, b, share) : [])) : [],
     betweenZones: shareOf((a, b) => a.region === b.region && a.zone && b.zone && a.zone !== b.zone),
     betweenRegions: shareOf((a, b) => a.region !== b.region),
   };
+}
+
+function linksOf(network: Scenario['network'], from: Site, to: Site, share: number): Path['links'] {
+  const level = from.region === to.region ? 'zone' : 'region';
+  const capacity = network[`${level}Bandwidth`] ?? Infinity;
+  return from !== to && from[level] && to[level] && share > 0 && capacity < Infinity
+    ? [{ resource: linkBetween(from[level], to[level]), capacity, share }]
+    : [];
 }
 
 /** Whether the selector matches all nodes of the group. */

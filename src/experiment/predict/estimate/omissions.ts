@@ -6,7 +6,7 @@
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { erlangC } from '../../../analysis/stats/theory/erlang.js';
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
-import { log } from '../../../kernel/math.js';
+import { exp, log } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DISTRIBUTIONS, mean } from '../../../language/distributions/index.js';
 import { keyBands } from '../../../language/keys/index.js';
@@ -55,6 +55,7 @@ export function omissionsOf(
     ...members.flatMap((member) => gapsOf(member, system, scenario, estimated)),
     ...ofMisses(coldCaches(scenario, system), 'the misses of a cache that starts empty in a run', system),
     ...ofMisses(behindCaches(system.visits), 'that a cache gets only the misses of another one', system),
+    ...ofUnwrittenKeys(scenario, system),
   ];
   const all = [
     ...gaps.flatMap((gap) => affectedBy(gap, system, scenario, estimated)),
@@ -89,6 +90,9 @@ function gapsOf(
     (visit) => system.isRoot(visit) && visit.tally.sums.some(({ what }) => what === 'toPeers'),
   );
   const heldByKey = loaded.filter((each) => each.group === group && each.scope === 'key' && each.isHeld);
+  const isPartitionedUnevenly = own.some(({ tally, busiest: ofCaller }) =>
+    tally.uses.some(({ busiest, isChannel }) => !isChannel && busiest && busiest !== ofCaller && nodes * busiest(nodes) > 1 + CHANGE_MAX),
+  );
   const gaps: (Omit<Gap, 'group'> | false)[] = [
     isReached &&
       undescribed.length > 0 && {
@@ -98,6 +102,7 @@ function gapsOf(
     nodes > 1 &&
       scalable.of(model) !== true &&
       !hasHeartbeats && { what: 'messages between the nodes of a group', affects: { prices: ['transfer'] } },
+    isPartitionedUnevenly && { what: 'that partitions divide the traffic unevenly', affects: { resources: channelsOf(group, loaded) } },
     (scenario.keyClasses?.length ?? 0) > 0 && {
       what: 'that the keys of one class may take longer than the mean',
       affects: { resources: heldByKey.map(({ resource }) => resource) },
@@ -121,6 +126,20 @@ function coldCaches({ clients }: Scenario, { visits }: System): readonly Visit[]
   const lookUps = visits.filter(({ tally }) => tally.caches.some(({ start }) => start !== undefined));
   const isWarm = (visit: Visit) => fills(visit) && visit.tally.caches.every(({ start }) => start === 'warm');
   return lookUps.filter(({ group }) => !lookUps.some((other) => other.group === group && isWarm(other)));
+}
+
+const channelsOf = (group: string, loaded: readonly Loaded[]): readonly string[] =>
+  loaded.flatMap((each) => (each.group === group && each.isChannel ? each.resource : []));
+
+/** An estimate assumes that every key has a value. In a run, a key has none until it is written. */
+function ofUnwrittenKeys({ warmUp }: Scenario, { visits, payloads }: System): Gap[] {
+  const reads = visits.filter((visit) => {
+    const written = payloads?.valuesReadBy(visit);
+    return written && exp((-written.rate * warmUp) / SECOND / visit.source.keys.count) > CHANGE_MAX;
+  });
+  return visits
+    .filter((visit) => reads.some((read) => reached([visit]).has(read)))
+    .map(({ group }) => ({ what: 'that a key has no data until a run writes it', group: group.name, affects: { prices: ['transfer'] } }));
 }
 
 /** What depends on the hit ratio of these look-ups. */
@@ -171,6 +190,7 @@ function affectedBy(
   const { group: owner = group, resources = [], prices = [] } = affects;
   return [
     ...(resources === 'all' ? [null] : resources).map((name) => resource(owner, name)),
+    ...(prices.includes('transfer') ? channelsOf(owner, loaded) : []).map((name) => resource(owner, name)),
     ...costs(owner, prices),
     ...(affects.resources !== undefined && prices.includes('execution') ? waitingFor(owner) : []),
   ];
@@ -279,6 +299,11 @@ function delaysOf(
     });
   return {
     waits: new Map(waits),
+    channels: new Map(
+      loaded
+        .filter((each) => each.isChannel && (isIrregular || each.utilisation >= 1))
+        .map((each) => [`${each.group} ${each.resource}`, Math.min(each.utilisation, UTILISATION_MAX)]),
+    ),
     ofBatcher: (servers, batches) => batcherDelay(servers, batches, isIrregular),
     // The largest of n exponential times is about 1 + ln n times their mean.
     slowest: (group, count) => (count > 1 && hasRandomTimes(group) ? 1 + log(count) : 1),

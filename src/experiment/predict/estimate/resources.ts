@@ -13,6 +13,7 @@ const SIZES_TRIED = 64;
 
 export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNeeded' | 'nodesMax'> {
   readonly isHeld: boolean;
+  readonly isChannel: boolean;
   /** The capacity of one node, or of what the group or a key shares. */
   readonly serversPerQueue: number;
   /** Whether the requests that hold this resource wait for the resource `other`. */
@@ -81,6 +82,7 @@ function loadedBy(all: readonly Use[], isRoot: (visit: Visit) => boolean): Loade
     capacity: capacity * scale,
     utilisation: (used + idle) / capacity,
     serversPerQueue: capacity,
+    isChannel: uses[0]!.isChannel === true,
     isHeld: uses.some(({ isHeld }) => isHeld),
     waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
     waitsForGroup: (name) => hasVisitTo(awaited, name),
@@ -158,7 +160,19 @@ function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => bool
   const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
   // Background work that takes no time only declares that the resource may be idle.
   const used = all.filter(({ visit, each, memory }) => each > 0 || memory !== undefined || !isRoot(visit));
-  return [...groupedBy(used, resourceKeyOf).values()].map(ofBusiestKey);
+  const byResource = groupedBy(used, (use) => (isSharedLink(use) ? use.resource : resourceKeyOf(use)));
+  return [...byResource.values()].flatMap((uses) => (isSharedLink(uses[0]!) ? forEachSender(uses) : [ofBusiestKey(uses)]));
+}
+
+const isSharedLink = ({ isChannel, per }: Usage) => isChannel && per === 'group';
+
+/** As in a run, each group that sends over a shared link reports all of its traffic. The largest sender comes first. */
+function forEachSender(uses: readonly Use[]): readonly (readonly Use[])[] {
+  const bytesOf = (own: readonly Use[]) =>
+    sumOf(own, ({ visit, times, spread, each }) => visit.source.peak * visit.ratio * times * spread.any * each);
+  return [...groupedBy(uses, ({ group }) => group)]
+    .sort(([, a], [, b]) => bytesOf(b) - bytesOf(a))
+    .map(([group]) => uses.map((use) => ({ ...use, group })));
 }
 
 /** The busiest keys of all sources are assumed to be the same key, except that no source shares a client's own key. */

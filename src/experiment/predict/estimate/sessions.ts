@@ -24,14 +24,15 @@ export function holdSessions(sessions: Sessions, at: DemandPosition): void {
     visit: { ...at.visit, tally },
     awaited: [],
   });
-  const hopsOf = ({ calls }: Tally, share: number, before: readonly Member[]): Sessions['hops'] =>
+  const hopsOf = ({ calls }: Tally, share: number, before: readonly Member[]): Sessions['legs'] =>
     calls.flatMap(({ to: { group, tally: next }, times }) => {
-      const hop = { group, share: share * times };
+      const hop = { caller: before.at(-1) ?? at.visit.group, group, share: share * times };
       if (holders.includes(group.name)) return hop;
       const isProxy = forwards.of(group.model) !== undefined && !before.includes(group);
       return isProxy ? [hop, ...hopsOf(next, hop.share, [...before, group])] : [];
     });
-  sessions.hops = [...groupedBy(hopsOf(tally, 1, []), ({ group }) => group)].map(([group, hops]) => ({
+  sessions.legs = hopsOf(tally, 1, []);
+  sessions.hops = [...groupedBy(sessions.legs, ({ group }) => group)].map(([group, hops]) => ({
     group,
     share: sumOf(hops, ({ share }) => share),
   }));
@@ -54,11 +55,16 @@ export function withHandshake({ source: { sessions }, group, operation }: Visit,
   return [cpuOf(group, sessions.spec.cpu), hasSteps && steps];
 }
 
-/** A node spends `message` to read a pushed message, and again for each receiver. The broker writes to each such node. */
+/**
+ * A node spends `message` to read a pushed message, and again for each receiver. The broker writes to each such node.
+ *
+ * @param send counts a frame from the nodes at a position to any node of a group
+ */
 export function walkPush(
   { sessions: name, via }: Extract<DemandNode, { kind: 'push' }>,
-  { spec, count, keys, hops, holders }: Sessions,
+  { spec, count, keys, hops, legs, holders }: Sessions,
   at: DemandPosition,
+  send: (from: DemandPosition, to: Member) => void,
 ): void {
   const { source, group: sender, tally } = at.visit;
   // Work that a node starts has no key of a client, and so addresses all sessions.
@@ -69,20 +75,25 @@ export function walkPush(
   const meanOf = (of: (size: number) => number) => sumOf(audiences, ({ size, share }) => share * of(size));
   const times = at.times * totalOf(at.spread, sender.nodes);
   const later = { ...at, awaited: [] };
+  const broker = via === undefined ? undefined : at.system.member(via);
+  // The node that served the call to publish also passes the message on.
+  const { uses = [] } = tally.calls.findLast(({ to }) => to.group === broker)?.to.tally ?? {};
+  const { spread = EVENLY, busiest } = uses.find(({ isChannel }) => !isChannel) ?? {};
+  const origin = broker ? positionAt(later, broker, { times, spread, busiest }) : later;
+  for (const { caller, group, share } of legs)
+    send(positionAt(later, group, { times: times * share * meanOf((size) => size), spread: EVENLY }), caller);
   let subscribers = 0;
   for (const { group, share } of hops.filter((hop) => holders.includes(hop.group.name))) {
     const nodes = meanOf((size) => group.nodes * (1 - pow(1 - share / group.nodes, size)));
     const cpu = (share * meanOf((size) => size) + nodes) * spec.message;
     walk(cpuOf(group, cpu), positionAt(later, group, { times, spread: EVENLY }));
     subscribers += nodes;
+    const others = group === origin.visit.group ? nodes * (1 - 1 / group.nodes) : nodes;
+    send({ ...origin, times: origin.times * others }, group);
   }
-  if (via === undefined) return;
-  const broker = at.system.member(via);
+  if (broker === undefined) return;
   const cpu = subscribers * (broadcasts.of(broker.model)!.perSubscriber?.(drawingMeans(broker)) ?? 0);
-  // The node that served the call to publish also passes the message on.
-  const { uses = [] } = tally.calls.findLast(({ to }) => to.group === broker)?.to.tally ?? {};
-  const { spread = EVENLY, busiest } = uses[0] ?? {};
-  walk(cpuOf(broker, cpu), positionAt(later, broker, { times, spread, busiest }));
+  walk(cpuOf(broker, cpu), origin);
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The sources of requests and their rates at the peak load, which is the load that `foretell limit` scales. */
+import { meanFetched } from './fetched.js';
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
@@ -101,7 +102,7 @@ function startSessions(clients: ClientGroup, scenario: Scenario, system: System,
   const count = peakAt === undefined || peakAt < clients.until ? clients.sessions!.count : 0;
   const keys = popularityOf(clients.keys, nodes, scenario.keyClasses);
   const spec = clients.connection as SessionConnection;
-  const sessions = { spec, count, keys, target, holders: holdersOf(scenario, clients), hops: [] };
+  const sessions = { spec, count, keys, target, holders: holdersOf(scenario, clients), hops: [], legs: [] };
   const from = {
     name,
     nodes,
@@ -134,7 +135,7 @@ export function settle(system: System, sources: readonly Started[], slowed: numb
         root.source.peak = (slowed * share * clients.count * SECOND) / cycle;
         root.source.mean = root.source.peak;
       }
-    const now = system.visits.flatMap(({ ratio, source, outcome }) => [ratio * source.peak, outcome.time]);
+    const now = system.visits.flatMap(({ ratio, source, outcome, payload }) => [ratio * source.peak, outcome.time, payload.bytes + meanFetched(outcome)]);
     if (system.visits.some(({ ratio }) => !Number.isFinite(ratio))) break;
     if (
       now.length === before.length &&

@@ -4,6 +4,11 @@
  * The rates follow from the forced flow law (Denning and Buzen, Computing Surveys 10, 1978). Demands may depend on rates,
  * and calls may form cycles, so the graph is evaluated repeatedly until it no longer changes.
  */
+import { sizesIn } from '../../../scenario/sizes.js';
+import { carriesData, MESSAGE_BYTES } from '../../../sim/wire/sizes.js';
+import { atLeast, type Fetched, meanFetched } from './fetched.js';
+import { MeanPayloads, NO_DATA } from './payloads.js';
+import { transferTime, useChannels } from './transfers.js';
 import { groupedBy, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
@@ -33,10 +38,7 @@ import { type End, endOf, type Path, pathBetween } from './network.js';
 import { propagateRatios } from './ratios.js';
 import { holdSessions, walkPush, withHandshake } from './sessions.js';
 import {
-  added,
   affinityOf,
-  atBusiest,
-  NOWHERE,
   nodesFor,
   type Skew,
   type Spread,
@@ -70,11 +72,13 @@ import {
 
 type Call = Extract<DemandNode, { kind: 'call' }>;
 
-/** `skew` is that of the receivers of a message. */
+/** `skew` is that of the receivers of a message, and `payload` the mean size of the data in it. */
 interface Route {
   readonly prefer?: Prefer;
   readonly burst?: number;
   readonly skew?: Skew | undefined;
+  readonly payload?: number;
+  readonly isResponse?: boolean;
 }
 
 /** Something ignored that can change some of the results. `group` is the group that ignores it. */
@@ -88,6 +92,8 @@ export interface Gap {
 export interface Delays {
   /** The mean wait for each resource in ns, by `resourceKeyOf`. */
   readonly waits: ReadonlyMap<string, number>;
+  /** The share of each channel that other transfers take, by the same key. */
+  readonly channels: ReadonlyMap<string, number>;
   /** The time in ns that a request loses because earlier batches occupy all `servers` of a batcher. */
   ofBatcher(servers: number, batches: Batches): number;
   /** The mean time of the slowest of `count` parallel calls to a group, divided by the mean time of one. */
@@ -96,7 +102,7 @@ export interface Delays {
   syncs(group: Member): number;
 }
 
-const MESSAGE_BYTES = 256;
+const NO_PAYLOAD = { bytes: 0 };
 const ROUNDING = 1e-9;
 /** The key of retries in `System.ignored`. */
 export const RETRIES = 'retries';
@@ -108,7 +114,7 @@ const changesWork = ({ params, defects }: Version) =>
   Object.keys(params).length > 0 || defects.errors > 0 || defects.slowdown !== 1;
 
 const isPartitioned = ({ tally: { uses } }: Visit) =>
-  uses.length > 0 && uses.every(({ busiest }) => busiest !== undefined);
+  uses.some(({ isChannel }) => !isChannel) && uses.every(({ busiest, isChannel }) => isChannel || busiest !== undefined);
 
 const latencyOf = (path: Path, burst: number) => (burst > 1 ? path.slowest(burst) : path.latency);
 
@@ -138,6 +144,15 @@ function withoutLostAffinity(policy: Policy): Policy {
   return isLost ? { ...policy, balance: { kind: 'random' } } : policy;
 }
 
+/** The mean size of the responses with this outcome, and of their data. A failure carries none. */
+function responseOf({ bytes = MESSAGE_BYTES, missing, fails = 0 }: Outcome, data: Fetched) {
+  const meanAbove = (least: number) => {
+    const fetched = { found: Math.max(0, data.found - least), missing: Math.max(0, data.missing - least) };
+    return bytes === 0 ? 0 : (1 - fails) * meanFetched({ fetched, missing });
+  };
+  return { bytes: bytes + meanAbove(bytes), payload: meanAbove(0), isResponse: true };
+}
+
 export class System implements Surroundings {
   readonly members: ReadonlyMap<string, Member>;
   /** For each aspect that the estimate ignores, the groups to which this applies. */
@@ -147,6 +162,8 @@ export class System implements Surroundings {
   /** The visits of the last pass, callers before callees. */
   visits: readonly Visit[] = [];
   readonly kinds: OperationKinds;
+  /** Absent if the scenario has no sizes. */
+  readonly payloads: MeanPayloads | undefined;
   private readonly known = new Map<Source, Map<string, Visit>>();
   private readonly paths = new Map<Member, Map<string, Path>>();
   private readonly roots = new Map<Visit, () => Demand>();
@@ -161,11 +178,13 @@ export class System implements Surroundings {
   ) {
     this.kinds = new OperationKinds(scenario.operations);
     this.members = membersOf(scenario, models, this.kinds);
+    const sizes = sizesIn(scenario, models);
+    this.payloads = sizes && new MeanPayloads(sizes, this.kinds);
   }
 
   /** Adds a source. If `each` is omitted, the demand is the group's own background work per second. */
   start(source: Source, each?: Demand): Visit {
-    const root = this.visit(source, source.from, OTHER, spreadOf('any', 0), 0);
+    const root = this.visit({ source, group: source.from, operation: OTHER, spread: spreadOf('any', 0), items: 0, burst: 0, payload: NO_PAYLOAD });
     this.roots.set(root, () => each ?? this.demandOf(root, 'perSecond'));
     return root;
   }
@@ -180,6 +199,7 @@ export class System implements Surroundings {
         const key = `${group.name} ${to.group.name}`;
         this.callRates.set(key, (this.callRates.get(key) ?? 0) + source.peak * ratio * times);
       }
+    this.payloads?.update(this.visits);
     this.entered.clear();
     this.ignored.clear();
     this.gaps = [];
@@ -203,7 +223,8 @@ export class System implements Surroundings {
   }
 
   /** The load that a visit's demand function sees. If `of` is a name service, returns the load on that service. */
-  load({ source, group, operation, burst }: Visit, of = group): Load {
+  load(current: Visit, of = current.group): Load {
+    const { source, group, operation, burst } = current;
     const { kinds } = this;
     const isCounted = (visit: Visit, listed: readonly string[]) =>
       visit.group === of &&
@@ -235,7 +256,8 @@ export class System implements Surroundings {
         ),
       roundTrip: (name = group.name) =>
         latencyOf(this.path(group, this.member(name)), burst) +
-        latencyOf(this.path(this.member(name), group), burst),
+        latencyOf(this.path(this.member(name), group), burst) +
+ (name === group.name ? transferTime(this.replicated(current), { from: group, to: group, path: this.path(group, group) }, this.delays?.channels) : 0),
       syncTime: mean(of.stated!.disk.sync) * (this.delays?.syncs(of) ?? 1),
       pooledConnections: () =>
         sumOf([...new Set(this.visits.map((each) => each.group))], ({ nodes, calls }) => {
@@ -267,15 +289,11 @@ export class System implements Surroundings {
         ? affinityOf(policy.balance, from.nodes)
         : undefined;
     const { burst = 0, bytes: sent = MESSAGE_BYTES } = node;
-    const callee = this.visit(source, to, operation, spread, Math.max(1, at.items), busiest, burst);
-    const {
-      time,
-      missing = 0,
-      bytes = MESSAGE_BYTES,
-      requestBytes = 0,
-      isAtPrimary,
-      needs,
-    } = this.evaluate(callee);
+    const items = Math.max(1, at.items);
+    const payload = this.payloads?.ofRequest(at, to, operation) ?? NO_PAYLOAD;
+    const callee = this.visit({ source, group: to, operation, spread, items, busiest, burst, payload });
+    const { time, missing = 0, requestBytes = 0, isAtPrimary, needs } = this.evaluate(callee);
+    const response = this.payloads?.ofResponse(callee) ?? NO_DATA;
     // A model that divides its work by partitions knows the spread better than its caller.
     if (nodes === 'key' && (isHashed || !isPartitioned(callee)))
       noteRoughSpread(at, to, isHashed ? hashOver(to.nodes) : undefined);
@@ -286,10 +304,11 @@ export class System implements Surroundings {
     const servers = isAtPrimary && nodes !== 'every' ? spreadOf('primary', 0) : spread;
     const route = { prefer: policy.prefer, burst, skew: servers === spread ? busiest : undefined };
     const routeBack = { ...route, skew: at.busiest };
-    const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, servers, route);
-    const reply = { ...at, times, spread: servers, awaited, busiest: route.skew };
-    const responseSize = bytes === 0 ? 0 : bytes;
-    const back = this.send(responseSize, reply, to, from, at.spread, routeBack);
+    const request = { ...route, payload: items * payload.bytes };
+    const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, servers, request);
+    const reply = { ...at, spread: servers, awaited, busiest: route.skew };
+    const { bytes, ...data } = responseOf(callee.outcome, response);
+    const back = this.send(bytes, reply, to, from, at.spread, { ...routeBack, ...data });
     const inTime = timeUntil(callee.outcome, policy.timeout);
     if (times > 0 && inTime < time * (1 - ROUNDING) && (from.model !== undefined || policy.attempts > 1))
       this.gaps.push({ what: 'calls that time out, and their repetition', group: from.name, affects: 'all' });
@@ -307,14 +326,19 @@ export class System implements Surroundings {
     const own =
       to.isOnDemand || needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
     const required = policy.fallback.kind === 'none' ? merged([...own, ...needs], Math.max) : [];
-    return { time: total, going: 1, missing, needs: required };
+    const fetched = at.fetched && atLeast(response, meanFetched(at));
+    return { time: total, going: 1, missing, fetched, needs: required };
   }
 
   push(node: Extract<DemandNode, { kind: 'push' }>, at: DemandPosition): void {
     const { source } = [...this.roots.keys()].find(
       ({ source: { sessions, from } }) => sessions && from.name === node.sessions,
     )!;
-    walkPush(node, source.sessions!, at);
+    const payload = this.payloads?.ofPush(at, node.sessions);
+    // As in a run, frames count as traffic only in a scenario with sizes.
+    walkPush(node, source.sessions!, at, (from, to) => {
+      if (payload !== undefined) this.send(MESSAGE_BYTES, from, from.visit.group, to, spreadOf('any', 0), { payload });
+    });
   }
 
   /** Tallies the connections of `times` calls. */
@@ -347,45 +371,51 @@ export class System implements Surroundings {
     const peers = spreadOf('every replica', 0);
     const senders = totalOf(at.spread, group.nodes);
     tally.sums.push({ group: group.name, what: 'toPeers', amount: at.times * senders });
-    this.send(bytes, at, group, group, peers);
+    this.send(bytes, at, group, group, peers, { payload: this.replicated(at.visit) });
     // If any node may send, each link carries responses too.
     if (endOf(at.spread) === 'all') this.send(responseBytes, at, group, group, peers);
     else this.send(responseBytes, { ...at, spread: peers }, group, group, at.spread);
   }
 
+  /** The size of the data that a request leaves at each replica. */
+  private replicated({ operation, items, payload: { bytes } }: Visit): number {
+    return bytes > 0 && carriesData('requestSize', operation, this.kinds) ? items * bytes : 0;
+  }
+
   /** Counts a message to each of the `receivers`, and returns the time that it takes. */
   private send(
-    bytes: number,
+    declared: number,
     at: DemandPosition,
     from: Member,
     to: Member,
     receivers: Spread,
-    { prefer, burst = 0, skew }: Route = {},
+    { prefer, burst = 0, skew, payload = 0, isResponse }: Route = {},
   ): number {
+    const bytes = Math.max(declared, payload);
     const isAnyPair = from === to && endOf(at.spread) === 'all';
     const ends = [endOf(at.spread), isAnyPair ? 'all' : endOf(receivers)] as const;
     const chosen = chosenNode(from, ends[0], at.busiest) ?? chosenNode(to, ends[1], skew);
     const path = this.path(from, to, prefer, chosen === undefined ? ends : undefined);
     if (chosen !== undefined && at.times > 0 && from !== to && !ends.every((end) => end === 'all'))
       this.ignore(`the place of ${chosen}`, from.name, { prices: ['betweenZones', 'betweenRegions'] });
-    const { bandwidth, betweenZones, betweenRegions } = path;
-    const amount = bytes * at.times * totalOf(at.spread, from.nodes) * totalOf(receivers, to.nodes);
-    for (const [what, share] of [
-      ['sent', 1],
-      ['betweenZones', betweenZones],
-      ['betweenRegions', betweenRegions],
+    const messages = at.times * totalOf(at.spread, from.nodes) * totalOf(receivers, to.nodes);
+    for (const [{ name: group }, what, each] of [
+      [from, 'sent', bytes],
+      [from, 'responses', isResponse ? bytes : 0],
+      [from, 'betweenZones', bytes * path.betweenZones],
+      [from, 'betweenRegions', bytes * path.betweenRegions],
+      [from, 'payloads', payload],
+      [to, 'payloads', payload],
+      [to, 'received', bytes],
     ] as const)
-      at.visit.tally.sums.push({ group: from.name, what, amount: amount * share });
-    const onLink = { ...at, spread: added(NOWHERE, at.spread, atBusiest(receivers, to.nodes)) };
-    use(onLink, {
-      group: from,
-      resource: `link to ${to.name}`,
-      capacity: bandwidth,
-      unit: 'bytes',
-      per: 'link',
-      each: bytes,
-    });
-    return latencyOf(path, burst) + (bytes / bandwidth) * SECOND;
+      if (each > 0) at.visit.tally.sums.push({ group, what, amount: messages * each });
+    // Wherever the chosen node is, its traffic takes the links of one place. The first node stands for it.
+    const isPlaced = chosen !== undefined && path.links.length > 0 && !ends.every((end) => end === 'all');
+    if (isPlaced && messages > 0)
+      this.ignore(`the place of ${chosen}`, from.name, { resources: path.links.map(({ resource }) => resource) });
+    const hop = { from, to, path: isPlaced ? this.path(from, to, prefer, ends) : path };
+    useChannels(bytes, at, hop, receivers, skew);
+    return latencyOf(path, burst) + transferTime(bytes, hop, this.delays?.channels);
   }
 
   /** A call holds a place in each pool of its caller until the response arrives (Little's law). */
@@ -425,32 +455,13 @@ export class System implements Surroundings {
   }
 
   /** `items` is 0 for the first visit of a source. */
-  private visit(
-    source: Source,
-    group: Member,
-    operation: string,
-    spread: Spread,
-    items: number,
-    busiest?: Skew,
-    burst = 0,
-  ): Visit {
+  private visit(kind: Omit<Visit, 'ratio' | 'tally' | 'outcome'>): Visit {
+    const { source, group, operation, spread, items, busiest, burst, payload } = kind;
     const visits = this.known.get(source) ?? put(this.known, source, new Map());
     // With affinity, the share in an endless group identifies the number of callers.
     const skew = busiest?.affinity ? [busiest.affinity, busiest(Number.MAX_VALUE)] : busiest !== undefined;
-    const key = [group.name, operation, items, burst, skew, ...Object.values(spread)].join(' ');
-    const fresh = () => ({
-      source,
-      group,
-      operation,
-      spread,
-      busiest,
-      items,
-      burst,
-      ratio: 0,
-      tally: emptyTally(),
-      outcome: NOTHING,
-    });
-    return visits.get(key) ?? put(visits, key, fresh());
+    const key = [group.name, operation, items, burst, skew, payload.bytes, payload.wanted, ...Object.values(spread)].join(' ');
+    return visits.get(key) ?? put(visits, key, { ...kind, ratio: 0, tally: emptyTally(), outcome: NOTHING });
   }
 
   private demandOf(visit: Visit, part: 'request' | 'perSecond', of = visit.group): Demand {
@@ -478,6 +489,7 @@ export class System implements Surroundings {
       items: Math.max(1, items),
       times: 1,
       missing: 0,
+      fetched: this.payloads && NO_DATA,
       awaited: visit.tally.awaited,
       system: this,
     };

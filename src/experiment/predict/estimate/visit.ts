@@ -1,4 +1,5 @@
 /** The data of an estimate: the kinds of request that arrive at each group, and what one request of each kind uses. */
+import type { Fetched } from './fetched.js';
 import type { DemandNode, Load } from '../../../model/demand.js';
 import type { SessionConnection } from '../../../model/policy.js';
 import type { Member } from './groups.js';
@@ -25,6 +26,15 @@ export interface Sessions {
   readonly holders: readonly string[];
   /** The proxies and holders, each with the share of the sessions that reach it. Every pass updates them. */
   hops: readonly { readonly group: Member; readonly share: number }[];
+  /** The same shares by the group from which the sessions arrive. */
+  legs: readonly { readonly caller: Member; readonly group: Member; readonly share: number }[];
+}
+
+export interface Payload {
+  /** The mean size of the data in a request, for each of its items. */
+  readonly bytes: number;
+  /** The mean size of the response, if a client states it. */
+  readonly wanted?: number | undefined;
 }
 
 /** One kind of request at one group. Amounts in `tally` are for one such request. */
@@ -36,6 +46,7 @@ export interface Visit {
   /** Set if a hash of the key or the caller's affinity chooses the node. It overrides the spread. */
   readonly busiest?: Skew | undefined;
   readonly items: number;
+  readonly payload: Payload;
   /** See `Load.burst`. */
   readonly burst: number;
   /** The number of such requests for each request of the source. */
@@ -64,8 +75,11 @@ export type Awaited = (string | Visit | Awaited)[];
 /** An entry of {@link Awaited} for work that waits for the slowest of several parallel calls. */
 export const SLOWEST_CALL = 'slowest';
 
-/** Amounts of data in bytes, the number of jobs and their time in ns, and the messages to peers. */
-export type Summed = 'sent' | 'betweenZones' | 'betweenRegions' | 'stored' | 'jobs' | 'jobTime' | 'toPeers';
+/**
+ * Amounts of data in bytes, the number of jobs and their time in ns, and the messages to peers. `responses` is a part of
+ * `sent`, and `payloads` counts the data that follows from stated sizes, in both directions.
+ */
+export type Summed = 'sent' | 'responses' | 'received' | 'payloads' | 'betweenZones' | 'betweenRegions' | 'stored' | 'jobs' | 'jobTime' | 'toPeers';
 
 export interface Usage {
   readonly group: Member;
@@ -73,6 +87,8 @@ export interface Usage {
   /** Servers, or units per second. */
   readonly capacity: number;
   readonly unit: 'servers' | 'requests' | 'bytes' | 'memory' | 'connections';
+  /** Set for the bandwidth of the network. A channel per `group` is a link that all groups share. */
+  readonly isChannel?: true;
   /** Set for what open connections hold. Some stay open whatever the rate of their source is. */
   readonly held?: 'by requests' | 'at any load';
   /** For memory, the bytes of an idle node and of one request. `each` is then in byte-seconds. */
@@ -102,6 +118,7 @@ export interface Outcome {
   readonly missing?: number | undefined;
   readonly bytes?: number | undefined;
   readonly requestBytes?: number | undefined;
+  readonly fetched?: Fetched | undefined;
   /** Whether the primary serves the request, to whichever node the caller first sends it. */
   readonly isAtPrimary?: boolean | undefined;
   readonly needs: readonly Need[];

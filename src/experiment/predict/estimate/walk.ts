@@ -1,4 +1,5 @@
 /** Evaluates the demand of one request: it tallies what the request uses, and returns its time without queueing. */
+import { atLeast, type Fetched, meanFetched, mixed, type Progress } from './fetched.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
@@ -34,6 +35,8 @@ export interface DemandPosition {
   readonly awaited: Awaited;
   /** The probability that the last result is null. */
   readonly missing: number;
+  /** Absent if the scenario has no sizes. */
+  readonly fetched?: Fetched | undefined;
   /** Whether the position is within an `if missing` step. */
   readonly isAfterMiss?: boolean;
   /** Within a name service, the policy that the caller has for the name. */
@@ -106,8 +109,7 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
     case 'batch':
       return walkBatch(node, at);
     case 'if':
-      if (node.last === 'failed') return NOTHING;
-      return oneOf([[at.missing, node.each]], { ...at, missing: 0, isAfterMiss: true });
+      return node.last === 'failed' ? NOTHING : walkIfMissing(node, at);
     case 'answer':
       return { ...NOTHING, missing: node.missing, bytes: node.bytes, requestBytes: node.requestBytes };
     case 'end':
@@ -188,6 +190,12 @@ export function useLimits(at: DemandPosition, time: number): void {
     system.ignore('the leak', name, { resources: gc ? [MEMORY, HEAP] : [MEMORY] });
 }
 
+function walkIfMissing({ each }: NodeOf<'if'>, at: DemandPosition): Outcome {
+  const found = { ...at, missing: 0, isAfterMiss: true };
+  const fetched = at.fetched && { ...at.fetched, found: at.fetched.missing };
+  return oneOf([[at.missing, each]], { ...found, fetched }, found);
+}
+
 function walkOn(node: NodeOf<'on'>, at: DemandPosition): Outcome {
   const { group, source, tally } = at.visit;
   if (node.nodes === 'every replica' && group.nodes === 1) return NOTHING;
@@ -221,7 +229,8 @@ function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
   // If only some branches must succeed, no single group is required.
   const needs =
     need === parts.length && (need > 1 || node.need === undefined) ? parts.flatMap((part) => part.needs) : [];
-  return { ...(awaited.at(-1) ?? NOTHING), going: 1, needs: merged(needs, Math.max) };
+  const fetched = at.fetched && atLeast(at.fetched, Math.max(...awaited.map(meanFetched)));
+  return { ...(awaited.at(-1) ?? NOTHING), going: 1, fetched, needs: merged(needs, Math.max) };
 }
 
 function walkBatch(node: NodeOf<'batch'>, at: DemandPosition): Outcome {
@@ -291,27 +300,30 @@ const flat = (node: Demand): readonly DemandNode[] =>
 
 function inOrder(nodes: readonly DemandNode[], at: DemandPosition): Outcome {
   let all = NOTHING;
+  const ended: (Progress & { share: number })[] = [];
   for (const [i, node] of nodes.entries()) {
     const { going } = all;
     const handler = handlerAfter(nodes, i, at);
     // If the preceding node is a condition, the failure handler applies only to the last step nested in it.
     const handled = handler && node.kind === 'if' ? { ...node, each: [node.each, handler] } : node;
-    const part = walk(handled, { ...at, times: at.times * going, missing: all.missing ?? at.missing });
+    const part = walk(handled, { ...at, times: at.times * going, missing: all.missing ?? at.missing, fetched: all.fetched ?? at.fetched });
     const needs = handler && node.kind !== 'if' ? [] : withShare(part.needs, going);
     all = {
       time: all.time + going * part.time,
       going: going * part.going,
       missing: part.missing ?? all.missing,
       bytes: part.bytes ?? all.bytes,
+      fetched: part.fetched ?? all.fetched,
       isAtPrimary: part.isAtPrimary || all.isAtPrimary,
       requestBytes: part.requestBytes ?? all.requestBytes,
       needs: merged([...all.needs, ...needs], Math.max),
       fails: (all.fails ?? 0) + going * (part.fails ?? 0),
       ways: [...(all.ways ?? []), ...waysOf(part, going)],
     };
+    if (at.fetched && part.going < 1) ended.push({ ...all, share: going * (1 - part.going - (part.fails ?? 0)) });
     if (all.going === 0) break;
   }
-  return all;
+  return ended.length === 0 ? all : { ...all, fetched: mixed([...ended, { ...all, share: all.going }], at) };
 }
 
 /** Finds the `if failed` step that handles a failure of the node at `index`. A handler that always fails is ignored. */
@@ -324,7 +336,8 @@ function handlerAfter(nodes: readonly DemandNode[], index: number, at: DemandPos
   return false;
 }
 
-function oneOf(ways: readonly (readonly [number, Demand])[], at: DemandPosition): Outcome {
+/** `otherwise` is the position of the requests that take none of the ways. */
+function oneOf(ways: readonly (readonly [number, Demand])[], at: DemandPosition, otherwise = at): Outcome {
   const parts = ways.flatMap(([share, each]) =>
     share > 0 ? { share, ...walk(each, { ...at, times: at.times * share }) } : [],
   );
@@ -335,6 +348,7 @@ function oneOf(ways: readonly (readonly [number, Demand])[], at: DemandPosition)
     time: meanOf(({ time }) => time),
     going: rest + meanOf(({ going }) => going),
     missing: rest * at.missing + meanOf(({ missing }) => missing ?? at.missing),
+    fetched: at.fetched && mixed([...parts.map((part) => ({ ...part, share: part.share * (1 - (part.fails ?? 0)) })), { fetched: otherwise.fetched, share: rest }], at),
     bytes:
       sized.length === 0
         ? undefined

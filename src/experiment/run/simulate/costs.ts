@@ -6,15 +6,15 @@ import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Money } from '../../../scenario/money.js';
 import { billedAmountsOf, currencyIn } from '../../../scenario/price.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
-import type { Wanted } from '../../../sim/world/family-observers.js';
+import type { FamilyObserver } from '../../../sim/world/observed-run.js';
 import { type Usage, usageObserver } from '../../../sim/world/usage.js';
 import type { World } from '../../../sim/world/world.js';
 import { changeOf } from '../constant-load.js';
 import { coverageOf, cycleOf, loading, schedulesOf, settledAt } from '../schedules.js';
 
 export interface Billing {
-  /** Adds the metering of usage to what the run observes, if a price depends on usage. */
-  observing(wanted: Wanted | undefined): Wanted | undefined;
+  /** Meters the usage, if a price depends on it. */
+  readonly observer: FamilyObserver | false;
   /** Adds the costs to the record, unless the run ended during its warm-up. */
   billed(record: RunRecord): RunRecord;
 }
@@ -31,14 +31,7 @@ export function billingOf(scenario: Scenario, world: World): Billing | undefined
   });
   const observer = metered.length > 0 && usageObserver(world, metered, duration);
   return {
-    observing: (wanted) =>
-      observer
-        ? {
-            channels: [],
-            ...wanted,
-            observers: [...(wanted?.observers ?? []), { observer, expectations: [] }],
-          }
-        : wanted,
+    observer,
     billed(record) {
       const to = Math.min(record.endedAt, duration);
       const period = to - warmUp;

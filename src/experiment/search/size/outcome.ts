@@ -1,5 +1,6 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
 
+import { isOfBandwidth } from '../../evaluate/assumed.js';
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
@@ -123,7 +124,7 @@ export function assumedAround(
 ): Pick<SizingResult, 'assumed'> {
   const own = answer?.evaluation.assumed ?? [];
   const beyond = (next?.evaluation.assumed ?? [])
-    .filter(({ effect }) => effect !== 'used' && effect !== 'used hardware')
+    .filter((each) => each.effect !== 'used' && each.effect !== 'used hardware' && !isOfBandwidth(each))
     .filter(({ setting }) => own.every((each) => each.setting !== setting))
     .map((each) => ({ ...each, at: describe(next!.number).text }));
   return own.length + beyond.length === 0 ? {} : { assumed: [...beyond, ...own] };

@@ -106,7 +106,7 @@ export async function runSizing(
     precisionIfMisled: request.precision ?? Math.max(precision, PRECISION),
     goal: request.goal,
     isCostApart: !isLoad(parameter.path),
-    goalByDefault: parameter.unit === '1/s' ? 'largest' : 'smallest',
+    goalByDefault: parameter.unit === '1/s' || PAYLOAD_PATH.test(parameter.path) ? 'largest' : 'smallest',
     seeds,
     confidence,
     tolerance,
@@ -314,3 +314,5 @@ function adviceOnMinimum(
     `${group} starts with ${count} nodes and never shrinks to the minimum. To test the minimum, set the group's count to ${min}`,
   ];
 }
+
+const PAYLOAD_PATH = /^(nodes|clients)\.[^.]+\.(size|requestSize|responseSize)\b/;
