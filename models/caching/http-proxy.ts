@@ -40,12 +40,16 @@ export const httpProxy: Model<HttpProxy> = {
   callees: ['named', 'peers'],
   like: DEFAULTS_LIKE,
   traits: cacheTraits({ timeout: 'timeout', events: () => ({ ttl: EXPIRED }) }),
-  appliesWhen: unlessPlainRatio(params, ['like', 'upstream', 'timeout', 'attempts', 'cachedOperations'], {
-    lockTimeout: { collapse: [true] },
-    lockAge: { collapse: [true] },
-    lockPoll: { collapse: [true] },
-    rush: { collapse: [true] },
-  }),
+  appliesWhen: unlessPlainRatio(
+    params,
+    ['like', 'upstream', 'timeout', 'attempts', 'cachedOperations', 'valueSize'],
+    {
+      lockTimeout: { collapse: [true] },
+      lockAge: { collapse: [true] },
+      lockPoll: { collapse: [true] },
+      rush: { collapse: [true] },
+    },
+  ),
   checkParams,
   measures: {
     hit: overTime(share('reads served from the cache without waiting')),

@@ -236,5 +236,6 @@ test('a link with a bandwidth queues what it cannot carry', () => {
     )['users link to front'];
   // A request has 256 bytes.
   expectNear(link('102400B/s'), { offered: 100, completed: 100, utilisation: 0.25, waiting: 0 });
-  expectNear(link('12800B/s'), { offered: 100, completed: 50, utilisation: 1, waiting: 300 });
+  // Under processor sharing, the backlog grows at the rate g = 100 (1 - exp(-g / 50)) (Jean-Marie & Robert, 1994).
+  expectNear(link('12800B/s'), { offered: 100, completed: 100 - 79.7, utilisation: 1, waiting: 6 * 79.7 });
 });

@@ -208,13 +208,17 @@ function checkStores(p: Params, groupsOf: (param: string) => readonly NamedGroup
   ];
 }
 
-export const appliesWhen = unlessPlainRatio(patternParams, ['like', 'upstream', 'cachedOperations'], {
-  jitter: [{ ttl: 'limited' }, { negativeTtl: 'limited' }],
-  flushAfter: { writePolicy: ['behind'] },
-  eventDelay: { invalidation: ['event'] },
-  eventLoss: { invalidation: ['event'] },
-  versionStore: { invalidation: ['versioned-keys'] },
-  lockRetry: { stampede: ['lock'] },
-  lockTimeout: { stampede: ['lock'] },
-  beta: { stampede: ['xfetch'] },
-});
+export const appliesWhen = unlessPlainRatio(
+  patternParams,
+  ['like', 'upstream', 'cachedOperations', 'valueSize'],
+  {
+    jitter: [{ ttl: 'limited' }, { negativeTtl: 'limited' }],
+    flushAfter: { writePolicy: ['behind'] },
+    eventDelay: { invalidation: ['event'] },
+    eventLoss: { invalidation: ['event'] },
+    versionStore: { invalidation: ['versioned-keys'] },
+    lockRetry: { stampede: ['lock'] },
+    lockTimeout: { stampede: ['lock'] },
+    beta: { stampede: ['xfetch'] },
+  },
+);

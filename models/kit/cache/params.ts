@@ -26,7 +26,10 @@ const definitions = {
   eviction: choice(NAMES, 'lru', 'Eviction policy'),
   capacity: count(10_000, 'Maximum number of entries', { min: 0, unlimited: true }),
   memory: orNone(size('none', 'Memory limit in bytes. If set, it overrides capacity'), 0),
-  valueSize: shared.valueSize('1000B', 'It applies to values that do not specify a size'),
+  valueSize: shared.valueSize(
+    '1000B',
+    'It applies to values that do not specify a size, in memory and in responses',
+  ),
   ttl: shared.ttl('unlimited', undefined, { unlimited: true }),
   jitter: ratio(
     '0%',

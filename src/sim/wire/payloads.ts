@@ -167,7 +167,8 @@ export class Payloads {
     const found = () =>
       Math.max(this.bytesIn(value, group), fetched) || (kinds.isRead(request.f) ? valueSize : 0);
     const isAcknowledgement =
-      !carriesData('responseSize', request.f, kinds) || (value !== null && value === request.value);
+      !carriesData('responseSize', request.f, kinds) ||
+      (value !== null && value === request.value && !kinds.isRead(request.f));
     const bytes = responseBytes ?? (isAcknowledgement ? 0 : found());
     if (parent !== undefined) parent.fetched = Math.max(parent.fetched, bytes);
     return bytes;
