@@ -2,7 +2,8 @@
 
 import { currencyOf, formatCost, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import {
-  formatBitRate, formatCount,
+  formatBitRate,
+  formatCount,
   formatDuration,
   formatNumber,
   formatRatio,

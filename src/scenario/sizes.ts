@@ -6,7 +6,14 @@ import type { Outside } from '../language/outside.js';
 import { parseQuantity } from '../language/quantity.js';
 import { notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
-import { type Bandwidth, type GroupSizes, linkBetween, type Sizes, type SizeTable, UNNAMED } from '../sim/wire/sizes.js';
+import {
+  type Bandwidth,
+  type GroupSizes,
+  linkBetween,
+  type Sizes,
+  type SizeTable,
+  UNNAMED,
+} from '../sim/wire/sizes.js';
 import type { Bandwidths } from '../sim/wire/transfers.js';
 import { groupsCalledBy, reachedFrom } from './called-groups.js';
 import type { NodeGroup, Scenario } from './scenario.js';
@@ -49,7 +56,9 @@ export function bandwidthsIn({ nodes, network }: Scenario): Bandwidths | undefin
 /** The names of all links between the regions of a scenario, or between the zones of each region. */
 export function linksIn({ regions = [] }: Scenario, level: 'zone' | 'region'): readonly string[] {
   const sets = level === 'zone' ? regions.map(({ zones }) => zones) : [regions.map(({ name }) => name)];
-  return sets.flatMap((places) => places.flatMap((from) => places.flatMap((to) => (from === to ? [] : linkBetween(from, to)))));
+  return sets.flatMap((places) =>
+    places.flatMap((from) => places.flatMap((to) => (from === to ? [] : linkBetween(from, to)))),
+  );
 }
 
 /** The sizes of all node groups and client groups, or `undefined` if the scenario states no size and no bandwidth. */

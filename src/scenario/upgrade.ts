@@ -141,7 +141,9 @@ function moveKeys(pass: Pass, group: Node, path: string): Node {
       ...moved.map((each) => ({ ...section, ...each, key: `${key}.${each.key}` })),
     ];
   });
-  return entries.length === group.entries.length ? group : renameKeys(pass, { ...group, entries }, path, known);
+  return entries.length === group.entries.length
+    ? group
+    : renameKeys(pass, { ...group, entries }, path, known);
 }
 
 function upgradeParams(pass: Pass, params: Node, path: string, model: AnyModel): Node {

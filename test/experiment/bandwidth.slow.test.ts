@@ -19,7 +19,10 @@ expect: [ ${bounds} ]`;
 test.each([
   ['responseSize: 1.5MB', ['nodes.store.bandwidth=unlimited: a node sent 960 Mbit/s on average.']],
   ['requestSize: { read: 1MB }', ['nodes.store.bandwidth=unlimited: a node received 640 Mbit/s on average.']],
-  ['requestSize: { read: 1MB }, bandwidth: unlimited', ['nodes.app.bandwidth=unlimited: a node sent 64 Mbit/s on average.']],
+  [
+    'requestSize: { read: 1MB }, bandwidth: unlimited',
+    ['nodes.app.bandwidth=unlimited: a node sent 64 Mbit/s on average.'],
+  ],
   ['count: 1', []],
 ])('with sizes, the busiest node without a bandwidth is named: %s', (store, expected) => {
   const { assumed } = resultOf(system(store));
@@ -27,8 +30,16 @@ test.each([
 });
 
 test('a bound applies to each direction, and the busiest resource of a group may be its bandwidth', () => {
-  const bounds = ['store.network-out) < 49%', 'store.network-out) < 47%', 'store.network-in) < 1%', 'store) < 47%'];
-  const text = system('responseSize: 1.5MB, bandwidth: 2Gbps', bounds.map((each) => `utilisation(${each}`).join());
+  const bounds = [
+    'store.network-out) < 49%',
+    'store.network-out) < 47%',
+    'store.network-in) < 1%',
+    'store) < 47%',
+  ];
+  const text = system(
+    'responseSize: 1.5MB, bandwidth: 2Gbps',
+    bounds.map((each) => `utilisation(${each}`).join(),
+  );
   const { expectations, rows } = resultOf(text, 3);
   expect(expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'fail', 'pass', 'fail']);
   expect(rows.find(({ of }) => of === 'store network-out')!.value).toBeCloseTo(0.48);

@@ -89,8 +89,7 @@ clients:
   });
 });
 
-const ALL =
-  'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB';
+const ALL = 'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB';
 
 test('prices do not change the digest, and a run without prices meters nothing', () => {
   const [plain, priced] = ['', ALL].map(

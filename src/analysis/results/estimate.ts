@@ -97,7 +97,9 @@ const group = record('A node group.', {
   ),
   sentPerSecond: number('Bytes per second that all nodes send at the peak.'),
   receivedPerSecond: number('Bytes per second that all nodes receive at the peak.'),
-  responseSize: numberOrNull('The mean size of a response in bytes. Null if no message of the group carries data with a size.'),
+  responseSize: numberOrNull(
+    'The mean size of a response in bytes. Null if no message of the group carries data with a size.',
+  ),
   storage: record('The growth of the data if no write replaces earlier data. Null without a record size.', {
     writes: number('Records written per second at the mean load.'),
     perDay: number('Bytes per day.'),

@@ -8,7 +8,13 @@ import { CPU_LIMIT } from '../../sim/pods/resources.js';
 import { NETWORK } from '../../sim/wire/sizes.js';
 
 export function meterRows(scenario: Scenario, metrics: Metrics): readonly Row[] {
-  const names = [CPU_LIMIT, NETWORK.in, NETWORK.out, ...linksIn(scenario, 'zone'), ...linksIn(scenario, 'region')];
+  const names = [
+    CPU_LIMIT,
+    NETWORK.in,
+    NETWORK.out,
+    ...linksIn(scenario, 'zone'),
+    ...linksIn(scenario, 'region'),
+  ];
   return [...metrics.meters.values()]
     .filter(({ name }) => names.includes(name))
     .map((meter) => ({

@@ -5,7 +5,6 @@
  * in memory.
  */
 
-import { meterRows } from '../evaluate/meter-rows.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
@@ -32,6 +31,7 @@ import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
+import { meterRows } from '../evaluate/meter-rows.js';
 import { podFieldsOf, podRows } from '../evaluate/pods.js';
 import { outcomeOfPeriod, type RunFacts } from '../evaluate/reasons.js';
 import { costRows } from '../evaluate/statistics/costs.js';

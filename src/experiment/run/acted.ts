@@ -1,12 +1,13 @@
 /** Measures what the unstated values of a scenario did in one run. */
-import { isRecorded, resultOf } from '../../analysis/observed.js';
-import { TRAFFIC } from '../../sim/wire/traffic.js';
+
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
+import { isRecorded, resultOf } from '../../analysis/observed.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Unstated } from '../../scenario/defaults/unstated.js';
+import { TRAFFIC } from '../../sim/wire/traffic.js';
 import { SLOTS } from '../../sim/world/listener.js';
 
 /** The amount of each effect that one value had. */

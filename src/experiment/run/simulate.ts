@@ -4,7 +4,6 @@
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
 
-import { trafficObserver } from '../../sim/wire/traffic.js';
 import type { ServedRead } from '../../analysis/history/version-order.js';
 import { LiveMetrics } from '../../analysis/metrics/live-metrics.js';
 import { emptyMetrics, type Metrics } from '../../analysis/metrics/metrics.js';
@@ -35,6 +34,7 @@ import type { Journal } from '../../sim/journal/world.js';
 import { recordPods } from '../../sim/pods/attach-memory.js';
 import { sampleConnections } from '../../sim/sessions/sampler.js';
 import { sessionsOf } from '../../sim/sessions/sessions.js';
+import { trafficObserver } from '../../sim/wire/traffic.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { addClients } from '../../sim/workload/clients.js';
 import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
@@ -241,9 +241,14 @@ function observe(world: World, scenario: Scenario, needs: Needs) {
   sampleConnections(world);
   const billing = billingOf(scenario, world);
   const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
-  const own = [billing?.observer, traffic].flatMap((observer) => (observer ? { observer, expectations: [] } : []));
+  const own = [billing?.observer, traffic].flatMap((observer) =>
+    observer ? { observer, expectations: [] } : [],
+  );
   const wanted = needs.recordings;
-  const recordings = own.length === 0 ? wanted : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
+  const recordings =
+    own.length === 0
+      ? wanted
+      : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
   world.observers = recordings && observersOf(world, recordings);
   world.lineage = lineageOf(scenario, world, needs);
   return billing;

@@ -1,5 +1,5 @@
 /** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
-import { sizesIn } from '../sizes.js';
+
 import type { Node } from '../../language/document.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { isNull, type PathProblem } from '../../language/section.js';
@@ -9,6 +9,7 @@ import { groupsCalledBy } from '../called-groups.js';
 import { isStatistical } from '../expectations/bounded.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
+import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
 import { withUnstated } from './apply.js';
 import { type ModelOf, unstatedBalancers } from './balance.js';
@@ -81,7 +82,13 @@ function unstatedBandwidths(scenario: Scenario, models: Models, isStated: IsStat
   if (!sizes.some((each) => each.requestSize ?? each.responseSize)) return [];
   return scenario.nodes
     .filter(({ name }) => !isStated('nodes', name, 'bandwidth'))
-    .map(({ name: group }) => ({ section: 'nodes', group, path: ['bandwidth'], text: 'unlimited', watch: { kind: 'traffic' } }));
+    .map(({ name: group }) => ({
+      section: 'nodes',
+      group,
+      path: ['bandwidth'],
+      text: 'unlimited',
+      watch: { kind: 'traffic' },
+    }));
 }
 
 const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathProblem => ({

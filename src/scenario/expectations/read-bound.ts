@@ -9,7 +9,6 @@
  * {@link resolveBound} decides which form applies, because that depends on the scenario's groups.
  */
 
-import { type Bandwidth, NETWORK } from '../../sim/wire/sizes.js';
 import type { Share } from '../../analysis/metrics/metrics.js';
 import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
 import {
@@ -31,6 +30,7 @@ import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
 import { CONNECTION_MEASURES, OPEN_CONNECTIONS, SESSION_MEASURES } from '../../sim/sessions/spec.js';
+import { type Bandwidth, NETWORK } from '../../sim/wire/sizes.js';
 import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
 import type { Bound, StationPart } from './bound.js';
 import { resolveGroupMetric } from './group-metrics.js';
@@ -379,7 +379,8 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
       expected: `a measure, a resource or an operation of ${of}`,
       hint: `did you mean ${of}.${meant}?`,
     };
-  const named = resource === undefined ? impliedResource(metric, statistic, specs, metersOf(group, known)) : { resource };
+  const named =
+    resource === undefined ? impliedResource(metric, statistic, specs, metersOf(group, known)) : { resource };
   return { ...bound, operation: jobClass, station: { ...named, statistic: statistic ?? 'sojourn' } };
 }
 
@@ -389,7 +390,9 @@ const hasCpuLimit = (group: Group): boolean => THROTTLED in measuresOf(group);
 /** The limited resources of a group that have a utilisation, but no servers. */
 const metersOf = (group: Group, { bandwidths }: Known): readonly string[] => [
   ...(hasCpuLimit(group) ? [CPU_LIMIT] : []),
-  ...(['in', 'out'] as const).flatMap((each) => (Number.isFinite(bandwidths.get(group.name)?.[each]) ? NETWORK[each] : [])),
+  ...(['in', 'out'] as const).flatMap((each) =>
+    Number.isFinite(bandwidths.get(group.name)?.[each]) ? NETWORK[each] : [],
+  ),
 ];
 
 const isOfNetwork = (resource: string | undefined) => resource === NETWORK.in || resource === NETWORK.out;
@@ -449,7 +452,11 @@ export function misuseInWindows(bound: Bound | Measured): Misuse | undefined {
   const { among = [station.resource] } = station;
   if (among.length === 1 && among[0] !== CPU_LIMIT && !isOfNetwork(among[0])) return undefined;
   const examples = among.map((name) =>
-    name === CPU_LIMIT ? `mean(${of}.${THROTTLED})` : isOfNetwork(name) ? `series(${of}, ${name}, busiest)` : `utilisation(${of}.${name})`,
+    name === CPU_LIMIT
+      ? `mean(${of}.${THROTTLED})`
+      : isOfNetwork(name)
+        ? `series(${of}, ${name}, busiest)`
+        : `utilisation(${of}.${name})`,
   );
   return {
     keyword: of,

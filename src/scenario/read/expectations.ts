@@ -71,7 +71,8 @@ export function readExpectations(
       measured > 0 &&
       misfitOf(read.value, measured);
     const named =
-      misfit || resolveExpectation(read.value, { groups, resources, bandwidths, keyClasses: context.keyClasses });
+      misfit ||
+      resolveExpectation(read.value, { groups, resources, bandwidths, keyClasses: context.keyClasses });
     // An invalid group may have had prices.
     const isCost = 'kind' in named && named.kind === 'cost' && broken.length === 0;
     const resolved =

@@ -28,8 +28,7 @@ export function readNodeSizes(
   { node }: NodeSection,
 ): Sizes & { readonly bandwidth?: Bandwidth } {
   const requestSize = readTable(place, 'requestSize', node('requestSize'));
-  const responseSize =
-    readTable(place, 'responseSize', node('responseSize'));
+  const responseSize = readTable(place, 'responseSize', node('responseSize'));
   const bandwidth = readBandwidth(place, node('bandwidth'));
   return {
     ...(requestSize && { requestSize }),

@@ -1,7 +1,5 @@
 /** Lists everything that a search may change in a scenario, from what parameters and families declare. */
 
-import { linksIn } from '../../../scenario/sizes.js';
-import { NETWORK, SIZE_KEYS } from '../../../sim/wire/sizes.js';
 import type { Factor } from '../../../analysis/results/advice.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
@@ -20,10 +18,12 @@ import { visible } from '../../../scenario/read/params.js';
 import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { withInherited } from '../../../scenario/settings.js';
+import { linksIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
 import { numbersIn } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { printPolicy } from '../../../sim/calls/policy.js';
+import { NETWORK, SIZE_KEYS } from '../../../sim/wire/sizes.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { loadOf } from '../../run/load.js';
 import { addsCapacity, breaksLoop, type Candidate, type Editable, type Intervention } from './candidate.js';
@@ -377,15 +377,30 @@ function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
 
 /** The bandwidth of the nodes of each group, and of the links between zones and between regions. */
 function ofSharedBandwidths(scenario: Scenario, stated: Stated): Candidate[] {
-  const raised = (section: string, key: string, subject: string, relieves: NonNullable<Candidate['relieves']>) =>
-    ofSite({ ...relieves, section, key, subject, byDefault: undefined }, MORE_BANDWIDTH, stated).map((each) => ({ ...each, relieves }));
-  const ofNodes = { bandwidth: [NETWORK.in, NETWORK.out], 'bandwidth.in': [NETWORK.in], 'bandwidth.out': [NETWORK.out] };
+  const raised = (
+    section: string,
+    key: string,
+    subject: string,
+    relieves: NonNullable<Candidate['relieves']>,
+  ) =>
+    ofSite({ ...relieves, section, key, subject, byDefault: undefined }, MORE_BANDWIDTH, stated).map(
+      (each) => ({ ...each, relieves }),
+    );
+  const ofNodes = {
+    bandwidth: [NETWORK.in, NETWORK.out],
+    'bandwidth.in': [NETWORK.in],
+    'bandwidth.out': [NETWORK.out],
+  };
   return [
     ...scenario.nodes.flatMap(({ name: group }) =>
-      Object.entries(ofNodes).flatMap(([key, resources]) => raised(`nodes.${group}`, key, `the ${key} of ${group}`, { group, resources })),
+      Object.entries(ofNodes).flatMap(([key, resources]) =>
+        raised(`nodes.${group}`, key, `the ${key} of ${group}`, { group, resources }),
+      ),
     ),
     ...LEVELS.flatMap((level) =>
-      raised('network', `${level}Bandwidth`, `the bandwidth between ${level}s`, { resources: linksIn(scenario, level) }),
+      raised('network', `${level}Bandwidth`, `the bandwidth between ${level}s`, {
+        resources: linksIn(scenario, level),
+      }),
     ),
   ].filter(addsCapacity);
 }
@@ -409,7 +424,10 @@ function ofSizes(scenario: Scenario, stated: Stated): Candidate[] {
       byDefault: undefined,
       isDistribution: true,
     };
-    return ofSite(site, change.work(['latency', 'overload', 'cost']), stated).map((each) => ({ ...each, relieves: { resources } }));
+    return ofSite(site, change.work(['latency', 'overload', 'cost']), stated).map((each) => ({
+      ...each,
+      relieves: { resources },
+    }));
   });
 }
 

@@ -31,7 +31,9 @@ export function ladderOf(
   isDistribution: boolean,
 ): Rung[] {
   const numbers = numbersIn(text).filter(({ number }) => number > 0);
-  const amounts = isDistribution ? numbers.filter((each) => durationOf(each) !== undefined || isSize(each)) : [];
+  const amounts = isDistribution
+    ? numbers.filter((each) => durationOf(each) !== undefined || isSize(each))
+    : [];
   const changed = amounts.length > 0 ? amounts : numbers.slice(0, 1);
   const [first] = changed;
   if (first === undefined) return [];

@@ -1,6 +1,5 @@
 /** Reduces the runs of a variant to what a search compares: verdicts, successes, cost and the pressure on resources. */
 
-import type { Candidate } from './candidate.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis/metrics/resource.js';
@@ -13,6 +12,7 @@ import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
 import { relevantResources } from '../../run/key-classes.js';
+import type { Candidate } from './candidate.js';
 
 export interface Observation extends Outcome {
   readonly seeds: readonly string[];

@@ -67,7 +67,10 @@ export function groupOf(
       .sort((a, b) => b.rate - a.rate),
     sentPerSecond: total('sent', 'peak'),
     receivedPerSecond: total('received', 'peak'),
-    responseSize: total('payloads', 'peak') > 0 ? total('responses', 'peak') / (sumOf(own, (visit) => rateOf(visit, 'peak')) || 1) : null,
+    responseSize:
+      total('payloads', 'peak') > 0
+        ? total('responses', 'peak') / (sumOf(own, (visit) => rateOf(visit, 'peak')) || 1)
+        : null,
     storage:
       stored === 0
         ? null

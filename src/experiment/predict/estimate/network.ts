@@ -1,5 +1,5 @@
 /** The mean latency and the bandwidth between two groups. */
-import { linkBetween } from '../../../sim/wire/sizes.js';
+
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
 import { mean, variance } from '../../../language/distributions/index.js';
@@ -8,6 +8,7 @@ import type { Prefer } from '../../../model/policy.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { placesOfNodes } from '../../../sim/places/placement.js';
 import { distanceBetween, type Site, topologyOf } from '../../../sim/places/regions.js';
+import { linkBetween } from '../../../sim/wire/sizes.js';
 import type { Member } from './groups.js';
 import type { Spread } from './spread.js';
 
@@ -93,7 +94,10 @@ export function pathBetween(
       farthest +
       Math.min(Math.sqrt(log(count) * variance(latency)), (count - 1) * mean(latency)),
     bandwidth: rulesFor(touches).bandwidth,
-    links: from.model && to.model ? pairs.flatMap(({ a, b, share }) => (a && b ? linksOf(network, a, b, share) : [])) : [],
+    links:
+      from.model && to.model
+        ? pairs.flatMap(({ a, b, share }) => (a && b ? linksOf(network, a, b, share) : []))
+        : [],
     betweenZones: shareOf((a, b) => a.region === b.region && a.zone && b.zone && a.zone !== b.zone),
     betweenRegions: shareOf((a, b) => a.region !== b.region),
   };

@@ -91,7 +91,10 @@ function gapsOf(
   );
   const heldByKey = loaded.filter((each) => each.group === group && each.scope === 'key' && each.isHeld);
   const isPartitionedUnevenly = own.some(({ tally, busiest: ofCaller }) =>
-    tally.uses.some(({ busiest, isChannel }) => !isChannel && busiest && busiest !== ofCaller && nodes * busiest(nodes) > 1 + CHANGE_MAX),
+    tally.uses.some(
+      ({ busiest, isChannel }) =>
+        !isChannel && busiest && busiest !== ofCaller && nodes * busiest(nodes) > 1 + CHANGE_MAX,
+    ),
   );
   const gaps: (Omit<Gap, 'group'> | false)[] = [
     isReached &&
@@ -102,7 +105,10 @@ function gapsOf(
     nodes > 1 &&
       scalable.of(model) !== true &&
       !hasHeartbeats && { what: 'messages between the nodes of a group', affects: { prices: ['transfer'] } },
-    isPartitionedUnevenly && { what: 'that partitions divide the traffic unevenly', affects: { resources: channelsOf(group, loaded) } },
+    isPartitionedUnevenly && {
+      what: 'that partitions divide the traffic unevenly',
+      affects: { resources: channelsOf(group, loaded) },
+    },
     (scenario.keyClasses?.length ?? 0) > 0 && {
       what: 'that the keys of one class may take longer than the mean',
       affects: { resources: heldByKey.map(({ resource }) => resource) },
@@ -139,7 +145,11 @@ function ofUnwrittenKeys({ warmUp }: Scenario, { visits, payloads }: System): Ga
   });
   return visits
     .filter((visit) => reads.some((read) => reached([visit]).has(read)))
-    .map(({ group }) => ({ what: 'that a key has no data until a run writes it', group: group.name, affects: { prices: ['transfer'] } }));
+    .map(({ group }) => ({
+      what: 'that a key has no data until a run writes it',
+      group: group.name,
+      affects: { prices: ['transfer'] },
+    }));
 }
 
 /** What depends on the hit ratio of these look-ups. */

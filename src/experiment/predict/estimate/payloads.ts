@@ -2,7 +2,14 @@
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
 import type { OperationKinds } from '../../../model/operations.js';
-import { carriesData, fetchesFor, type GroupSizes, isStoring, type Sizes, statedSize } from '../../../sim/wire/sizes.js';
+import {
+  carriesData,
+  fetchesFor,
+  type GroupSizes,
+  isStoring,
+  type Sizes,
+  statedSize,
+} from '../../../sim/wire/sizes.js';
 import { atLeast, type Fetched, meanFetched } from './fetched.js';
 import type { Member } from './groups.js';
 import type { Payload, Visit } from './visit.js';
@@ -26,12 +33,16 @@ export class MeanPayloads {
   update(visits: readonly Visit[]): void {
     const rateOf = ({ source, ratio, items }: Visit) => source.mean * ratio * items;
     const writes = visits.filter(
-      (each) => each.payload.bytes * rateOf(each) > 0 && carriesData('requestSize', each.operation, this.kinds),
+      (each) =>
+        each.payload.bytes * rateOf(each) > 0 && carriesData('requestSize', each.operation, this.kinds),
     );
     this.written.clear();
     for (const [group, own] of groupedBy(writes, (each) => each.group)) {
       const rate = sumOf(own, rateOf);
-      this.written.set(group, { rate, bytes: sumOf(own, (each) => rateOf(each) * each.payload.bytes) / rate });
+      this.written.set(group, {
+        rate,
+        bytes: sumOf(own, (each) => rateOf(each) * each.payload.bytes) / rate,
+      });
     }
   }
 

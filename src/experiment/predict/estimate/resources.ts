@@ -161,7 +161,9 @@ function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => bool
   // Background work that takes no time only declares that the resource may be idle.
   const used = all.filter(({ visit, each, memory }) => each > 0 || memory !== undefined || !isRoot(visit));
   const byResource = groupedBy(used, (use) => (isSharedLink(use) ? use.resource : resourceKeyOf(use)));
-  return [...byResource.values()].flatMap((uses) => (isSharedLink(uses[0]!) ? forEachSender(uses) : [ofBusiestKey(uses)]));
+  return [...byResource.values()].flatMap((uses) =>
+    isSharedLink(uses[0]!) ? forEachSender(uses) : [ofBusiestKey(uses)],
+  );
 }
 
 const isSharedLink = ({ isChannel, per }: Usage) => isChannel && per === 'group';
@@ -169,7 +171,10 @@ const isSharedLink = ({ isChannel, per }: Usage) => isChannel && per === 'group'
 /** As in a run, each group that sends over a shared link reports all of its traffic. The largest sender comes first. */
 function forEachSender(uses: readonly Use[]): readonly (readonly Use[])[] {
   const bytesOf = (own: readonly Use[]) =>
-    sumOf(own, ({ visit, times, spread, each }) => visit.source.peak * visit.ratio * times * spread.any * each);
+    sumOf(
+      own,
+      ({ visit, times, spread, each }) => visit.source.peak * visit.ratio * times * spread.any * each,
+    );
   return [...groupedBy(uses, ({ group }) => group)]
     .sort(([, a], [, b]) => bytesOf(b) - bytesOf(a))
     .map(([group]) => uses.map((use) => ({ ...use, group })));

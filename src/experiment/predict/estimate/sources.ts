@@ -1,5 +1,5 @@
 /** The sources of requests and their rates at the peak load, which is the load that `foretell limit` scales. */
-import { meanFetched } from './fetched.js';
+
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
@@ -13,6 +13,7 @@ import { policyOf } from '../../../sim/calls/defaults.js';
 import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { isActive, loadOf, rateOf } from '../../run/load.js';
 import { MEAN_AGE } from './connections.js';
+import { meanFetched } from './fetched.js';
 import { hottestOf, popularityOf } from './keys.js';
 import type { System } from './system.js';
 import type { Visit } from './visit.js';
@@ -135,7 +136,11 @@ export function settle(system: System, sources: readonly Started[], slowed: numb
         root.source.peak = (slowed * share * clients.count * SECOND) / cycle;
         root.source.mean = root.source.peak;
       }
-    const now = system.visits.flatMap(({ ratio, source, outcome, payload }) => [ratio * source.peak, outcome.time, payload.bytes + meanFetched(outcome)]);
+    const now = system.visits.flatMap(({ ratio, source, outcome, payload }) => [
+      ratio * source.peak,
+      outcome.time,
+      payload.bytes + meanFetched(outcome),
+    ]);
     if (system.visits.some(({ ratio }) => !Number.isFinite(ratio))) break;
     if (
       now.length === before.length &&

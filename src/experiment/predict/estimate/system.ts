@@ -4,11 +4,7 @@
  * The rates follow from the forced flow law (Denning and Buzen, Computing Surveys 10, 1978). Demands may depend on rates,
  * and calls may form cycles, so the graph is evaluated repeatedly until it no longer changes.
  */
-import { sizesIn } from '../../../scenario/sizes.js';
-import { carriesData, MESSAGE_BYTES } from '../../../sim/wire/sizes.js';
-import { atLeast, type Fetched, meanFetched } from './fetched.js';
-import { MeanPayloads, NO_DATA } from './payloads.js';
-import { transferTime, useChannels } from './transfers.js';
+
 import { groupedBy, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
@@ -27,25 +23,22 @@ import { nameService } from '../../../model/places.js';
 import type { Policy, Prefer } from '../../../model/policy.js';
 import type { Version } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { sizesIn } from '../../../scenario/sizes.js';
 import { hashOfKey } from '../../../sim/calls/balance.js';
 import { isPooled, withCostsAt } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
+import { carriesData, MESSAGE_BYTES } from '../../../sim/wire/sizes.js';
 import { type Handshakes, neverReuses, positionAt, walkPool } from './connections.js';
+import { atLeast, type Fetched, meanFetched } from './fetched.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
 import { type End, endOf, type Path, pathBetween } from './network.js';
+import { MeanPayloads, NO_DATA } from './payloads.js';
 import { propagateRatios } from './ratios.js';
 import { holdSessions, walkPush, withHandshake } from './sessions.js';
-import {
-  affinityOf,
-  nodesFor,
-  type Skew,
-  type Spread,
-  skewed,
-  spreadOf,
-  totalOf,
-} from './spread.js';
+import { affinityOf, nodesFor, type Skew, type Spread, skewed, spreadOf, totalOf } from './spread.js';
+import { transferTime, useChannels } from './transfers.js';
 import {
   type Awaited,
   emptyTally,
@@ -114,7 +107,8 @@ const changesWork = ({ params, defects }: Version) =>
   Object.keys(params).length > 0 || defects.errors > 0 || defects.slowdown !== 1;
 
 const isPartitioned = ({ tally: { uses } }: Visit) =>
-  uses.some(({ isChannel }) => !isChannel) && uses.every(({ busiest, isChannel }) => isChannel || busiest !== undefined);
+  uses.some(({ isChannel }) => !isChannel) &&
+  uses.every(({ busiest, isChannel }) => isChannel || busiest !== undefined);
 
 const latencyOf = (path: Path, burst: number) => (burst > 1 ? path.slowest(burst) : path.latency);
 
@@ -184,7 +178,15 @@ export class System implements Surroundings {
 
   /** Adds a source. If `each` is omitted, the demand is the group's own background work per second. */
   start(source: Source, each?: Demand): Visit {
-    const root = this.visit({ source, group: source.from, operation: OTHER, spread: spreadOf('any', 0), items: 0, burst: 0, payload: NO_PAYLOAD });
+    const root = this.visit({
+      source,
+      group: source.from,
+      operation: OTHER,
+      spread: spreadOf('any', 0),
+      items: 0,
+      burst: 0,
+      payload: NO_PAYLOAD,
+    });
     this.roots.set(root, () => each ?? this.demandOf(root, 'perSecond'));
     return root;
   }
@@ -257,7 +259,13 @@ export class System implements Surroundings {
       roundTrip: (name = group.name) =>
         latencyOf(this.path(group, this.member(name)), burst) +
         latencyOf(this.path(this.member(name), group), burst) +
- (name === group.name ? transferTime(this.replicated(current), { from: group, to: group, path: this.path(group, group) }, this.delays?.channels) : 0),
+        (name === group.name
+          ? transferTime(
+              this.replicated(current),
+              { from: group, to: group, path: this.path(group, group) },
+              this.delays?.channels,
+            )
+          : 0),
       syncTime: mean(of.stated!.disk.sync) * (this.delays?.syncs(of) ?? 1),
       pooledConnections: () =>
         sumOf([...new Set(this.visits.map((each) => each.group))], ({ nodes, calls }) => {
@@ -337,7 +345,8 @@ export class System implements Surroundings {
     const payload = this.payloads?.ofPush(at, node.sessions);
     // As in a run, frames count as traffic only in a scenario with sizes.
     walkPush(node, source.sessions!, at, (from, to) => {
-      if (payload !== undefined) this.send(MESSAGE_BYTES, from, from.visit.group, to, spreadOf('any', 0), { payload });
+      if (payload !== undefined)
+        this.send(MESSAGE_BYTES, from, from.visit.group, to, spreadOf('any', 0), { payload });
     });
   }
 
@@ -412,7 +421,9 @@ export class System implements Surroundings {
     // Wherever the chosen node is, its traffic takes the links of one place. The first node stands for it.
     const isPlaced = chosen !== undefined && path.links.length > 0 && !ends.every((end) => end === 'all');
     if (isPlaced && messages > 0)
-      this.ignore(`the place of ${chosen}`, from.name, { resources: path.links.map(({ resource }) => resource) });
+      this.ignore(`the place of ${chosen}`, from.name, {
+        resources: path.links.map(({ resource }) => resource),
+      });
     const hop = { from, to, path: isPlaced ? this.path(from, to, prefer, ends) : path };
     useChannels(bytes, at, hop, receivers, skew);
     return latencyOf(path, burst) + transferTime(bytes, hop, this.delays?.channels);
@@ -460,7 +471,16 @@ export class System implements Surroundings {
     const visits = this.known.get(source) ?? put(this.known, source, new Map());
     // With affinity, the share in an endless group identifies the number of callers.
     const skew = busiest?.affinity ? [busiest.affinity, busiest(Number.MAX_VALUE)] : busiest !== undefined;
-    const key = [group.name, operation, items, burst, skew, payload.bytes, payload.wanted, ...Object.values(spread)].join(' ');
+    const key = [
+      group.name,
+      operation,
+      items,
+      burst,
+      skew,
+      payload.bytes,
+      payload.wanted,
+      ...Object.values(spread),
+    ].join(' ');
     return visits.get(key) ?? put(visits, key, { ...kind, ratio: 0, tally: emptyTally(), outcome: NOTHING });
   }
 

@@ -15,18 +15,28 @@ export interface Hop {
 }
 
 /** Tallies one message from each node at the position to each of the `receivers`. */
-export function useChannels(bytes: number, at: DemandPosition, hop: Hop, receivers: Spread, skew: Skew | undefined): void {
+export function useChannels(
+  bytes: number,
+  at: DemandPosition,
+  hop: Hop,
+  receivers: Spread,
+  skew: Skew | undefined,
+): void {
   const { sender, pair, receiver, links } = channelsOf(hop);
   const senders = totalOf(at.spread, hop.from.nodes);
   const copies = totalOf(receivers, hop.to.nodes);
   const carry = (channel: Channel, spread: Spread, times: number, busiest?: Skew) => {
     if (channel.capacity < Infinity)
-      use({ ...at, spread: added(NOWHERE, spread, times), busiest }, { ...channel, unit: 'bytes', each: bytes, isChannel: true });
+      use(
+        { ...at, spread: added(NOWHERE, spread, times), busiest },
+        { ...channel, unit: 'bytes', each: bytes, isChannel: true },
+      );
   };
   carry(sender, at.spread, copies, at.busiest);
   carry(pair, at.spread, atBusiest(receivers, hop.to.nodes), at.busiest);
   // If any node of a group sends to its peers, every node receives the same share.
-  if (hop.from === hop.to && at.spread.any > 0 && receivers['every replica'] > 0) carry(receiver, spreadOf('any', 0), senders * copies);
+  if (hop.from === hop.to && at.spread.any > 0 && receivers['every replica'] > 0)
+    carry(receiver, spreadOf('any', 0), senders * copies);
   else carry(receiver, receivers, senders, skew);
   for (const { share, ...link } of links) carry(link, spreadOf('any', 0), senders * copies * share);
 }

@@ -1,7 +1,8 @@
 /** The data of an estimate: the kinds of request that arrive at each group, and what one request of each kind uses. */
-import type { Fetched } from './fetched.js';
+
 import type { DemandNode, Load } from '../../../model/demand.js';
 import type { SessionConnection } from '../../../model/policy.js';
+import type { Fetched } from './fetched.js';
 import type { Member } from './groups.js';
 import type { MachineShares } from './machines.js';
 import type { Skew, Spread } from './spread.js';
@@ -79,7 +80,17 @@ export const SLOWEST_CALL = 'slowest';
  * Amounts of data in bytes, the number of jobs and their time in ns, and the messages to peers. `responses` is a part of
  * `sent`, and `payloads` counts the data that follows from stated sizes, in both directions.
  */
-export type Summed = 'sent' | 'responses' | 'received' | 'payloads' | 'betweenZones' | 'betweenRegions' | 'stored' | 'jobs' | 'jobTime' | 'toPeers';
+export type Summed =
+  | 'sent'
+  | 'responses'
+  | 'received'
+  | 'payloads'
+  | 'betweenZones'
+  | 'betweenRegions'
+  | 'stored'
+  | 'jobs'
+  | 'jobTime'
+  | 'toPeers';
 
 export interface Usage {
   readonly group: Member;

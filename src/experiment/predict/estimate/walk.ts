@@ -1,10 +1,11 @@
 /** Evaluates the demand of one request: it tallies what the request uses, and returns its time without queueing. */
-import { atLeast, type Fetched, meanFetched, mixed, type Progress } from './fetched.js';
+
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
 import type { Policy } from '../../../model/policy.js';
 import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
+import { atLeast, type Fetched, meanFetched, mixed, type Progress } from './fetched.js';
 import type { Member } from './groups.js';
 import { HEAP, machineUse, quotaUse, throttledTime, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
@@ -306,7 +307,12 @@ function inOrder(nodes: readonly DemandNode[], at: DemandPosition): Outcome {
     const handler = handlerAfter(nodes, i, at);
     // If the preceding node is a condition, the failure handler applies only to the last step nested in it.
     const handled = handler && node.kind === 'if' ? { ...node, each: [node.each, handler] } : node;
-    const part = walk(handled, { ...at, times: at.times * going, missing: all.missing ?? at.missing, fetched: all.fetched ?? at.fetched });
+    const part = walk(handled, {
+      ...at,
+      times: at.times * going,
+      missing: all.missing ?? at.missing,
+      fetched: all.fetched ?? at.fetched,
+    });
     const needs = handler && node.kind !== 'if' ? [] : withShare(part.needs, going);
     all = {
       time: all.time + going * part.time,
@@ -320,7 +326,8 @@ function inOrder(nodes: readonly DemandNode[], at: DemandPosition): Outcome {
       fails: (all.fails ?? 0) + going * (part.fails ?? 0),
       ways: [...(all.ways ?? []), ...waysOf(part, going)],
     };
-    if (at.fetched && part.going < 1) ended.push({ ...all, share: going * (1 - part.going - (part.fails ?? 0)) });
+    if (at.fetched && part.going < 1)
+      ended.push({ ...all, share: going * (1 - part.going - (part.fails ?? 0)) });
     if (all.going === 0) break;
   }
   return ended.length === 0 ? all : { ...all, fetched: mixed([...ended, { ...all, share: all.going }], at) };
@@ -348,7 +355,15 @@ function oneOf(ways: readonly (readonly [number, Demand])[], at: DemandPosition,
     time: meanOf(({ time }) => time),
     going: rest + meanOf(({ going }) => going),
     missing: rest * at.missing + meanOf(({ missing }) => missing ?? at.missing),
-    fetched: at.fetched && mixed([...parts.map((part) => ({ ...part, share: part.share * (1 - (part.fails ?? 0)) })), { fetched: otherwise.fetched, share: rest }], at),
+    fetched:
+      at.fetched &&
+      mixed(
+        [
+          ...parts.map((part) => ({ ...part, share: part.share * (1 - (part.fails ?? 0)) })),
+          { fetched: otherwise.fetched, share: rest },
+        ],
+        at,
+      ),
     bytes:
       sized.length === 0
         ? undefined

@@ -1,6 +1,5 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
 
-import { isOfBandwidth } from '../../evaluate/assumed.js';
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
@@ -10,6 +9,7 @@ import { greatest } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
+import { isOfBandwidth } from '../../evaluate/assumed.js';
 import { periodOf } from '../../explain/aggregate.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { contradiction } from './bracket.js';
