@@ -16,6 +16,7 @@ import { LINK_DEFAULTS, type Link, printLink } from '../language/links/link.js';
 import { durationNotation, notation } from '../language/quantity-format.js';
 import { consumerParamsOf } from '../model/extensions.js';
 import type { AnyModel } from '../model/model.js';
+import { OperationKinds } from '../model/operations.js';
 import type { ParamSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
 import { CLIENT_DEFAULTS, defaultsFor, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
@@ -38,7 +39,7 @@ import { withConnectionsInEffect } from './connection-usage.js';
 import { hasEqualNodes } from './defaults/balance.js';
 import { untimedCallees } from './defaults/timeouts.js';
 import { printKeyClasses } from './key-classes.js';
-import type { Version } from './node-group.js';
+import { stepsOf, type Version } from './node-group.js';
 import { printClientPlacement, printPlacement } from './places/placement.js';
 import { printRegions } from './places/regions.js';
 import { type CountOf, calleesOf, usageByClients, usageByNodes } from './policy-usage.js';
@@ -50,7 +51,7 @@ import { NOT_WHEN_LISTENING } from './read/sessions.js';
 import { usedOperations } from './read/unsent.js';
 import { restartsAsPods, slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
-import { printBandwidth, printSizes } from './sizes.js';
+import { printBandwidth, printSizes, sizedOperations } from './sizes.js';
 import { withoutDefaultStart } from './time-of-day.js';
 import { entriesOf } from './timing.js';
 
@@ -71,6 +72,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
   const nodes = scenario.nodes.map((group) =>
     withConnectionsInEffect(withTimeouts(group, models), scenario, models, slots.has(group.name)),
   );
+  const kinds = new OperationKinds(Object.fromEntries(declared));
   const tree: Tree = {
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
@@ -83,7 +85,12 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     operations: unlessEmpty(Object.fromEntries(declared)),
     keyClasses: scenario.keyClasses && printKeyClasses(scenario.keyClasses),
     regions: scenario.regions && printRegions(scenario.regions),
-    nodes: Object.fromEntries(nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
+    nodes: Object.fromEntries(
+      nodes.map((group) => [
+        group.name,
+        { ...nodeTree(group, models, countOf), ...printSizes(group, kinds, servedBy(group)) },
+      ]),
+    ),
     network: unlessEmpty({
       ...withoutDefaults(network),
       zoneLatency: network.zoneLatency === undefined ? undefined : durationNotation(network.zoneLatency),
@@ -105,6 +112,11 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     report: unlessEmpty(scenario.report),
   };
   return toYaml({ ...tree, unknown: unlessEmpty(unknownTree(scenario, tree)) });
+}
+
+function servedBy(group: NodeGroup): readonly string[] | undefined {
+  const names = stepsOf(group).map(({ operation }) => operation);
+  return names.length === 0 || names.includes(OTHER) ? undefined : names;
 }
 
 /** States the timeout of the call engine where a policy has none, because the parser would choose another. */
@@ -238,7 +250,6 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
         ? (unlessEmpty(printLifecycle(group.lifecycle)) ?? (restartsAsPods(group) ? {} : undefined))
         : undefined,
     bandwidth: group.bandwidth && printBandwidth(group.bandwidth),
-    ...printSizes(group),
     price: group.price && unlessEmpty(printPrice(group.price)),
     versions:
       group.versions && countOf(group.name) !== group.count
@@ -329,7 +340,7 @@ const withoutDefaults = (network: Link): Tree & object =>
 
 export function clientTree(
   group: ClientGroup,
-  { nodes, duration, timing }: Scenario,
+  { nodes, duration, timing, operations: declared }: Scenario,
   models: ReadonlyMap<string, AnyModel>,
 ): Fields {
   const target = models.get(nodes.find(({ name }) => name === group.target)?.model ?? '');
@@ -349,7 +360,7 @@ export function clientTree(
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),
     restarts: unless(amount(group.restarts ?? 0), 0),
-    ...printSizes(group),
+    ...printSizes(group, new OperationKinds(declared), sizedOperations(group)),
     keys: printKeys(group.keys),
     keyClass: group.keys.only?.name,
     object: unless(group.object, inferredObject(group)),

@@ -1,4 +1,5 @@
 /** The keys `requestSize`, `responseSize` and `bandwidth` of a group, and what follows from them for other groups. */
+
 import { distribution } from '../language/distributions/field.js';
 import { printDistribution } from '../language/distributions/index.js';
 import { field } from '../language/field.js';
@@ -6,8 +7,18 @@ import type { Outside } from '../language/outside.js';
 import { parseQuantity } from '../language/quantity.js';
 import { notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
-import { type Bandwidth, type GroupSizes, type Sizes, type SizeTable, UNNAMED } from '../sim/wire/sizes.js';
+import type { OperationKinds } from '../model/operations.js';
+import { TXN } from '../model/transaction.js';
+import {
+  type Bandwidth,
+  carriesData,
+  type GroupSizes,
+  type Sizes,
+  type SizeTable,
+  UNNAMED,
+} from '../sim/wire/sizes.js';
 import type { Bandwidths } from '../sim/wire/transfers.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
 import { groupsCalledBy, reachedFrom } from './called-groups.js';
 import type { NodeGroup, Scenario } from './scenario.js';
 
@@ -19,17 +30,29 @@ export const bandwidthFields = {
   out: field({ is: 'bandwidth', positive: true, about: 'The bandwidth at which a node sends.' }).optional(),
 };
 
-export function printSizes({ requestSize, responseSize }: Sizes) {
-  const print = (table: SizeTable) => {
-    const texts = Object.fromEntries(
-      Object.entries(table).map(([f, size]) => [f, printDistribution(size, 'size')]),
-    );
-    return texts[UNNAMED] ?? texts;
+/** The operations for which a client group can state sizes. */
+export const sizedOperations = ({
+  operations,
+  transactions,
+  sessions,
+  maxOperations,
+}: ClientGroup): string[] => [
+  ...(maxOperations === 0 ? [] : operations.map(({ f }) => (transactions?.[f] ? TXN : f))),
+  ...(sessions ? ['push'] : []),
+];
+
+/** Leaves out the sizes that apply to none of the group's `operations`, because shrinking may have removed some. */
+export function printSizes(sizes: Sizes, kinds: OperationKinds, operations: readonly string[] | undefined) {
+  const print = (key: keyof Sizes) => {
+    const applies = (name: string) =>
+      operations?.some((f) =>
+        name === UNNAMED ? carriesData(key, f, kinds) : kinds.isIn([name], f) || kinds.isIn([f], name),
+      ) ?? true;
+    const entries = Object.entries(sizes[key] ?? {}).filter(([name]) => applies(name));
+    const texts = Object.fromEntries(entries.map(([f, size]) => [f, printDistribution(size, 'size')]));
+    return entries.length === 0 ? undefined : (texts[UNNAMED] ?? texts);
   };
-  return {
-    requestSize: requestSize && print(requestSize),
-    responseSize: responseSize && print(responseSize),
-  };
+  return { requestSize: print('requestSize'), responseSize: print('responseSize') };
 }
 
 export const printBandwidth = (of: Bandwidth) =>

@@ -15,6 +15,7 @@ import { scheduled } from '../../sim/workload/schedule.js';
 import type { ScenarioContext } from '../fields.js';
 import { usageByClients } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
+import { sizedOperations } from '../sizes.js';
 import { checkPolicy, reportUnused } from './calls.js';
 import { forwardersIn, serversBehind } from './forwarding.js';
 import type { ClientSection, Sketch } from './nodes.js';
@@ -84,16 +85,12 @@ export function readClients(
     };
     const schedule = readSchedule(context, section, path, sketch.groups, duration);
     if (!isComplete(complete)) return [];
-    const sent = [
-      ...(onlyListens(section) ? [] : complete.operations.map(({ f }) => sentAs(f, transactions))),
-      ...(complete.sessions ? ['push'] : []),
-    ];
-    const sizes = readClientSizes(
-      { context, path, kinds: sketch.kinds, operations: schedule ? undefined : sent },
-      section,
-    );
-    const group = { ...asClientGroup(complete, defaults), ...sizes };
-    return schedule === undefined ? group : scheduled(group, schedule);
+    const plain = asClientGroup(complete, defaults);
+    const group = schedule === undefined ? plain : scheduled(plain, schedule);
+    return {
+      ...group,
+      ...readClientSizes({ context, path, kinds: sketch.kinds, operations: sizedOperations(group) }, section),
+    };
   });
   const traced = clients.filter(({ keys }) => keys.kind === 'trace');
   const traces = numberedTogether(traced.map(({ keys }) => keys as TraceKeys));

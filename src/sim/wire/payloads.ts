@@ -74,6 +74,13 @@ export class Payloads {
     return { ...request, value: Array.isArray(value) ? [value[0]!, mark] : mark };
   }
 
+  /** Gives the value of a listed operation its size if it is marked, as in the schedule of a shrunk scenario. */
+  listed(group: string, request: RequestSpec, operationSeed: number): void {
+    const value = [request.value].flat().at(-1);
+    if (typeof value === 'number' && value % 1 === MARK)
+      this.values[value - MARK] = this.draw(group, 'requestSize', { ...request, operationSeed }) ?? 0;
+  }
+
   /** Returns the message to send in place of this one. */
   sized(from: NodeId, to: NodeId, message: Message): Message {
     if (message.kind === 'reply') return withPayload(message, this.responded(from, to, message as Reply));
@@ -159,7 +166,7 @@ export class Payloads {
     const exchange = this.exchanges.get(id);
     this.exchanges.delete(id);
     const group = this.groupOf(from);
-    const { mayMiss, valueSize = 0 } = this.sizes.get(group)!;
+    const { mayMiss, valueSize = 0 } = this.sizes.get(group) ?? {};
     const hasData = code === 'known-null' || (status === 'ok' && !(mayMiss && value === null));
     if (exchange === undefined || !hasData || !this.isAwaited(to, id)) return 0;
     const { request, responseBytes, fetched, parent } = exchange;
@@ -182,7 +189,7 @@ export class Payloads {
     isNamed = false,
   ): number | undefined {
     const { kinds } = this.world;
-    const sizes = this.sizes.get(group)!;
+    const sizes: Sizes = this.sizes.get(group) ?? {};
     const law = isNamed ? sizes[key]?.[request.f] : statedSize(sizes, key, nameOf(request), kinds);
     if (law === undefined) return undefined;
     const isByKey = key === 'responseSize' && kinds.isRead(request.f) && typeof request.key === 'number';
@@ -212,7 +219,7 @@ export class Payloads {
   }
 
   private isValue(data: unknown): data is number {
-    return typeof data === 'number' && data % 1 === MARK && data < this.values.length;
+    return typeof data === 'number' && data % 1 === MARK && this.values[data - MARK] !== undefined;
   }
 
   private groupOf(node: NodeId): string {

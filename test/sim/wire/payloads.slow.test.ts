@@ -162,6 +162,17 @@ test.each([
   ).toEqual([verdict]);
 });
 
+test('a request of a fault, which no group of the file sends, has no size', () =>
+  expect(() =>
+    evaluated(
+      system(
+        `a: ${group('consensus/raft', '', 'count: 3')}`,
+        WRITES,
+        'faults: [ { at: 5s, request: a, f: transfer } ]',
+      ),
+    ),
+  ).not.toThrow());
+
 describe('the keys', () => {
   const file = (clients: string) =>
     system(
@@ -173,6 +184,14 @@ describe('the keys', () => {
     const { scenario } = evaluated(file('size: 5kB'));
     const again = evaluated(printScenario(scenario, models)).scenario;
     expect([again.nodes, again.clients]).toEqual([scenario.nodes, scenario.clients]);
+  });
+
+  test('are not printed for an operation that shrinking has removed', () => {
+    const { scenario } = evaluated(file('size: 5kB'));
+    const clients = [{ ...scenario.clients[0]!, operations: [{ f: 'read', weight: 1 }] }];
+    expect(
+      evaluated(printScenario({ ...scenario, clients }, models)).scenario.clients[0]!.requestSize,
+    ).toBeUndefined();
   });
 
   test.each(['requestSize: { wirte: 1kB }', 'responseSize: 5ms', 'size: [ 1kB ]'])('refuse %s', (clients) =>
