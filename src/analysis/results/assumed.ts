@@ -35,3 +35,7 @@ export const assumed = list(
 ).exactOptional();
 
 export type Assumed = TypeOf<typeof assumedValue>;
+
+export const DIRECTIONS: readonly Assumed['effect'][] = ['sent', 'received'];
+
+export const isOfBandwidth = ({ effect }: Assumed): boolean => DIRECTIONS.includes(effect);

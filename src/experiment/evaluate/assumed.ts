@@ -1,13 +1,9 @@
 /** Lists the unstated values that acted in the runs of a scenario. */
-import { type Assumed, EFFECTS } from '../../analysis/results/assumed.js';
+import { type Assumed, DIRECTIONS, EFFECTS, isOfBandwidth } from '../../analysis/results/assumed.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { settingOf } from '../../scenario/defaults/unstated.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
-
-const DIRECTIONS: readonly Assumed['effect'][] = ['sent', 'received'];
-
-export const isOfBandwidth = ({ effect }: Assumed): boolean => DIRECTIONS.includes(effect);
 
 /**
  * Returns the field `assumed` of a result. Each value appears once, with the first of its effects. Every node transfers

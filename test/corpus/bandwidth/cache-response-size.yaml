@@ -7,7 +7,7 @@ nodes:
   redis:
     model: caching/cache
     params: { hitRatio: 100% }
-    price: { transfer: $0/GB, responseSize: 1.5MB }
+    responseSize: 1.5MB
 network:
   links: [ { from: redis, to: app, bandwidth: 200Mbps } ]
 clients:

@@ -2,6 +2,7 @@
 
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
+import { isOfBandwidth } from '../../../analysis/results/assumed.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
@@ -9,7 +10,6 @@ import { greatest } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
-import { isOfBandwidth } from '../../evaluate/assumed.js';
 import { periodOf } from '../../explain/aggregate.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { contradiction } from './bracket.js';
