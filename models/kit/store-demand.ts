@@ -75,6 +75,9 @@ export const committed = (
   demand.wait(load.syncTime + (acks > 0 && load.nodes > 1 ? load.roundTrip() : 0)),
 ];
 
+/** Sends one entry to each other node, which acknowledges it. */
+export const copied: Demand = demand.replicate(HEADER_BYTES + ENTRY_BYTES, HEADER_BYTES);
+
 /** The heartbeats of one second, which the leader sends at this interval. Each follower sends `responses` to each. */
 export const heartbeats = (interval: number, responses = 1): Demand =>
   demand.on(

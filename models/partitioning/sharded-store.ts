@@ -35,7 +35,7 @@ import { noWrites, startSync } from '../kit/group-commit.js';
 import { OPERATIONS } from '../kit/key-value.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
-import { connected, executed, replayed, written } from '../kit/store-demand.js';
+import { connected, copied, executed, replayed, written } from '../kit/store-demand.js';
 import { firstConfig, memberCount } from './sharded-store/assignment.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
 import { continueCopy, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
@@ -183,9 +183,10 @@ function shardedDemand(p: MeansOf<typeof params>, load: Load): Demand {
     hottest / Math.max(1, replicas - 1) + (1 - hottest) / memberCount(nodes, p);
   const copy = [onMembers(0, write), demand.partitioned(replaying, replayed(load))];
   const copies = demand.later(demand.times(replicas - 1, demand.on('any', copy)));
+  const sent = demand.times((replicas - 1) / Math.max(1, load.nodes - 1), copied);
   const served = connected(load, [
     executed(load),
-    !load.isRead && [write, demand.wait(load.syncTime), copies],
+    !load.isRead && [write, demand.wait(load.syncTime), sent, copies],
     replicas > 1 && demand.wait(load.roundTrip()),
   ]);
   return demand.on('key', [

@@ -53,6 +53,11 @@ export function logDemand(p: Log, load: Load): Demand {
     .reduce((sum, each) => sum + each.partitions, 0);
   const onBrokers = (each: Demand, fetches: number) =>
     demand.partitioned((nodes) => busiestBroker(shares, first, nodes, p.replicas, fetches), each);
+  const onLeaders = (each: Demand) =>
+    demand.on(
+      'any',
+      demand.partitioned((nodes) => busiestBroker(shares, first, nodes, 1, 0), each),
+    );
   const time = p.batchCost / batch + (p.recordSize * SECOND) / p.throughput;
   const handled = onBrokers(demand.use('throughput', 1, time), readers.length);
   const isSynced = p.flushInterval === 0;
@@ -69,8 +74,7 @@ export function logDemand(p: Log, load: Load): Demand {
       demand.ignores('the uneven spread of keys over nodes', { resources: ['throughput'] }),
     demand.needs(isAll ? p.minInsyncReplicas : 1, replicas),
     demand.store(replicas * p.recordSize, { retention }),
-    demand.on(
-      'any',
+    onLeaders(
       demand.times(copies, demand.replicate(p.recordSize + HEADER_BYTES / batch, HEADER_BYTES / batch)),
     ),
     // A burst opens its batches itself.
@@ -83,10 +87,7 @@ export function logDemand(p: Log, load: Load): Demand {
       demand.times(replicas - 1 + readers.length, handled),
       isSynced && onBrokers(demand.times(replicas / batch, demand.use('disk', 1, load.syncTime)), 0),
       readers.map((group) =>
-        demand.on(
-          'any',
-          demand.call(group, { operation: name, to: 'any', policy: UNTIMED, bytes: p.recordSize }),
-        ),
+        onLeaders(demand.call(group, { operation: name, to: 'any', policy: UNTIMED, bytes: p.recordSize })),
       ),
     ]),
   ];

@@ -12,7 +12,7 @@ const service = (steps: string, more = '') => node('service', `operations: [ ${s
 const client = (operation: string, more = '', name = 'users') =>
   `${name}: { target: api, balance: round-robin, arrivals: constant(50/s), keys: uniform(12), operations: { ${operation}: 100% }, ${more} }`;
 const system = (nodes: string, clients: string, rest = '') =>
-  `{ duration: 6s, warmUp: 2s, nodes: { ${nodes} }, clients: { ${clients} }, ${rest} }`;
+  `{ duration: 3s, warmUp: 1s, nodes: { ${nodes} }, clients: { ${clients} }, ${rest} }`;
 
 const READS = client('read', 'size: 100kB');
 const WRITES = client('write', 'size: 100kB');
@@ -37,14 +37,15 @@ const SYSTEMS: Readonly<Record<string, string>> = {
     `api: ${service('call db')}, db: ${node('database', '', 'count: 3')}`,
     `${WRITES}, ${client('read', '', 'readers')}`,
   ),
+  'writes to a leaderless store': system(`api: ${node('replication/leaderless', '', 'count: 3')}`, WRITES),
   'a queue': system(
     `api: ${service('publish jobs')}, jobs: ${node('messaging/queue', 'consumers: workers')}, workers: ${WORK}`,
     WRITES,
   ),
   'a log': system(
-    `api: ${service('publish log')}, log: ${node('streaming/log', 'partitions: 3', 'count: 3')},
+    `api: ${service('publish log')}, log: ${node('streaming/log', 'partitions: 1', 'count: 3')},
      workers: ${node('streaming/consumer', 'log: log, operations: [ call db.write ]')}, db: ${WORK}`,
-    WRITES.replace('uniform(12)', 'uniform(100k)'),
+    WRITES,
   ),
   'a batch': system(`api: ${service('{ "batch(size=2, wait=1s)": [ call db ] }')}, db: ${WORK}`, WRITES),
   'calls from every node': system(

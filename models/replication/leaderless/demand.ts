@@ -1,6 +1,6 @@
 /** The demand of a request to a leaderless store. The coordinator holds the connection, and the key's replicas do the work. */
 import { type Demand, demand, type Load, type MeansOf } from '../../../src/model/index.js';
-import { connected, executed, replayed, written } from '../../kit/store-demand.js';
+import { connected, copied, executed, replayed, written } from '../../kit/store-demand.js';
 import type { params } from './params.js';
 import { positionOf, replicasOf } from './ring.js';
 
@@ -19,11 +19,12 @@ export function leaderlessDemand(p: Means, load: Load): Demand {
     written(load, replicas / nodes),
     demand.wait(p.writeDelay + load.syncTime + p.ackDelay),
   ]);
+  const copies = demand.times((p.sendTo === 'all' ? replicas : w) / nodes, copied);
   const readsFirst = p.conflicts === 'version-vector' && p.context === 'quorum';
   const hasWrites = !isRead && replicas > 1;
   return connected(load, [
     demand.needs(isRead ? r : w, p.sloppy ? nodes : replicas),
-    isRead ? read(load.operation) : [readsFirst && read('read'), write],
+    isRead ? read(load.operation) : [readsFirst && read('read'), copies, write],
     hasWrites && p.readRepair !== 'none' && load.rate('read') > 0 && demand.ignores('read repair', 'all'),
     hasWrites && p.probeAfter.length > 0 && demand.ignores('probes', 'all'),
     hasWrites &&

@@ -14,6 +14,12 @@ test.each([
     true,
     ['lognormal(p50=30ms, p99=750ms)', 'lognormal(p50=25ms, p99=630ms)', 'lognormal(p50=20ms, p99=500ms)'],
   ],
+  [
+    'uniform(400kB, 1MB)',
+    'less',
+    true,
+    ['uniform(300kB, 0.75MB)', 'uniform(250kB, 0.63MB)', 'uniform(200kB, 0.5MB)'],
+  ],
   ['unlimited', 'more', false, []],
   ['0s', 'more', false, []],
 ] as const)(
