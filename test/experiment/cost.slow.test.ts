@@ -48,7 +48,9 @@ describe('the cost of a month', () => {
   });
 
   test('with the size of a response', () => {
-    const costs = costsOf(system('transfer: $0.09/GB').replace('count: 3', '$&, responseSize: 20kB'));
+    const costs = costsOf(
+      system('transfer: $0.09/GB').replace('count: 3', '$&, responseSize: { read: 20kB, write: 20kB }'),
+    );
     expect(costs['cost(api)']).toBeCloseTo((10 * (256 + 20_000) * SECONDS * 0.09) / 1e9, 6);
   });
 

@@ -37,7 +37,10 @@ const SYSTEMS: Readonly<Record<string, string>> = {
     `api: ${service('call db')}, db: ${node('database', '', 'count: 3')}`,
     `${WRITES}, ${client('read', '', 'readers')}`,
   ),
-  'writes to a leaderless store': system(`api: ${node('replication/leaderless', '', 'count: 3')}`, WRITES),
+  'writes to a leaderless store that does not read first': system(
+    `api: ${node('replication/leaderless', 'conflicts: lww', 'count: 3')}`,
+    WRITES,
+  ),
   'a queue': system(
     `api: ${service('publish jobs')}, jobs: ${node('messaging/queue', 'consumers: workers')}, workers: ${WORK}`,
     WRITES,

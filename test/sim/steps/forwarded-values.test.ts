@@ -27,7 +27,7 @@ duration: 2s
 network: { latency: 0s, bandwidth: 10MB/s }
 nodes:
   api: { model: service, params: { operations: [ respond ok ] }, responseSize: 1MB }
-clients: { app: { target: api, arrivals: constant(2/s) } }`,
+clients: { app: { target: api, operations: { read: 100% }, arrivals: constant(2/s) } }`,
     {},
   );
   expect(latencies(operations, [0, 2])[0]).toBeCloseTo(0.1, 3);
