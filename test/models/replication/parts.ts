@@ -16,6 +16,8 @@ export const parts: Parts = [
           count: 2,
           params: { replication: 'async', heartbeat: '100ms' },
           disk: { sync: '0ms' },
+          // Otherwise a write would have the size of what an earlier part has read.
+          requestSize: '64B',
         },
       },
       links: [

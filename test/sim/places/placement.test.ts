@@ -94,8 +94,8 @@ test('each region of clients has its share of the load and its own metrics', () 
 
 test('traffic between zones and regions is billed to its sender, and traffic to clients is not', () => {
   const { costs } = run(FILE, {
-    nodes: `{ api: { model: service, placement: us-a, params: { operations: [call near, call far] } },
-      near: { model: service, placement: us-b, responseSize: { read: 1MB, write: 1MB } }, far: { model: service, placement: eu } }`,
+    nodes: `{ api: { model: service, placement: us-a, params: { operations: [call near.read, call far.read] } },
+      near: { model: service, placement: us-b, responseSize: 1MB }, far: { model: service, placement: eu } }`,
     'network.price': '{ betweenZones: $1/GB, betweenRegions: $2/GB }',
     warmUp: '1s',
   }).record;
