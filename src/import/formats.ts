@@ -1,7 +1,9 @@
 /** The formats that can be imported. The first that matches a file is used. */
 import type { Format } from './found.js';
 import { hdrLog, hdrPercentiles } from './load-tests/hdr-histogram.js';
+import { jmeterCsv, jmeterXml } from './load-tests/jmeter.js';
 import { k6Csv, k6Points, k6Summary } from './load-tests/k6.js';
+import { locustCsv, locustJson } from './load-tests/locust.js';
 import { prometheus } from './load-tests/prometheus.js';
 import { requestsCsv } from './load-tests/requests-csv.js';
 import { kubernetesJson, kubernetesYaml } from './manifests/read.js';
@@ -15,14 +17,18 @@ export const JSON_FORMATS: readonly Format<unknown>[] = [
   zipkin,
   k6Summary,
   k6Points,
+  locustJson,
   kubernetesJson,
 ];
 
 export const TEXT_FORMATS: readonly Format<string>[] = [
   k6Csv,
+  jmeterCsv,
+  jmeterXml,
+  locustCsv,
   hdrLog,
   hdrPercentiles,
-  prometheus,
   kubernetesYaml,
+  prometheus,
   requestsCsv,
 ];

@@ -1,6 +1,7 @@
 /** The data that was read from a user's files, and the interfaces of the file readers. */
 import type { Json } from '../kernel/json.js';
 import type { Duration } from '../kernel/time.js';
+import type { ByPayload } from './sizes.js';
 import { SpanStore } from './traces/spans.js';
 
 /** Latencies that were measured at one load. */
@@ -23,7 +24,9 @@ export interface Measurement {
   /** The known quantiles in ascending order. */
   readonly quantiles: readonly Quantile[];
   /** Evenly spaced quantiles, if the data is more detailed than `quantiles`. */
-  readonly sample?: readonly Duration[];
+  readonly sample?: readonly Duration[] | undefined;
+  /** Each is a size or a distribution, in the notation of scenario files. */
+  readonly sizes?: ByPayload<string>;
   /** Set if a fixed number of clients each waited for a response before sending the next request. */
   readonly closed?: { readonly clients: number; readonly think: Duration };
 }
@@ -57,7 +60,7 @@ export class Found {
     [];
   /** Sentences that explain why the data may be misleading. */
   readonly warnings: string[] = [];
-  /** The sentences that say what became of the spans, and the results of the import's brief run. */
+  /** The sentences that say what became of the spans and rows, and the results of the import's brief run. */
   readonly account: string[] = [];
   readonly comparisons: Comparison[] = [];
 }
@@ -73,5 +76,5 @@ export interface Format<Item> {
   readonly name: string;
   /** `first` is the first JSON value, or the first lines of a text. */
   matches(first: Item): boolean;
-  start(file: string, found: Found): Reader<Item>;
+  start(file: string, found: Found, first: Item): Reader<Item>;
 }

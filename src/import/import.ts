@@ -11,6 +11,7 @@ import { type MeanOf, reconcile } from './reconcile.js';
 import { accountOf, hasWork, warningsAbout } from './traces/accounting.js';
 import { analyse } from './traces/analyse.js';
 import { writeGroups } from './traces/write-groups.js';
+import { writeSizes } from './traces/write-sizes.js';
 import { writeSteps } from './traces/write-steps.js';
 
 /** The values that the user can state, each as `GROUP=VALUE` or as `CALLER.CALLEE=VALUE`. */
@@ -59,11 +60,12 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
   writeSteps(draft, system);
+  found.warnings.push(...writeSizes(draft, system, loadTest?.sizes));
   guessCounts(draft);
   assumePolicies(draft);
   reconcile(draft, found, system, loadTest, (omitted) => options.simulate?.(draft.text(omitted)));
   const unread = [...new Set(found.problems.map(({ file }) => file.replace(/.*[\\/]/, '')))];
-  if (unread.length > 0) found.warnings.push(`${listed(unread, 3)} could not be read in full.`);
+  if (unread.length > 0) found.warnings.push(`Some or all of ${listed(unread, 3)} could not be imported.`);
   draft.preface.push(...found.warnings.map((warning) => `Warning: ${warning}`));
   return draft;
 }

@@ -2,8 +2,9 @@
 import { stringify } from 'yaml';
 import { groupedBy } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
-import { type Draft, toScenarioName, type Written } from './draft.js';
+import type { Draft, Written } from './draft.js';
 import type { Found } from './found.js';
+import { matchWorkloads, placeholderNameOf } from './manifests/match.js';
 import {
   type Autoscaler,
   autoscalersOf,
@@ -18,11 +19,8 @@ import {
 import { resourcesOf } from './manifests/resources.js';
 import { backlogOf, convert, rangeOf } from './manifests/scaled-object.js';
 import { strategyOf } from './manifests/strategy.js';
+import { combined, isScaledObject, type Scaler } from './manifests/versions.js';
 import { addConsumerPlaceholder, addPlaceholder, hasTraces } from './placeholder.js';
-
-const NAME_LABELS = ['app.kubernetes.io/name', 'app', 'service', 'app.kubernetes.io/component', 'k8s-app'];
-
-type Scaler = Autoscaler | ScaledObject;
 
 /** A workload with the group that it matches. */
 interface Match {
@@ -30,6 +28,8 @@ interface Match {
   /** The container that has the workload's name, or else the first container. */
   readonly main: Container;
   readonly group: string;
+  /** The replicas of each version, if the workload stands for several. */
+  readonly replicas: string | undefined;
   readonly draft: Draft;
   /** Records a guess. `text` continues a sentence that begins with the workload's kind and name. */
   readonly guess: (path: readonly string[], text: string) => void;
@@ -44,33 +44,23 @@ export function applyManifests(draft: Draft, found: Found): void {
     [...scalers].find((each) => refersTo(each, each.spec?.scaleTargetRef, workload));
   found.warnings.push(...unusedText(found));
   if (!hasTraces(found)) addPlaceholders(draft, found, workloads, scalerOf);
-  const groups = draft.keys(['nodes']);
-  const free = new Set(groups);
-  const isNamed = (workload: Workload) => Number(groups.includes(namesOf(workload)[0]!));
-  // Match workloads by name first, so that another workload's label cannot take their group.
-  for (const workload of workloads.toSorted((a, b) => isNamed(b) - isNamed(a))) {
+  const matched = matchWorkloads(workloads, draft.keys(['nodes']), found);
+  for (const [group, own] of matched) {
+    const versions = own.map((each) => ({ workload: each, scaler: scalerOf(each) }));
+    for (const each of versions) scalers.delete(each.scaler!);
+    const { workload, scaler, replicas, guesses } = combined(versions);
+    if (replicas !== undefined) found.account.push(`${group} has the replicas of ${replicas}.`);
     const name = workload.metadata?.name;
     const warn = (text: string) => void found.warnings.push(`${workload.kind} ${name} ${text}`);
-    const group = namesOf(workload).find((each) => free.delete(each));
-    if (group === undefined) {
-      const taken = namesOf(workload).find((each) => groups.includes(each));
-      warn(
-        taken === undefined
-          ? `is ignored, because its name and labels match no service${free.size > 0 ? `, such as ${listed([...free], 5, 'or')}` : ''}.`
-          : `is ignored, because another workload already matches ${taken}.`,
-      );
-      continue;
-    }
     const containers = workload.spec?.template?.spec?.containers ?? [];
     const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
     const guess: Match['guess'] = (path, text) => draft.guess(path, `${workload.kind} ${name} ${text}`);
-    const match = { workload, main, group, draft, guess, warn };
+    const match = { workload, main, group, replicas, draft, guess, warn };
     setResources(match);
-    const scaler = scalerOf(workload);
-    scalers.delete(scaler!);
     const isScaled = isScaledObject(scaler)
       ? applyScaledObject(match, scaler)
       : applyAutoscaler(match, scaler);
+    for (const { key, text } of guesses) guess(['nodes', group, key], text);
     const lifecycle = lifecycleOf(match);
     if (isScaled)
       draft.set(
@@ -92,19 +82,14 @@ export function applyManifests(draft: Draft, found: Found): void {
       );
   }
   for (const scaler of scalers) {
-    const isSecond = workloads.some(
-      (each) =>
-        refersTo(scaler, scaler.spec?.scaleTargetRef, each) &&
-        namesOf(each).some((name) => draft.get(['nodes', `${name}-autoscaler`])),
-    );
+    const isSecond = [...matched.values()]
+      .flat()
+      .some((each) => refersTo(scaler, scaler.spec?.scaleTargetRef, each));
     found.warnings.push(
       `${scaler.kind} ${scaler.metadata?.name} is ignored, because its target ${isSecond ? 'has another autoscaler' : 'is not among the imported workloads'}.`,
     );
   }
 }
-
-const isScaledObject = (scaler: Scaler | undefined): scaler is ScaledObject =>
-  scaler?.kind === 'ScaledObject';
 
 /** Names each object that the import does not use, such as a DaemonSet, a CronJob or a VerticalPodAutoscaler. */
 function unusedText(found: Found): readonly string[] {
@@ -127,7 +112,7 @@ function addPlaceholders(
   const consumers = new Map<string, number | undefined>();
   for (const workload of workloads) {
     const scaler = scalerOf(workload);
-    const name = namesOf(workload)[0]!;
+    const name = placeholderNameOf(workload, workloads);
     const backlog = isScaledObject(scaler) && found.measurements.length === 0 && backlogOf(scaler);
     if (backlog) consumers.set(name, backlog.isLog ? rangeOf(scaler).max : undefined);
     else addPlaceholder(draft, name);
@@ -174,21 +159,16 @@ const consumes = (draft: Draft, group: string): boolean =>
       ),
     );
 
-function namesOf({ metadata, spec }: Workload): string[] {
-  const labels = { ...metadata?.labels, ...spec?.template?.metadata?.labels };
-  return [metadata?.name ?? 'service', ...NAME_LABELS.flatMap((key) => labels[key] ?? [])].map((each) =>
-    toScenarioName(String(each)),
-  );
-}
-
-function setSize({ workload, group, draft }: Match, autoscaler: Autoscaler | undefined): void {
+function setSize({ workload, group, replicas, draft }: Match, autoscaler: Autoscaler | undefined): void {
   const { minReplicas = 1, maxReplicas = Infinity } = autoscaler?.spec ?? {};
   const stated = workload.spec?.replicas ?? 1;
   const count = Math.min(maxReplicas, Math.max(minReplicas, Number(stated) || 0));
   const before = draft.get(['nodes', group, 'count']) ?? count;
   const traced = before === count ? '' : `; the traces show ${before}`;
   const origin =
-    count === stated ? `the replicas of the ${workload.kind}` : 'the nearest size that is allowed';
+    count === stated
+      ? `the replicas of ${replicas ?? `the ${workload.kind}`}`
+      : 'the nearest size that is allowed';
   draft.set(['nodes', group, 'count'], count, origin + traced);
 }
 

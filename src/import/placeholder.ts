@@ -1,6 +1,7 @@
 /** The services and clients that stand in for the system if there are no traces. */
-import { Commented, type Draft, toScenarioName } from './draft.js';
+import { Commented, type Draft } from './draft.js';
 import type { Found } from './found.js';
+import { placeholderNameOf } from './manifests/match.js';
 import { workloadsOf } from './manifests/read.js';
 
 export const hasTraces = ({ spans }: Found): boolean => spans.count > 0;
@@ -10,7 +11,7 @@ export const hasTraces = ({ spans }: Found): boolean => spans.count > 0;
  * one.
  */
 export const entryName = (found: Found): string =>
-  toScenarioName(workloadsOf(found)[0]?.metadata?.name ?? 'service');
+  placeholderNameOf(workloadsOf(found)[0] ?? {}, workloadsOf(found));
 
 const WORK = new Commented('compute exponential(10ms)', 'a placeholder: replace it with the real work');
 const ARRIVALS = new Commented('poisson(10/s)', 'a placeholder: the files hold no rate');

@@ -1,7 +1,9 @@
 /** Detects the format of a file, and passes its content to the reader. The readable part of a broken file is kept. */
-import { listed } from '../kernel/text.js';
+import { formatCount } from '../analysis/format.js';
+import { put } from '../kernel/collect.js';
 import { JSON_FORMATS, TEXT_FORMATS } from './formats.js';
 import type { Format, Found, Reader } from './found.js';
+import { refusalOfJson, refusalOfText } from './refusals.js';
 
 /** The number of lines from which the format of a text is detected. */
 const HEAD_LINES = 200;
@@ -16,7 +18,11 @@ export class FileReader {
   private held: string[] = [];
   private lines = 0;
   private problems = 0;
-  private reader: Reader<never> | 'unknown format' | undefined;
+  private textReader: Reader<string> | undefined;
+  /** The lines of a JSON lines file may have different formats. */
+  private readonly jsonReaders = new Map<Format<unknown>, Reader<unknown>>();
+  /** The number of JSON values that match no format, and the line of the first, by reason. */
+  private readonly refused = new Map<string, { readonly line: number; count: number }>();
 
   constructor(
     private readonly file: string,
@@ -27,7 +33,7 @@ export class FileReader {
     this.lines++;
     if (this.mode === 'unknown' && text.trim() !== '') this.mode = this.modeOf(text);
     if (this.mode === 'json lines') this.jsonLine(text, this.lines);
-    else if (this.mode === 'text' && this.reader !== undefined) this.pass(text, this.lines);
+    else if (this.textReader !== undefined) this.guarded(this.lines, () => this.textReader!.add(text));
     else if (this.held.push(text) >= HEAD_LINES && this.mode === 'text') this.beginText();
     // If the second line is a complete document, the file is JSON lines and its first line is broken.
     else if (
@@ -45,10 +51,16 @@ export class FileReader {
   end(broken?: string): void {
     if (broken !== undefined) this.report(this.lines + 1, broken);
     if (this.mode === 'json document') this.document(this.held.join('\n'));
-    else if (this.mode === 'text' && this.reader === undefined) this.beginText();
+    else if (this.mode === 'text' && this.textReader === undefined) this.beginText();
     else if (this.mode === 'unknown' && broken === undefined) this.report(undefined, 'the file is empty');
-    const { reader, file, problems } = this;
-    if (typeof reader === 'object') this.guarded(undefined, () => reader.end?.());
+    const { file, problems, textReader, jsonReaders } = this;
+    // The limit is for single lines. A problem of the whole file is always reported.
+    this.problems = 0;
+    for (const [reason, { line, count }] of this.refused)
+      if (jsonReaders.size === 0) this.report(undefined, reason);
+      else this.report(line, `${reason} (${formatCount(count, 'line')})`);
+    for (const reader of [textReader, ...jsonReaders.values()])
+      this.guarded(undefined, () => reader?.end?.());
     if (problems > PROBLEMS_MAX)
       this.found.problems.push({
         file,
@@ -58,7 +70,8 @@ export class FileReader {
   }
 
   private modeOf(line: string) {
-    if (!/^\s*[[{]/.test(line)) return 'text';
+    // A Helm template or a log may also begin with a bracket.
+    if (!/^\s*(\{(?!\{)|\[(?!\w))/.test(line)) return 'text';
     // To avoid needless parsing, first test whether the line ends with a closing bracket.
     return line.length < 1e7 && /[\]}]\s*$/.test(line) && parsed(line) !== undefined
       ? 'json lines'
@@ -71,7 +84,7 @@ export class FileReader {
   }
 
   private jsonLine(text: string, line: number): void {
-    if (this.reader === 'unknown format' || text.trim() === '') return;
+    if (text.trim() === '') return;
     const value = parsed(text);
     if (value !== undefined) this.json(value, line);
     else this.document(text, line);
@@ -86,26 +99,24 @@ export class FileReader {
   }
 
   private json(value: unknown, line: number): void {
-    this.choose(JSON_FORMATS, value);
-    this.pass(value, line);
+    const { file, found, jsonReaders, refused } = this;
+    const format = [...jsonReaders.keys(), ...JSON_FORMATS].find((each) => each.matches(value));
+    if (format === undefined) {
+      const reason = refusalOfJson(value);
+      (refused.get(reason) ?? put(refused, reason, { line, count: 0 })).count++;
+      return;
+    }
+    const reader = jsonReaders.get(format) ?? put(jsonReaders, format, format.start(file, found, value));
+    this.guarded(line, () => reader.add(value));
   }
 
   private beginText(): void {
-    this.choose(TEXT_FORMATS, this.held.join('\n'));
-    for (const [i, text] of this.held.splice(0).entries()) this.pass(text, i + 1);
-  }
-
-  private choose<Item>(formats: readonly Format<Item>[], first: Item): void {
-    if (this.reader !== undefined) return;
-    this.reader =
-      formats.find((format) => format.matches(first))?.start(this.file, this.found) ?? 'unknown format';
-    const names = [...JSON_FORMATS, ...TEXT_FORMATS].map(({ name }) => name);
-    if (this.reader === 'unknown format') this.report(undefined, `the format is none of ${listed(names)}`);
-  }
-
-  private pass(item: unknown, line: number): void {
-    const { reader } = this;
-    if (typeof reader === 'object') this.guarded(line, () => reader.add(item as never));
+    const head = this.held.join('\n');
+    const format = TEXT_FORMATS.find((each) => each.matches(head));
+    if (format === undefined) this.report(undefined, refusalOfText(head));
+    const reader = format?.start(this.file, this.found, head) ?? { add() {} };
+    this.textReader = reader;
+    for (const [i, text] of this.held.splice(0).entries()) this.guarded(i + 1, () => reader.add(text));
   }
 
   private guarded(line: number | undefined, read: () => void): void {

@@ -18,8 +18,8 @@ export function foundIn(...texts: readonly string[]): Found {
 }
 
 /** Throws unless the result is a valid scenario. */
-export function imported(content: string, options: Partial<ImportOptions> = {}) {
-  const found = foundIn(content);
+export function imported(content: string | readonly string[], options: Partial<ImportOptions> = {}) {
+  const found = foundIn(...[content].flat());
   const text = draftOf(found, { name: 'test', ...options }).text();
   const read = parsed(text);
   if (!read.ok) throw new Error(`${JSON.stringify(read.problems)}\n${text}`);

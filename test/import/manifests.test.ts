@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { Draft } from '../../src/import/draft.js';
 import { applyManifests } from '../../src/import/manifests.js';
 import { parsed } from '../support/evaluated.js';
-import { foundIn, imported } from './imported.js';
+import { asZipkin, foundIn, imported } from './imported.js';
 
 const objectOf = (kind: string, name: string, spec: object = {}, metadata: object = {}) => ({
   apiVersion: 'v1',
@@ -179,4 +179,49 @@ test('objects that are left out are named, unless their owner stands for them or
   expect(warnings).toMatch(/elsewhere is ignored.* not among.*\n.*second is ignored.* another autoscaler/);
   expect(Object.keys(nodes)).toEqual(['worker', 'store', 'worker-autoscaler']);
   expect(guesses.has('nodes.store.model')).toBe(true);
+});
+
+const versionOf = (version: string, replicas: number, namespace?: string, labels: object = {}) =>
+  objectOf(
+    'Deployment',
+    `quotes-${version}`,
+    { replicas, template },
+    { namespace, labels: { app: 'quotes', version, ...labels } },
+  );
+const V1 = versionOf('v1', 3, 'shop');
+const V2 = versionOf('v2', 2, 'shop');
+
+test.each([
+  ['quotes.shop', [V1], 3, false],
+  ['quotes.shop', [versionOf('v1', 3)], 3, false],
+  ['quotes.test', [V1], undefined, true],
+  ['quotes', [V1, V2], 5, false],
+  ['quotes.shop', [V1, V2, versionOf('v3', 0, 'shop')], 5, false],
+  ['quotes-v2', [V1, V2], 2, true],
+  ['quotes', [V1, V1], 3, true],
+  ['quotes', [V1, versionOf('v2', 2, 'test')], 3, true],
+  ['quotes', [V1, versionOf('v2', 2, 'shop', { component: 'worker' })], 3, true],
+])(
+  'the traced service %s gets the replicas of its own versions (case %#)',
+  (service, workloads, count, isAnyIgnored) => {
+    const { tree, found } = imported([
+      JSON.stringify(workloads),
+      asZipkin([{ service, kind: 'server', at: 0, ms: 20 }]),
+    ]);
+    expect(tree.nodes[service.replace('.', '-')].count).toBe(count);
+    expect(found.warnings.join().includes('is ignored')).toBe(isAnyIgnored);
+  },
+);
+
+test('versions share an autoscaler and resources, and both are guesses', () => {
+  const scaler = objectOf('HorizontalPodAutoscaler', 'hpa', {
+    scaleTargetRef: { name: 'quotes-v2' },
+    maxReplicas: 6,
+  });
+  const { nodes, guesses } = read(V1, { ...V2, spec: { replicas: 2 } }, scaler);
+  expect(nodes.quotes).toMatchObject({ count: 5, resources: { limits: { cpu: 2 } } });
+  expect(nodes['quotes-autoscaler'].params.spec).toMatchObject({ minReplicas: 4, maxReplicas: 9 });
+  const alike = read(V1, V2).guesses;
+  for (const path of ['nodes.quotes.count', 'nodes.quotes.resources'])
+    expect([guesses.has(path), alike.has(path)]).toEqual([true, false]);
 });

@@ -1,11 +1,13 @@
 /** Writes load test results into a draft. They supply the arrivals and, if there are no traces, a service. */
 import { formatCount, formatRate } from '../../analysis/format.js';
+import { listed } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import { Commented, type Draft } from '../draft.js';
 import { fitDistribution } from '../fit.js';
 import type { Found, Measurement } from '../found.js';
 import { addPlaceholder, entryName, hasTraces } from '../placeholder.js';
+import { NO_BYTES, PAYLOADS } from '../sizes.js';
 import { latencyText, sampleFrom } from './latencies.js';
 
 const rounded = (value: number): number => Number(value.toPrecision(3));
@@ -24,9 +26,10 @@ export function applyLoadTests(draft: Draft, found: Found): Measurement | undefi
   );
   if (!hasTraces(found)) addService(draft, entryName(found), lowest!);
   if (lowest!.rate !== undefined) setArrivals(draft, lowest!, lowest!.rate);
-  if (new Set(measurements.map(load)).size > 1)
-    draft.preface.push(
-      'The arrivals are those of the lowest load. Use foretell calibrate to compare with the other loads.',
+  const others = measurements.filter((each) => each !== lowest).map(nameOf);
+  if (others.length > 0)
+    found.warnings.push(
+      `Only ${nameOf(lowest!)} is used, and not ${listed(others, 3, 'or')}. Use foretell calibrate to compare with other loads.`,
     );
   return lowest;
 }
@@ -40,9 +43,16 @@ function described(measurement: Measurement): string {
 }
 
 function addService(draft: Draft, name: string, measurement: Measurement): void {
-  const { requests, failed = 0, quantiles, mean } = measurement;
+  const { requests, failed = 0, quantiles, mean, sizes = {} } = measurement;
   addPlaceholder(draft, name);
-  const known = quantiles.length > 0 || mean === undefined ? quantiles : [{ quantile: 0.5, value: mean }];
+  for (const key of PAYLOADS)
+    if ((sizes[key] ?? NO_BYTES) !== NO_BYTES)
+      draft.set(
+        ['clients', 'users', key],
+        sizes[key],
+        'measured; it takes time only if you state a bandwidth',
+      );
+  const known = quantiles.length > 1 || mean === undefined ? quantiles : [{ quantile: 0.5, value: mean }];
   if (known.length === 0) return;
   if (known.every(({ value }) => value === 0))
     throw new UsageError(

@@ -10,6 +10,7 @@ import { interpolated, Latencies, quantilesFor, sampleFrom } from './latencies.j
 declare const atob: (base64: string) => string;
 
 const INTERVAL = /^(?:Tag=([^,]*),)?([\d.]+),([\d.]+),([\d.]+),(HIST\S+)$/;
+const TABLE = /^\s*Value\s+Percentile\s+TotalCount/m;
 const UNKNOWN = { spacing: undefined, failed: undefined, includesFailures: false } as const;
 const OMISSION = 'The file does not say whether failed or unsent requests are included.';
 
@@ -89,16 +90,20 @@ function decode(base64: string): { value: number; count: number }[] {
 
 export const hdrPercentiles: Format<string> = {
   name: 'HdrHistogram percentiles',
-  matches: (head) => /^\s*Value\s+Percentile\s+TotalCount/m.test(head),
+  matches: (head) => TABLE.test(head),
   start(file, found) {
     const rows: { value: number; count: number }[] = [];
     let mean: number | undefined;
+    let tables = 1;
     let isOver = false;
     return {
       add(line) {
         // wrk2 can print a second table, which is not corrected for coordinated omission.
+        if (isOver && TABLE.test(line)) tables++;
         if (isOver) return;
         const [, value, count] = /^\s*([\d.]+)\s+[01]\.\d+\s+(\d+)/.exec(line) ?? [];
+        if (count === undefined && rows.length > 0 && /^\s*\d/.test(line))
+          throw new Error('expected a value, a percentile and a count');
         if (Number(count) > (rows.at(-1)?.count ?? 0))
           rows.push({ value: Number(value) * MILLISECOND, count: Number(count) });
         const stated = /^#\[Mean\s*=\s*([\d.]+)/.exec(line)?.[1];
@@ -126,6 +131,7 @@ export const hdrPercentiles: Format<string> = {
           quantiles,
           sample,
         });
+        if (tables > 1) found.warnings.push(`${file}: only the first of ${tables} tables is used.`);
         found.warnings.push(`${file}: the values are assumed to be in milliseconds. ${OMISSION}`);
       },
     };

@@ -1,8 +1,11 @@
 /** Reads the results of k6: the summary, and the points that `--out csv` and `--out json` write. */
 import { formatCount, formatDuration } from '../../analysis/format.js';
+import { listed } from '../../kernel/text.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Format, Found, Measurement, RatePoint } from '../found.js';
-import { arrivalsOf, fieldsOf, Latencies, sampleFrom, unsteady } from './latencies.js';
+import { sizeText } from '../sizes.js';
+import { csvReader, numberOf, titlesOf } from './csv.js';
+import { arrivalsOf, Latencies, sampleBetween, unsteady } from './latencies.js';
 
 type Values = Readonly<Record<string, number | undefined>>;
 type Tags = Readonly<Record<string, string | undefined>>;
@@ -21,15 +24,37 @@ interface Iterations {
 }
 
 const TIMEOUT_CODE = '1050';
+/** The latencies of protocols other than HTTP. */
+const OTHER_LATENCIES = ['grpc_req_duration', 'ws_session_duration', 'browser_http_req_duration'];
+
+/** Names the latencies that are left out, and throws if the test has no others. */
+function checkProtocols(metrics: readonly string[], file: string, found: Found): void {
+  const others = listed(OTHER_LATENCIES.filter((each) => metrics.includes(each)));
+  if (!metrics.includes('http_req_duration'))
+    throw new Error(
+      `the results of k6 hold no http_req_duration${others && `, and the import does not read ${others}`}`,
+    );
+  if (others) found.warnings.push(`${file}: only HTTP requests are imported, and not ${others}.`);
+}
+
+/** k6 counts bytes for each iteration and not for each request, so only the mean sizes are known. */
+const sizesOf = (totalOf: (metric: string) => number | undefined, requests: number) => ({
+  requestSize: sizeText(Number(totalOf('data_sent')) / requests),
+  responseSize: sizeText(Number(totalOf('data_received')) / requests),
+});
 
 /** `--summary-export` has the values in each metric, and `handleSummary` has them under `values`. */
 export const k6Summary: Format<unknown> = {
   name: 'k6 summary',
-  matches: (first) => (first as { metrics?: Values } | null)?.metrics?.http_req_duration !== undefined,
+  matches: (first) =>
+    ['http_req_duration', 'iteration_duration', 'data_sent'].some(
+      (name) => (first as { metrics?: Values } | null)?.metrics?.[name] !== undefined,
+    ),
   start: (file, found) => ({
     add(item) {
       const { metrics } = item as { metrics: Record<string, { values?: Values } | undefined> };
       const of = (name: string) => (metrics[name]?.values ?? metrics[name] ?? {}) as Values;
+      checkProtocols(Object.keys(metrics), file, found);
       const duration = of('http_req_duration');
       const { count: requests = 0, rate = 0 } = of('http_reqs');
       const known = new Map<number, number>();
@@ -40,20 +65,16 @@ export const k6Summary: Format<unknown> = {
       const quantiles = [...known]
         .map(([quantile, value]) => ({ quantile, value }))
         .sort((a, b) => a.quantile - b.quantile);
-      if (!(requests > 0 && rate > 0 && known.size > 0))
-        throw new Error('the summary holds no requests or no percentiles');
+      if (!(requests > 0 && rate > 0)) throw new Error('the summary holds no count and rate of http_reqs');
+      if (known.size === 0) throw new Error('the summary holds no percentiles');
       // The metric counts whether a request failed, so its "passes" are the failures.
       const failed = of('http_req_failed').passes;
       const { count = 0 } = of('iterations');
       const { min, max = 0, avg } = duration;
-      const ends = [
-        { quantile: 0.25 / requests, value: min },
-        { quantile: 1 - 0.25 / requests, value: duration.max },
-      ].flatMap(({ quantile, value }) =>
-        value === undefined ? [] : { quantile, value: value * MILLISECOND },
-      );
-      const sample = sampleFrom(
-        [...quantiles, ...ends].sort((a, b) => a.quantile - b.quantile),
+      const sample = sampleBetween(
+        min && min * MILLISECOND,
+        quantiles,
+        duration.max && max * MILLISECOND,
         requests,
       );
       const mean = avg === undefined ? undefined : avg * MILLISECOND;
@@ -71,6 +92,7 @@ export const k6Summary: Format<unknown> = {
           mean,
           quantiles,
           sample,
+          sizes: sizesOf((metric) => of(metric).count, requests),
         },
         {
           count,
@@ -124,18 +146,16 @@ export const k6Points: Format<unknown> = {
 export const k6Csv: Format<string> = {
   name: 'k6 CSV',
   matches: (head) => head.startsWith('metric_name,timestamp,metric_value'),
-  start(file, found) {
+  start(file, found, head) {
     const points = new Points(file, 'k6 CSV', found);
-    let header: readonly string[] | undefined;
-    return {
-      add(line) {
-        const fields = fieldsOf(line);
-        header ??= fields;
-        const tags = () => Object.fromEntries(header!.map((name, i) => [name, fields[i]]));
-        points.add(fields[0]!, Number(fields[2] || Number.NaN), () => [secondsOf(fields[1]!), tags()]);
-      },
+    return csvReader(titlesOf(head), {
+      add: (row) =>
+        points.add(row('metric_name')!, numberOf(row('metric_value')), () => [
+          secondsOf(row('timestamp')!),
+          { expected_response: row('expected_response'), error_code: row('error_code') },
+        ]),
       end: () => points.end(),
-    };
+    });
   },
 };
 
@@ -161,6 +181,7 @@ class Points {
     usersMax: 0,
     usersAtEnd: 0,
   };
+  private readonly totals = new Map<string, number>();
   private failed = 0;
   private timeouts = 0;
 
@@ -172,13 +193,15 @@ class Points {
 
   /** `rest` returns the time and the tags, which most points do not need. */
   add(metric: string, value: number, rest: () => readonly [number, Tags]): void {
-    const { iterations } = this;
+    const { iterations, totals } = this;
+    totals.set(metric, (totals.get(metric) ?? 0) + value);
     if (metric === 'http_req_duration') {
       const [end, tags] = rest();
       this.latencies.add(value * MILLISECOND);
       this.ends.push(end);
       this.starts.push(end - value / 1000);
-      if (tags.expected_response === 'false') this.failed++;
+      // Before version 0.31, a failed request has only an error code.
+      if (tags.expected_response ? tags.expected_response === 'false' : tags.error_code) this.failed++;
       if (tags.error_code === TIMEOUT_CODE) this.timeouts++;
     } else if (metric === 'iteration_duration') {
       iterations.count++;
@@ -192,6 +215,7 @@ class Points {
 
   end(): void {
     const { file, tool, found, failed, timeouts, starts } = this;
+    checkProtocols([...this.totals.keys()], file, found);
     const summary = this.latencies.summary();
     // Timestamps in whole seconds do not show the spacing, but k6 has no executor with random arrivals.
     const isCoarse = this.ends.every(Number.isInteger);
@@ -207,6 +231,7 @@ class Points {
         failed,
         includesFailures: true,
         ...summary,
+        sizes: sizesOf((metric) => this.totals.get(metric), summary.requests),
       },
       this.iterations,
     );

@@ -36,7 +36,7 @@ export class Latencies {
 
   summary(): Pick<Measurement, 'requests' | 'mean' | 'quantiles' | 'sample'> {
     const { requests } = this;
-    if (requests === 0) throw new Error('the file holds no requests');
+    if (requests === 0) throw new Error('the file holds no readable requests');
     const bins = [...this.counts].sort(([a], [b]) => a - b);
     const valuesAt = (ascending: readonly number[]) => {
       let next = 0;
@@ -68,6 +68,23 @@ export function interpolated(known: readonly Quantile[], q: number): Duration {
 
 export const sampleFrom = (known: readonly Quantile[], requests: number): Duration[] =>
   evenQuantiles(requests).map((q) => interpolated(known, q));
+
+/** Like {@link sampleFrom}, for a summary that may also state the least and the greatest latency. */
+export function sampleBetween(
+  min: Duration | undefined,
+  known: readonly Quantile[],
+  max: Duration | undefined,
+  requests: number,
+): Duration[] {
+  const ends = [
+    { quantile: 0.25 / requests, value: min },
+    { quantile: 1 - 0.25 / requests, value: max },
+  ].filter((each): each is Quantile => each.value !== undefined);
+  return sampleFrom(
+    [...known, ...ends].sort((a, b) => a.quantile - b.quantile),
+    requests,
+  );
+}
 
 /**
  * Estimates the rate and the spacing of requests from their start times, in seconds. The variance of the gaps, divided
@@ -138,12 +155,4 @@ export function latencyText({ mean, quantiles }: Measurement): string {
     ({ quantile, value }) => `${formatQuantile(quantile)} ${formatDuration(value)}`,
   );
   return [...(mean === undefined ? [] : [`mean ${formatDuration(mean)}`]), ...parts].join(', ');
-}
-
-/** Splits a line of CSV. A quoted field may hold commas, but no line break. */
-export function fieldsOf(line: string): string[] {
-  if (!line.includes('"')) return line.split(',');
-  return [...`,${line}`.matchAll(/,(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(
-    ([, quoted, plain]) => quoted ?? plain!,
-  );
 }

@@ -3,99 +3,119 @@ import { valuesNeeded } from '../../analysis/metrics/histogram.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Format, Found, Quantile } from '../found.js';
+import { sizeText } from '../sizes.js';
+import { type Family, type Scrape, Scrapes } from './prometheus-text.js';
 
-/** One histogram at one time, summed over its labels. */
-interface Scrape {
-  /** The cumulative counts by upper bound. */
-  readonly buckets: Map<number, number>;
-  sum: number;
-  failed: number | undefined;
-  seconds: number | undefined;
-}
+/** The first scrape of each import, the name of its histogram, and the warning to withdraw if another scrape follows. */
+const firstScrapes = new WeakMap<Found, { name: string; scrape: Scrape; file: string; remark: string }>();
 
-/**
- * The first scrape of each import, the name of its histogram, and the warnings to withdraw if another scrape follows.
- */
-const firstScrapes = new WeakMap<Found, { name: string; scrape: Scrape; file: string; alone: string }>();
-
-const SAMPLE = /^(\w+_(?:milli)?seconds)_(bucket|sum)(\{.*\})?\s+(\S+)(?:\s+([\d.]+))?\s*$/;
 const TOOL = 'Prometheus histogram';
+const UNITS = Object.entries({
+  seconds: SECOND,
+  milliseconds: MILLISECOND,
+  ms: MILLISECOND,
+  microseconds: 1000,
+  nanoseconds: 1,
+});
 
 export const prometheus: Format<string> = {
   name: TOOL,
-  matches: (head) => /^# TYPE \w+ (counter|gauge|histogram|summary)|^\w+_bucket\{/m.test(head),
+  matches: (head) =>
+    /^\s*# TYPE \S+ (counter|gauge|histogram|summary|untyped|unknown)|^[\w:]+\{\w+=".*\} +\d/m.test(head),
   start(file, found) {
-    const scrapes = [new Map<string, Scrape>()];
-    const seen = new Set<string>();
+    const scrapes = new Scrapes();
     return {
-      add(line) {
-        // An exemplar follows the sample after a hash sign.
-        const [, name, part, labels = '', text, stamp] = SAMPLE.exec(line.replace(/ # \{.*/, '')) ?? [];
-        if (name === undefined) return;
-        const value = Number(text);
-        if (!(value >= 0)) throw new Error('the value is negative or not a number');
-        // A repeated series marks the start of the next scrape.
-        if (seen.has(name + part + labels)) {
-          seen.clear();
-          scrapes.push(new Map());
-        }
-        seen.add(name + part + labels);
-        const scrape = scrapes.at(-1)!.get(name) ?? emptyScrape();
-        scrapes.at(-1)!.set(name, scrape);
-        // Timestamps are in milliseconds in Prometheus's format, and in seconds in OpenMetrics.
-        if (stamp !== undefined) scrape.seconds = Number(stamp) / (Number(stamp) > 1e11 ? 1000 : 1);
-        if (part === 'sum') scrape.sum += value;
-        else addBucket(scrape, labels, value);
-      },
+      add: (line) => scrapes.add(line),
       end() {
-        for (const histograms of scrapes) addScrape(histograms, file, found);
+        const usable = scrapes.all.filter((scrape) => latenciesIn(scrape).length > 0);
+        if (usable.length === 0) throw new Error(whyUnusable(scrapes.all[0]!));
+        for (const scrape of usable) addScrape(scrape, file, found);
       },
     };
   },
 };
 
-const emptyScrape = (): Scrape => ({ buckets: new Map(), sum: 0, failed: undefined, seconds: undefined });
-const countOf = ({ buckets }: Scrape): number => buckets.get(Infinity) ?? 0;
+const unitOf = ({ name }: Family) => UNITS.find(([unit]) => name.split(/[_:.]/).includes(unit))?.[1];
+const countOf = (family: Family | undefined, bound = Infinity): number =>
+  family?.buckets.get(bound)?.count ?? 0;
 
-function addBucket(scrape: Scrape, labels: string, count: number): void {
-  const bound = Number(/[{,]\s*le="([^"]+)"/.exec(labels)?.[1]?.replace('Inf', 'Infinity'));
-  if (Number.isNaN(bound)) throw new Error('the bucket has no label le');
-  scrape.buckets.set(bound, (scrape.buckets.get(bound) ?? 0) + count);
-  const status = /(?:code|status)="(\d)/.exec(labels)?.[1];
-  if (bound === Infinity && status !== undefined)
-    scrape.failed = (scrape.failed ?? 0) + (status === '5' ? count : 0);
+/** The histograms of times. The first is the most likely to hold the whole latency of the requests to the server. */
+function latenciesIn(scrape: Scrape): string[] {
+  const merits = (family: Family) =>
+    [
+      /request|server|http|e2e/.test(family.name),
+      !/client|upstream/.test(family.name) && !family.isAtSource,
+      !/queue|wait|connect|first|token|stage/.test(family.name),
+      countOf(family) > 0,
+      /e2e|end_to_end/.test(family.name),
+      /requests?_(duration|latency|seconds)/.test(family.name),
+      countOf(family),
+    ].map(Number);
+  return [...scrape]
+    .filter(([, family]) => family.buckets.size > 0 && unitOf(family) !== undefined)
+    .sort(
+      ([, a], [, b]) =>
+        merits(b)
+          .map((merit, i) => merit - merits(a)[i]!)
+          .find(Boolean) ?? 0,
+    )
+    .map(([name]) => name);
 }
 
-function addScrape(histograms: ReadonlyMap<string, Scrape>, file: string, found: Found): void {
-  const rank = (name: string) => (/request|server/.test(name) ? 2 : 0) + (/client/.test(name) ? 0 : 1);
-  const names = [...histograms.keys()]
-    .filter((name) => histograms.get(name)!.buckets.size > 0)
-    .sort((a, b) => rank(b) - rank(a) || countOf(histograms.get(b)!) - countOf(histograms.get(a)!));
-  const first = firstScrapes.get(found);
-  const name = first !== undefined && names.includes(first.name) ? first.name : names[0];
-  if (name === undefined)
-    throw new Error('the file holds no histogram whose name ends in _seconds or _milliseconds');
-  const scrape = histograms.get(name)!;
-  if (first?.name !== name) {
-    const alone = `${file}: one scrape covers the whole life of the process, and holds no rate. Give two scrapes to get their difference.`;
-    firstScrapes.set(found, { name, scrape, file, alone });
-    const others = names.length > 1 ? `, and not ${listed(names.slice(1), 3, 'or')}` : '';
-    found.warnings.push(
-      `${file}: ${name} is used${others}. A server's histogram leaves out the wait before the handler starts, and requests that never reach it.`,
-      alone,
+function whyUnusable(scrape: Scrape): string {
+  const namesOf = (holds: (family: Family) => unknown) =>
+    listed(
+      [...scrape.values()].filter(holds).map(({ name }) => name),
+      3,
+      'or',
     );
-    measure(name, scrape, emptyScrape(), file, found);
+  const histograms = namesOf(({ buckets }) => buckets.size > 0);
+  const summaries = namesOf(unitOf);
+  return [
+    `the file holds no histogram${histograms && ' of times'}`,
+    histograms && `there is no unit such as _seconds in the name of ${histograms}`,
+    summaries && `there are no buckets for ${summaries}, and summaries are not read`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
+function addScrape(scrape: Scrape, file: string, found: Found): void {
+  const { warnings, measurements } = found;
+  const names = latenciesIn(scrape);
+  const first = firstScrapes.get(found);
+  const name = first !== undefined && names.includes(first.name) ? first.name : names[0]!;
+  const family = scrape.get(name)!;
+  if (!family.buckets.has(Infinity)) throw new Error(`${name} lacks the bucket le="+Inf"`);
+  if (first?.name !== name) {
+    const remark =
+      countOf(family) === 0
+        ? `${file}: ${name} has counted no requests.`
+        : `${file}: one scrape covers the whole life of the process, and holds no rate. Give two scrapes to get their difference.`;
+    firstScrapes.set(found, { name, scrape, file, remark });
+    const others = names.length > 1 ? `, and not ${listed(names.slice(1), 3, 'or')}` : '';
+    const { series } = family.buckets.get(Infinity)!;
+    const summed = series > 1 ? ` Its ${series} series are added up.` : '';
+    warnings.push(
+      `${file}: ${name} is used${others}.${summed} A server's histogram leaves out the wait before the handler starts, and requests that never reach it.`,
+      remark,
+    );
+    measure(name, scrape, new Map(), file, found);
     return;
   }
-  if ([...first.scrape.buckets].some(([bound, count]) => !(scrape.buckets.get(bound)! >= count)))
+  const before = first.scrape.get(name)!;
+  if ([...before.buckets].some(([bound, { count }]) => countOf(family, bound) < count))
     throw new Error(
-      `the counts are lower than in ${first.file}: the process has restarted, or the scrapes are not in the order of time`,
+      `the counts are lower than in ${first.file}: the process has restarted or is another one, or the scrapes are not in the order of time`,
     );
-  if (found.warnings.includes(first.alone)) found.warnings.splice(found.warnings.indexOf(first.alone), 1);
-  const earlier = found.measurements.findLastIndex(
-    ({ tool, source }) => tool === TOOL && source === first.file,
-  );
-  if (earlier >= 0) found.measurements.splice(earlier, 1);
+  if (warnings.includes(first.remark)) warnings.splice(warnings.indexOf(first.remark), 1);
+  const isIdle = countOf(family) === countOf(before);
+  first.remark = isIdle
+    ? `${file}: ${name} has counted no requests since the first scrape.`
+    : `${file}: the first scrape in ${first.file} is subtracted, but no timestamps show the time between the two, so the rate is unknown.`;
+  if (isIdle || !(family.seconds! > before.seconds!)) warnings.push(first.remark);
+  const earlier = measurements.findLastIndex(({ tool, source }) => tool === TOOL && source === first.file);
+  if (earlier >= 0) measurements.splice(earlier, 1);
   measure(name, scrape, first.scrape, first.file, found);
 }
 
@@ -103,17 +123,23 @@ function addScrape(histograms: ReadonlyMap<string, Scrape>, file: string, found:
  * Uses the bucket boundaries as quantiles, because they are exact. An interpolated p99 can be wrong by a bucket's
  * width.
  */
-function measure(name: string, last: Scrape, first: Scrape, source: string, found: Found): void {
-  const unit = name.endsWith('_milliseconds') ? MILLISECOND : SECOND;
+function measure(name: string, scrape: Scrape, before: Scrape, source: string, found: Found): void {
+  const last = scrape.get(name)!;
+  const first = before.get(name);
+  const unit = unitOf(last)!;
   const requests = countOf(last) - countOf(first);
   if (requests === 0) return;
   const quantiles: Quantile[] = [];
-  for (const [bound, count] of [...last.buckets].sort(([a], [b]) => a - b)) {
-    const quantile = Number(((count - (first.buckets.get(bound) ?? 0)) / requests).toFixed(4));
-    if (quantile > (quantiles.at(-1)?.quantile ?? 0) && requests >= valuesNeeded(quantile))
+  for (const [bound, { count, series }] of [...last.buckets].sort(([a], [b]) => a - b)) {
+    const quantile = Number(((count - countOf(first, bound)) / requests).toFixed(4));
+    // A bound that only some series have is no quantile of their sum.
+    const isShared = series === last.buckets.get(Infinity)!.series && quantile < 1;
+    if (isShared && quantile > (quantiles.at(-1)?.quantile ?? 0) && requests >= valuesNeeded(quantile))
       quantiles.push({ quantile, value: bound * unit });
   }
-  const seconds = last.seconds! - first.seconds!;
+  if (quantiles.length === 0 && !(last.sum > 0))
+    throw new Error(`${name} has no sum, and too few requests or buckets for a percentile`);
+  const seconds = last.seconds! - (first?.seconds ?? Number.NaN);
   found.measurements.push({
     source,
     tool: TOOL,
@@ -123,7 +149,21 @@ function measure(name: string, last: Scrape, first: Scrape, source: string, foun
     includesFailures: true,
     rate: seconds > 0 ? requests / seconds : undefined,
     isSummary: true,
-    failed: last.failed === undefined ? undefined : last.failed - (first.failed ?? 0),
-    mean: last.sum > 0 ? ((last.sum - first.sum) * unit) / requests : undefined,
+    failed: last.failed === undefined ? undefined : last.failed - (first?.failed ?? 0),
+    mean: last.sum > 0 ? ((last.sum - (first?.sum ?? 0)) * unit) / requests : undefined,
+    sizes: {
+      requestSize: meanSize('request', last, scrape, before),
+      responseSize: meanSize('response', last, scrape, before),
+    },
   });
+}
+
+/** Reads a metric such as `http_response_size_bytes`, which has the prefix of `http_request_duration_seconds`. */
+function meanSize(payload: string, latency: Family, scrape: Scrape, before: Scrape): string | undefined {
+  const prefix = latency.name.replace(/(request|response|duration|latency).*/, '');
+  const pattern = new RegExp(`^${prefix}${payload}(.body)?(.sizes?|.bytes){1,2}$`);
+  const [name = '', last] =
+    [...scrape].find(([, each]) => each.isAtSource === latency.isAtSource && pattern.test(each.name)) ?? [];
+  const { sum = 0, count = 0 } = before.get(name) ?? {};
+  return last && sizeText((last.sum - sum) / (last.count - count));
 }

@@ -210,13 +210,15 @@ export const unusedObjectsOf = (found: Found) => objectsOf(found, undefined) as 
 
 /** The items of a list such as a DeploymentList have no kind of their own, and get `listed`. */
 function keep(object: unknown, file: string, found: Found, line?: number, listed?: string): void {
-  const { kind = listed, apiVersion, items } = (object ?? {}) as Record<string, unknown>;
+  const { kind = listed, apiVersion, items, spec } = (object ?? {}) as Record<string, unknown>;
   const inner = Array.isArray(object) ? object : items;
   // Knative also has a kind Service, which runs pods.
   const isRelevant = (name: string) =>
     name === 'Service' ? (apiVersion ?? 'v1') !== 'v1' : !IRRELEVANT.includes(name);
   if (Array.isArray(inner))
     for (const each of inner) keep(each, file, found, line, /^(.+)List$/.exec(String(kind))?.[1]);
+  else if (typeof kind !== 'string' && spec !== undefined)
+    found.problems.push({ file, line, reason: 'an object is ignored, because it has no kind' });
   else if (typeof kind === 'string' && isRelevant(kind)) {
     // Kubernetes treats null as an absent value.
     const stated: unknown = JSON.parse(

@@ -1,6 +1,7 @@
 /** Collects the statistics of a system from its traces. */
 import { greatest, pushTo, put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
+import { PAYLOADS } from '../sizes.js';
 import { endOf, type Interval, linked } from './link.js';
 import type { Site, Span, SpanStore } from './spans.js';
 import { type Edge, MISCELLANEOUS, type Operation, type Slot, System } from './system.js';
@@ -185,8 +186,10 @@ class Analysis {
       pushTo(entry.byOperation, operation, duration);
     }
     if (!isComplete) return;
-    if (ofClient === undefined) this.addVisit(root);
-    else {
+    if (ofClient === undefined) {
+      this.addVisit(root);
+      if (span.outcome === 'ok' && span.site.kind === 'server') addSizes(operation, span);
+    } else {
       this.system.spans.used += root.spans;
       this.addCall(entry.edge, ofClient);
     }
@@ -197,6 +200,7 @@ class Analysis {
     const topic = this.topics.ofDelivery(delivery);
     const subscription = topic.subscription(this.system.service(receiver.site.service));
     const { unmatched } = subscription;
+    if (messages === 1 && producers[0]?.sizes === undefined) addSizes(topic.operation, receiver);
     topic.partitions = Math.max(topic.partitions, 1 + (receiver.partition ?? -1));
     subscription.messages += weight * messages;
     subscription.deliveries += weight;
@@ -266,6 +270,7 @@ class Analysis {
       const { client, callee, publisher, waited, isAsync } = attempt;
       const time = attempt.duration - waited;
       const isFailed = hasFailed(attempt);
+      if (!isFailed) addSizes(operation, callee?.span, client?.span);
       if (i > 0) edge.retries++;
       edge.pauses[i - 1]?.push(attempt.start - endOf(attempts[i - 1]!));
       edge.hasPool ||= waited > 0;
@@ -344,6 +349,11 @@ class Analysis {
     if (!isFailed) addPattern(operation, slots);
     addOrder(calls.slice(0, ORDERED_MAX), slots);
   }
+}
+
+/** Either side of a call may state a size. */
+function addSizes(operation: Operation, server: Span | undefined, client?: Span): void {
+  for (const key of PAYLOADS) operation[key].add(server?.sizes?.[key] ?? client?.sizes?.[key]);
 }
 
 function addPattern({ patterns }: Operation, slots: readonly Slot[]): void {

@@ -75,7 +75,9 @@ function readSpan(span: JaegerSpan, { processes }: Trace): Reading {
     parent: parent?.id ?? span.parentSpanID,
     links: references.filter((each) => each !== parent || (!each.isChild && references.length > 1)),
     service: process.serviceName,
-    instance: String(INSTANCE_KEYS.map((key) => tagOf(process.tags, key)).find((each) => each !== undefined)),
+    instance: String(
+      INSTANCE_KEYS.map((key) => tagOf(process.tags, key)).find((each) => each !== undefined) ?? '',
+    ),
     seconds: Math.floor(start / 1e6),
     nanos: (start % 1e6) * 1e3,
     duration: (span.duration ?? Number.NaN) * 1e3,

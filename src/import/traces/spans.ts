@@ -1,7 +1,8 @@
-/** The spans of all files in a compact form, by trace. No attribute values are kept except names. */
+/** The spans of all files in a compact form, by trace. No attribute values are kept except names and sizes. */
 import { put } from '../../kernel/collect.js';
 import { hashOf } from '../../kernel/hash.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { type ByPayload, isSize, PAYLOADS } from '../sizes.js';
 
 export type SpanKind = 'internal' | 'server' | 'client' | 'producer' | 'consumer';
 
@@ -42,6 +43,8 @@ export interface Span {
   /** The number of messages and their partition, if the span states them. */
   readonly batch: number | undefined;
   readonly partition: number | undefined;
+  /** In bytes. A message counts as a request. */
+  readonly sizes: ByPayload<number> | undefined;
 }
 
 /**
@@ -57,6 +60,9 @@ export class Attributes {
   sampling: number | undefined;
   /** The attributes of messages, by their keys in {@link MESSAGING}. */
   messaging: Partial<Record<keyof typeof MESSAGING, string>> | undefined;
+  sizes: ByPayload<number> | undefined;
+  /** The sidecar that wrote the span. */
+  proxy: string | undefined;
   isFollowUp = false;
   isHttp = false;
   hasStatusCode = false;
@@ -107,15 +113,49 @@ export class Attributes {
       case 'foretell.sampling':
         this.sampling = Number(value);
         break;
-      default: {
-        const field = MESSAGING_FIELDS.get(key);
-        if (field !== undefined && value !== '' && value !== undefined)
-          this.messaging = { ...this.messaging, [field]: String(value) };
-        if (key === 'kafka.topic') this.peer ??= 'kafka';
-      }
+      default:
+        this.setOther(key, value);
     }
   }
+
+  private setOther(key: string, value: unknown): void {
+    if (value === '' || value === undefined) return;
+    const field = MESSAGING_FIELDS.get(key);
+    if (field !== undefined) this.messaging = { ...this.messaging, [field]: String(value) };
+    const payload = SIZE_FIELDS.get(key);
+    // Of a compressed and an uncompressed size, the smaller one was sent.
+    if (payload !== undefined && isSize(Number(value)))
+      this.sizes = { ...this.sizes, [payload]: Math.min(this.sizes?.[payload] || Infinity, Number(value)) };
+    if (key === 'kafka.topic') this.peer ??= 'kafka';
+    // Istio writes sidecar~IP~POD.NAMESPACE~DOMAIN and outbound|PORT|SUBSET|SERVICE.NAMESPACE.svc.cluster.local.
+    if (key === 'node_id' && String(value).includes('~')) this.proxy = String(value);
+    if (key === 'upstream_cluster') this.host ??= /^outbound\|.*\|([\w-]+\.[\w-]+)/.exec(String(value))?.[1];
+  }
 }
+
+/** The keys of the OpenTelemetry semantic conventions (new and old), of Zipkin and of Envoy. */
+const SIZES = {
+  requestSize: [
+    'http.request.size',
+    'http.request.body.size',
+    'http.request_content_length',
+    'http.request_content_length_uncompressed',
+    'request_size',
+    'messaging.message.envelope.size',
+    'messaging.message.body.size',
+    'messaging.message.payload_size_bytes',
+    'messaging.message_payload_size_bytes',
+  ],
+  responseSize: [
+    'http.response.size',
+    'http.response.body.size',
+    'http.response_content_length',
+    'http.response_content_length_uncompressed',
+    'response_size',
+  ],
+};
+
+const SIZE_FIELDS = new Map(PAYLOADS.flatMap((field) => SIZES[field].map((key) => [key, field] as const)));
 
 /** The keys of the OpenTelemetry semantic conventions for messaging (old and new), of OpenTracing and of Brave. */
 const MESSAGING = {
@@ -217,6 +257,8 @@ const DURATION_MAX = 2 ** 53;
 
 export class SpanStore {
   readonly traces = new Map<string, Span[]>();
+  /** The names of the services, as the spans have them. */
+  readonly services = new Set<string>();
   count = 0;
   /** The number of spans that could not be read. They are not in `count`. */
   unreadable = 0;
@@ -244,7 +286,7 @@ export class SpanStore {
   }
 
   private add(reading: Reading): void {
-    const { id, parent, service, instance, name, seconds, nanos, duration, attributes, links = [] } = reading;
+    const { id, parent, service, name, seconds, nanos, duration, attributes, links = [] } = reading;
     if (typeof reading.trace !== 'string' || typeof id !== 'string') throw new Error('a span has no id');
     if (
       typeof service !== 'string' ||
@@ -254,6 +296,7 @@ export class SpanStore {
       throw new Error('the name of a span or of its service is not a string');
     const { isError, isHttp, hasStatusCode, isFollowUp, sampling = 0, messaging } = attributes;
     const trace = plainId(reading.trace);
+    const instance = reading.instance || (attributes.proxy ?? '');
     const site = this.siteOf(reading);
     const hasStart = seconds + nanos >= 0 && seconds < SECONDS_MAX;
     if (hasStart) this.firstSecond ??= seconds;
@@ -273,6 +316,7 @@ export class SpanStore {
           : links.map((each) => ({ trace: plainId(each.trace), id: idOf(each.id) })),
       batch: wholeOf(messaging?.batch),
       partition: wholeOf(messaging?.partition),
+      sizes: attributes.sizes,
     };
     if (sampling > 0 && sampling <= 1) this.sampling.set(trace, sampling);
     (this.traces.get(trace) ?? put(this.traces, trace, [])).push(span);
@@ -299,6 +343,7 @@ export class SpanStore {
         site.destination === destination &&
         site.isReceive === isReceive,
     );
+    if (known === undefined) this.services.add(service);
     return known ?? named[named.push({ service, name, kind, peer, broker, destination, isReceive }) - 1]!;
   }
 }

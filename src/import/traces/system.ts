@@ -2,6 +2,7 @@
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { toScenarioName } from '../draft.js';
+import { SizeCounts } from '../sizes.js';
 
 /**
  * The name under which the rare operations of a service are merged if it has many. Their own names usually contain ids.
@@ -55,6 +56,8 @@ export class Operation {
   failedAtOnce = 0;
   /** The part of the mean latency that the operation's steps do not explain. */
   unexplained: Duration = 0;
+  readonly requestSize = new SizeCounts();
+  readonly responseSize = new SizeCounts();
   readonly slots: Slot[] = [];
   /** How often each combination of calls occurred. A key lists the number of calls for each slot. */
   readonly patterns = new Map<string, number>();

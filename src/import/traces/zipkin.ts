@@ -27,10 +27,7 @@ const spansOf = (value: unknown) => [value].flat(2) as readonly ZipkinSpan[];
 
 export const zipkin: Format<unknown> = {
   name: 'Zipkin v2 JSON',
-  matches(first) {
-    const [span] = spansOf(first);
-    return span?.traceId !== undefined && span.id !== undefined;
-  },
+  matches: (first) => spansOf(first).some((span) => span?.traceId !== undefined && span.id !== undefined),
   start: (_, { spans }) => ({ add: (value) => spans.addEach(spansOf(value), readSpan) }),
 };
 

@@ -17,7 +17,7 @@ import { UsageError } from '../exit.js';
 
 type Options = Omit<ImportOptions, 'name' | 'simulate'> & { readonly out: string; readonly force?: boolean };
 
-/** The maximum number of problems and of capacities to print. */
+/** The maximum number of guesses and of capacities to print. */
 const LISTED_MAX = 12;
 
 export async function importFiles(
@@ -30,10 +30,15 @@ export async function importFiles(
       `${file}: the file already exists; choose another with --out, or replace it with --force`,
     );
   const found = await readMeasurements(paths);
-  const problems = found.problems.map(
-    ({ file, line, reason }) => `${file}${line ? `:${line}` : ''}: ${reason}`,
+  const problems = Array.from(
+    groupedBy(found.problems, ({ reason }) => reason),
+    ([reason, same]) =>
+      `${listed(
+        same.map(({ file, line }) => (line ? `${file}:${line}` : file)),
+        5,
+      )}: ${reason}`,
   );
-  process.stderr.write(linesOf(problems, ''));
+  process.stderr.write(linesOf(problems, '', Infinity));
   const models = new Map(builtinModels.map((model) => [model.name, model]));
   const parse = (text: string) => parseScenario(text, { file, models, readFile: () => undefined });
   const simulate = (text: string) => {
@@ -42,8 +47,10 @@ export async function importFiles(
   };
   const draft = draftOf(found, { ...options, simulate, name: basename(file).replace(/\.ya?ml$/, '') });
   const groups = draft.keys(['nodes']);
-  if (groups.length === 0)
-    throw new UsageError(`no complete trace, load test or Deployment was found in ${listed(paths, 3)}`);
+  if (groups.length === 0) {
+    process.stderr.write(linesOf(found.warnings, '', Infinity));
+    throw new UsageError(`no usable trace, load test or Deployment was found in ${listed(paths, 3)}`);
+  }
   const text = draft.text();
   const read = parse(text);
   writeFile(file, text);
@@ -56,7 +63,7 @@ export async function importFiles(
   );
   const report = [
     `Wrote ${file} with ${formatCount(groups.length, 'node group')}: ${listed(groups, 6)}.\n`,
-    linesOf(found.account, ''),
+    linesOf(found.account, '', Infinity),
     linesOf(found.warnings, 'Warning: ', Infinity),
     comparisonText(found.comparisons),
     draft.guesses.size === 0

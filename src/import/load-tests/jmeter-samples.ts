@@ -1,0 +1,201 @@
+/** Reduces the samples of JMeter to a measurement, in which each request counts once. */
+import { formatCount } from '../../analysis/format.js';
+import { greatest, put, sumOf } from '../../kernel/collect.js';
+import { listed } from '../../kernel/text.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import type { Found, Measurement } from '../found.js';
+import { SizeCounts } from '../sizes.js';
+import { type Users, withUsers } from './closed-loop.js';
+import { numberOf, type Row } from './csv.js';
+import { arrivalsOf, Latencies } from './latencies.js';
+import { hasFailed, secondsOf } from './requests-csv.js';
+
+/** Times are in ms. An unknown number is NaN. */
+interface Sample {
+  readonly label: string;
+  readonly start: number;
+  readonly elapsed: number;
+  /** The pauses of a transaction that `elapsed` leaves out. */
+  readonly idle: number;
+  readonly isTotal: boolean;
+  readonly isFailed: boolean;
+  readonly sent: number;
+  readonly received: number;
+}
+
+type Thread = readonly Sample[];
+
+const endOf = ({ start, elapsed }: Sample): number => start + elapsed;
+
+/** Whether a Transaction Controller wrote the row. Its message may be empty or not saved, but it never has data. */
+export const isTotal = (row: Row): boolean =>
+  row('responsemessage')
+    ? row('responsemessage')!.startsWith('Number of samples in transaction')
+    : row('url') === 'null' && row('datatype') === '';
+
+export class Samples {
+  /** The samples of each thread, in the order of the file. */
+  private readonly threads = new Map<string, Sample[]>();
+  private readonly labels = new Map<string, string>();
+  private allThreads = 0;
+  private count = 0;
+  private subResults = 0;
+
+  constructor(
+    private readonly file: string,
+    private readonly found: Found,
+  ) {}
+
+  add(row: Row, isInRequest = false): void {
+    const label = row('label') ?? '';
+    const sample: Sample = {
+      label: this.labels.get(label) ?? put(this.labels, label, label),
+      start: Math.round(1000 * secondsOf(row('timestamp') ?? '', undefined)),
+      elapsed: numberOf(row('elapsed')),
+      idle: numberOf(row('idletime')) || 0,
+      isTotal: isTotal(row),
+      isFailed: hasFailed(row('success') ?? row('responsecode') ?? 'ok'),
+      sent: numberOf(row('sentbytes')),
+      received: numberOf(row('bytes')),
+    };
+    if (!(sample.elapsed >= 0 && sample.elapsed < Infinity))
+      throw new Error('the elapsed time is negative or not a number');
+    if (numberOf(row('samplecount')) > 1) throw new Error('the row is the sum of several samples');
+    const name = row('threadname') ? `${row('hostname')} ${row('threadname')}` : '';
+    this.allThreads = Math.max(this.allThreads, numberOf(row('allthreads')) || 0);
+    this.count++;
+    if (isInRequest || isSubResult(sample, this.threads.get(name)?.at(-1))) this.subResults++;
+    else if (!row('responsemessage')?.includes('in transaction : 0,'))
+      (this.threads.get(name) ?? put(this.threads, name, [])).push(sample);
+  }
+
+  end(): void {
+    const { file, found } = this;
+    const repeating = new Set([...this.threads.values()].flatMap(totalsWithParts));
+    const threads = Array.from(this.threads.values(), (samples) =>
+      samples.filter((each) => !(each.isTotal && repeating.has(each.label))),
+    ).filter(({ length }) => length > 0);
+    const requests = threads.flat();
+    const measurement = measurementOf(requests, file);
+    this.account(requests);
+    const { rate, mean = 0 } = measurement;
+    const peak = this.allThreads;
+    // Without the names of the threads, the think time follows from Little's law.
+    const unnamed = { peak, mean: peak, think: Math.max(0, (1000 * MILLISECOND * peak) / rate! - mean) };
+    const hasNames = [...this.threads.keys()].some(Boolean);
+    const users = hasNames ? usersOf(threads, peak) : peak > 0 ? unnamed : undefined;
+    found.measurements.push(withUsers(measurement, rate === undefined ? undefined : users, found));
+  }
+
+  private account(requests: readonly Sample[]): void {
+    const { file, found, count, subResults } = this;
+    const totals = count - subResults - requests.length;
+    const left = [
+      ...(totals > 0 ? [formatCount(totals, 'transaction total')] : []),
+      ...(subResults > 0 ? [`${formatCount(subResults, 'sub-result')} of other samples`] : []),
+    ];
+    const labels = new Set(requests.map(({ label }) => label)).size;
+    found.account.push(
+      [
+        `${file}: used ${formatCount(requests.length)} of ${formatCount(count, 'sample')}.`,
+        ...(left.length > 0 ? [`Left out: ${listed(left)}.`] : []),
+        ...(labels > 1 ? [`The ${formatCount(labels)} labels are added up.`] : []),
+      ].join(' '),
+    );
+    const whole = requests.filter((each) => each.isTotal).length;
+    if (whole > 0)
+      found.warnings.push(
+        `${file}: the requests of ${formatCount(whole, 'transaction')} were not saved, so each transaction counts as one request. Turn off "Generate parent sample".`,
+      );
+    const untimed = requests.filter(({ start }) => Number.isNaN(start)).length;
+    if (untimed > 0)
+      found.warnings.push(
+        `${file}: the rate is unknown, because the timeStamp of ${formatCount(untimed, 'sample')} is neither a Unix time nor a date that begins with the year.`,
+      );
+  }
+}
+
+/** Redirects and embedded resources follow the sample that includes them, as LABEL-0, LABEL-1 and so on. */
+const isSubResult = ({ label, start }: Sample, parent: Sample | undefined): boolean =>
+  parent?.isTotal === false &&
+  label.startsWith(parent.label) &&
+  /^(-\d+)+$/.test(label.slice(parent.label.length)) &&
+  !(start > endOf(parent));
+
+/** The labels of the transactions whose requests are in the file too, directly before or after their total. */
+function totalsWithParts(thread: Thread): string[] {
+  const labels = new Set<string>();
+  const middleOf = ({ start, elapsed }: Sample) => start + elapsed / 2;
+  const pending: Sample[] = [];
+  let request: Sample | undefined;
+  // The comparisons are negated, so that they hold for unknown times.
+  for (const sample of thread)
+    if (sample.isTotal) {
+      if (request !== undefined && !(middleOf(request) <= sample.start)) labels.add(sample.label);
+      else pending.push(sample);
+    } else {
+      request = sample;
+      for (const total of pending.splice(0))
+        if (!(middleOf(request) >= endOf(total) + total.idle)) labels.add(total.label);
+    }
+  return [...labels];
+}
+
+const periodOf = (samples: readonly Sample[]) => ({
+  from: greatest(samples, ({ start }) => -start)!.start,
+  to: endOf(greatest(samples, endOf)!),
+});
+
+function measurementOf(requests: readonly Sample[], source: string): Measurement {
+  const latencies = new Latencies();
+  const sent = new SizeCounts();
+  const received = new SizeCounts();
+  for (const each of requests) {
+    latencies.add(each.elapsed * MILLISECOND);
+    // The response of a failed sample may be a stack trace of JMeter.
+    if (each.isFailed) continue;
+    sent.add(each.sent);
+    received.add(each.received);
+  }
+  const summary = latencies.summary();
+  const starts = requests.map(({ start }) => start / 1000);
+  const arrivals = arrivalsOf(starts.some(Number.isNaN) ? [] : starts);
+  const period = arrivals.rate === undefined ? undefined : periodOf(requests);
+  return {
+    source,
+    tool: 'JMeter',
+    ...summary,
+    ...arrivals,
+    // This is the throughput as JMeter defines it.
+    rate: period && (1000 * requests.length) / (period.to - period.from),
+    failed: requests.filter(({ isFailed }) => isFailed).length,
+    includesFailures: true,
+    sizes: { requestSize: sent.text(), responseSize: received.text() },
+  };
+}
+
+/**
+ * Returns `undefined` if the threads form no closed loop: if they send only one request each, if most of them replace
+ * threads that have ended, or if the requests of one thread overlap.
+ */
+function usersOf(threads: readonly Thread[], allThreads: number): Users | undefined {
+  const requests = threads.flat();
+  const periods = threads.map(periodOf);
+  const ends = Float64Array.from(periods, ({ to }) => to).sort();
+  // In a distributed test, allThreads counts the threads of one server only.
+  let peak = Math.min(allThreads, threads.length);
+  let ended = 0;
+  for (const [i, start] of Float64Array.from(periods, ({ from }) => from)
+    .sort()
+    .entries()) {
+    while (ended < i && ends[ended]! <= start) ended++;
+    peak = Math.max(peak, i + 1 - ended);
+  }
+  const active = sumOf(periods, ({ from, to }) => to - from);
+  const busy = sumOf(requests, ({ elapsed }) => elapsed);
+  if (requests.length < 2 * threads.length || 2 * peak < threads.length || busy > 1.1 * active)
+    return undefined;
+  const think = Math.max(0, active - busy) / (requests.length - threads.length);
+  const { from, to } = periodOf(requests);
+  return { peak, mean: (active + threads.length * think) / (to - from), think: think * MILLISECOND };
+}
