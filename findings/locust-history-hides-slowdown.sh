@@ -2,8 +2,8 @@
 # Locust 2.43.3: the percentiles in PREFIX_stats_history.csv cover the whole test, unless --csv-full-history is given
 #
 # Guess:   each row of the history has the percentiles of the last 10 s.
-# Instead: requests take 10 ms for 6 s, and then 500 ms for 14 s. The last row has a p90 of 10 ms. With --csv-full-history,
-#          the same column of the same row has 500 ms.
+# Instead: requests take 10 ms for 8 s, and then 500 ms until the end. The last row has a p90 of 10 ms. With
+#          --csv-full-history, the same column of the same row has 500 ms.
 # Why:     that option adds a row for each name, and also selects the current percentiles in place of the cumulative ones.
 #          A closed loop sends few requests while it is slow, so these hardly move a cumulative percentile.
 # Version: Locust 2.43.3 (conda-forge).
@@ -27,11 +27,11 @@ class Caller(User):
 
     @task
     def call(self):
-        ms = 10 if time.time() - self.began < 6 else 500
+        ms = 10 if time.time() - self.began < 8 else 500
         time.sleep(ms / 1000)
         self.environment.events.request.fire(request_type="GET", name="item", response_time=ms, response_length=0)
 PY
-run() { env/bin/locust --headless --users 1 --run-time 20s --csv "$@" >"$1.log" 2>&1; }
+run() { env/bin/locust --headless --users 1 --run-time 28s --csv "$@" >"$1.log" 2>&1; }
 run plain &
 run full --csv-full-history &
 wait

@@ -59,8 +59,8 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   const loadTest = applyLoadTests(draft, found);
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
-  writeSteps(draft, system);
   found.warnings.push(...writeSizes(draft, system, loadTest?.sizes));
+  writeSteps(draft, system);
   guessCounts(draft);
   assumePolicies(draft);
   reconcile(draft, found, system, loadTest, (omitted) => options.simulate?.(draft.text(omitted)));

@@ -60,7 +60,7 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
     );
   const time = fitDistribution(measurement.sample ?? sampleFrom(known, requests));
   const wait = new Commented(
-    `wait measured(${time}, n=${requests})`,
+    requests > 1 ? `wait measured(${time}, n=${requests})` : `wait ${time}`,
     'the whole latency, with any waiting at the measured load',
   );
   const fail = failed > 0 ? [`fail ${rounded((100 * failed) / requests)}% of ${requests}`] : [];

@@ -254,7 +254,7 @@ export const kubernetesYaml: Format<string> = {
       const text = lines.join('\n');
       const document = parseDocument(text, { merge: true, prettyErrors: false, logLevel: 'silent' });
       const template = text.search(/^[^#"'\n]*\{\{/m);
-      const isTemplate = template >= 0 && /\{\{-?\s*(\.Values|\.Release|include)\b/.test(text);
+      const isTemplate = template >= 0 && /\{\{[^{}\n]*(\.Values|\.Release|\binclude)\b/.test(text);
       const offset = isTemplate ? template : document.errors[0]?.pos[0];
       // The parser's message is left out, because it may quote a secret.
       const reason = isTemplate

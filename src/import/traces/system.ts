@@ -15,6 +15,8 @@ export class Service {
   readonly instances = new Set<number>();
   /** Whether requests were seen to wait for a thread. */
   hasThreads = false;
+  /** Whether sizes were written for its operations. They apply only if a call names the operation. */
+  hasSizes = false;
 
   /** The operations of a broker are its topics. A broker is renamed if a service has its name. */
   constructor(

@@ -6,7 +6,7 @@ import { type Operation, type System, servicesOf } from './system.js';
 
 /**
  * An operation without a size would get that of its caller or its callees, which the traces do not support. It is
- * therefore written as empty. Returns the warnings that name these operations.
+ * therefore written as empty. Returns the warnings that name these operations. Call it before writing the steps.
  *
  * @param ofLoadTest the sizes for the operations that enter the system, if their spans have none
  */
@@ -26,6 +26,7 @@ export function writeSizes(draft: Draft, system: System, ofLoadTest: ByPayload<s
         ['nodes', each.service.name, key, each.name],
         sizeOf(each) ?? new Commented(NO_BYTES, 'not measured'),
       );
+    for (const { service } of operations) service.hasSizes = true;
     const unknown = operations.flatMap((each) => (sizeOf(each) ? [] : `${each.service.name}.${each.name}`));
     return unknown.length === 0
       ? []

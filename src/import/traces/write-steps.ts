@@ -128,7 +128,7 @@ function tracedSteps(operation: Operation, cores: number, system: System): Writt
   const isTolerant = ({ failed, tolerated }: Slot) => 2 * tolerated > failed;
   const stepsOf = (slot: Slot): readonly Written[] => {
     const { service, name } = slot.callee;
-    const call = `call ${service.name}${service.operations.size > 1 || service.broker ? `.${name}` : ''}`;
+    const call = `call ${service.name}${service.operations.size > 1 || service.broker || service.hasSizes ? `.${name}` : ''}`;
     if (slot.isRecursive)
       return [new Commented(`wait ${timeText(slot.time / slot.calls)}`, `in place of the recursive ${call}`)];
     if (2 * slot.unawaited > slot.calls)
