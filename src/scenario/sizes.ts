@@ -124,3 +124,19 @@ function sourcesOf(cache: NodeGroup, nodes: readonly NodeGroup[]): readonly Node
     .flatMap((name) => [...reachedFrom(nodes, name)])
     .flatMap((name) => nodes.filter((each) => each.name === name));
 }
+
+/** Removes the sizes and bandwidths of all groups, zones and regions. */
+export function withoutSizes(scenario: Scenario): Scenario {
+  const { zoneBandwidth: _, regionBandwidth: _region, ...network } = scenario.network;
+  return {
+    ...scenario,
+    network,
+    nodes: scenario.nodes.map(({ requestSize: _, responseSize: _size, bandwidth: _limit, ...rest }) => rest),
+    clients: scenario.clients.map(({ requestSize: _, responseSize: _size, ...rest }) => rest),
+  };
+}
+
+/** Whether {@link withoutSizes} would remove anything. */
+export const statesSizes = (scenario: Scenario): boolean =>
+  bandwidthsIn(scenario) !== undefined ||
+  [...scenario.nodes, ...scenario.clients].some((each) => each.requestSize ?? each.responseSize);

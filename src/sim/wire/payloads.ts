@@ -74,13 +74,6 @@ export class Payloads {
     return { ...request, value: Array.isArray(value) ? [value[0]!, mark] : mark };
   }
 
-  /** Gives the value of a listed operation its size if it is marked, as in the schedule of a shrunk scenario. */
-  listed(group: string, request: RequestSpec, operationSeed: number): void {
-    const value = [request.value].flat().at(-1);
-    if (typeof value === 'number' && value % 1 === MARK)
-      this.values[value - MARK] = this.draw(group, 'requestSize', { ...request, operationSeed }) ?? 0;
-  }
-
   /** Returns the message to send in place of this one. */
   sized(from: NodeId, to: NodeId, message: Message): Message {
     if (message.kind === 'reply') return withPayload(message, this.responded(from, to, message as Reply));

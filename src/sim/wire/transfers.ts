@@ -6,8 +6,10 @@
  */
 import { put } from '../../kernel/collect.js';
 import { Fifo } from '../../kernel/fifo.js';
+import type { Kernel } from '../../kernel/kernel.js';
 import type { NodeId } from '../../model/message.js';
-import type { WorldCore } from '../world/core.js';
+import type { Meters } from '../world/meters.js';
+import type { Node } from '../world/node.js';
 import { Channel, type Flow, Flows, Inlet } from './flows.js';
 import { type Bandwidth, linkBetween, NETWORK } from './sizes.js';
 
@@ -43,7 +45,11 @@ export class Transfers {
   private readonly byAttempt = new Map<number, Transfer>();
 
   constructor(
-    private readonly world: Pick<WorldCore, 'kernel' | 'nodes' | 'meters'>,
+    private readonly world: {
+      readonly kernel: Kernel;
+      readonly nodes: readonly Node[];
+      readonly meters: Meters;
+    },
     private readonly bandwidths: Bandwidths | undefined,
   ) {
     this.flows = new Flows(world.kernel);
@@ -153,7 +159,7 @@ export class Transfers {
   private open(
     key: string,
     channel: Channel,
-    owner: Parameters<WorldCore['meters']['of']>[0],
+    owner: Parameters<Meters['of']>[0],
     name: string,
     instance = 0,
   ): Inlet {

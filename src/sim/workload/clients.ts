@@ -259,7 +259,7 @@ class Driver {
       listed === undefined
         ? this.draw(client, connection, operationSeed)
         : { f: listed.f, key: listed.key, value: listed.value };
-    if (listed !== undefined) world.payloads?.listed(group.name, drawn, operationSeed);
+
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
     const session = this.sessions.take(client);

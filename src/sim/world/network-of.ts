@@ -32,10 +32,7 @@ export function networkOf(
     hasSharedLimits: bandwidths !== undefined,
     createTransfers: () => new Transfers(world, bandwidths),
     giveUp: (reason: string) => world.giveUp(reason),
-    trace:
-      trace &&
-      ((from, to, message, at, fate, sentAt = kernel.now) =>
-        trace.message(from, to, message, sentAt, at, fate)),
+    trace: trace && ((from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate)),
   };
   return new Network(port, link, linkRules);
 }

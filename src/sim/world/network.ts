@@ -72,14 +72,7 @@ export interface NetworkPort {
   readonly giveUp: (reason: string) => void;
   /** Called for every message while a trace is recorded. */
   readonly trace?:
-    | ((
-        from: NodeId,
-        to: NodeId,
-        message: Message,
-        at: Instant | undefined,
-        fate: Fate,
-        sentAt?: Instant,
-      ) => void)
+    | ((from: NodeId, to: NodeId, message: Message, at: Instant | undefined, fate: Fate) => void)
     | undefined;
 }
 
@@ -351,7 +344,7 @@ export class Network {
     this.transfers ??= this.port.createTransfers();
     const inlets = this.transfers.inletsBetween(from, to, link.bandwidth);
     if (inlets.length === 0 && !(link.order === 'fifo' && this.transfers.isBusy(from, to))) return false;
-    const sentAt = this.port.kernel.now;
+    this.port.trace?.(from, to, message, undefined, 'held');
     const attempt =
       message.kind === 'request' || message.kind === 'reply' ? (message as Reply).id : undefined;
     const count = (by: number) => {
@@ -360,8 +353,8 @@ export class Network {
     };
     const ended = (isComplete: boolean) => {
       count(-1);
-      if (isComplete) return this.propagate(link, from, to, message, latency, overrides, sentAt);
-      this.port.trace?.(from, to, message, undefined, 'loss', sentAt);
+      if (isComplete) return this.propagate(link, from, to, message, latency, overrides);
+      this.port.trace?.(from, to, message, undefined, 'loss');
       if (attempt === undefined) this.dropped++;
       else if (message.kind === 'reply') this.reset(link, from, to, attempt, latency);
       else this.reset(link, to, (message as Request).from, attempt, latency);
@@ -410,7 +403,6 @@ export class Network {
     message: Message,
     latency: Duration,
     overrides: readonly Override[] | undefined,
-    sentAt?: Instant,
   ): void {
     const { kernel } = this.port;
     let at = kernel.now + latency + this.distance(from, to);
@@ -419,7 +411,7 @@ export class Network {
       const pair = from * PAIR + to;
       at = put(this.lastArrival, pair, Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1));
     }
-    this.port.trace?.(from, to, message, at, 'delivered', sentAt);
+    this.port.trace?.(from, to, message, at, 'delivered');
     kernel.post(at, this.port.deliver, to, from, message);
     if (overrides !== undefined) for (const each of overrides) each.arrives = Math.max(each.arrives, at);
   }

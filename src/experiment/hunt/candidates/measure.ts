@@ -17,6 +17,7 @@ import type { Distribution } from '../../../language/distributions/index.js';
 import type { Keys } from '../../../language/keys/index.js';
 import type { Link } from '../../../language/links/link.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
+import { statesSizes } from '../../../scenario/sizes.js';
 import { plainClients } from '../../../sim/calls/longest.js';
 import { changedIn, weightOfPolicy } from '../../../sim/calls/policy.js';
 import { complexityOf, type Fault, isInstant } from '../../../sim/faults/index.js';
@@ -75,7 +76,7 @@ export function* metricsOf(scenario: Scenario, defaults: DefaultsOf): Iterable<n
   yield sumOf(calls, (policy) => 1 + Object.keys(policy).length);
   yield sumOf([...clients, ...calls], weightOfPolicy);
   yield sumOf(nodes, ({ clock }) => weightOfSkew(clock.offset) + weightOfSkew(clock.drift));
-  yield network.links.length;
+  yield network.links.length + Number(statesSizes(scenario));
   const links: readonly Link[] = [network, ...network.links];
   yield sumOf(links, weightOfLink);
   yield duration;

@@ -5,6 +5,7 @@
 
 import type { Link } from '../../../language/links/link.js';
 import type { Network, Scenario } from '../../../scenario/scenario.js';
+import { statesSizes, withoutSizes } from '../../../scenario/sizes.js';
 import { constantOf } from '../../../sim/faults/shrink/constants.js';
 import type { ShrinkCandidate } from './step.js';
 
@@ -29,6 +30,7 @@ export function* betterNetwork(scenario: Scenario): Iterable<ShrinkCandidate> {
     scenario: { ...scenario, network },
     what,
   });
+  if (statesSizes(scenario)) yield { scenario: withoutSizes(scenario), what: 'no sizes or bandwidths' };
   if (links.length > 1) yield step({ ...scenario.network, links: [] }, 'no link overrides');
   for (const i of links.keys())
     yield step(

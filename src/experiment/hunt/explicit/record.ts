@@ -5,6 +5,7 @@ import { groupedBy } from '../../../kernel/collect.js';
 import { roundedDown, roundedUp } from '../../../kernel/samples.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { withoutSizes } from '../../../scenario/sizes.js';
 import { union } from '../../../sim/faults/generate/nodes.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { Region } from '../../../sim/places/regions.js';
@@ -56,8 +57,9 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const latency = shortestLatency(traced);
   const duration = Math.max(scenario.duration, roundedUp(record.endedAt, 2));
   const { regions } = scenario;
+  const unsized = withoutSizes(scenario);
   const plain: Scenario = {
-    ...scenario,
+    ...unsized,
     duration,
     network: {
       latency: { kind: 'constant', value: latency },
@@ -71,7 +73,7 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
       ...(regions && { zoneLatency: 0 }),
     },
     ...(regions && { regions: withoutDistances(regions) }),
-    clients: scenario.clients.map((group) => withSchedule(group, record, routes, duration)),
+    clients: unsized.clients.map((group) => withSchedule(group, record, routes, duration)),
   };
   const mayOvertake = scenario.network.order === 'any' && scenario.network.latency.kind !== 'constant';
   const isOrdered = !mayOvertake && isInOrder(traced);
