@@ -196,6 +196,8 @@ export type Limit =
       readonly queueLimit: number;
       /** How long a call may wait. After that, the attempt fails without being sent. */
       readonly queueTimeout: Duration;
+      /** Which waiting call gets a free slot. The default is `fifo`. */
+      readonly order?: 'fifo' | 'lifo' | 'random';
     };
 
 /** A limit on concurrent calls that adapts to their latency and failures. `keep` and `smoothing` are 0..1. */
@@ -231,8 +233,17 @@ export interface PooledConnection extends AnyConnection {
   readonly callerCpu: Duration;
   readonly hint: boolean;
   readonly closeOnError: boolean;
-  /** Whether a request waits for another connection after a failed handshake. */
+  readonly maxIdle: number;
+  /** Whether there is one connection to each node, on which the requests beyond `streams` wait. */
+  readonly single: boolean;
+  /** Whether connections open in the background, one after another, while requests wait for any of them. */
   readonly keepTrying: boolean;
+  readonly loginTimeout: Duration;
+  /** Whether `connectTimeout` also limits the pause after a failed handshake. */
+  readonly capPause: boolean;
+  /** A connection that has been idle for longer is tested before use. */
+  readonly validateAfter: Duration;
+  readonly validationTimeout: Duration;
 }
 
 /** The connection of one session. */

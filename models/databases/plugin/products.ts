@@ -56,8 +56,7 @@ export const products: readonly Product[] = [
     model: 'service',
     about:
       'A service that queries a database through HikariCP. "foretell models hikari" describes that preset.',
-    approximation: 'The preset follows the documentation of HikariCP, and was not measured.',
-    snippet: calling('hikari@4'),
+    snippet: calling('hikari@6'),
   },
   {
     names: ['mongodb'],

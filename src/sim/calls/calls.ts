@@ -14,7 +14,7 @@ import { CONNECT } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import type { Release } from './connection/transport.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
-import { type Engine, noReply, REFUSED, RESET, type Step, TIMEOUT } from './engine.js';
+import { type Engine, noReply, REFUSED, RESET, type Step, TIMEOUT, UNREACHABLE } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
 import { moveTo, RepeatedCalls } from './flows.js';
 import { joinTokens } from './identity.js';
@@ -32,11 +32,6 @@ const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
-
-const UNREACHABLE = {
-  ...noReply('fail', 'timeout while connecting', 'timeout'),
-  failure: { kind: 'refused' },
-} as const;
 
 export class Calls implements Engine {
   private readonly waiting = new Waiting();
@@ -228,15 +223,29 @@ export class Calls implements Engine {
     attempt.isConnecting = edge.transport !== undefined && !edge.transport.acquire(attempt);
     if (attempt.isConnecting) {
       this.port.spans?.attemptConnects(attempt);
-      this.restartTimeout(attempt, edge.transport!.connectTimeout);
+      this.keepWaiting(attempt);
     } else this.sendRequest(attempt);
   }
 
-  connected(attempt: Attempt): void {
+  keepWaiting(attempt: Attempt): void {
+    const transport = attempt.operation.edge.transport!;
+    this.restartTimeout(attempt, transport.waitLeft?.(attempt) ?? transport.connectTimeout);
+  }
+
+  reroute(attempt: Attempt, to: NodeId, how: Release): void {
+    const { edge, policy } = attempt.operation;
+    this.waiting.remove(attempt);
+    edge.transport?.release(attempt, how);
+    if (attempt.isConnecting) this.restartTimeout(attempt, policy.timeout);
+    edge.balancer.ended?.(attempt.to, undefined, this.kernel.now);
+    this.transmit(attempt, to);
+  }
+
+  connected(attempt: Attempt, writtenAt?: Instant): void {
     attempt.isConnecting = false;
     this.port.spans?.attemptConnects(attempt);
     this.restartTimeout(attempt, attempt.operation.policy.timeout);
-    this.sendRequest(attempt);
+    this.sendRequest(attempt, writtenAt);
   }
 
   broke(attempt: Attempt, response: Response & { readonly failure: Failure }): void {
@@ -252,10 +261,10 @@ export class Calls implements Engine {
     this.timeouts.moved(attempt);
   }
 
-  private sendRequest({ operation, id, to }: Attempt): void {
+  private sendRequest({ operation, id, to }: Attempt, writtenAt?: Instant): void {
     const { edge, policy, outgoing, until } = operation;
     const isPassed = until !== Infinity && policy.passDeadline;
-    const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
+    const left = isPassed ? edge.clock.onClock(until - (writtenAt ?? this.kernel.now)) : undefined;
     const request = requestOf(edge, outgoing, id, policy, left);
     if (operation.firstId === 0) operation.firstId = id;
     else if (!request.keyless) Object.assign(request, { firstId: operation.firstId });
@@ -317,11 +326,7 @@ export class Calls implements Engine {
     const how =
       cause === 'timeout' ? 'cancelled' : cause === 'refused' || cause === 'reset' ? 'broken' : 'error';
     if (other !== undefined && attempt.hops++ < edge.members.length) {
-      this.waiting.remove(attempt);
-      edge.transport?.release(attempt, how);
-      if (attempt.isConnecting) this.restartTimeout(attempt, policy.timeout);
-      edge.balancer.ended?.(to, undefined, this.kernel.now);
-      this.transmit(attempt, other);
+      this.reroute(attempt, other, how);
       return;
     }
     if (cause === 'refused' || (cause === 'timeout' && attempt.endsAt < operation.until))

@@ -27,7 +27,13 @@ export const FREE_CONNECTION: PooledConnection = {
   callerCpu: 0,
   hint: false,
   closeOnError: false,
+  maxIdle: Infinity,
+  single: false,
   keepTrying: false,
+  loginTimeout: Infinity,
+  capPause: false,
+  validateAfter: Infinity,
+  validationTimeout: 5 * SECOND,
 };
 
 const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
@@ -54,17 +60,40 @@ const pooled = (costs: ReturnType<typeof common>, callerCpu: string) =>
       callerCpu: { is: 'duration', byDefault: callerCpu },
       hint: flag,
       closeOnError: flag,
+      maxIdle: { is: 'count', byDefault: 'unlimited', positive: true, unlimited: true },
+      single: flag,
       keepTrying: flag,
+      loginTimeout: optionalTime,
+      capPause: flag,
+      validateAfter: { is: 'duration', byDefault: 'unlimited', unlimited: true },
+      validationTimeout: { is: 'duration', byDefault: '5s', positive: true },
     },
-    check({ min, keepTrying, roundTrips }: PooledConnection) {
-      if (roundTrips > 0 || (min === 0 && !keepTrying)) return undefined;
-      const name = min > 0 ? 'min' : 'keepTrying';
-      return {
-        expected: `at least one round trip when ${name} is set`,
-        hint: `remove ${name}, because a connection without a handshake opens with its first request`,
-      };
-    },
+    check: checkPooled,
   }) satisfies Partial<Variant>;
+
+function checkPooled(connection: PooledConnection) {
+  const { min, keepTrying, roundTrips, streams, single, loginTimeout } = connection;
+  const validates = connection.validateAfter < Infinity;
+  const needsHandshake = (min > 0 && 'min') || (keepTrying && 'keepTrying') || (validates && 'validateAfter');
+  if (roundTrips === 0 && needsHandshake)
+    return {
+      expected: `at least one round trip when ${needsHandshake} is set`,
+      hint: `remove ${needsHandshake}, because a connection without a handshake opens with its first request`,
+    };
+  if (validates && (streams > 1 || single))
+    return {
+      expected: 'streams=1 and single=false when validateAfter is set',
+      hint: 'use heartbeat to test a connection that requests share',
+    };
+  if (single && min > 1)
+    return { expected: 'a min of at most 1 when single is set', hint: 'lower min, or set single=false' };
+  if (loginTimeout < Infinity && !keepTrying)
+    return {
+      expected: 'keepTrying=true when loginTimeout is set',
+      hint: 'use connectTimeout to limit a handshake that belongs to a request',
+    };
+  return undefined;
+}
 
 const ofSessions = (costs: ReturnType<typeof common>, message: string) =>
   ({
@@ -84,7 +113,7 @@ export const CONNECTIONS: readonly Variant[] = [
   {
     name: 'tcp',
     about:
-      'A request reuses the connection that was freed last, or opens a new one and waits for it. The handshake takes `roundTrips`, `cpu` at the server and `callerCpu` at the caller. The server holds `memory` and a slot for each connection. A connection carries `streams` requests at a time: 1 for HTTP/1.1, and more for HTTP/2. The caller closes it after the duration `idle` without a request, unless only `min` connections are left, and in the last tenth of `maxAge`. With `idle=0s`, each request has its own connection. With `hint=true`, the caller closes a connection 1 s before the idle timeout that the server announces. With `closeOnError=true`, it also closes one after an error response. If `connectTimeout` is set, it limits the handshake, and the policy’s `timeout` begins afterwards. With `keepTrying=true`, a request whose handshake a full server rejects, or whose only server is down, waits for another connection and tries again every 250 ms until its time is up. A ping is sent every `heartbeat`, and the connection breaks if the server stays silent for `heartbeatTimeout`.',
+      'A request reuses the connection that was freed last, or opens a new one and waits for it. The handshake takes `roundTrips`, `cpu` at the server and `callerCpu` at the caller. The server holds `memory` and a slot for each connection. A connection carries `streams` requests at a time: 1 for HTTP/1.1, and more for HTTP/2. With `single=true`, further requests wait in order for a stream of the only connection to their node. The caller closes a freed connection if `maxIdle` others to that node are idle. It also closes one after the duration `idle` without a request, unless only `min` connections are left, and in the last tenth of `maxAge`. With `idle=0s`, each request has its own connection. With `hint=true`, the caller closes a connection 1 s before the idle timeout that the server announces. With `closeOnError=true`, it also closes one after an error response. If `connectTimeout` is set, it limits the handshake, and the policy’s `timeout` begins afterwards. With `keepTrying=true`, connections open in the background, one after another, and requests wait for any of them. `connectTimeout` then limits that wait, including the time in the queue of `limit`, and `loginTimeout` limits a handshake. A failed handshake is repeated after the pauses of `reconnect`, or else after 250 ms. With `capPause=true`, no pause is longer than `connectTimeout`. With `validateAfter`, the caller notices a closed connection only when it uses it, and first tests one that has been idle for longer. The test takes a round trip, or `validationTimeout` if the server is silent, even beyond `connectTimeout`. A ping is sent every `heartbeat`, and the connection breaks if the server stays silent for `heartbeatTimeout`.',
     example: 'tcp(idle=60s)',
     ...pooled(common(1, '90us', '8kB'), '0s'),
   },
@@ -137,6 +166,8 @@ export const isOfSessions = (connection: Connection): connection is SessionConne
 
 export const isPooled = (connection: Connection): connection is PooledConnection =>
   connection.kind !== 'none' && !isOfSessions(connection);
+
+export const keepsTrying = (connection: Connection): boolean => isPooled(connection) && connection.keepTrying;
 
 /** The arguments that depend on the protocol, and not on how a library uses its connections. */
 const OF_PROTOCOL = ['kind', 'roundTrips', 'cpu', 'memory', 'callerCpu', 'message'];

@@ -22,12 +22,13 @@ import { type BalancePort, type Balancer, createBalancer, memberAfter } from './
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
 import type { Transport } from './connection/transport.js';
-import { isPooled } from './connection.js';
+import { isPooled, keepsTrying } from './connection.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { createEjector } from './eject.js';
 import { createHedge, type Hedge } from './hedge.js';
 import type { Tokens } from './identity.js';
 import { KeyPools } from './limit/per-key.js';
+import { chooserOf } from './limit/waiters.js';
 import { createPool, type Pool } from './limit.js';
 import { withLocality } from './locality.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
@@ -164,7 +165,7 @@ export class Edge {
     this.breaker = createBreaker(policy.breaker, port.onBreakerChange);
     this.budget = createBudget(policy.budget, port.retryAllowance);
     this.hedge = createHedge(policy.hedge);
-    this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port);
+    this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port, chooserOf(policy.keyLimit, balancing.uniform));
     this.pool = createPool(policy.limit, balancing.uniform, port);
     this.isPlain = !(this.breaker || this.budget || this.hedge || this.pace || this.pool || this.keyPools);
     this.merged = policy;
@@ -343,6 +344,8 @@ export class Attempt {
   /** The id of the request whose reply the attempt waits for. Each redirect changes the id. */
   id = 0;
   to: NodeId = -1;
+  /** When it began to wait for a slot or a connection. Only a pool with `keepTrying` needs this. */
+  waitsSince: Instant | undefined = undefined;
   sentAt: Instant = 0;
   endsAt: Instant = 0;
   /** The payload of the event that has been scheduled for the attempt's timeout. It lets go of an attempt that is over. */
@@ -454,7 +457,10 @@ const refusing = (any: NodeId): Balancer => ({ pick: () => any, isDown: () => tr
  * gRPC, "Connection Backoff Protocol". A real client reconnects in the background. Here the first request after the
  * pause tries the connection, and moves on to another member if it is refused.
  */
-function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: BalancePort): Balancer {
+function withHealth(inner: Balancer, policy: Policy, port: BalancePort): Balancer {
+  const { eject, connection } = policy;
+  // A pool that keeps trying makes the pauses itself, and its requests wait for them.
+  const { reconnect } = keepsTrying(connection) ? POLICY_DEFAULTS : policy;
   if (eject.kind === 'none' && reconnect.kind === 'none') return inner;
   const { members, now } = port;
   const ejector = createEjector(eject, members, now);

@@ -1,8 +1,9 @@
 /** The part of the call engine that is visible to the code for retries, hedging and admission checks. */
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Failure } from '../../model/message.js';
+import type { Failure, NodeId } from '../../model/message.js';
 import type { Cause } from '../../model/policy.js';
+import type { Release } from './connection/transport.js';
 import type { Attempt, Edge, Operation } from './edge.js';
 import type { Ledger } from './ledger.js';
 import type { Response } from './outgoing.js';
@@ -19,8 +20,12 @@ export interface Engine {
   begin(operation: Operation): string | undefined;
   /** Sends the request of an attempt that has all its slots. */
   send(attempt: Attempt): void;
-  /** Sends the request of an attempt that has waited for its connection. */
-  connected(attempt: Attempt): void;
+  /** Sends the request of an attempt that has waited for its connection. It states the time that was left at `writtenAt`. */
+  connected(attempt: Attempt, writtenAt?: Instant): void;
+  /** Sets the timeout of an attempt that waits for its connection, according to the transport's `waitLeft`. */
+  keepWaiting(attempt: Attempt): void;
+  /** Sends an attempt to another node, which does not count as a retry. */
+  reroute(attempt: Attempt, to: NodeId, how: Release): void;
   /** The connection of an attempt could not be opened, or has broken. */
   broke(attempt: Attempt, response: Response & { readonly failure: Failure }): void;
   /** An attempt has failed. */
@@ -57,3 +62,8 @@ export const noReply = (status: 'fail' | 'unknown', error: string, code?: ErrorC
 });
 
 export const RESET = { ...noReply('unknown', 'connection reset'), failure: { kind: 'reset' } } as const;
+
+export const UNREACHABLE = {
+  ...noReply('fail', 'timeout while connecting', 'timeout'),
+  failure: { kind: 'refused' },
+} as const;

@@ -4,18 +4,20 @@ import type { Variant } from '../../language/variants.js';
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { AdaptiveLimit, Cause, Limit } from '../../model/policy.js';
 import { ADAPTIVE_LIMITS, createAdapt } from './limit/adaptive.js';
+import { type Chooser, chooserOf, Waiters } from './limit/waiters.js';
 
 export const FIXED_LIMITS: readonly Variant[] = [
   { name: 'none', about: 'No limit.', example: 'none', arguments: {} },
   {
     name: 'pool',
     about:
-      'A pool that allows the given number of concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent.',
+      'A pool that allows the given number of concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent. A free slot goes to the oldest call with `order=fifo`, to the newest with `lifo`, and to any with `random`.',
     example: 'pool(20, queueLimit=100, queueTimeout=1s)',
     arguments: {
       size: { is: 'count', positive: true },
       queueLimit: { is: 'count', byDefault: 'unlimited', unlimited: true },
       queueTimeout: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
+      order: { is: 'name', options: ['fifo', 'lifo', 'random'], byDefault: 'fifo' },
     },
     check: ({ queueLimit, queueTimeout }: { readonly queueLimit: number; readonly queueTimeout: number }) =>
       queueLimit === 0 && queueTimeout < Infinity
@@ -63,7 +65,7 @@ export function createPool<W extends object>(
   if (data.kind !== 'pool') return adaptivePool(data, uniform, port);
   const { size, queueLimit } = data;
   const meter = port.meter({ name: poolNameOf(port.group, false), capacity: size, queueLimit });
-  return new FixedPool(size, queueLimit, meter);
+  return new FixedPool(size, queueLimit, meter, chooserOf(data, uniform));
 }
 
 /** The name of a caller's pool as a resource. */
@@ -72,15 +74,16 @@ export const poolNameOf = (callee: string, isAdaptive: boolean): string =>
 
 export type PoolMeter = Omit<Meter, 'held' | 'spent'>;
 
-/** A pool of constant size with a FIFO queue. */
+/** A pool of constant size with a queue, which is FIFO without `choose`. */
 export class FixedPool<W> implements Pool<W> {
   taken = 0;
-  private waiting: Set<W> | undefined = undefined;
+  private waiting: Waiters<W> | undefined = undefined;
 
   constructor(
     readonly size: number,
     private readonly queueLimit: number,
     private readonly meter: PoolMeter,
+    private readonly choose?: Chooser,
   ) {}
 
   enter(item: W): 'in' | 'waits' | 'refused' {
@@ -90,12 +93,13 @@ export class FixedPool<W> implements Pool<W> {
       meter.inUse(++this.taken);
       return 'in';
     }
-    this.waiting ??= new Set();
+    this.waiting ??= new Waiters(this.choose);
     if (this.waiting.size >= this.queueLimit) {
       meter.rejected();
       return 'refused';
     }
-    meter.queued(this.waiting.add(item).size);
+    this.waiting.add(item);
+    meter.queued(this.waiting.size);
     return 'waits';
   }
 
@@ -103,12 +107,11 @@ export class FixedPool<W> implements Pool<W> {
     const { meter, waiting } = this;
     if (wasUsed) meter.completed();
     else meter.rejected();
-    if (waiting !== undefined)
-      for (const next of waiting) {
-        waiting.delete(next);
-        meter.queued(waiting.size);
-        return next;
-      }
+    if (waiting !== undefined && waiting.size > 0) {
+      const next = waiting.take();
+      meter.queued(waiting.size);
+      return next;
+    }
     meter.inUse(--this.taken);
     return undefined;
   }

@@ -213,7 +213,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   reconnect: variantProperty(
     BACKOFFS,
     'a backoff',
-    'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure. For a client group with `sessions`, it is the delay before each attempt to reconnect.',
+    'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure. For a client group with `sessions`, and for a `connection` with `keepTrying`, it is the delay before each attempt to reconnect.',
   ),
   fallback: variantProperty(
     FALLBACKS,

@@ -8,7 +8,7 @@ import { behaviourFor } from './connection.js';
 import { awsSdkJs, awsSdkJsBefore } from './programs/aws-sdk-js.js';
 import { axiosRetry } from './programs/axios-retry.js';
 import { cockatiel } from './programs/cockatiel.js';
-import { hikari, nodePostgres } from './programs/database-pools.js';
+import { goSql, hikari4, hikari6, nodePostgres } from './programs/database-pools.js';
 import { got } from './programs/got.js';
 import { grpcJs } from './programs/grpc-js.js';
 import { opossum } from './programs/opossum.js';
@@ -27,9 +27,11 @@ export const PROGRAMS: readonly Program[] = [
   axiosRetry,
   cockatiel,
   nodeFetch,
+  goSql,
   got,
   grpcJs,
-  hikari,
+  hikari6,
+  hikari4,
   javaHttpClient,
   opossum,
   nodePostgres,

@@ -70,6 +70,7 @@ const endOfWait = (engine: Engine, { operation }: Attempt, queueTimeout: Duratio
 function waitForPool(engine: Engine, attempt: Attempt): void {
   const { edge, policy } = attempt.operation;
   if (policy.limit.kind !== 'pool') return;
+  attempt.waitsSince = engine.port.kernel.now;
   engine.laterAt(edge, endOfWait(engine, attempt, policy.limit.queueTimeout), () => {
     if (edge.pool!.giveUp(attempt)) fail(engine, attempt, noneBecameFree(edge));
   });

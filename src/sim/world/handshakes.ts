@@ -6,6 +6,8 @@
  * a message, and resets a request that crosses it. A caller frees the server's slot without a message, unless the
  * network is blocked.
  */
+import { SECOND } from '../../kernel/time.js';
+import type { Meter, MeterSpec } from '../../model/meter.js';
 import { type CallerConnection, type ConnectionEnded, connectionLimit } from '../../model/connections.js';
 import type { Failure, Message, NodeId, Request } from '../../model/message.js';
 import type { Policy } from '../../model/policy.js';
@@ -19,10 +21,14 @@ import type { WorldCore } from './core.js';
 import { type Listener, type ListenerPort, listenerOf, spendCpu, TOO_MANY } from './listener.js';
 import { type Node, refusesConnections } from './node.js';
 
-/** The kinds of message. The caller sends `HELLO` for each round trip, and the server sends the others. */
+/** The kinds of message. The caller sends `HELLO` for each round trip, and `TEST`. The server sends the others. */
 export const HELLO = 'handshake';
+export const TEST = 'connection test';
+const ALIVE = 'connection alive';
 const ACCEPT = 'handshake accepted';
 const CLOSE = 'connection closed';
+/** No request gives up a handshake in the background, so its lost messages are sent again, as TCP does (RFC 6298, 2.1). */
+const RETRANSMISSION = SECOND;
 
 interface Segment extends Message {
   readonly from: NodeId;
@@ -91,9 +97,24 @@ export class Handshakes implements Servers {
     return nodes[to]!.mode === 'paused' || network.isBlocked(from, to) || network.isBlocked(to, from);
   }
 
-  private hello({ id, pool, to }: Connection, trip: number): void {
+  meter({ caller }: Edge, to: NodeId, spec: MeterSpec): Meter {
+    return this.world.meters.of(this.world.nodes[caller]!, spec, to);
+  }
+
+  test({ id, pool, to }: Connection): void {
     const from = pool.edge.caller;
+    this.world.send(from, to, { kind: TEST, from, connection: id } as Segment);
+  }
+
+  private hello(connection: Connection, trip: number): void {
+    const { id, pool, to } = connection;
+    const from = pool.edge.caller;
+    connection.tripSent = trip;
     this.world.send(from, to, { kind: HELLO, from, connection: id, trip } as Segment);
+    if (pool.spec.keepTrying)
+      this.calls.later(pool.edge, RETRANSMISSION, () => {
+        if (connection.state === 'opening' && connection.tripSent === trip) this.hello(connection, trip);
+      });
   }
 
   private accepted(node: Node, connection: Connection, { trip, error, failure }: Segment): void {
@@ -104,6 +125,8 @@ export class Handshakes implements Servers {
       pool.refused(connection, { ...noReply('fail', error!, code), failure, from: to });
       return;
     }
+    if (trip !== connection.tripSent) return;
+    connection.tripSent++;
     if (trip! < pool.spec.roundTrips) {
       this.hello(connection, trip! + 1);
       return;
@@ -117,25 +140,47 @@ export class Handshakes implements Servers {
   /** Handles a message that opens or closes a connection. Returns false for any other message. */
   receive(node: Node, message: Message): boolean {
     const { kind } = message;
-    if (kind !== HELLO && kind !== ACCEPT && kind !== CLOSE) return false;
+    if (kind !== HELLO && kind !== ACCEPT && kind !== CLOSE && kind !== TEST && kind !== ALIVE) return false;
     const segment = message as Segment;
     const connection = this.known.get(segment.connection);
     if (connection === undefined) return true;
     if (kind === HELLO) this.greeted(node, connection, segment.trip!);
     else if (kind === ACCEPT) this.accepted(node, connection, segment);
-    else if (connection.state !== 'opening') connection.pool.retire(connection);
+    else if (kind === TEST) this.answerTest(node, connection);
+    else if (kind === ALIVE) connection.pool.tested(connection, true);
+    else if (connection.state !== 'opening') connection.pool.hungUp(connection);
     else this.accepted(node, connection, { ...segment, error: REFUSED, failure: { kind: 'refused' } });
     return true;
   }
 
   // ---- at the server
 
+  private answerTest(node: Node, connection: Connection): void {
+    if (connection.server === undefined) {
+      this.tell(connection, { kind: CLOSE });
+      return;
+    }
+    this.world.callback(node, () => {
+      // The test restarts the server's idle timeout.
+      connection.server?.serving(true);
+      connection.server?.serving(false);
+      this.tell(connection, { kind: ALIVE });
+    });
+  }
+
   private greeted(node: Node, connection: Connection, trip: number): void {
     const listener = node.listener as Listener;
     const { roundTrips, cpu } = connection.pool.spec;
-    const reply = (refusal?: Pick<Segment, 'error' | 'failure'>) =>
+    const reply = (refusal?: Pick<Segment, 'error' | 'failure'>) => {
+      connection.tripAnswered = trip;
       this.tell(connection, { kind: ACCEPT, trip, ...refusal });
+    };
     const isKnown = connection.server !== undefined;
+    if (isKnown && trip <= connection.tripReceived) {
+      if (trip === connection.tripAnswered) reply();
+      return;
+    }
+    connection.tripReceived = trip;
     if (!isKnown && (trip > 1 || refusesConnections(node)))
       reply({ error: REFUSED, failure: { kind: 'refused' } });
     else if (!isKnown && !listener.accept(connection, this.onIdle))

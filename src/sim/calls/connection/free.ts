@@ -19,6 +19,11 @@ export class FreeConnections<C extends Linked<C>> {
     return to === undefined ? this.newest : this.byNode.get(to)?.at(-1);
   }
 
+  /** Those to one node. */
+  to(node: NodeId): readonly C[] {
+    return this.byNode.get(node) ?? [];
+  }
+
   push(connection: C): void {
     this.listOf(connection).push(connection);
     this.link(this.newest, connection);

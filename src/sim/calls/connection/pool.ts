@@ -5,24 +5,28 @@
  * broken. It has no maximum of its own: the policy `limit` bounds the attempts, and so the connections.
  */
 
-import { type Duration, type Instant, MILLISECOND, SECOND } from '../../../kernel/time.js';
+import { put } from '../../../kernel/collect.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import type { OwnPool } from '../../../model/connections.js';
 import { CONNECT, type Failure, type NodeId } from '../../../model/message.js';
+import type { Meter, MeterSpec } from '../../../model/meter.js';
 import type { PooledConnection } from '../../../model/policy.js';
 import { memberAfter } from '../balance.js';
 import { FREE_CONNECTION } from '../connection.js';
 import type { Attempt, Edge, Operation } from '../edge.js';
-import { type Engine, RESET } from '../engine.js';
+import { type Engine, RESET, UNREACHABLE } from '../engine.js';
 import type { Response } from '../outgoing.js';
 import { FreeConnections, without } from './free.js';
+import { Opener } from './opener.js';
+import { Streams, streamsNameOf } from './streams.js';
 import type { Release, Transport } from './transport.js';
 
 /** Connections end at random within this part of `maxAge`, so that they do not all reopen together. */
 const AGE_SPREAD = 0.1;
 /** A caller that follows the server's announcement closes this much earlier than the server. */
 const HINT_MARGIN = SECOND;
-/** The pause after a failed handshake, for `keepTrying`. It is the first pause of HikariCP. */
-const LOGIN_PAUSE = 250 * MILLISECOND;
+/** The key of the opener that follows the primary. */
+const PRIMARY = -1;
 
 /** The connections that a pool of calls keeps if the policy states none. They hold a slot at the server, and cost nothing. */
 export const FREE: PooledConnection = { ...FREE_CONNECTION, roundTrips: 0 };
@@ -32,6 +36,10 @@ export interface Servers {
   /** Numbers a new connection and begins its handshake, which ends with the pool's `opened` or `refused`. */
   open(connection: Connection): void;
   close(connection: Connection): void;
+  /** Sends a test of an open connection. A response leads to the pool's `tested`. */
+  test(connection: Connection): void;
+  /** The meter of a resource that the caller has once for each node. */
+  meter(edge: Edge, to: NodeId, spec: MeterSpec): Meter;
   /** Whether a ping would get no response now. */
   isSilent(connection: Connection): boolean;
 }
@@ -46,7 +54,7 @@ export interface ServerEnd {
 export class Connection {
   id = 0;
   /** As the caller knows it. A `retired` connection takes no new requests, and closes after its last one. */
-  state: 'opening' | 'open' | 'retired' | 'closed' = 'opening';
+  state: 'opening' | 'open' | 'testing' | 'retired' | 'closed' = 'opening';
   /** The attempts that use it or wait for it. */
   readonly attempts: Attempt[] = [];
   idleTimeout: Duration;
@@ -59,6 +67,10 @@ export class Connection {
   newer: Connection | undefined = undefined;
   /** Set while the server holds it. */
   server: ServerEnd | undefined = undefined;
+  /** The last round trip of the handshake that the caller has begun, and that the server has received and answered. */
+  tripSent = 0;
+  tripReceived = 0;
+  tripAnswered = 0;
   /** Learns how the handshake ends, if a model has begun it. */
   settled: ((isOpen: boolean) => void) | undefined = undefined;
 
@@ -70,14 +82,19 @@ export class Connection {
   }
 }
 
+const isIdle = ({ state, attempts }: Connection): boolean => state === 'open' && attempts.length === 0;
+
 export class ConnectionPool implements Transport<Attempt, Operation> {
   readonly connectTimeout: Duration;
   readonly isSerial: boolean;
   closed = 0;
   private readonly all = new Set<Connection>();
   private readonly free = new FreeConnections<Connection>();
-  /** The attempts whose handshake has failed, and which wait for another connection. */
-  private readonly rejected: Attempt[] = [];
+  /** The number of attempts that a connection takes. For a single connection, `streams` applies the limit instead. */
+  private readonly attemptsEach: number;
+  private readonly streams: Streams | undefined;
+  /** Set with `keepTrying`. */
+  private readonly openers: Map<NodeId, Opener> | undefined;
   private ownMax: number | undefined = undefined;
 
   constructor(
@@ -87,7 +104,14 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     private readonly servers: Servers,
   ) {
     this.connectTimeout = spec.connectTimeout;
-    this.isSerial = spec.streams === 1;
+    this.attemptsEach = spec.single ? Infinity : spec.streams;
+    this.isSerial = this.attemptsEach === 1;
+    this.openers = spec.keepTrying ? new Map() : undefined;
+    const capacity = spec.streams;
+    this.streams =
+      capacity < this.attemptsEach
+        ? new Streams(capacity, (to) => servers.meter(edge, to, { name: streamsNameOf(edge.group), capacity }))
+        : undefined;
   }
 
   hasFree(): boolean {
@@ -147,10 +171,38 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     // A model may make some of its calls, such as health checks, without the policy. Its own pool needs none.
     if (policy.connection.kind === 'none' && this.spec.roundTrips > 0 && this.ownMax === undefined)
       return true;
-    const connection = this.find(attempt.to) ?? this.open(attempt.to);
+    if (this.spec.keepTrying) attempt.waitsSince ??= this.engine.port.kernel.now;
+    return (this.streams === undefined || this.streams.enter(attempt)) && this.attach(attempt);
+  }
+
+  /** Gives the attempt a connection, or makes it wait for one. Returns whether its request can be sent. */
+  private attach(attempt: Attempt): boolean {
+    const found = this.find(attempt.to);
+    const opener = found === undefined ? this.openerOf(attempt.to) : undefined;
+    if (opener !== undefined) {
+      opener.waiting.add(attempt);
+      opener.wake();
+      return false;
+    }
+    const connection = found ?? this.open(attempt.to);
     attempt.connection = connection;
-    if (connection.attempts.push(attempt) === this.spec.streams) this.free.remove(connection);
+    if (connection.attempts.push(attempt) === this.attemptsEach) this.free.remove(connection);
+    if (this.spec.validateAfter < Infinity) this.testIfIdle(connection);
     return connection.state === 'open';
+  }
+
+  /** Continues an attempt that has waited. */
+  private resume(attempt: Attempt, writtenAt?: Instant): void {
+    if (this.attach(attempt)) this.engine.connected(attempt, writtenAt);
+    else this.engine.keepWaiting(attempt);
+  }
+
+  waitLeft(attempt: Attempt): Duration {
+    const { connectTimeout, edge, engine } = this;
+    const isTesting = (attempt.connection as Connection | undefined)?.state === 'testing';
+    if (isTesting || this.streams?.hasStream(attempt) === false) return Infinity;
+    if (!this.spec.keepTrying) return connectTimeout;
+    return Math.max(0, connectTimeout - edge.clock.onClock(engine.port.kernel.now - attempt.waitsSince!));
   }
 
   serving({ connection }: Attempt, isAtCallee: boolean): void {
@@ -159,13 +211,16 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
 
   release(attempt: Attempt, how: Release): void {
     const connection = attempt.connection as Connection | undefined;
-    if (connection === undefined) {
-      without(this.rejected, attempt);
-      return;
-    }
+    if (connection === undefined) this.openerOf(attempt.to)?.waiting.delete(attempt);
+    else this.detach(attempt, connection, how);
+    const next = this.streams?.leave(attempt);
+    // An attempt whose time is up passes the stream on when its timeout is handled.
+    if (next !== undefined && this.engine.port.kernel.now < next.endsAt) this.resume(next, next.sentAt);
+  }
+
+  private detach(attempt: Attempt, connection: Connection, how: Release): void {
     const { attempts, state } = connection;
-    const { streams, closeOnError } = this.spec;
-    const wasFull = attempts.length === streams;
+    const wasFull = attempts.length === this.attemptsEach;
     const wasFirst = attempts[0] === attempt;
     attempt.connection = undefined;
     if (attempt.isAtCallee) connection.server?.serving(false);
@@ -177,14 +232,28 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     }
     // Without streams, closing the connection is the only way to stop waiting for a response.
     const isSpoilt =
-      how === 'broken' || (how === 'cancelled' ? streams === 1 : how === 'error' && closeOnError);
-    if (state === 'retired' || isSpoilt) {
+      how === 'broken' || (how === 'cancelled' ? this.isSerial : how === 'error' && this.spec.closeOnError);
+    if (state === 'retired' || state === 'testing' || isSpoilt) {
       this.retire(connection);
       return;
     }
     if (wasFull) this.free.push(connection);
-    if (attempts.length === 0) this.rest(connection);
-    if (this.rejected[0]?.to === connection.to) this.resume(this.rejected[0]);
+    this.offer(connection);
+  }
+
+  /** Gives a free connection to the attempts that wait for any, or else lets it rest. */
+  private offer(connection: Connection): void {
+    const { to } = connection;
+    const opener = this.openerOf(to);
+    connection.idleSince = this.engine.port.kernel.now;
+    if (opener?.target() === to)
+      for (const attempt of opener.waiting) {
+        if (this.find(to) === undefined) break;
+        opener.waiting.delete(attempt);
+        if (attempt.to === to) this.resume(attempt);
+        else this.engine.reroute(attempt, to, 'cancelled');
+      }
+    if (connection.state === 'open' && connection.attempts.length === 0) this.rest(connection);
   }
 
   crash(): void {
@@ -205,34 +274,61 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     if (heartbeat < Infinity) engine.later(edge, heartbeat, () => this.ping(connection));
     if (this.spec.roundTrips === 0) return;
     for (const attempt of connection.attempts) engine.connected(attempt);
-    if (connection.attempts.length === 0) this.rest(connection);
+    // Older connections are used first.
+    if (this.spec.keepTrying) this.free.unshift(connection);
+    this.offer(connection);
+    this.openerOf(connection.to)?.reset();
     this.fill(connection.to);
   }
 
-  /** The handshake has failed. */
+  /** The handshake has failed, or the connection has broken. */
   refused(connection: Connection, response: Response & { readonly failure: Failure }): void {
-    const { edge, engine, spec } = this;
-    // If one of several servers is down, the balancer must learn of it, so that it can choose another.
-    const staysWithServer = response.failure.kind === 'error' || edge.members.length === 1;
-    const waits = spec.keepTrying && connection.state === 'opening' && staysWithServer;
+    const { state, to } = connection;
+    if (state === 'testing') {
+      this.tested(connection, false);
+      return;
+    }
+    const opener = state === 'opening' ? this.openerOf(to) : undefined;
     this.close(connection);
-    for (const attempt of [...connection.attempts])
-      if (waits) {
-        attempt.connection = undefined;
-        this.rejected.push(attempt);
-        if (this.find(attempt.to)?.state === 'open') this.resume(attempt);
-        else engine.later(edge, LOGIN_PAUSE, () => this.resume(attempt));
-      } else engine.broke(attempt, response);
+    if (opener !== undefined && (response.failure.kind === 'error' || this.isOnlyChoice(to))) {
+      opener.pause();
+      return;
+    }
+    // If one of several servers is down, the balancer must learn of it, so that it can choose another.
+    const failed = [...(opener?.waiting ?? connection.attempts)];
+    opener?.waiting.clear();
+    opener?.reset();
+    for (const attempt of failed) this.engine.broke(attempt, response);
   }
 
-  private resume(attempt: Attempt): void {
-    if (!this.rejected.includes(attempt)) return;
-    without(this.rejected, attempt);
-    if (this.acquire(attempt)) this.engine.connected(attempt);
+  /** The test of a connection has ended. After a failure, its attempt tries another connection if it has time left. */
+  tested(connection: Connection, isAlive: boolean): void {
+    if (connection.state !== 'testing') return;
+    const attempt = connection.attempts[0]!;
+    if (isAlive) {
+      connection.state = 'open';
+      this.engine.connected(attempt);
+      return;
+    }
+    attempt.connection = undefined;
+    this.close(connection);
+    if (this.waitLeft(attempt) > 0) this.resume(attempt);
+    else this.engine.keepWaiting(attempt);
+  }
+
+  /** The server has closed the connection, or asks the caller to do so. */
+  hungUp(connection: Connection): void {
+    if (connection.state === 'testing') this.tested(connection, false);
+    else if (!this.isDeadUnnoticed(connection)) this.retire(connection);
+  }
+
+  /** A caller that tests its connections does not watch them in between. */
+  private isDeadUnnoticed({ server }: Connection): boolean {
+    return this.spec.validateAfter < Infinity && server === undefined;
   }
 
   /** Sends no further request on the connection, and closes it when those in progress have ended. */
-  retire(connection: Connection): void {
+  private retire(connection: Connection): void {
     if (connection.state === 'closed' || connection.state === 'opening') return;
     connection.state = 'retired';
     this.free.remove(connection);
@@ -254,19 +350,59 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     const connection = new Connection(this, to);
     this.all.add(connection);
     // A connection that is ready is preferred.
-    this.free.unshift(connection);
+    if (!this.spec.keepTrying) this.free.unshift(connection);
     this.servers.open(connection);
     return connection;
   }
 
+  isBelowMin(): boolean {
+    return this.all.size < Math.min(this.spec.min, this.attemptsMax);
+  }
+
   private fill(to: NodeId): void {
-    while (this.all.size < Math.min(this.spec.min, this.attemptsMax)) this.open(to);
+    if (this.spec.keepTrying) this.openerOf(to)!.wake();
+    else while (this.isBelowMin()) this.open(to);
+  }
+
+  /** Each node has its own opener, but a caller of the primary has one, which follows a failover. */
+  private openerOf(to: NodeId): Opener | undefined {
+    const { openers, edge } = this;
+    if (openers === undefined) return undefined;
+    const key = edge.shared.balance.kind === 'primary' ? PRIMARY : to;
+    return openers.get(key) ?? put(openers, key, new Opener(this, this.engine, this.targetOf.bind(this, key)));
+  }
+
+  private targetOf(key: NodeId): NodeId {
+    return key === PRIMARY ? this.edge.balancer.pick(CONNECT) : key;
+  }
+
+  private isOnlyChoice(to: NodeId): boolean {
+    const { shared, members } = this.edge;
+    return shared.balance.kind === 'primary' || members.every((member) => member === to);
+  }
+
+  logIn(to: NodeId): void {
+    const connection = this.open(to);
+    this.engine.later(this.edge, this.spec.loginTimeout, () => {
+      if (connection.state === 'opening') this.refused(connection, UNREACHABLE);
+    });
+  }
+
+  private testIfIdle(connection: Connection): void {
+    const { edge, engine, spec } = this;
+    const { state, idleSince } = connection;
+    if (state !== 'open' || edge.clock.onClock(engine.port.kernel.now - idleSince) <= spec.validateAfter) return;
+    connection.state = 'testing';
+    this.servers.test(connection);
+    engine.later(edge, spec.validationTimeout, () => {
+      if (connection.idleSince === idleSince) this.tested(connection, false);
+    });
   }
 
   /** Gives up a handshake, because the attempt that began it has ended. Other attempts begin another. */
   private abort(connection: Connection): void {
     this.close(connection);
-    for (const attempt of connection.attempts) if (this.acquire(attempt)) this.engine.connected(attempt);
+    for (const attempt of connection.attempts) if (this.attach(attempt)) this.engine.connected(attempt);
   }
 
   private close(connection: Connection): void {
@@ -276,12 +412,20 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     this.all.delete(connection);
     this.free.remove(connection);
     this.servers.close(connection);
+    this.openerOf(connection.to)?.wake();
   }
 
   /** The connection has no request left. */
   private rest(connection: Connection): void {
-    connection.idleSince = this.engine.port.kernel.now;
-    if (connection.idleTimeout < Infinity || connection.expiresAt < Infinity) this.check(connection);
+    if (this.hasTooManyIdle(connection.to)) this.close(connection);
+    else if (connection.idleTimeout < Infinity || connection.expiresAt < Infinity) this.check(connection);
+  }
+
+  private hasTooManyIdle(to: NodeId): boolean {
+    const { maxIdle, min } = this.spec;
+    if (this.all.size <= Math.max(maxIdle, min)) return false;
+    const free = this.free.to(to);
+    return free.length > maxIdle && free.filter(isIdle).length > maxIdle;
   }
 
   /** Closes a connection that is idle or old, or else makes sure that it is checked again when that may have changed. */
@@ -310,7 +454,8 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     if (connection.state === 'closed') return;
     const next = () => engine.later(edge, spec.heartbeat, () => this.ping(connection));
     if (!servers.isSilent(connection)) {
-      next();
+      if (this.isDeadUnnoticed(connection)) this.refused(connection, RESET);
+      else next();
       return;
     }
     engine.later(edge, spec.heartbeatTimeout, () => {

@@ -19,6 +19,8 @@ export interface Transport<A, O> {
   choose(operation: O): NodeId | undefined;
   /** Returns true if the request can be sent now. Otherwise the engine's `connected` or `broke` is called later. */
   acquire(attempt: A): boolean;
+  /** How much longer an attempt may wait for its connection. The default is `connectTimeout`. */
+  waitLeft?(attempt: A): Duration;
   /** The request has reached the callee, or the callee has responded. */
   serving?(attempt: A, isAtCallee: boolean): void;
   release(attempt: A, how: Release): void;

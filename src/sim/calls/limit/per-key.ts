@@ -10,6 +10,7 @@ import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Meter, MeterSpec } from '../../../model/meter.js';
 import type { Limit } from '../../../model/policy.js';
 import { FixedPool, type PoolMeter } from '../limit.js';
+import type { Chooser } from './waiters.js';
 
 interface KeyPoolsPort {
   /** The node group of the callee. */
@@ -34,6 +35,7 @@ export class KeyPools<W> {
   constructor(
     private readonly limit: Extract<Limit, { kind: 'pool' }>,
     private readonly port: KeyPoolsPort,
+    private readonly choose?: Chooser,
   ) {
     const meter = port.meter({
       name: `limit per key to ${port.group}`,
@@ -59,7 +61,7 @@ export class KeyPools<W> {
   enter(item: W, given: Json | undefined): 'in' | 'waits' | 'refused' {
     const key = mapKeyOf(given);
     const { size, queueLimit } = this.limit;
-    const pool = this.pools.get(key) ?? put(this.pools, key, new FixedPool<W>(size, queueLimit, this.counts));
+    const pool = this.pools.get(key) ?? put(this.pools, key, new FixedPool<W>(size, queueLimit, this.counts, this.choose));
     const place = pool.enter(item);
     if (place === 'in') this.holders.set(item, this.port.now());
     else if (place === 'waits') this.meter.queued(++this.waiting);

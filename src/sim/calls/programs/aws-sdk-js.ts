@@ -29,7 +29,7 @@ export const awsSdkJs: Program = {
     backoff: { ...backoff, base: 50 * MILLISECOND, throttled: SECOND },
     pushback: { kind: 'at-least', extra: 5 * SECOND },
     budget: { ...budget, retry: 14, timeout: 14 },
-    limit: { kind: 'pool', size: 50, queueLimit: Infinity, queueTimeout: Infinity },
+    limit: { kind: 'pool', size: 50, queueLimit: Infinity, queueTimeout: Infinity, order: 'fifo' },
   },
   options: { DynamoDBClient: 'attempts: 4, backoff: full-jitter(25ms)', ...options },
 };

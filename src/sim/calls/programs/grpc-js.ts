@@ -6,16 +6,16 @@ import { COMMON_DEFAULTS, type Program } from './program.js';
 export const grpcJs: Program = {
   name: 'grpc-js@1.14',
   about:
-    'gRPC for Node.js. By default it makes one attempt and has no deadline. All calls go to the first server that accepts a connection, and share that connection. It learns of new servers only after a connection has closed or failed, at least 30 s after its last look-up.',
+    'gRPC for Node.js. By default it makes one attempt and has no deadline. All calls go to the first server that accepts a connection, and share that connection. Calls beyond the server’s stream limit wait. It learns of new servers only after a connection has closed or failed, at least 30 s after its last look-up.',
   source: 'measured with @grpc/grpc-js 1.14.7 in December 2026; gRFC A6 and A50',
   leavesOut:
-    'streaming, waitForReady, the CPU time and memory of a connection without TLS, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection together. The model connects and looks names up only for a request, and not in the background. It applies the stream limit to all servers together',
+    'streaming, waitForReady, the CPU time and memory of a connection without TLS, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection together. The model connects and looks names up only for a request, and not in the background. It never sends a waiting call that expires together with a running one',
   policy: {
     ...COMMON_DEFAULTS,
     retry: { kind: 'on', causes: ['error', 'refused', 'reset'], max: 5, failEarly: false },
     pushback: { kind: 'exactly', cap: Infinity, giveUp: Infinity, restart: true },
     balance: { kind: 'pick-first' },
-    connection: { ...FREE_CONNECTION, streams: Infinity },
+    connection: { ...FREE_CONNECTION, streams: Infinity, single: true },
     resolve: { kind: 'on-connect', min: 30 * SECOND },
     reconnect: { kind: 'exponential', base: SECOND, cap: 120 * SECOND, factor: 1.6, jitter: 0.2 },
   },
@@ -38,6 +38,6 @@ export const grpcJs: Program = {
     'failure_percentage_ejection: threshold 50, request_volume 10': 'eject: share(50%, min=10)',
     'success_rate_ejection: stdev_factor 1900': 'eject: outliers(1.9)',
     'grpc.max_reconnect_backoff_ms: 5000': 'reconnect: exponential(cap=5s)',
-    'grpc.max_concurrent_streams: 10': 'limit: pool(10)',
+    'grpc.max_concurrent_streams: 10, at the server': 'connection: tcp(streams=10)',
   },
 };
