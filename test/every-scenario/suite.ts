@@ -102,6 +102,8 @@ const BEGIN_BADLY = [
   'overload/vulnerable.yaml',
   'databases/functions-and-pooler.yaml',
   'databases/pooler-restart.yaml',
+  'databases/hikari-outage.yaml',
+  'databases/waiter-order.yaml',
   'databases/dropped-table.yaml',
   'releases/new-store.yaml',
   'caching/cold-restart.yaml',

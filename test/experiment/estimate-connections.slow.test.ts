@@ -32,6 +32,24 @@ test.each<[string, string, Settings, readonly string[]]>([
     },
     ['api cores'],
   ],
+  [
+    'a limit on idle connections',
+    POOLS,
+    {
+      [POOL]: 'postgres(maxIdle=2, cpu=2ms, callerCpu=2ms)',
+      'nodes.db': '{ model: service, params: { operations: [ wait exponential(100ms) ] } }',
+    },
+    ['api cores'],
+  ],
+  [
+    'the streams of single connections',
+    POOLS,
+    {
+      [POOL]: 'tcp(streams=4, single=true)',
+      'nodes.db': '{ model: service, count: 2, params: { operations: [ wait 20ms ] } }',
+    },
+    ['api streams to db'],
+  ],
   ['a minimum of connections that expire', POOLS, { [POOL]: 'postgres(min=8, maxAge=500ms)' }, ['api cores']],
   [
     'pushes, slots and memory',

@@ -25,7 +25,13 @@ const few = fc.integer({ min: 1, max: 10_000 });
 const aboveHedge = positive.map((time) => Math.max(time, 10_001));
 const pool = fc.oneof(
   none,
-  fc.record({ kind: fc.constant('pool'), size: count, queueLimit: few, queueTimeout: positive }),
+  fc.record({
+    kind: fc.constant('pool'),
+    size: count,
+    queueLimit: few,
+    queueTimeout: positive,
+    order: fc.constantFrom('fifo', 'lifo', 'random'),
+  }),
 );
 
 const orNever = fc.oneof(positive, fc.constant(Infinity));
@@ -53,8 +59,21 @@ const pooledConnection = fc
     callerCpu: ns,
     hint: fc.boolean(),
     closeOnError: fc.boolean(),
+    maxIdle: fc.oneof(few, fc.constant(Infinity)),
+    single: fc.boolean(),
     keepTrying: fc.boolean(),
+    loginTimeout: orNever,
+    capPause: fc.boolean(),
+    validateAfter: orNever,
+    validationTimeout: positive,
   })
+  // Removes the combinations that are refused.
+  .map((each) => ({
+    ...each,
+    ...(each.single && { min: Math.min(each.min, 1) }),
+    ...(each.validateAfter < Infinity && { streams: 1, single: false }),
+    ...(!each.keepTrying && { loginTimeout: Infinity }),
+  }))
   .map(withValidHeartbeat);
 
 const cappedExponential = fc.record({

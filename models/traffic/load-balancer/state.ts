@@ -102,7 +102,13 @@ function connectionOf({ params: { connections, connectTimeout } }: Ctx): Connect
     callerCpu: 0,
     hint: false,
     closeOnError: false,
+    maxIdle: Infinity,
+    single: false,
     keepTrying: false,
+    loginTimeout: Infinity,
+    capPause: false,
+    validateAfter: Infinity,
+    validationTimeout: Infinity,
   };
 }
 

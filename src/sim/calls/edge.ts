@@ -165,7 +165,10 @@ export class Edge {
     this.breaker = createBreaker(policy.breaker, port.onBreakerChange);
     this.budget = createBudget(policy.budget, port.retryAllowance);
     this.hedge = createHedge(policy.hedge);
-    this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port, chooserOf(policy.keyLimit, balancing.uniform));
+    this.keyPools =
+      policy.keyLimit.kind === 'none'
+        ? undefined
+        : new KeyPools(policy.keyLimit, port, chooserOf(policy.keyLimit, balancing.uniform));
     this.pool = createPool(policy.limit, balancing.uniform, port);
     this.isPlain = !(this.breaker || this.budget || this.hedge || this.pace || this.pool || this.keyPools);
     this.merged = policy;

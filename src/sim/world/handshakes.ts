@@ -7,15 +7,15 @@
  * network is blocked.
  */
 import { SECOND } from '../../kernel/time.js';
-import type { Meter, MeterSpec } from '../../model/meter.js';
 import { type CallerConnection, type ConnectionEnded, connectionLimit } from '../../model/connections.js';
 import type { Failure, Message, NodeId, Request } from '../../model/message.js';
+import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Policy } from '../../model/policy.js';
 import type { Calls } from '../calls/calls.js';
 import { Connection, ConnectionPool, FREE, type Servers } from '../calls/connection/pool.js';
 import { isPooled, withCostsAt } from '../calls/connection.js';
 import type { Edge } from '../calls/edge.js';
-import { noReply, REFUSED, RESET } from '../calls/engine.js';
+import { noReply, REFUSED, RESET, UNREACHABLE } from '../calls/engine.js';
 import { argumentsOf, programOf } from '../calls/programs.js';
 import type { WorldCore } from './core.js';
 import { type Listener, type ListenerPort, listenerOf, spendCpu, TOO_MANY } from './listener.js';
@@ -29,6 +29,8 @@ const ACCEPT = 'handshake accepted';
 const CLOSE = 'connection closed';
 /** No request gives up a handshake in the background, so its lost messages are sent again, as TCP does (RFC 6298, 2.1). */
 const RETRANSMISSION = SECOND;
+/** It fails if this many first messages get no response. That is the connectTimeout of pgjdbc, 10 s. */
+const FIRST_MESSAGES_MAX = 10;
 
 interface Segment extends Message {
   readonly from: NodeId;
@@ -106,15 +108,28 @@ export class Handshakes implements Servers {
     this.world.send(from, to, { kind: TEST, from, connection: id } as Segment);
   }
 
-  private hello(connection: Connection, trip: number): void {
+  private hello(connection: Connection, trip: number, count = 1): void {
     const { id, pool, to } = connection;
     const from = pool.edge.caller;
     connection.tripSent = trip;
     this.world.send(from, to, { kind: HELLO, from, connection: id, trip } as Segment);
-    if (pool.spec.keepTrying)
-      this.calls.later(pool.edge, RETRANSMISSION, () => {
-        if (connection.state === 'opening' && connection.tripSent === trip) this.hello(connection, trip);
-      });
+    if (pool.spec.keepTrying) this.repeatIfLost(connection, trip, count);
+  }
+
+  private repeatIfLost(connection: Connection, trip: number, count: number): void {
+    const { id, pool } = connection;
+    this.calls.later(pool.edge, RETRANSMISSION, () => {
+      if (connection.state !== 'opening' || connection.tripSent !== trip) return;
+      // A repetition cannot overtake a message that a fault only delays.
+      const isHeld = this.world.network.rules.some(({ held }) =>
+        held.some(
+          ({ message }) => [HELLO, ACCEPT].includes(message.kind) && (message as Segment).connection === id,
+        ),
+      );
+      if (isHeld) this.repeatIfLost(connection, trip, count);
+      else if (trip === 1 && count === FIRST_MESSAGES_MAX) pool.refused(connection, UNREACHABLE);
+      else this.hello(connection, trip, count + 1);
+    });
   }
 
   private accepted(node: Node, connection: Connection, { trip, error, failure }: Segment): void {

@@ -108,7 +108,10 @@ export class Listener implements NodeListener {
   /** Takes a slot for a connection. Returns false if there is none. `onIdle` closes the connection for the server. */
   accept(connection: Connection, onIdle: (connection: Connection) => void): boolean {
     const { edge, spec, attemptsMax } = connection.pool;
-    this.expect(edge.caller, spec.single || spec.streams === Infinity ? 1 : Math.ceil(attemptsMax / spec.streams));
+    this.expect(
+      edge.caller,
+      spec.single || spec.streams === Infinity ? 1 : Math.ceil(attemptsMax / spec.streams),
+    );
     if (!this.admits()) return false;
     const accepted = new Accepted(this, connection, onIdle);
     connection.server = accepted;

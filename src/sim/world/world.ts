@@ -295,7 +295,8 @@ export class World implements WorldCore {
     if (waits && message.kind === 'request') this.work.held?.hold(node, message as Request, 1, 0);
     // The operating system accepts a request even while the process is paused.
     if (message.kind === 'request') this.callers.calls.setAtCallee(message as Request, true);
-    if (message.kind === HANDSHAKE || message.kind === HELLO || message.kind === TEST) this.callers.receive(node, message);
+    if (message.kind === HANDSHAKE || message.kind === HELLO || message.kind === TEST)
+      this.callers.receive(node, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
       if (message.kind === 'request')

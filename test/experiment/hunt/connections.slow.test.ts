@@ -32,6 +32,12 @@ const pools = read(POOLS, {
     'postgres(idle=500ms, min=1, maxAge=2s, heartbeat=1s, heartbeatTimeout=1s)',
   'clients.users.connection': 'tls(streams=2, connectTimeout=500ms)',
 }).scenario;
+const libraries = read(POOLS, {
+  ...small,
+  'nodes.api.calls.db':
+    '{ like: hikari@4, limit: "pool(3, order=random)", connection: "postgres(min=2, maxIdle=1, connectTimeout=1s, validateAfter=100ms)", deadline: 3s }',
+  'clients.users.connection': 'tls(streams=1, single=true)',
+}).scenario;
 
 const generated = (scenario: Scenario, seed: number) =>
   generateScenario({ variants: [scenario], hunting: huntingOf(scenario) }, models, String(seed));
@@ -39,6 +45,7 @@ const readBack = (scenario: Scenario) => read(printScenario(scenario, models), {
 
 test.each([
   ['pools', pools],
+  ['background logins and queued streams', libraries],
   ['sessions', chat],
 ])('random faults and workloads are valid, and break no audit of a system with %s', (_, scenario) => {
   for (let seed = 1; seed <= effort(15, 1000); seed++) {

@@ -1,6 +1,6 @@
 /**
  * Replays measurements of pg 8.23.1 and PostgreSQL 18.6. Counts agree within 15 %, times within 0.4 s, and times in ms
- * within a factor of 2. The tests of HikariCP follow its documentation.
+ * within a factor of 2. The tests of HikariCP here follow its documentation; `hikari.slow.test.ts` replays its measurements.
  */
 import { describe, expect, test } from 'vitest';
 import { resourcesIn, utilisationOf } from '../../../src/analysis/metrics/resource.js';
@@ -123,13 +123,6 @@ describe('HikariCP', () => {
     expect(hikari({ limit: 'pool(4)' }).backendsAt(5)).toBe(4));
 
   const waiting = (connection: string) => ({ like: 'hikari@4', connection: `postgres(${connection})` });
-
-  test('waits for a database that restarts', () => {
-    const { failed, firstSuccess } = restarted(2, { duration: 10, policy: { like: 'hikari@4' } });
-    expect(failed).toBeLessThanOrEqual(1); // the query in progress
-    expect(isNearTime(firstSuccess, 2)).toBe(true);
-    expect(restarted(2, { duration: 10, policy: waiting('keepTrying=false') }).failed).toBeGreaterThan(35);
-  });
 
   test('keepTrying is refused without a handshake', () =>
     expect(() => hikari({ connection: 'postgres(min=0, roundTrips=0)' })).toThrow('when keepTrying is set'));

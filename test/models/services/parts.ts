@@ -89,6 +89,21 @@ export const parts: Parts = [
     },
   },
   {
+    name: 'streams',
+    place: 'middle',
+    build(site, next) {
+      const { name, roundTrip } = site;
+      const callee = { group: `${name}-api`, latency: 0 };
+      const { each, work } = sized(site, roundTrip + next.latency);
+      const calls = patient(callee.group, { connection: `tcp(streams=${each}, single=true)` });
+      return {
+        nodes: { [name]: { ...serviceOf(0.001, callee), calls }, [callee.group]: serviceOf(work, next) },
+        latency: 0.001 + roundTrip + work + next.latency,
+        resource: { group: name, resource: `streams to ${callee.group}` },
+      };
+    },
+  },
+  {
     name: 'handshakes',
     place: 'middle',
     build(site, next) {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { mmck } from '../../../src/analysis/stats/theory.js';
 import { statistic } from '../../analysis/stats/theory/metrics.js';
 import { average, misfits, share } from '../../models/queueing/simulated.js';
+import { every, replay, times } from './programs/replay.js';
 import { latencies, over } from './running.js';
 
 const SIZE = 5;
@@ -70,3 +71,13 @@ function impatient(rate: number, queueTimeout: number) {
   const served = free.reduce((sum, chance) => sum + chance, waits);
   return { refused: timedOut / (served + timedOut), wait: time / served };
 }
+
+test('order=lifo serves the newest call that still waits', () => {
+  const sent = (order: string) =>
+    replay(
+      `limit: "pool(1, queueTimeout=250ms, order=${order})"`,
+      every(1, times(5, { is: 'ok', after: 100 })),
+    ).map((call) => call.sent);
+  expect(sent('lifo')).toEqual([[0], [], [], [200], [100]]);
+  expect(sent('fifo')).toEqual([[0], [100], [200], [], []]);
+});

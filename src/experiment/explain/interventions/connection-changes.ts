@@ -1,11 +1,14 @@
 /** The changes that connections declare: for pools, for sessions, and for the nodes that hold them. */
 
 import { type Duration, SECOND } from '../../../kernel/time.js';
-import { printVariant } from '../../../language/variants.js';
+import { defaultingTo, printVariant, type Variant } from '../../../language/variants.js';
 import { type Change, type ChangeOptions, change, type FailureKind } from '../../../model/change.js';
 import type { Policy, PooledConnection, SessionConnection } from '../../../model/policy.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
+import { streamsNameOf } from '../../../sim/calls/connection/streams.js';
 import { CONNECTIONS, isOfSessions, isPooled } from '../../../sim/calls/connection.js';
+import { LIMITS } from '../../../sim/calls/limit.js';
+import { argumentsOf, programOf } from '../../../sim/calls/programs.js';
 import { SLOTS } from '../../../sim/world/listener.js';
 
 type Arguments = Partial<Omit<PooledConnection, 'kind'> & Omit<SessionConnection, 'kind'>>;
@@ -17,13 +20,20 @@ const BEFORE_SERVER = 0.8;
 const MAX_AGES = [30 * SECOND, 5 * SECOND];
 const HEARTBEAT = 5 * SECOND;
 const CONNECTIONS_KEPT = 10;
+const LOGIN_TIMEOUT = 2 * SECOND;
+/** An argument gets one other value, so the step is large. */
+const FACTOR = 10;
 
 /** The changes of the policy's `connection`. Each is the whole value, with one argument changed. */
 export function connectionChanges(policy: Policy, callee: NodeGroup): readonly Change[] {
   const { connection } = policy;
   if (connection.kind === 'none') return [];
   const set: Setter = (changed, against, options) =>
-    change.to(printVariant({ ...connection, ...changed }, CONNECTIONS, true), against, options);
+    change.to(
+      printVariant({ ...connection, ...changed }, variantsIn(policy, 'connection', CONNECTIONS), true),
+      against,
+      options,
+    );
   const { heartbeat, heartbeatTimeout, maxAge } = connection;
   const sooner = (time: number) => Math.min(HEARTBEAT, Math.ceil(time / 4));
   return [
@@ -40,20 +50,53 @@ export function connectionChanges(policy: Policy, callee: NodeGroup): readonly C
   ];
 }
 
+/** An omitted argument has the value of the policy's library, so a change must be written against those defaults. */
+function variantsIn({ like }: Policy, key: keyof Policy, variants: readonly Variant[]): readonly Variant[] {
+  const program = programOf(like);
+  return program
+    ? variants.map((each) => defaultingTo(each, argumentsOf(program, key, each.name)))
+    : variants;
+}
+
+/** The oldest waiter is the likeliest to miss a deadline, but serving it first gives the shortest tail. */
+export function orderChanges(policy: Policy): readonly Change[] {
+  const { limit, deadline } = policy;
+  if (limit.kind !== 'pool') return [];
+  const inOrder = (order: string) =>
+    printVariant({ ...limit, ...{ order } }, variantsIn(policy, 'limit', LIMITS));
+  if ((limit.order ?? 'fifo') !== 'fifo') return [change.to(inOrder('fifo'), 'latency')];
+  const givesUp = 'the calls that have waited longest';
+  return deadline < Infinity ? [change.to(inOrder('lifo'), ['overload', 'errors'], { givesUp })] : [];
+}
+
 function poolChanges(
-  { idle, min, roundTrips, closeOnError }: PooledConnection,
+  connection: PooledConnection,
   { limit }: Policy,
-  { connections }: NodeGroup,
+  { name, connections }: NodeGroup,
   set: Setter,
 ): readonly Change[] {
+  const { idle, min, roundTrips, closeOnError, maxIdle, single, streams, keepTrying, loginTimeout } =
+    connection;
+  const { validateAfter, validationTimeout } = connection;
   const safe = Math.round(BEFORE_SERVER * (connections?.idle ?? Infinity));
   const longer = Math.min(safe, Math.max(IDLE, 10 * idle));
-  const kept = limit.kind === 'pool' ? limit.size : CONNECTIONS_KEPT;
+  const kept = single ? 1 : limit.kind === 'pool' ? limit.size : CONNECTIONS_KEPT;
   return [
     idle < longer && set({ idle: longer }, ['latency', 'overload']),
     idle > safe && set({ idle: safe }, ['errors']),
     idle > 0 && idle < Infinity && roundTrips > 0 && min < kept && set({ min: kept }, ['latency']),
     closeOnError && set({ closeOnError: false }, ['latency', 'overload']),
+    maxIdle < Infinity && set({ maxIdle: FACTOR * maxIdle }, ['latency', 'overload']),
+    single &&
+      streams < Infinity && {
+        ...change.limit(streamsNameOf(name)),
+        to: set({ streams: FACTOR * streams }, []).to,
+      },
+    keepTrying && loginTimeout > LOGIN_TIMEOUT && set({ loginTimeout: LOGIN_TIMEOUT }, ['faults']),
+    validateAfter < Infinity &&
+      set({ validationTimeout: Math.ceil(validationTimeout / FACTOR) }, ['faults'], {
+        givesUp: 'the connections to a server that only pauses for longer than validationTimeout',
+      }),
   ].filter((each) => each !== false);
 }
 

@@ -7,8 +7,8 @@ import type { Policy } from '../../../model/policy.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 
-import { isOfSessions } from '../../../sim/calls/connection.js';
-import { connectionChanges, RECONNECT_CHANGES } from './connection-changes.js';
+import { isOfSessions, keepsTrying } from '../../../sim/calls/connection.js';
+import { connectionChanges, orderChanges, RECONNECT_CHANGES } from './connection-changes.js';
 
 export type Changes = Readonly<Record<string, readonly Change[]>>;
 
@@ -77,7 +77,8 @@ function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edg
       ...(policy.hedge.kind === 'none' ? [] : FEWER_HEDGES),
     ],
     // A callee whose requests slow each other down does more with fewer connections.
-    limit: [change.limit(`connections to ${callee.name}`), change.less('overload')],
+    limit: [change.limit(`connections to ${callee.name}`), change.less('overload'), ...orderChanges(policy)],
+    ...(keepsTrying(policy.connection) && { reconnect: [change.less(['faults', 'errors'])] }),
     keyLimit: [
       change.limit(`limit per key to ${callee.name}`, {
         givesUp: 'some protection of the callee from a busy key',

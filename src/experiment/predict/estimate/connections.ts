@@ -1,15 +1,19 @@
 /** What the connections of a pool cost: handshakes, slots and memory. */
+
+import { sumOf } from '../../../kernel/collect.js';
 import { exp } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { connectionLimit } from '../../../model/connections.js';
 import { type Demand, demand } from '../../../model/demand.js';
-import type { PooledConnection } from '../../../model/policy.js';
+import type { Connection, PooledConnection } from '../../../model/policy.js';
 import { visible } from '../../../scenario/read/params.js';
+import { streamsNameOf } from '../../../sim/calls/connection/streams.js';
+import { isPooled } from '../../../sim/calls/connection.js';
 import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
 import { SLOTS } from '../../../sim/world/listener.js';
 import type { Member } from './groups.js';
 import { usesOfWork } from './pods.js';
-import type { Outcome, Usage } from './visit.js';
+import type { Awaited, Outcome, Usage } from './visit.js';
 import { type DemandPosition, use, walk } from './walk.js';
 
 /** The calls from one group to another. */
@@ -19,6 +23,8 @@ export interface Pooled {
   readonly pools: number;
   /** The number of nodes that one caller uses. Its `min` connections are divided among them. */
   readonly nodes: number;
+  /** The largest number of concurrent calls of one caller. */
+  readonly size: number;
   /** Calls per second, of all operations. It is 0 in the first pass. */
   readonly rate: number;
   /** The mean round trip in ns. */
@@ -38,9 +44,13 @@ export const MEAN_AGE = 0.95;
 const SHARE_MAX = 0.05;
 /** A burst needs up to this many standard deviations more connections than the mean. */
 const BURST = 3;
+/** Numbers of busy connections are considered up to this many standard deviations from the mean. */
+const DEVIATIONS = 6;
+/** With more busy connections than this, they are taken as a symmetric random walk. */
+const BUSY_MAX = 10_000;
 
-export const neverReuses = ({ idle, min, streams }: PooledConnection): boolean =>
-  idle === 0 && min === 0 && streams === 1;
+export const neverReuses = ({ idle, min, streams, single }: PooledConnection): boolean =>
+  idle === 0 && min === 0 && streams === 1 && !single;
 
 /** The position of work that the current request causes at other nodes. */
 export const positionAt = (
@@ -76,20 +86,68 @@ export function holdConnections(
 const slotsOf = ({ model, params, stated }: Member): number =>
   connectionLimit.of(model)?.(params) ?? stated!.connections?.max ?? Infinity;
 
+/** A call holds a stream of a single connection for `time`. The position counts the calls to the busiest node. */
+export function holdStream(
+  spec: Connection,
+  at: DemandPosition,
+  to: Member,
+  time: number,
+  waitsFor: Awaited,
+): void {
+  if (!isPooled(spec) || !spec.single || spec.streams === Infinity) return;
+  use(at, {
+    group: at.visit.group,
+    resource: streamsNameOf(to.name),
+    capacity: spec.streams,
+    unit: 'servers',
+    per: 'link',
+    each: time / SECOND,
+    isHeld: true,
+    waitsFor,
+  });
+}
+
+/**
+ * The share of calls that open a connection because of `maxIdle`, in an M/M/c queue with `busy` connections on average.
+ *
+ * A call that meets n others finds no idle connection if their number was n − maxIdle more recently than n + 1. The queue
+ * is reversible, so this is the gambler's ruin: n contributes 1 / (1/p(n − maxIdle) + … + 1/p(n)).
+ */
+function shareWithoutIdle(
+  { maxIdle, min }: Pick<PooledConnection, 'maxIdle' | 'min'>,
+  busy: number,
+  size: number,
+): number {
+  if (maxIdle >= size || busy >= size || busy === 0) return 0;
+  if (busy > BUSY_MAX) return 1 / (maxIdle + 1);
+  const reach = DEVIATIONS * (Math.sqrt(busy) + 1);
+  const first = Math.max(0, Math.floor(busy - reach));
+  const weights = [1];
+  for (let n = first + 1; n < Math.min(size, busy + reach); n++) weights.push((weights.at(-1)! * busy) / n);
+  const whileFull = (weights.at(-1)! * busy) / (size - busy);
+  let share = 0;
+  for (let i = Math.max(maxIdle, Math.ceil(min) - first); i < weights.length; i++)
+    share += 1 / sumOf(weights.slice(i - maxIdle, i + 1), (weight) => 1 / weight);
+  return share / (sumOf(weights, (weight) => weight) + whileFull);
+}
+
 /** Tallies the connections of one call. */
 export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandPosition): Handshakes {
   const { spec, pools, nodes, rate, roundTrip, outcome } = pooled;
   const min = spec.min / nodes;
   const { group } = server.visit;
   const idle = Math.min(spec.idle, group.stated!.connections?.idle ?? Infinity);
-  const busy = (rate * (outcome.time + roundTrip)) / SECOND / spec.streams / pools;
+  const callsEach = spec.single ? Infinity : spec.streams;
+  const busy = (rate * (outcome.time + roundTrip)) / SECOND / callsEach / pools;
   const kept = Math.max(min, 1, Math.ceil(busy));
   const perCall = (connections: number, lifetime: number) =>
     rate === 0 ? 0 : (pools * connections * SECOND) / lifetime / rate;
   // A Poisson stream leaves a gap longer than `idle` with this probability.
   const expired = min >= 1 || idle === Infinity ? 0 : exp((-rate * idle) / SECOND / pools);
   const failed = spec.closeOnError ? (outcome.fails ?? 0) : 0;
-  const opens = Math.min(1, expired + failed + perCall(kept, MEAN_AGE * spec.maxAge));
+  const surplus = shareWithoutIdle({ ...spec, min }, busy, pooled.size);
+  const tests = spec.validateAfter === Infinity ? 0 : exp((-rate * spec.validateAfter) / SECOND / pools);
+  const opens = Math.min(1, expired + surplus + failed + perCall(kept, MEAN_AGE * spec.maxAge));
 
   const atServer = walk(cpuOf(group, spec.cpu), { ...server, times: server.times * opens });
   const atCaller = walk(cpuOf(caller.visit.group, spec.callerCpu), {
@@ -98,8 +156,8 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
   });
   // With one round trip, the operating system answers before the process does its part.
   const handshake = spec.roundTrips * roundTrip + (spec.roundTrips > 1 ? atServer.time : 0) + atCaller.time;
-  const result = { time: opens * handshake, roundTrips: opens * spec.roundTrips };
-  const inUse = (opens * handshake + outcome.time + roundTrip / 2) / SECOND / spec.streams;
+  const result = { time: opens * handshake + tests * roundTrip, roundTrips: opens * spec.roundTrips + tests };
+  const inUse = (opens * handshake + outcome.time + roundTrip / 2) / SECOND / callsEach;
   holdConnections(server, inUse, spec.memory, 'by requests');
   if (neverReuses(spec) || server.times === 0) return result;
 

@@ -26,7 +26,7 @@ import { hashOfKey } from '../../../sim/calls/balance.js';
 import { isPooled, withCostsAt } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
-import { type Handshakes, neverReuses, positionAt, walkPool } from './connections.js';
+import { type Handshakes, holdStream, neverReuses, positionAt, walkPool } from './connections.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
 import { type End, endOf, type Path, pathBetween } from './network.js';
@@ -304,6 +304,9 @@ export class System implements Surroundings {
     // A calling node stops waiting at its timeout and frees its resources. For clients, the full latency is reported.
     const total = handshake.time + there + slowest * (from.model === undefined ? time : inTime) + back;
     this.applyPolicy(policy, { ...at, times: at.times * totalOf(spread, to.nodes) }, to, total, awaited);
+    const isSticky = affinityOf(policy.balance, from.nodes) !== undefined;
+    const toOneNode = isSticky ? 1 : (route.skew?.(to.nodes) ?? atBusiest(servers, to.nodes));
+    holdStream(policy.connection, { ...at, times: at.times * toOneNode }, to, total, awaited);
     const own =
       to.isOnDemand || needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
     const required = policy.fallback.kind === 'none' ? merged([...own, ...needs], Math.max) : [];
@@ -319,7 +322,7 @@ export class System implements Surroundings {
 
   /** Tallies the connections of `times` calls. */
   private connect(
-    { connection: spec, balance }: Policy,
+    { connection: spec, balance, limit }: Policy,
     at: DemandPosition,
     { group, spread, busiest, outcome }: Visit,
     times: number,
@@ -335,7 +338,15 @@ export class System implements Surroundings {
     const rate = this.callRates.get(`${from.name} ${group.name}`) ?? 0;
     const server = positionAt(at, group, { times, spread, busiest });
     return walkPool(
-      { spec: withCostsAt(group.model, spec), pools, nodes, rate, roundTrip, outcome },
+      {
+        spec: withCostsAt(group.model, spec),
+        pools,
+        nodes,
+        rate,
+        roundTrip,
+        outcome,
+        size: limit.kind === 'pool' ? limit.size : Infinity,
+      },
       at,
       server,
     );

@@ -110,7 +110,9 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     const capacity = spec.streams;
     this.streams =
       capacity < this.attemptsEach
-        ? new Streams(capacity, (to) => servers.meter(edge, to, { name: streamsNameOf(edge.group), capacity }))
+        ? new Streams(capacity, (to) =>
+            servers.meter(edge, to, { name: streamsNameOf(edge.group), capacity }),
+          )
         : undefined;
   }
 
@@ -369,7 +371,9 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
     const { openers, edge } = this;
     if (openers === undefined) return undefined;
     const key = edge.shared.balance.kind === 'primary' ? PRIMARY : to;
-    return openers.get(key) ?? put(openers, key, new Opener(this, this.engine, this.targetOf.bind(this, key)));
+    return (
+      openers.get(key) ?? put(openers, key, new Opener(this, this.engine, this.targetOf.bind(this, key)))
+    );
   }
 
   private targetOf(key: NodeId): NodeId {
@@ -391,7 +395,8 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
   private testIfIdle(connection: Connection): void {
     const { edge, engine, spec } = this;
     const { state, idleSince } = connection;
-    if (state !== 'open' || edge.clock.onClock(engine.port.kernel.now - idleSince) <= spec.validateAfter) return;
+    if (state !== 'open' || edge.clock.onClock(engine.port.kernel.now - idleSince) <= spec.validateAfter)
+      return;
     connection.state = 'testing';
     this.servers.test(connection);
     engine.later(edge, spec.validationTimeout, () => {

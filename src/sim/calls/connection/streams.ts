@@ -20,7 +20,8 @@ export class Streams {
   enter(attempt: Attempt): boolean {
     const { to } = attempt;
     const pool =
-      this.byNode.get(to) ?? put(this.byNode, to, new FixedPool<Attempt>(this.limit, Infinity, this.meterOf(to)));
+      this.byNode.get(to) ??
+      put(this.byNode, to, new FixedPool<Attempt>(this.limit, Infinity, this.meterOf(to)));
     if (pool.enter(attempt) !== 'in') return false;
     this.holders.add(attempt);
     return true;

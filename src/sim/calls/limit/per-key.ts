@@ -61,7 +61,9 @@ export class KeyPools<W> {
   enter(item: W, given: Json | undefined): 'in' | 'waits' | 'refused' {
     const key = mapKeyOf(given);
     const { size, queueLimit } = this.limit;
-    const pool = this.pools.get(key) ?? put(this.pools, key, new FixedPool<W>(size, queueLimit, this.counts, this.choose));
+    const pool =
+      this.pools.get(key) ??
+      put(this.pools, key, new FixedPool<W>(size, queueLimit, this.counts, this.choose));
     const place = pool.enter(item);
     if (place === 'in') this.holders.set(item, this.port.now());
     else if (place === 'waits') this.meter.queued(++this.waiting);

@@ -5,7 +5,10 @@ import type { Limit } from '../../../model/policy.js';
 export type Chooser = (count: number) => number;
 
 /** The chooser for an order. The oldest waiter needs none. */
-export function chooserOf({ order }: Extract<Limit, { kind: 'pool' }>, uniform: () => number): Chooser | undefined {
+export function chooserOf(
+  { order }: Extract<Limit, { kind: 'pool' }>,
+  uniform: () => number,
+): Chooser | undefined {
   if (order === 'lifo') return (count) => count - 1;
   return order === 'random' ? (count) => Math.floor(uniform() * count) : undefined;
 }

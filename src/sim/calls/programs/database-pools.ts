@@ -44,7 +44,7 @@ export const hikari6: Program = {
     'HikariCP, the JDBC pool, with PostgreSQL. It keeps 10 connections, opens them one after another, and tests one that was idle for 0.5 s. After a failed login it pauses for 10 ms, and then twice as long each time, up to 5 s. A query waits up to 30 s for a connection, and has no timeout.',
   source: hikariSource('6.0.0'),
   leavesOut:
-    'threads that overtake waiting ones, and the driver’s connectTimeout. The pool fills at the first query, and not when the application starts. `min` counts all connections, whereas minimumIdle counts the idle ones. If the caller balances over several nodes, as with read-replicas, a refused login fails its queries or moves them to another node. The caller’s CPU time for a login is that of node-postgres',
+    'threads that overtake waiting ones, and other values than 10 s for the driver’s connectTimeout. The pool fills at the first query, and not when the application starts. `min` counts all connections, whereas minimumIdle counts the idle ones. If the caller balances over several nodes, as with read-replicas, a refused login fails its queries or moves them to another node. The caller’s CPU time for a login is that of node-postgres',
   policy: {
     ...COMMON_DEFAULTS,
     limit: { kind: 'pool', size: 10, queueLimit: Infinity, queueTimeout: 30 * SECOND, order: 'fifo' },

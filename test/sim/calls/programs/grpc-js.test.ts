@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { attempts, type Call, every, expectPauses, expectWithin, once, replay, times } from './replay.js';
 
 const GRPC = 'like: grpc-js@1.14';
+const LIMITED = `${GRPC}, connection: tcp(streams=10)`;
 const throttled = (most: number, ratio = 0.1) =>
   `${GRPC}, attempts: ${most}, backoff: exponential(200ms), budget: throttling(10, ${ratio})`;
 
@@ -128,8 +129,33 @@ test('outlier detection ejects failing servers', () => {
 
 test('calls queue above the stream limit, and the server still works on calls whose deadline passes', () => {
   const burst = every(0, times(50, { is: 'ok', after: 100 }));
-  expect(replay(`${GRPC}, limit: pool(10)`, burst).at(-1)!.endedAt).toBe(500);
-  const calls = replay(`${GRPC}, limit: pool(10), deadline: 350ms`, burst);
+  expect(replay(LIMITED, burst).at(-1)!.endedAt).toBe(500);
+  const calls = replay(`${LIMITED}, deadline: 350ms`, burst);
   expectWithin(calls.filter(({ end }) => end === 'ok').length, 20, 30);
   expectWithin(calls.flatMap(({ sent }) => sent).length, 24, 40);
+});
+
+const FIFTY = every(0, times(50, { is: 'ok', after: 500 }), 1000);
+const wavesOf = (calls: ReturnType<typeof replay>) =>
+  calls.slice(-50).map(({ sent }) => (sent[0]! - 1000) / 500);
+
+test('E1, E3: 50 calls pass 10 streams in order and in 5 waves, on an open or a new channel', () => {
+  const waves = FIFTY.map((_, i) => Math.floor(i / 10));
+  expect(wavesOf(replay(LIMITED, [...times(1, 'ok'), ...FIFTY]))).toEqual(waves);
+  expect(wavesOf(replay(LIMITED, FIFTY))).toEqual(waves);
+  expect(wavesOf(replay(`${GRPC}, connection: "tcp(streams=10, single=false)"`, FIFTY))[49]).toBe(0); // negative control
+});
+
+test('each server has its own stream limit', () =>
+  expect(wavesOf(replay(`${LIMITED}, balance: round-robin`, FIFTY, { servers: 2 }))[49]).toBe(2));
+
+test('E5: the server reads the time that was left before the wait for a stream', () =>
+  expect(replay(`${LIMITED}, deadline: 5s, passDeadline: true`, FIFTY)[49]).toMatchObject({
+    sent: [3000],
+    left: 5000,
+  }));
+
+test('E6: a call that expires while it waits for a stream is not sent', () => {
+  const calls = FIFTY.map((call, i) => (i < 10 ? call : { ...call, given: { deadline: 200e6 } }));
+  expect(replay(LIMITED, calls).flatMap(({ sent }) => sent)).toHaveLength(10);
 });

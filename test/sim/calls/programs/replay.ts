@@ -17,6 +17,7 @@ export interface Call {
   /** The start time. If absent, the call starts when the previous call has ended. */
   readonly at?: number;
   readonly f?: string;
+  readonly given?: Partial<Policy>;
   /** One response per attempt. The last one repeats. */
   readonly responses: readonly ScriptedResponse[] | ((server: number) => ScriptedResponse);
 }
@@ -41,6 +42,7 @@ export function replay(
   const seen = calls.map(() => ({
     sent: [] as number[],
     to: [] as number[],
+    left: undefined as number | undefined,
     end: 'waiting',
     endedAt: Infinity,
   }));
@@ -53,7 +55,11 @@ export function replay(
           if (at !== undefined || i === 0) ctx.after(Math.round((at ?? 0) * MS), { kind: 'call', i });
       },
       *call(_: unknown, { i }: { i: number }, ctx: Ctx) {
-        const result = yield* ctx.call(ctx.params.next, { f: calls[i]!.f ?? 'get', key: i }, given);
+        const result = yield* ctx.call(
+          ctx.params.next,
+          { f: calls[i]!.f ?? 'get', key: i },
+          calls[i]!.given ?? given,
+        );
         Object.assign(seen[i]!, { end: result.ok ? 'ok' : String(result.error), endedAt: nowOf(ctx) });
         if (i + 1 < calls.length && calls[i + 1]!.at === undefined) ctx.after(0, { kind: 'call', i: i + 1 });
       },
@@ -68,6 +74,7 @@ export function replay(
         typeof responses === 'function' ? responses(ctx.self) : (responses[sent.length] ?? responses.at(-1)!);
       sent.push(nowOf(ctx));
       to.push(ctx.self);
+      seen[request.key as number]!.left = request.left && request.left / MS;
       const { is, after = 0, retryAfter } = typeof response === 'string' ? { is: response } : response;
       if (after > 0) yield* ctx.sleep(after * MS);
       if (is === 'ok') ctx.ok(request, null);
