@@ -37,6 +37,8 @@ test.each<[string, string, Settings, readonly string[]]>([
     POOLS,
     {
       [POOL]: 'postgres(maxIdle=2, cpu=2ms, callerCpu=2ms)',
+      // The formula assumes Poisson arrivals at each caller. With round robin, the estimate is 11 % too high.
+      'clients.users.balance': 'random',
       'nodes.db': '{ model: service, params: { operations: [ wait exponential(100ms) ] } }',
     },
     ['api cores'],
