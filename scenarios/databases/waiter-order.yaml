@@ -8,7 +8,7 @@
 name: The order of waiters in an overloaded pool
 question: How many queries still succeed at twice the capacity of a pool?
 duration: 30s
-warmUp: 5s
+warmUp: 0s
 nodes:
   api:
     model: service

@@ -44,7 +44,6 @@ export const MEAN_AGE = 0.95;
 const SHARE_MAX = 0.05;
 /** A burst needs up to this many standard deviations more connections than the mean. */
 const BURST = 3;
-const HANDSHAKE_CPU = [CORES, CPU_LIMIT, 'threads'];
 /** Numbers of busy connections are considered up to this many standard deviations from the mean. */
 const DEVIATIONS = 6;
 /** With more busy connections than this, they are taken as a symmetric random walk. */
@@ -168,9 +167,7 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
   if (inBurst <= min) return result;
 
   const { system } = server;
-  if (surplus > SHARE_MAX)
-    for (const { name } of [group, caller.visit.group])
-      system.ignore('that evenly spaced calls open fewer connections', name, { resources: HANDSHAKE_CPU });
+  if (surplus > SHARE_MAX) system.ignore('that evenly spaced calls open fewer connections', group.name);
   const limited = [
     ...(slotsOf(group) < Infinity ? [SLOTS] : []),
     ...(group.stated!.runtime?.memory ? [MEMORY] : []),
@@ -181,8 +178,9 @@ export function walkPool(pooled: Pooled, caller: DemandPosition, server: DemandP
   const most = Math.min(1, perCall(inBurst, lifetime));
   if (lifetime < Infinity) {
     const what = 'the connections that pools open again for bursts';
+    const resources = [CORES, CPU_LIMIT, 'threads'];
     const matters = (cpu: number) => most * cpu > SHARE_MAX * outcome.time;
-    system.ignore(what, group.name, matters(spec.cpu) ? { resources: HANDSHAKE_CPU } : undefined);
+    system.ignore(what, group.name, matters(spec.cpu) ? { resources } : undefined);
     if (most * spec.roundTrips > SHARE_MAX)
       for (const { name } of [group, caller.visit.group]) system.ignore(what, name, { prices: ['transfer'] });
     if (matters(handshake) && caller.visit.group.model)
