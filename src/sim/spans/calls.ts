@@ -116,12 +116,15 @@ export class CallSpans implements CallObserver {
   attemptConnects(attempt: Attempt): void {
     const span = spanOf(attempt);
     if (span === undefined) return;
-    if (attempt.isConnecting) stepOf(span, span.place.handshake, this.now);
+    // An attempt without a connection waits for a stream, or for any connection of its pool.
+    const hop = attempt.connection === undefined ? span.place.pool : span.place.handshake;
+    if (attempt.isConnecting) stepOf(span, hop, this.now);
     else this.endHandshake(span);
   }
 
   private endHandshake({ last, place }: CallSpan): void {
-    if (last?.hop === place.handshake && isOpen(last)) last.end(this.now);
+    if (last !== undefined && (last.hop === place.handshake || last.hop === place.pool) && isOpen(last))
+      last.end(this.now);
   }
 
   attemptEnded(attempt: Attempt, response?: Response): void {
