@@ -14,8 +14,8 @@ import type { OperationSteps } from '../sim/steps/index.js';
 import { measuresOfSteps, rolesOfSteps } from '../sim/steps/measures.js';
 import { allSteps } from '../sim/steps/parts.js';
 import { isPush, type PushStep } from '../sim/steps/push.js';
-import type { Bandwidth, Sizes } from '../sim/wire/sizes.js';
 import type { ServerConnections } from '../sim/world/server-connections.js';
+import type { Bandwidth, Sizes } from '../sim/world/wire/sizes.js';
 import type { Price } from './price.js';
 
 export interface NodeGroup extends PodSpec, Sizes {

@@ -9,6 +9,7 @@ import { notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
 import type { OperationKinds } from '../model/operations.js';
 import { TXN } from '../model/transaction.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
 import {
   type Bandwidth,
   carriesData,
@@ -17,9 +18,8 @@ import {
   type Sizes,
   type SizeTable,
   UNNAMED,
-} from '../sim/wire/sizes.js';
-import type { Bandwidths } from '../sim/wire/transfers.js';
-import type { ClientGroup } from '../sim/workload/client-group.js';
+} from '../sim/world/wire/sizes.js';
+import type { Bandwidths } from '../sim/world/wire/transfers.js';
 import { groupsCalledBy, reachedFrom } from './called-groups.js';
 import type { NodeGroup, Scenario } from './scenario.js';
 

@@ -24,7 +24,7 @@ test.each([
   ['nodes.api.params.queueSize', '9', 'queueLimit: 9'],
   ['nodes.api.params.latency', '40ms', '- wait 40ms'],
   ['nodes.api.timeout', '2s', 'calls: { db: { timeout: 2s } }'],
-  ['nodes.api.bandwidth', '1Gbps', 'network: { bandwidth: 1Gbps }'],
+  ['nodes.api.params.bandwidth', '1Gbps', 'bandwidth: 1Gbps'],
   ['nodes.api.calls.db.retries', '2', 'attempts: 3'],
   ['nodes.api.calls.db.poolSize', '7', 'limit: pool(7)'],
   ['nodes.api.calls.db.backoff', '70ms', 'backoff: constant(70ms)'],

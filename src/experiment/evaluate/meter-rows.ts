@@ -5,7 +5,7 @@ import type { Row } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { linksIn } from '../../scenario/sizes.js';
 import { CPU_LIMIT } from '../../sim/pods/resources.js';
-import { NETWORK } from '../../sim/wire/sizes.js';
+import { NETWORK } from '../../sim/world/wire/sizes.js';
 
 export function meterRows(scenario: Scenario, metrics: Metrics): readonly Row[] {
   const names = [

@@ -7,8 +7,8 @@ import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Unstated } from '../../scenario/defaults/unstated.js';
-import { TRAFFIC } from '../../sim/wire/traffic.js';
 import { SLOTS } from '../../sim/world/listener.js';
+import { TRAFFIC } from '../../sim/world/wire/traffic.js';
 
 /** The amount of each effect that one value had. */
 export type Effects = Partial<Record<Assumed['effect'], number>>;

@@ -57,7 +57,7 @@ const FORMER = {
 /** Names with a special meaning in selectors. */
 const TAKEN: readonly string[] = ['all'];
 
-export type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
+type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
 export type ClientSection = ReturnType<typeof readFields<AllFields['client']>>;
 
 /** Groups as in the file, before references to other groups are resolved. */

@@ -1,7 +1,7 @@
 /** Reads `requestSize`, `responseSize` and `bandwidth`. */
 import type * as z from 'zod';
 import type { Node } from '../../language/document.js';
-import { join, readFields, received } from '../../language/section.js';
+import { join, readFields, received, type Section } from '../../language/section.js';
 import type { OperationKinds } from '../../model/operations.js';
 import {
   type Bandwidth,
@@ -10,10 +10,9 @@ import {
   type Sizes,
   type SizeTable,
   UNNAMED,
-} from '../../sim/wire/sizes.js';
-import type { ScenarioContext } from '../fields.js';
+} from '../../sim/world/wire/sizes.js';
+import type { AllFields, ScenarioContext } from '../fields.js';
 import { bandwidthFields, sizeField } from '../sizes.js';
-import type { ClientSection, NodeSection } from './nodes.js';
 
 interface Place {
   readonly context: ScenarioContext;
@@ -25,7 +24,7 @@ interface Place {
 
 export function readNodeSizes(
   place: Place,
-  { node }: NodeSection,
+  { node }: Section<AllFields['node']>,
 ): Sizes & { readonly bandwidth?: Bandwidth } {
   const requestSize = readTable(place, 'requestSize', node('requestSize'));
   const responseSize = readTable(place, 'responseSize', node('responseSize'));
@@ -38,7 +37,7 @@ export function readNodeSizes(
 }
 
 /** `size` stands for the response size of reads, and for the request size of other operations. */
-export function readClientSizes(place: Place, { node }: ClientSection): Sizes {
+export function readClientSizes(place: Place, { node }: Section<AllFields['client']>): Sizes {
   const { context, path, kinds, operations = [] } = place;
   for (const key of ['size', ...SIZE_KEYS] as const)
     if (node(key) && (node('driver') ?? node('script')))

@@ -7,7 +7,7 @@ import type { Keys } from '../../language/keys/index.js';
 import type { Policy } from '../../model/policy.js';
 import type { Placement } from '../places/placement.js';
 import type { SessionsSpec } from '../sessions/spec.js';
-import type { Sizes } from '../wire/sizes.js';
+import type { Sizes } from '../world/wire/sizes.js';
 import type { TransactionKinds } from './transaction-kinds/index.js';
 import type { Line } from './transaction-kinds/script.js';
 

@@ -1,14 +1,14 @@
 /** Creates the network of a world, and supplies it with message sizes and with random streams named after nodes. */
 
 import type { Message, Reply, Request } from '../../model/message.js';
-import { payloadOf } from '../wire/payloads.js';
-import { MESSAGE_BYTES } from '../wire/sizes.js';
-import { Transfers } from '../wire/transfers.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
 import { Network, type NetworkPort } from './network.js';
 import type { Node } from './node.js';
 import type { WorldOptions } from './options.js';
+import { payloadOf } from './wire/payloads.js';
+import { MESSAGE_BYTES } from './wire/sizes.js';
+import { Transfers } from './wire/transfers.js';
 
 /** What the network needs from the world. */
 type NetworkHost = Pick<

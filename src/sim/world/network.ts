@@ -17,9 +17,9 @@ import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { RESET } from '../calls/engine.js';
 import type { Topology } from '../places/regions.js';
-import type { Transfers } from '../wire/transfers.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
+import type { Transfers } from './wire/transfers.js';
 
 /** A rule that a fault installs to drop matching messages, or to hold them or copies of them until it is removed. */
 export interface Rule {

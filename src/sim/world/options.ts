@@ -7,13 +7,13 @@ import type { EventWatch } from '../../kernel/watched.js';
 import type { KeyClass } from '../../language/keys/classes.js';
 import type { DeclaredOperations } from '../../model/operations.js';
 import type { Topology } from '../places/regions.js';
-import type { GroupSizes } from '../wire/sizes.js';
-import type { Bandwidths } from '../wire/transfers.js';
 import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
 import type { WatchFor } from './resource/watch.js';
 import type { Tracer } from './trace.js';
+import type { GroupSizes } from './wire/sizes.js';
+import type { Bandwidths } from './wire/transfers.js';
 
 /** The parts of the world that an observer may read. `kernel` is not yet set when the observer is created. */
 export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups' | 'network' | 'recorder'>;

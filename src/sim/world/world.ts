@@ -26,7 +26,6 @@ import { OperationKinds } from '../../model/operations.js';
 import type { Process } from '../../model/process.js';
 import { REFUSED } from '../calls/engine.js';
 import { HANDSHAKE } from '../calls/request.js';
-import { Payloads } from '../wire/payloads.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { WorldCore } from './core.js';
@@ -54,6 +53,7 @@ import { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
 import type { Tracer } from './trace.js';
 import { monitored } from './watched.js';
+import { Payloads } from './wire/payloads.js';
 import { failureOf, Work } from './work.js';
 
 /** Maximum number of violations kept. */

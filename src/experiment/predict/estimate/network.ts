@@ -8,7 +8,7 @@ import type { Prefer } from '../../../model/policy.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { placesOfNodes } from '../../../sim/places/placement.js';
 import { distanceBetween, type Site, topologyOf } from '../../../sim/places/regions.js';
-import { linkBetween } from '../../../sim/wire/sizes.js';
+import { linkBetween } from '../../../sim/world/wire/sizes.js';
 import type { Member } from './groups.js';
 import type { Spread } from './spread.js';
 

@@ -6,7 +6,7 @@
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { erlangC } from '../../../analysis/stats/theory/erlang.js';
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
-import { exp, log } from '../../../kernel/math.js';
+import { log } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DISTRIBUTIONS, mean } from '../../../language/distributions/index.js';
 import { keyBands } from '../../../language/keys/index.js';
@@ -55,7 +55,6 @@ export function omissionsOf(
     ...members.flatMap((member) => gapsOf(member, system, scenario, estimated)),
     ...ofMisses(coldCaches(scenario, system), 'the misses of a cache that starts empty in a run', system),
     ...ofMisses(behindCaches(system.visits), 'that a cache gets only the misses of another one', system),
-    ...ofUnwrittenKeys(scenario, system),
   ];
   const all = [
     ...gaps.flatMap((gap) => affectedBy(gap, system, scenario, estimated)),
@@ -136,21 +135,6 @@ function coldCaches({ clients }: Scenario, { visits }: System): readonly Visit[]
 
 const channelsOf = (group: string, loaded: readonly Loaded[]): readonly string[] =>
   loaded.flatMap((each) => (each.group === group && each.isChannel ? each.resource : []));
-
-/** An estimate assumes that every key has a value. In a run, a key has none until it is written. */
-function ofUnwrittenKeys({ warmUp }: Scenario, { visits, payloads }: System): Gap[] {
-  const reads = visits.filter((visit) => {
-    const written = payloads?.valuesReadBy(visit);
-    return written && exp((-written.rate * warmUp) / SECOND / visit.source.keys.count) > CHANGE_MAX;
-  });
-  return visits
-    .filter((visit) => reads.some((read) => reached([visit]).has(read)))
-    .map(({ group }) => ({
-      what: 'that a key has no data until a run writes it',
-      group: group.name,
-      affects: { prices: ['transfer'] },
-    }));
-}
 
 /** What depends on the hit ratio of these look-ups. */
 function ofMisses(lookUps: readonly Visit[], what: string, { visits }: System): Gap[] {

@@ -1,4 +1,4 @@
-/** The mean sizes of the data in requests, responses and pushes, by the rules of `sim/wire/payloads.ts`. */
+/** The mean sizes of the data in requests, responses and pushes, by the rules of `sim/world/wire/payloads.ts`. */
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
 import type { OperationKinds } from '../../../model/operations.js';
@@ -9,20 +9,15 @@ import {
   isStoring,
   type Sizes,
   statedSize,
-} from '../../../sim/wire/sizes.js';
+} from '../../../sim/world/wire/sizes.js';
 import { atLeast, type Fetched, meanFetched } from './fetched.js';
 import type { Member } from './groups.js';
 import type { Payload, Visit } from './visit.js';
 import type { DemandPosition } from './walk.js';
 
-/** The values that a group receives: their number per second, and their mean size. */
-interface Written {
-  readonly rate: number;
-  readonly bytes: number;
-}
-
 export class MeanPayloads {
-  private readonly written = new Map<Member, Written>();
+  /** The mean size of the values that each group receives. */
+  private readonly written = new Map<Member, number>();
 
   constructor(
     private readonly sizes: ReadonlyMap<string, GroupSizes>,
@@ -39,10 +34,7 @@ export class MeanPayloads {
     this.written.clear();
     for (const [group, own] of groupedBy(writes, (each) => each.group)) {
       const rate = sumOf(own, rateOf);
-      this.written.set(group, {
-        rate,
-        bytes: sumOf(own, (each) => rateOf(each) * each.payload.bytes) / rate,
-      });
+      this.written.set(group, sumOf(own, (each) => rateOf(each) * each.payload.bytes) / rate);
     }
   }
 
@@ -61,7 +53,7 @@ export class MeanPayloads {
     const stated = this.statedResponse(visit);
     if (stated !== undefined) return { found: stated, missing: mayMiss ? 0 : stated };
     if (!carriesData('responseSize', operation, this.kinds)) return NO_DATA;
-    const { found, missing } = atLeast(outcome.fetched ?? NO_DATA, this.valuesReadBy(visit)?.bytes ?? 0);
+    const { found, missing } = atLeast(outcome.fetched ?? NO_DATA, this.valuesReadBy(visit) ?? 0);
     return { found: found || (this.kinds.isRead(operation) ? valueSize : 0), missing: mayMiss ? 0 : missing };
   }
 
@@ -70,8 +62,8 @@ export class MeanPayloads {
     return stated ? mean(stated) : at.visit.payload.bytes || meanFetched(at);
   }
 
-  /** The writes that determine the size of a response, if any do. A cache also holds the values of its store. */
-  valuesReadBy(visit: Visit): Written | undefined {
+  /** The size of a response, if writes determine it. A cache also holds the values of its store. */
+  private valuesReadBy(visit: Visit): number | undefined {
     const { group, operation, tally } = visit;
     if (!this.kinds.isRead(operation) || this.statedResponse(visit) !== undefined) return undefined;
     if (group.model?.kind === 'store') return this.written.get(group);

@@ -28,7 +28,7 @@ import { hashOfKey } from '../../../sim/calls/balance.js';
 import { isPooled, withCostsAt } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
-import { carriesData, MESSAGE_BYTES } from '../../../sim/wire/sizes.js';
+import { carriesData, MESSAGE_BYTES } from '../../../sim/world/wire/sizes.js';
 import { type Handshakes, holdStream, neverReuses, positionAt, walkPool } from './connections.js';
 import { atLeast, type Fetched, meanFetched } from './fetched.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
@@ -37,7 +37,16 @@ import { type End, endOf, type Path, pathBetween } from './network.js';
 import { MeanPayloads, NO_DATA } from './payloads.js';
 import { propagateRatios } from './ratios.js';
 import { holdSessions, walkPush, withHandshake } from './sessions.js';
-import { affinityOf, nodesFor, type Skew, type Spread, skewed, spreadOf, totalOf } from './spread.js';
+import {
+  affinityOf,
+  atBusiest,
+  nodesFor,
+  type Skew,
+  type Spread,
+  skewed,
+  spreadOf,
+  totalOf,
+} from './spread.js';
 import { transferTime, useChannels } from './transfers.js';
 import {
   type Awaited,

@@ -1,7 +1,7 @@
-/** The bandwidth that messages use, under the names of `sim/wire/transfers.ts`, and the time of their transfer. */
+/** The bandwidth that messages use, under the names of `sim/world/wire/transfers.ts`, and the time of their transfer. */
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
-import { NETWORK } from '../../../sim/wire/sizes.js';
+import { NETWORK } from '../../../sim/world/wire/sizes.js';
 import type { Member } from './groups.js';
 import type { Path } from './network.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';

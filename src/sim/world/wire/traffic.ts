@@ -1,8 +1,8 @@
 /** Measures how much data the busiest node of each group sends and receives. */
-import { SECOND } from '../../kernel/time.js';
-import { bytesOf } from '../world/network-of.js';
-import { defineObserver, type FamilyObserver } from '../world/observed-run.js';
-import type { World } from '../world/world.js';
+import { SECOND } from '../../../kernel/time.js';
+import { bytesOf } from '../network-of.js';
+import { defineObserver, type FamilyObserver } from '../observed-run.js';
+import type { World } from '../world.js';
 
 /** For each group, the highest mean rates of any of its nodes, in bytes per second. */
 type Traffic = ReadonlyMap<string, { readonly sent: number; readonly received: number }>;

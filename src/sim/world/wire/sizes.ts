@@ -1,6 +1,6 @@
 /** The sizes and bandwidths that a scenario states, and the operations to which they apply. */
-import type { Distribution } from '../../language/distributions/index.js';
-import type { OperationKinds } from '../../model/operations.js';
+import type { Distribution } from '../../../language/distributions/index.js';
+import type { OperationKinds } from '../../../model/operations.js';
 
 /** The size of a message that carries no larger payload. */
 export const MESSAGE_BYTES = 256;

@@ -6,10 +6,10 @@
  * have the same rate, so they form a route with one clock, and the cost of a change does not grow with their number.
  */
 import { Heap } from 'heap-js';
-import { put } from '../../kernel/collect.js';
-import type { Handle, Kernel } from '../../kernel/kernel.js';
-import { type Instant, SECOND } from '../../kernel/time.js';
-import type { Meter } from '../../model/meter.js';
+import { put } from '../../../kernel/collect.js';
+import type { Handle, Kernel } from '../../../kernel/kernel.js';
+import { type Instant, SECOND } from '../../../kernel/time.js';
+import type { Meter } from '../../../model/meter.js';
 
 export class Channel {
   readonly routes = new Set<Route>();

@@ -1,10 +1,10 @@
 /** The sharing of bandwidth, against closed forms. */
 import { expect, test } from 'vitest';
-import { createKernel } from '../../../src/kernel/kernel.js';
-import { createReferenceQueue } from '../../../src/kernel/queue/reference.js';
-import { createStreams } from '../../../src/kernel/random.js';
-import { SECOND } from '../../../src/kernel/time.js';
-import { Channel, Flows, Inlet } from '../../../src/sim/wire/flows.js';
+import { createKernel } from '../../../../src/kernel/kernel.js';
+import { createReferenceQueue } from '../../../../src/kernel/queue/reference.js';
+import { createStreams } from '../../../../src/kernel/random.js';
+import { SECOND } from '../../../../src/kernel/time.js';
+import { Channel, Flows, Inlet } from '../../../../src/sim/world/wire/flows.js';
 
 const nothing = () => undefined;
 const meter = {

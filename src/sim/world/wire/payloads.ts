@@ -5,15 +5,17 @@
  * which was fetched for it. Sizes also follow values. Each value that a client writes is a unique number with a marked
  * fraction, such as 17.0625, by which it is recognised in any message, however a model has stored or batched it.
  */
-import { put, sumOf } from '../../kernel/collect.js';
-import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
-import { enqueues } from '../../model/extensions.js';
-import type { Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
-import type { WorldCore } from '../world/core.js';
-import { compileDraw } from '../world/draw.js';
+import { put, sumOf } from '../../../kernel/collect.js';
+import { drawFrom, hashOf, mix } from '../../../kernel/hash.js';
+import { enqueues } from '../../../model/extensions.js';
+import type { Message, NodeId, Reply, Request, RequestSpec } from '../../../model/message.js';
+import type { WorldCore } from '../core.js';
+import { compileDraw } from '../draw.js';
 import { carriesData, fetchesFor, type GroupSizes, isStoring, type Sizes, statedSize } from './sizes.js';
 
 const MARK = 1 / 16;
+/** A smaller id of a message could be mistaken for a key or a position. */
+const SEED_MIN = 2 ** 34;
 /** Values that are nested deeper in a message are not found. */
 const DEPTH_MAX = 10;
 /** The maximum size of each table. Beyond it, the older half is forgotten. */
@@ -51,6 +53,10 @@ export class Payloads {
   private readonly resized = new Map<string, Map<number, number>>();
   /** The values that each connection between two processes has carried. */
   private readonly carried = new Map<string, Map<number, true>>();
+  /** The sizes of published messages without a marked value, by the `operationSeed` that is their id in a queue or a log. */
+  private readonly published = new Map<number, number>();
+  /** The writes of each store or cache. A value from before the run has their mean size. */
+  private readonly written = new Map<string, { count: number; bytes: number }>();
   private readonly marksValues: boolean;
   private readonly salt: number;
 
@@ -82,7 +88,7 @@ export class Payloads {
       return (message as Request).from === from
         ? withPayload(message, this.requested(from, to, message as Request))
         : message;
-    const bytes = this.marksValues && from !== to ? this.streamed(from, to, message) : 0;
+    const bytes = from === to ? 0 : this.streamed(from, to, message);
     return bytes === payloadOf(message) ? message : withPayload(message, bytes);
   }
 
@@ -118,14 +124,12 @@ export class Payloads {
 
   private requested(from: NodeId, to: NodeId, request: Request): number {
     const { kinds, nodes } = this.world;
-    const { id, value } = request;
+    const { id } = request;
     const receiver = this.groupOf(to);
     const parent = this.exchanges.get(request.parent ?? Number.NaN);
     const stated = this.draw(receiver, 'requestSize', request);
     const bytes = stated === undefined ? this.passedOn(from, request, parent) : stated * (request.items ?? 1);
-    const written = Array.isArray(value) && request.f === 'cas' ? value[1] : value;
-    if (bytes > 0 && this.isValue(written) && bytes !== this.values[written - MARK])
-      remember(this.resized.get(receiver) ?? put(this.resized, receiver, new Map()), written, bytes);
+    if (bytes > 0 && carriesData('requestSize', request.f, kinds)) this.stored(to, request, bytes);
     const own = this.draw(receiver, 'responseSize', request);
     const isFetch = parent !== undefined && fetchesFor(nameOf(request), nameOf(parent.request), kinds);
     const ofClient = nodes[from]!.group.model
@@ -138,6 +142,21 @@ export class Payloads {
     return nodes[to]!.mode === 'down' ? 0 : bytes;
   }
 
+  /** Records the size with which a group has received some data. */
+  private stored(to: NodeId, request: Request, bytes: number): void {
+    const { name, model } = this.world.nodes[to]!.group;
+    const value = dataOf(request);
+    if (!this.isValue(value)) {
+      if (enqueues.of(model) && request.operationSeed > SEED_MIN && this.bytesIn(value, name) === 0)
+        remember(this.published, request.operationSeed, bytes);
+    } else if (bytes !== this.values[value - MARK])
+      remember(this.resized.get(name) ?? put(this.resized, name, new Map()), value, bytes);
+    if (model?.kind !== 'store' && model?.kind !== 'cache') return;
+    const written = this.written.get(name) ?? put(this.written, name, { count: 0, bytes: 0 });
+    written.count += request.items ?? 1;
+    written.bytes += bytes;
+  }
+
   /** The size of a request whose receiver states none. */
   private passedOn(from: NodeId, request: Request, parent: Exchange | undefined): number {
     const { kinds, nodes } = this.world;
@@ -145,12 +164,12 @@ export class Payloads {
     const { f, value, items = 1 } = request;
     const inherited = parent?.bytes ?? 0;
     const hasData = carriesData('requestSize', f, kinds);
-    const carried = hasData ? this.bytesIn(f === 'cas' && Array.isArray(value) ? value[1] : value, name) : 0;
+    const carried = hasData ? this.bytesIn(dataOf(request), name) : 0;
     // A bulk call has only the value of one of its items.
     if (carried > 0)
       return typeof value === 'number' && parent?.request.items === undefined ? items * carried : carried;
-    if (model === undefined || (parent === undefined && enqueues.of(model)))
-      return this.draw(name, 'requestSize', request) ?? 0;
+    if (model === undefined) return this.draw(name, 'requestSize', request) ?? 0;
+    if (hasData && parent === undefined) return this.published.get(request.operationSeed) ?? 0;
     if (!hasData) return parent?.request.f === f ? inherited : 0;
     return inherited || (isStoring(f, kinds) ? (parent?.fetched ?? 0) : 0);
   }
@@ -164,8 +183,10 @@ export class Payloads {
     if (exchange === undefined || !hasData || !this.isAwaited(to, id)) return 0;
     const { request, responseBytes, fetched, parent } = exchange;
     const { kinds } = this.world;
+    const written = this.written.get(group);
+    const usual = written ? Math.round(written.bytes / written.count) : valueSize;
     const found = () =>
-      Math.max(this.bytesIn(value, group), fetched) || (kinds.isRead(request.f) ? valueSize : 0);
+      Math.max(this.bytesIn(value, group), fetched) || (kinds.isRead(request.f) ? usual : 0);
     const isAcknowledgement =
       !carriesData('responseSize', request.f, kinds) ||
       (value !== null && value === request.value && !kinds.isRead(request.f));
@@ -192,16 +213,19 @@ export class Payloads {
 
   /** The total size of the distinct values in some data, as a group holds them. */
   private bytesIn(data: unknown, group: string): number {
-    if (!this.marksValues) return 0;
     const resized = this.resized.get(group);
-    return sumOf(this.valuesIn(data), (value) => resized?.get(value) ?? this.values[value - MARK]!);
+    return sumOf(
+      this.valuesIn(data),
+      (value) => resized?.get(value) ?? this.published.get(value) ?? this.values[value - MARK]!,
+    );
   }
 
   private valuesIn(data: unknown): number[] {
+    if (!this.marksValues && this.published.size === 0) return [];
     const values = new Set<number>();
     const seen = new Set<object>();
     const visit = (part: unknown, depth: number): void => {
-      if (this.isValue(part)) values.add(part);
+      if (typeof part === 'number' && (this.isValue(part) || this.published.has(part))) values.add(part);
       if (typeof part !== 'object' || part === null || depth > DEPTH_MAX || seen.has(part)) return;
       seen.add(part);
       for (const each of part instanceof Map || part instanceof Set ? part : Object.values(part))
@@ -219,6 +243,9 @@ export class Payloads {
     return this.world.nodes[node]!.group.name;
   }
 }
+
+/** A compare-and-set sends only its new value in full. */
+const dataOf = ({ f, value }: RequestSpec) => (f === 'cas' && Array.isArray(value) ? value[1] : value);
 
 const nameOf = ({ name, f }: RequestSpec): string => name ?? f;
 

@@ -4,12 +4,12 @@
  * Each request and each response is a flow of its own, as on a pool of connections or with HTTP/2. The other messages
  * from one node to another, such as those of replication, follow each other on one connection.
  */
-import { put } from '../../kernel/collect.js';
-import { Fifo } from '../../kernel/fifo.js';
-import type { Kernel } from '../../kernel/kernel.js';
-import type { NodeId } from '../../model/message.js';
-import type { Meters } from '../world/meters.js';
-import type { Node } from '../world/node.js';
+import { put } from '../../../kernel/collect.js';
+import { Fifo } from '../../../kernel/fifo.js';
+import type { Kernel } from '../../../kernel/kernel.js';
+import type { NodeId } from '../../../model/message.js';
+import type { Site } from '../../places/regions.js';
+import type { Meters } from '../meters.js';
 import { Channel, type Flow, Flows, Inlet } from './flows.js';
 import { type Bandwidth, linkBetween, NETWORK } from './sizes.js';
 
@@ -31,6 +31,17 @@ export interface Transfer {
   /** For a request or a response, the id of the attempt. */
   readonly attempt: number | undefined;
   ended(isComplete: boolean): void;
+}
+
+interface Node {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly site?: Site | undefined;
+  readonly group: {
+    readonly name: string;
+    readonly members: readonly NodeId[];
+    readonly model?: object | undefined;
+  };
 }
 
 /** The operating system has taken this much of a connection's data, and sends it whatever becomes of the process. */
@@ -156,13 +167,7 @@ export class Transfers {
     return this.inlets.get(key) ?? this.open(key, channel, whole(), name);
   }
 
-  private open(
-    key: string,
-    channel: Channel,
-    owner: Parameters<Meters['of']>[0],
-    name: string,
-    instance = 0,
-  ): Inlet {
+  private open(key: string, channel: Channel, owner: Node, name: string, instance = 0): Inlet {
     const meter = this.world.meters.of(owner, { name, capacity: 1, isInternal: true }, instance);
     return put(this.inlets, key, new Inlet(this.inlets.size, channel, meter));
   }

@@ -1,9 +1,9 @@
 /** Data keeps its size on every hop, and uses the bandwidth of nodes and places. */
 import { describe, expect, test } from 'vitest';
-import { printScenario } from '../../../src/scenario/print.js';
-import { evaluated, parsed } from '../../support/evaluated.js';
-import { metered } from '../../support/metered.js';
-import { models, textOf } from '../../support/small-scenario.js';
+import { printScenario } from '../../../../src/scenario/print.js';
+import { evaluated, parsed } from '../../../support/evaluated.js';
+import { metered } from '../../../support/metered.js';
+import { models, textOf } from '../../../support/small-scenario.js';
 
 const group = (model: string, params = '', more = '') =>
   `{ model: ${model}, bandwidth: 100MB/s, params: { ${params} }, ${more} }`;
@@ -92,6 +92,23 @@ describe('a response', () => {
       'b out': 1,
     }),
   );
+
+  test.each([
+    ['queue', `b: ${group('queue', 'consumers: c')}, c: ${service()}`],
+    ['log', `b: ${group('log', 'replicas: 1')}, c: ${group('consumer', 'log: b, operations: [ wait 1ms ]')}`],
+  ])('keeps its size if it is published to a %s', (_, nodes) =>
+    expect(
+      traffic(
+        `a: ${service('call d, publish b')}, d: { model: database, responseSize: 1MB }, ${nodes}`,
+        READS,
+      ),
+    ).toMatchObject({ 'b out': 1, 'c in': 1 }),
+  );
+
+  test('for a key from before the run is as large as the written values', () => {
+    const found = traffic(`a: ${group('database')}`, 'requestSize: 1MB');
+    expect(found['a in']! + found['a out']!).toBeCloseTo(1);
+  });
 
   test('to a miss is small, and the fill is large', () =>
     expect(traffic(aside('hitRatio: 0%', 'responseSize: 1MB'), READS)).toEqual({
