@@ -106,11 +106,7 @@ test('each hop takes the time of its narrowest channel', () => {
   expect(resultOf(text).expectations[0]!.metric!.value).toBeCloseTo(1 + 10 + 2.5, 1);
 });
 
-test('reads of keys that a run has not written are listed as not estimated', () => {
+test('the estimate also agrees on reads of keys that the run has not written', () => {
   const text = SYSTEMS['values that are replicated and read back']!;
-  const isListed = (keys: string) =>
-    estimated(text.replaceAll('uniform(12)', keys)).omitted.some(
-      ({ group, name }) => group === 'api' && name === 'network-out',
-    );
-  expect(['uniform(12)', 'uniform(1M)'].map(isListed)).toEqual([false, true]);
+  expect(differences(text.replaceAll('uniform(12)', 'uniform(1M)'))).toEqual([]);
 });
