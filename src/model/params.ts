@@ -48,7 +48,11 @@ type KindSpec =
        * Derives the default from the group's other parameters, or from those of the groups that a parameter names. If the
        * result is `undefined`, `default` applies. A preset of `like` takes precedence.
        */
-      readonly derive?: (own: Values, named: (param: string) => readonly Values[]) => number | undefined;
+      readonly derive?: (
+        own: Values,
+        named: (param: string) => readonly Values[],
+        isStated: (param: string) => boolean,
+      ) => number | undefined;
       readonly min?: number;
       readonly max?: number;
       readonly unlimited?: boolean;

@@ -39,7 +39,6 @@ const CONCURRENT_RECORDS_MAX = 100_000;
 const LIBRDKAFKA = {
   autoOffsetReset: 'latest',
   maxPollRecords: 10_000,
-  pollAfter: 'record',
   commitBy: 'timer',
   commitOffsets: 'before-work',
   fetchAhead: 'one-queue',
@@ -48,8 +47,13 @@ const LIBRDKAFKA = {
 
 export const CLIENTS = {
   'librdkafka@2.14': LIBRDKAFKA,
-  'librdkafka-flowing@2.14': { ...LIBRDKAFKA, commitOffsets: 'on-fetch' },
-  'librdkafka-promise@2.14': { ...LIBRDKAFKA, commitOffsets: 'after-work', pollTimeoutFactor: 2 },
+  'librdkafka-flowing@2.14': { ...LIBRDKAFKA, pollAfter: 'record', commitOffsets: 'on-fetch' },
+  'librdkafka-promise@2.14': {
+    ...LIBRDKAFKA,
+    pollAfter: 'record',
+    commitOffsets: 'after-work',
+    pollTimeoutFactor: 2,
+  },
   'kafkajs@2.2': {
     autoOffsetReset: 'latest',
     maxPollRecords: 10_000,
@@ -120,14 +124,25 @@ const definitions = {
   pollTimeoutFactor: count(1, 'Multiple of maxPollInterval after which the library notices a missed poll', {
     min: 1,
   }),
-  pollAfter: choice(
-    ['batch', 'record'],
-    'batch',
-    'Whether a consumer polls after each batch or after each record. It can take part in a rebalance only when it polls',
+  pollAfter: {
+    ...choice(
+      ['batch', 'record'],
+      'batch',
+      'Whether a consumer polls after each batch or after each record. It can take part in a rebalance only when it polls. With before-work, all records of a poll count as consumed at once. For librdkafka@2.14, the default is record unless `maxPollRecords` is stated',
+    ),
+    derive: (
+      { like }: Readonly<Record<string, unknown>>,
+      _named: unknown,
+      isStated: (param: string) => boolean,
+    ) => (like === 'librdkafka@2.14' && !isStated('maxPollRecords') ? 'record' : undefined),
+  },
+  maxPollRecords: count(
+    500,
+    'Maximum number of records in a batch, which are all of one partition. A poll of librdkafka@2.14 takes them from all partitions',
+    {
+      min: 1,
+    },
   ),
-  maxPollRecords: count(500, 'Maximum number of records in a batch, which are all of one partition', {
-    min: 1,
-  }),
   fetchMaxWait: duration('500ms', 'Maximum time for which a broker holds a fetch that finds no records'),
   fetchAhead: choice(
     ['by-partition', 'by-broker', 'one-queue'],

@@ -5,6 +5,7 @@ import { delivering, handled } from '../../messaging/api.js';
 import { ownRequestId } from '../partition-reader.js';
 import { type LogRecord, transactionOf } from '../protocol.js';
 import { makeReady, startFetches } from './fetch.js';
+import { handOut, isHandedOut, pollsQueue } from './hand-out.js';
 import { isMember, poll, tell, tellLater, uncommitted } from './membership.js';
 import { abort, callerIn, commit } from './transaction.js';
 import { type Ctx, type Lane, offsetIn, type State } from './types.js';
@@ -22,22 +23,32 @@ const FAILED_WITH = 'deliveries that failed with: ';
 export function proceed(state: State, ctx: Ctx): void {
   const { ready } = state;
   const isDetached = ctx.params.commitOffsets === 'on-fetch';
-  if (state.due !== undefined && !state.hasLeft && (state.busy === 0 || isDetached)) {
+  if (
+    state.due !== undefined &&
+    !state.hasLeft &&
+    ((state.busy === 0 && indexInPoll(ready, ctx) < 0) || isDetached)
+  ) {
     poll(state, ctx);
     // The first round of an incremental rebalance has revoked partitions, so the second can begin.
     if (state.due === 'join' && !state.isJoining) poll(state, ctx);
   }
-  while (ready.length > 0 && state.busy < ctx.params.handlers && (state.due === undefined || isDetached)) {
-    const lane = ready.shift()!;
+  while (ready.length > 0 && state.busy < ctx.params.handlers) {
+    const next = state.due === undefined || isDetached ? 0 : indexInPoll(ready, ctx);
+    if (next < 0) break;
+    const lane = next === 0 ? ready.shift()! : ready.splice(next, 1)[0]!;
     lane.phase = 'idle';
     if (lane.chunks.length === 0 || !isDue(lane, ctx)) continue;
     lane.phase = 'busy';
-    lane.polledAt = ctx.monotonicClock();
+    if (!isHandedOut(lane, ctx)) lane.polledAt = ctx.monotonicClock();
     state.busy++;
     deliver(state, lane, ctx);
   }
   startFetches(state, state.lanes, ctx);
 }
+
+/** The application finishes the records that it has been handed before it takes part in a rebalance. */
+const indexInPoll = (ready: readonly Lane[], ctx: Ctx): number =>
+  ready.findIndex((lane) => isHandedOut(lane, ctx));
 
 /**
  * Processes a record of the lane's first chunk. With `processBy: batch`, the first record starts the others, and the
@@ -57,7 +68,7 @@ export function* handle(state: State, lane: Lane, index: number, request: Reques
     lane.running = lane.size;
   }
   if (commitOffsets === 'before-work' && (lane.stored ?? 0) <= offset) {
-    lane.stored = (commitBy === 'batch' ? offsetIn(chunk, chunk.records.length - 1) : offset) + 1;
+    handOut(state, lane, offset, ctx);
     if (commitBy !== 'timer' && !(yield* tell(state, 'commit-offsets', uncommitted([lane]), ctx))) {
       lane.stored = undefined;
       yield* ctx.sleep(ctx.params.backoff);
@@ -147,7 +158,8 @@ function* complete(state: State, lane: Lane, ctx: Ctx): Process<boolean> {
   )
     yield* tell(state, 'heartbeat', {}, ctx);
   if (pollAfter === 'record') lane.polledAt = ctx.monotonicClock();
-  const polls = isLast || (pollAfter === 'record' && state.due !== undefined) || progress.route.delay > 0;
+  const endsPoll = pollAfter === 'record' || (pollsQueue(ctx) && !isHandedOut(lane, ctx));
+  const polls = isLast || (endsPoll && state.due !== undefined) || progress.route.delay > 0;
   // A record that was given up is committed at once, so that a later failure does not bring it back.
   if (transaction !== undefined && (polls || commitBy === 'record' || hasGivenUp))
     yield* commit(state, lane, next, ctx);

@@ -105,10 +105,11 @@ export function readParams(
   if (!isValid) return undefined;
   const named = (param: string) =>
     groupsNamedBy(settings[param]).map((name) => groups.get(name)?.params?.() ?? {});
+  const isStated = (name: string) => given.has(name) && !isNull(given.get(name)!.value);
   for (const [name, param] of Object.entries(spec)) {
-    const isSet = (given.has(name) && !isNull(given.get(name)!.value)) || defaults?.[name] !== undefined;
+    const isSet = isStated(name) || defaults?.[name] !== undefined;
     if ('derive' in param && !isSet)
-      settings[name] = param.derive(visible(settings), named) ?? settings[name]!;
+      settings[name] = param.derive(visible(settings), named, isStated) ?? settings[name]!;
   }
   return reconciled(context, settings, { model, groups, own, given, path, at });
 }

@@ -173,3 +173,41 @@ test.each([POLL, PROMISE, FLOWING])('with %s, a quiet partition waits for the wh
   expect(quietWait(like, 3000, 1)).toBeCloseTo(2.9, 1);
   expect(quietWait(like, 3000, 1, { [`${P}.fetchAhead`]: 'by-partition' })).toBeLessThan(1);
 });
+
+// In librdkafka 2.14.1, a record counts as consumed when it is handed out. This was measured for polls of one record and for
+// the flowing mode. The counts for other polls follow from that rule.
+test.each([
+  [{ [`${P}.maxPollRecords`]: '1' }, 1],
+  [{ [`${P}.maxPollRecords`]: '50' }, 50 - 19],
+  [
+    {
+      [`${P}.maxPollRecords`]: '50',
+      'nodes.kafka.params.topics': '{ orders: 4 }',
+      'clients.shop.maxOperations': '300',
+    },
+    50 - 19,
+  ],
+  [{ [`${P}.pollAfter`]: 'batch' }, 100 - 19],
+  [{ [`${P}.maxPollRecords`]: '50', [`${P}.commitOffsets`]: 'after-work' }, 0],
+])('librdkafka with %j, killed while the 20th record hangs, loses %i', (settings, never) => {
+  const killed = backlog(POLL, 100, `${hang(3500)}, { at: 9.5s, crash: billing/1 }`, '30s');
+  expect(consumed({ ...killed, ...settings })).toMatchObject({
+    never,
+    verdicts: [never > 0 ? 'fail' : 'pass'],
+  });
+});
+
+test('a poll of librdkafka spans many fetches, and is lost in a crash but not in a rebalance', () => {
+  const lostWith = (fault: string) =>
+    consumed({
+      ...base(POLL),
+      duration: '90s',
+      'nodes.kafka.params.topics': '{ orders: 4 }',
+      [`${P}.maxPollRecords`]: '100',
+      [`${P}.operations`]: '[ wait 200ms ]',
+      'clients.shop.until': '10s',
+      faults: `[ { at: 0s, for: 12s, crash: billing/2 }, ${fault} ]`,
+    }).never;
+  expect(lostWith('{ at: 11s, crash: billing/1 }')).toBeGreaterThan(10);
+  expect(lostWith('')).toBe(0);
+});
