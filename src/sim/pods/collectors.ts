@@ -52,6 +52,8 @@ interface ConcurrentMarking {
   readonly reclaiming: number;
   /** The share of the old generation that must be garbage for that pause to take place. */
   readonly garbageShareMin: number;
+  /** The share of the heap above which `old` leaves that pause no room to copy to. Only a full collection then frees it. */
+  readonly oldShareMax: number;
 }
 
 const V8_MARKING = msPerMib(11);
@@ -77,6 +79,7 @@ const node: Collector = {
     cost: V8_MARKING,
     reclaiming: msPerMib(0.12),
     garbageShareMin: 0,
+    oldShareMax: Infinity,
   },
 };
 
@@ -111,6 +114,9 @@ const g1: Collector = {
     reclaiming: msPerMib(0.45),
     // G1MixedGCLiveThresholdPercent is 85.
     garbageShareMin: 0.15,
+    // What the reserve and the smallest young generation leave. This rule is inferred: full collections were measured
+    // from 75 % live data.
+    oldShareMax: 0.85,
   },
 };
 

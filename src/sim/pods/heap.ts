@@ -110,12 +110,13 @@ export class Heap {
     this.marking = 'done';
   }
 
-  /** Frees the garbage that a marking has found, if that is worthwhile, and returns the cost. */
+  /** Frees the garbage that a marking has found, if that is worthwhile and possible, and returns the cost. */
   private reclaim(live: number): Duration {
     if (this.marking !== 'done') return 0;
     this.marking = 'idle';
-    const { reclaiming, garbageShareMin } = this.spec.collector.marking!;
+    const { reclaiming, garbageShareMin, oldShareMax } = this.spec.collector.marking!;
     if (this.found < garbageShareMin * (live + this.found)) return 0;
+    if (live + this.found > oldShareMax * this.spec.limit) return 0;
     this.garbage -= this.found;
     return reclaiming * live;
   }

@@ -134,6 +134,15 @@ test.each([
 });
 
 test.each([
+  [70, 2, false],
+  [75, 2, true],
+  [80, 2, true],
+  [80, 0, false],
+])('G1 with %i percent live and %i percent kept makes full collections: %s', (live, kept, hasFull) => {
+  expect(replay(G1, live, kept).cells.fullMs !== undefined).toBe(hasFull);
+});
+
+test.each([
   [128, 64],
   [256, 126],
   [512, 128],
