@@ -25,6 +25,8 @@ export interface Batching {
   readonly size: number;
   readonly wait: Duration;
   readonly concurrency: number;
+  /** Whether `wait` begins again when a batch ends. */
+  readonly restartWait?: boolean | undefined;
   /**
    * Returns the process that serves one batch. `request` represents the whole batch, and `ctx` is the node's context.
    */

@@ -40,6 +40,7 @@ export const stepsOf = (
           size: fc.integer({ min: 1, max: 1000 }),
           wait: fc.constantFrom(0, 5e6, Infinity),
           concurrency: fc.constantFrom(1, 4, Infinity),
+          restartWait: fc.boolean(),
           steps: fc.tuple(
             of('compute', { time: distribution, perItem: fc.constant({ kind: 'constant', value: 500 }) }),
           ),

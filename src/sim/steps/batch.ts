@@ -12,7 +12,7 @@ import { Execution, LATE, type RunStep } from './execution.js';
 import { readStepArguments } from './shared-syntax.js';
 import type { Step, StepKeyword } from './step.js';
 
-type Limits = Pick<Batching, 'size' | 'wait' | 'concurrency'>;
+type Limits = Pick<Batching, 'size' | 'wait' | 'concurrency' | 'restartWait'>;
 
 export interface Batch extends Limits {
   readonly kind: 'batch';
@@ -24,12 +24,13 @@ const ARGUMENTS = {
   size: { is: 'count', min: 1, max: 100_000 },
   wait: { is: 'duration', unlimited: true, byDefault: '0s' },
   concurrency: { is: 'count', min: 1, unlimited: true, byDefault: '1' },
+  restartWait: { is: 'flag', byDefault: 'false' },
 } as const;
 
 export const batch: StepKeyword<Batch> = {
   name: 'batch',
   about:
-    'Collects the requests that reach this step on one node, and runs the nested steps once for all of them. Every request gets the result. A batch is ready when it has `size` requests, or when its oldest request has waited for `wait` (default 0s; `unlimited` waits for a full batch). At most `concurrency` batches run at a time (default 1), and the next batch keeps filling until it can begin. The metrics are `batch-size` and `batch-wait`.',
+    'Collects the requests that reach this step on one node, and runs the nested steps once for all of them. Every request gets the result. A batch is ready when it has `size` requests, or when its oldest request has waited for `wait` (default 0s; `unlimited` waits for a full batch). At most `concurrency` batches run at a time (default 1), and the next batch keeps filling until it can begin. With `restartWait=true`, the wait begins again when a batch ends. The metrics are `batch-size` and `batch-wait`.',
   example: `${CALL}: [ compute 10ms + 0.5ms per item ]`,
   inside: true,
   read({ text, inside, path, steps }) {
@@ -39,16 +40,23 @@ export const batch: StepKeyword<Batch> = {
   },
   // Like a concurrent branch, a batch begins without a previous result and ends with a result of its own.
   contains: ({ steps }) => ({ how: 'at once', ways: [steps] }),
-  print: ({ size, wait, concurrency, steps }, inner) => ({
-    args: `(size=${size}, wait=${durationNotation(wait)}, concurrency=${concurrency === Infinity ? 'unlimited' : concurrency})`,
+  print: ({ size, wait, concurrency, restartWait, steps }, inner) => ({
+    args: `(size=${size}, wait=${durationNotation(wait)}, concurrency=${concurrency === Infinity ? 'unlimited' : concurrency}${restartWait ? ', restartWait=true' : ''})`,
     inside: inner(steps),
   }),
   demand: ({ size, wait, concurrency, steps }, { listedAs, nth, of }) =>
     demand.batch(size, wait, demand.use(batcherName(listedAs, nth), concurrency, 0, { during: of(steps) })),
-  compile({ size, wait, concurrency, steps }, node) {
+  compile({ size, wait, concurrency, restartWait, steps }, node) {
     const start = node.apart(steps);
     const name = batcherName(node.operation, node.nth);
-    const batching: Batching = { name, size, wait, concurrency, run: runBatch.bind(null, start) };
+    const batching: Batching = {
+      name,
+      size,
+      wait,
+      concurrency,
+      restartWait,
+      run: runBatch.bind(null, start),
+    };
     return (execution) => execution.run(takePart(execution, batching));
   },
   withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),

@@ -50,6 +50,8 @@ export class Batcher {
   private readonly running = new Map<number, readonly Member[]>();
   private inService = 0;
   private hasTimer = false;
+  /** Time before this instant does not count towards `wait`. */
+  private waitFrom: Instant = 0;
   private readonly meter: NodeMeter;
 
   constructor(
@@ -92,8 +94,8 @@ export class Batcher {
       const oldest = this.oldest();
       if (oldest === undefined) break;
       if (this.waiting < size && wait === Infinity) break;
-      const left =
-        this.waiting < size ? oldest.joinedAt + clock.inVirtualTime(wait) - this.world.kernel.now : 0;
+      const since = Math.max(oldest.joinedAt, this.waitFrom);
+      const left = this.waiting < size ? since + clock.inVirtualTime(wait) - this.world.kernel.now : 0;
       if (left > 0) {
         this.setTimer(Math.max(1, clock.onClock(left)));
         break;
@@ -193,6 +195,7 @@ export class Batcher {
     spans?.batches.ended(id);
     this.world.lineage?.ended(id);
     this.running.delete(id);
+    if (this.batching.restartWait) this.waitFrom = this.world.kernel.now;
     this.inService -= members.length;
     // Add the time that a full batch would have taken in addition: the time per item for each empty slot.
     this.meter.charge((outcome.itemTime * (size - members.length)) / size);
