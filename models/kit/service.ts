@@ -103,9 +103,15 @@ export const serviceResources = ({ threads, queueLimit, cores, discipline, ...re
 export const serviceDemand = (p: MeansOf<typeof serviceParams>, operation: string): Demand =>
   demand.use('threads', p.threads, 0, { during: p.operations(operation) });
 
-/** Serves a request, which holds a thread from its first step until its response, including while it waits. */
-export const serve = (request: Request, ctx: Ctx, caller?: Caller): Process =>
-  new Serving(request, ctx, caller);
+type OnResult = (result: CallResult) => void;
+
+/**
+ * Serves a request, which holds a thread from its first step until its response, including while it waits.
+ *
+ * @param onResult receives the result of the steps, unless the request is rejected or cancelled
+ */
+export const serve = (request: Request, ctx: Ctx, caller?: Caller, onResult?: OnResult): Process =>
+  new Serving(request, ctx, caller, onResult);
 
 const NO_THREAD = { ok: false, status: 'failed', error: 'no thread is free' } as const;
 
@@ -145,6 +151,7 @@ class Serving implements Process {
     private readonly request: Request,
     private readonly ctx: Ctx,
     private readonly caller: Caller | undefined,
+    private readonly onResult: OnResult | undefined,
   ) {}
 
   next(result?: unknown): ReturnType<Process['next']> {
@@ -169,6 +176,7 @@ class Serving implements Process {
     const step = this.steps.next(result);
     if (step.done !== true) return step;
     ctx.release('threads', this.thread!, 'finished');
+    this.onResult?.(step.value);
     ctx.respond(request, step.value);
     return DONE;
   }

@@ -5,6 +5,7 @@ import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
 import { deliveries } from './plugin/observer.js';
 import { products } from './plugin/products.js';
+import { honouredKeys } from './plugin/proposals.js';
 import { publish } from './plugin/publish.js';
 import { deliveryGuarantees } from './plugin/safeguards.js';
 import { queue } from './queue.js';
@@ -16,6 +17,7 @@ export const messaging = defineFamily({
   steps: [publish, ifRedelivered, ifFirstDelivery],
   expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
+  proposals: [honouredKeys],
   safeguards: [deliveryGuarantees],
   charts: [deliveriesChart],
   products,

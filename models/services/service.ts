@@ -1,16 +1,22 @@
 /** A service that runs the scenario's steps for each operation. The steps are implemented in `src/sim/steps`. */
 import {
+  change,
   choice,
+  defaultRules,
   demand,
+  duration,
   followsSchedule,
   holdsSessions,
   type Model,
+  orNone,
   type ParamsOf,
   type Request,
   SECOND,
   scalable,
   startsOperations,
+  withChanges,
 } from '../../src/model/index.js';
+import { KEY_IGNORED, serveOnce } from '../kit/idempotency.js';
 import {
   followSchedule,
   runTick,
@@ -21,15 +27,25 @@ import {
 } from '../kit/schedule.js';
 import { checkService, serve, serviceDemand, serviceParams, serviceResources } from '../kit/service.js';
 
-const params = {
+const definitions = {
   ...serviceParams,
   schedule: scheduleParam,
+  idempotencyKeyTtl: orNone(
+    duration(
+      'none',
+      'Time for which an idempotency key is stored. A retry or a redelivered message within this time gets the first response, and the steps do not run again. With none, the service is not idempotent',
+      { unlimited: true },
+    ),
+    0,
+  ),
   kind: choice(
     ['service', 'balancer', 'cache', 'store', 'queue'],
     'service',
     'The kind of component that the service stands for. It selects only the icon and colour in the system diagram',
   ),
 };
+
+const params = withChanges(definitions, { idempotencyKeyTtl: change.more('safety') });
 
 interface Service {
   readonly params: typeof params;
@@ -51,6 +67,7 @@ export const service: Model<Service> = {
   callees: ['named'],
   traits: [
     scalable(true),
+    defaultRules({ events: () => ({ idempotencyKeyTtl: KEY_IGNORED }) }),
     holdsSessions(({ operations }: ParamsOf<typeof params>) => operations.operations.includes('connect')),
     startsOperations((p) => Object.keys(p.schedule ?? {})),
     followsSchedule((p) => (p.schedule ?? {}) as Schedule),
@@ -72,7 +89,8 @@ export const service: Model<Service> = {
     return null;
   },
   on: {
-    request: (_state, request, ctx) => serve(request, ctx),
+    request: (_state, request, ctx) =>
+      ctx.params.idempotencyKeyTtl > 0 ? serveOnce(request, ctx) : serve(request, ctx),
     schedule: (_state, { operation }, ctx) => followSchedule(operation, ctx),
     tick: (_state, { request }, ctx) => runTick(request, ctx),
   },

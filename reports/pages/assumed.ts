@@ -50,6 +50,8 @@ function textOf(
       return `${assumption}: it rejected ${requests}`;
     case 'sent to a node that is down':
       return `${assumption}, without health checks: ${requests} went to a node that was down`;
+    case 'held memory':
+      return `${assumption}: requests used this memory while they waited for a thread, up to ${number} at a node`;
     case 'event':
       return `${assumption}: ${event} (${number} per run)`;
     case 'waited':

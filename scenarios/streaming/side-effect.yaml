@@ -3,7 +3,7 @@
 # For each order, billing charges a card and publishes an invoice in a transaction. It crashes 30 ms after an order
 # has arrived, when the card is charged (10 ms) but the transaction is still open (60 ms). The invoice is aborted, and the
 # order is processed again. A transaction cannot undo a call to another system, so one card of 19 is charged twice.
-# Only the provider can prevent that, by recognising the order. Without the call, no order has an effect twice.
+# Only the provider can prevent that, with `idempotencyKeyTtl`. Without the call, no order has an effect twice.
 #
 #     foretell run scenarios/streaming/side-effect.yaml
 #     foretell hunt scenarios/streaming/side-effect.yaml --set 'faults=[]'

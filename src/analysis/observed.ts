@@ -24,6 +24,19 @@ export interface Observed {
 
 export const keyOf = ({ kind, name }: Recording): string => `${kind} ${name}`;
 
+/** How often an observer saw the default of a group's parameter act. */
+interface ObservedEvidence {
+  readonly group: string;
+  readonly name: string;
+  readonly value: number;
+}
+
+/** The key of the evidence of all observers. */
+export const EVIDENCE = 'evidence';
+
+export const evidenceIn = ({ observed }: Observed) =>
+  (observed.get(EVIDENCE) ?? []) as readonly ObservedEvidence[];
+
 export const isRecorded = ({ observed }: Observed, recording: Recording): boolean =>
   observed.has(keyOf(recording));
 

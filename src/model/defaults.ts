@@ -5,7 +5,7 @@ type Values = Readonly<Record<string, unknown>>;
 
 /** How a run shows that a parameter acted. */
 export type Evidence =
-  /** The model records this counter or `sometimes` condition. */
+  /** The model records this counter or `sometimes` condition, or an observer reports it as `evidence`. */
   | string
   /** The parameter is the timeout of the requests, or of the handshakes, to the groups that these parameters name. */
   | { readonly timeoutOf: readonly string[]; readonly isHandshake?: true }

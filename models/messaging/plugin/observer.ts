@@ -24,6 +24,7 @@ import {
   type ObservedRun,
   put,
 } from '../../../src/plugin.js';
+import { deduplicated, KEY_IGNORED } from '../../kit/idempotency.js';
 import {
   brokerTrait,
   type Dropped,
@@ -39,6 +40,9 @@ import type { Cause, Entry, Seen } from './observer/types.js';
 /** The history of the messages of each subscription. */
 export const deliveries = defineObserver('messaging/deliveries', (run) => new Deliveries(run));
 
+export const forbidsDuplicates = (expectation: object): boolean =>
+  'kind' in expectation && expectation.kind === 'no-duplicates';
+
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
   private readonly entries = new Map<ObservedGroup, Map<number, Entry>>();
@@ -48,6 +52,8 @@ class Deliveries implements Observation<readonly Flow[]> {
   private readonly uncommitted = new Map<string, Seen[]>();
   /** The consumer nodes whose work on a message has led to a publish. */
   private readonly relays = new Set<string>();
+  /** For each group, how often a key took effect again. It is counted only if an expectation forbids duplicates. */
+  private readonly ignoredKeys: Map<string, number> | undefined;
   private position = 0;
   /**
    * A request counts as lost if it has not arrived after this much time without faults. The limit grows with the
@@ -60,6 +66,7 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   constructor(private readonly run: ObservedRun) {
     this.sources = run.expectations.flatMap((each: { readonly source?: string }) => each.source ?? []);
+    this.ignoredKeys = run.expectations.some(forbidsDuplicates) ? new Map() : undefined;
     for (const group of run.groups.values())
       if (brokerTrait.of(group.model) !== undefined || this.sources.includes(group.name))
         this.entries.set(group, new Map());
@@ -81,11 +88,16 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   emitted(node: Node, channel: Channel<unknown>, event: unknown): void {
     if (channel.name === handled.name) this.handled(node, event as Handled);
+    if (channel.name === deduplicated.name) noteDeduplicated(this.open.get(event as number));
     if (channel.name !== dropped.name) return;
     const { group, name } = node;
     const { id, why, subscription } = event as Dropped;
     const entry = this.entries.get(group)?.get(id);
     entry?.drops.push({ ...this.now(), node: name, why, subscription });
+  }
+
+  evidence() {
+    return [...(this.ignoredKeys ?? [])].map(([group, value]) => ({ group, name: KEY_IGNORED, value }));
   }
 
   finish(faults: readonly FaultRecord[]): readonly Flow[] {
@@ -147,17 +159,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const delivered = isDelivery ? this.entry(sender.group, request, messageId, messageId) : undefined;
     const isEffect = parent?.isDelivery === true && !this.run.kinds.isRead(f);
     if (isEffect) parent.transfer.effects ??= [];
-    const transfer: Seen['transfer'] = {
-      from: sender.name,
-      to: receiver.name,
-      sent: this.now(),
-      receipts: 0,
-      response: undefined,
-      status: undefined,
-      error: undefined,
-      redelivered: delivery?.redelivered === true,
-      effects: undefined,
-    };
+    const transfer = transferOf(sender, receiver, this.now(), delivery?.redelivered === true);
     const name = `${receiver.group.name}.${f}`;
     const changes = !isDelivery && !isInternal && parent?.cause !== undefined && !this.run.kinds.isRead(f);
     const effects = isEffect
@@ -173,7 +175,10 @@ class Deliveries implements Observation<readonly Flow[]> {
       isDelivery,
       effect: effects && { name, of: effects },
       onBehalfOf: effects && !isEffect && isStateless(sender) ? parent : undefined,
-      cause: isDelivery ? { delivery: transfer } : parent?.cause,
+      operationSeed,
+      hasKey: !request.keyless,
+      relayed: !isDelivery && parent?.operationSeed === operationSeed ? parent : undefined,
+      cause: delivered ? { delivery: transfer, message: delivered } : parent?.cause,
       attempt: changes
         ? {
             name,
@@ -209,9 +214,23 @@ class Deliveries implements Observation<readonly Flow[]> {
     transfer.status = status;
     transfer.error = error;
     if (seen.onBehalfOf && (status === 'ok' || status === 'no')) seen.onBehalfOf.isPassedOn = true;
-    if (status === 'ok' && !seen.isPassedOn && effect?.of.includes(effect.name) === false)
-      effect.of.push(effect.name);
-    if (status === 'ok') noteRepeat(seen);
+    if (status !== 'ok' || seen.isDeduplicated) return;
+    if (!seen.isPassedOn && effect !== undefined) {
+      if (!effect.of.includes(effect.name)) effect.of.push(effect.name);
+      this.noteKey(seen);
+    }
+    noteRepeat(seen);
+  }
+
+  private noteKey({ cause, receiver, operationSeed, hasKey }: Seen): void {
+    const { ignoredKeys } = this;
+    if (ignoredKeys === undefined || cause === undefined || !hasKey) return;
+    const { name } = receiver.group;
+    const key = `${name} ${operationSeed}`;
+    cause.message.applied ??= new Map();
+    const { applied } = cause.message;
+    if ((applied.get(key) ?? put(applied, key, cause)) !== cause)
+      ignoredKeys.set(name, (ignoredKeys.get(name) ?? 0) + 1);
   }
 
   private isPublish(group: ObservedGroup, request: Request): boolean {
@@ -237,6 +256,28 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   private now(): Moment {
     return { at: this.run.now(), position: this.position++ };
+  }
+}
+
+const transferOf = (sender: Node, receiver: Node, sent: Moment, redelivered: boolean): Seen['transfer'] => ({
+  from: sender.name,
+  to: receiver.name,
+  sent,
+  receipts: 0,
+  response: undefined,
+  status: undefined,
+  error: undefined,
+  redelivered,
+  effects: undefined,
+});
+
+function noteDeduplicated(request: Seen | undefined): void {
+  for (let seen = request; seen !== undefined; seen = seen.relayed) {
+    // An empty list keeps the acknowledgement from counting as the effect.
+    if (seen.isDelivery) seen.transfer.effects ??= [];
+    // If the network has duplicated the request, its first copy may still take effect.
+    if (seen.transfer.receipts > 1) return;
+    seen.isDeduplicated = true;
   }
 }
 

@@ -4,6 +4,7 @@ import { list, number, oneOf, record, type TypeOf, text } from './definition.js'
 /** What an unstated value did, in the order in which results list them. */
 export const EFFECTS = [
   'timed out',
+  'held memory',
   'rejected',
   'sent to a node that is down',
   'used hardware',
@@ -23,7 +24,7 @@ const assumedValue = record('An unstated value that acted.', {
   event: text('For the effect `event`, the name under which the model records it.').exactOptional(),
   at: text('In a search, the tested value at which it acted, if that is not the answer.').exactOptional(),
   amount: number(
-    'The mean over the runs. It is a number of requests or events in a whole run, including the warm-up for timeouts. For `waited` it is the mean queue length, for an unlimited capacity the mean units in use at the busiest node, and for `load` it is 1.',
+    'The mean over the runs. It is a number of requests or events in a whole run, including the warm-up for timeouts. For `waited` it is the mean queue length, for `held memory` the longest queue of a node, for an unlimited capacity the mean units in use at the busiest node, and for `load` it is 1.',
   ),
 });
 

@@ -63,7 +63,9 @@ const heap = record('Present if the nodes collect garbage.', {
 });
 
 const room = record('Present if work needs memory under a limit, and some arrived after the warm-up.', {
-  fits: count('The number of requests, records and jobs that one node can hold, at its fullest.'),
+  fits: count(
+    'The number of requests, records and jobs that one node can hold, at its fullest. Waiting ones count in proportion to their memory.',
+  ),
   held: count('The most that one node held.'),
   arrivals: list(
     'How often arriving work left room for no further piece of work, for one, for two, and so on.',
@@ -82,6 +84,9 @@ const memory = record('Present if the scenario states how much memory the nodes 
   leak: record(
     'The leak that ends first, among the nodes that are running at the end and have never been killed. If there is none, a leak that a crash has interrupted.',
     leakFields,
+  ).exactOptional(),
+  waiting: count(
+    'The most requests, records and jobs that waited for a thread at one node. Absent if none did.',
   ).exactOptional(),
   room: room.exactOptional(),
   heap: heap.exactOptional(),

@@ -1,6 +1,7 @@
 /** Measures what the unstated values of a scenario did in one run. */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
+import { evidenceIn } from '../../analysis/observed.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -21,6 +22,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return {};
     case 'load':
       return { load: 1 };
+    case 'waiting memory':
+      return { 'held memory': record.pods?.find((of) => of.group === group)?.memory?.waiting ?? 0 };
     case 'shedding':
       return { rejected: failed('shed', () => true) };
     case 'balancer':
@@ -35,7 +38,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
     case 'event': {
       const counters = record.counters.filter((each) => each.name === watch.name && isOwn(each));
       const condition = record.conditions.find((of) => of.group === group && of.condition === watch.name);
-      return { event: condition?.times ?? sumOf(counters, ({ value }) => value) };
+      const observed = evidenceIn(record).filter((of) => of.group === group && of.name === watch.name);
+      return { event: condition?.times ?? sumOf([...counters, ...observed], ({ value }) => value) };
     }
     case 'unlimited': {
       const nodes = record.audits.filter((each) => each.resource === watch.resource && isOwn(each));

@@ -1,12 +1,15 @@
 /** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
 import type { Node } from '../../language/document.js';
+import { printMemory } from '../../language/pod-quantity.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { isNull, type PathProblem } from '../../language/section.js';
 import { consumerParamsOf } from '../../model/extensions.js';
+import { THREADS } from '../../sim/pods/resources.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { groupsCalledBy } from '../called-groups.js';
 import { isStatistical } from '../expectations/bounded.js';
-import type { Scenario } from '../scenario.js';
+import { visible } from '../read/params.js';
+import type { NodeGroup, Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
 import { withUnstated } from './apply.js';
@@ -43,6 +46,7 @@ export function withOrdinaryDefaults(
     ...keys.unstated,
     ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
     ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
+    ...nodes.flatMap((each) => unstatedMemory(each, modelOf)),
   ];
   return {
     scenario: withUnstated(scenario, unstated),
@@ -70,6 +74,16 @@ function unstatedLoad(
   return [
     ...entry('maxInFlight', String(maxInFlight), 'shedding'),
     ...(isMixed ? entry('operations', `{ ${shares.join(', ')} }`, 'load') : []),
+  ];
+}
+
+function unstatedMemory({ name, params, runtime }: NodeGroup, modelOf: ModelOf): readonly Unstated[] {
+  const { perRequest = 0, perWaiting } = runtime?.memory ?? {};
+  if (perRequest === 0 || perWaiting !== undefined) return [];
+  if (modelOf(name).resources?.(visible(params))[THREADS] === undefined) return [];
+  const path = ['runtime', 'memory', 'perWaiting'];
+  return [
+    { section: 'nodes', group: name, path, text: printMemory(perRequest), watch: { kind: 'waiting memory' } },
   ];
 }
 

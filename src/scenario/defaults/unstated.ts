@@ -35,7 +35,9 @@ export type Watch =
     }
   /** A node uses more than one unit of an unlimited resource on average. */
   | { readonly kind: 'unlimited'; readonly resource: string; readonly isHardware: boolean }
-  /** The model records this counter or condition. */
+  /** Work uses memory while it waits for a thread. */
+  | { readonly kind: 'waiting memory' }
+  /** The model records this counter or condition, or an observer reports it. */
   | { readonly kind: 'event'; readonly name: string }
   /** The value describes the load, so it acts in every run. */
   | { readonly kind: 'load' };

@@ -20,11 +20,15 @@ export function readMemoryUse(
   context: ScenarioContext,
   node: Node,
   path: string,
-  { model, limit = Infinity }: { readonly model: AnyModel; readonly limit: number | undefined },
+  {
+    model,
+    hasThreads,
+    limit = Infinity,
+  }: { readonly model: AnyModel; readonly hasThreads: boolean; readonly limit: number | undefined },
 ): MemoryUse {
   const read = readFields(context, node, path, memoryUseFields, node.offset);
-  const { base = 0, perRequest = 0, leak } = read.values;
-  const report = (key: 'base' | 'perRequest', expected: string, hint: string) =>
+  const { base = 0, perRequest = 0, perWaiting, leak } = read.values;
+  const report = (key: 'base' | 'perWaiting', expected: string, hint: string) =>
     context.report(read.node(key)!, join(path, key), { expected, received: received(read.node(key)!), hint });
   if (hostsNodes.of(model) !== undefined)
     reportNoEffect(context, node, path, {
@@ -46,8 +50,16 @@ export function readMemoryUse(
     report('base', 'at least 1Mi', 'a number without a unit is in bytes; write it as in 128Mi');
   if (model.program !== undefined)
     reportNoEffect(context, read.node('perRequest'), join(path, 'perRequest'), NOT_COUNTED);
+  if (!hasThreads)
+    reportNoEffect(context, read.node('perWaiting'), join(path, 'perWaiting'), {
+      needs: 'a model with threads, such as service',
+      hint: 'perRequest applies to all work of this group; remove this setting',
+      causes: [],
+    });
+  else if (perWaiting !== undefined && perWaiting > perRequest)
+    report('perWaiting', 'at most perRequest', 'perRequest is the whole memory of a running request');
   checkLeak(context, read.node('leak'), join(path, 'leak'), leak, model);
-  return { base, perRequest, leak };
+  return { base, perRequest, ...(perWaiting !== undefined && { perWaiting }), leak };
 }
 
 const BASE_MIN = 1024 * 1024;

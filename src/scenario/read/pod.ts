@@ -12,6 +12,7 @@ import {
   type Runtime,
   resourcesFields,
   runtimeFields,
+  THREADS,
 } from '../../sim/pods/resources.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { NodeGroup } from '../node-group.js';
@@ -25,6 +26,7 @@ interface Owner {
   readonly model: AnyModel;
   /** The resource at which the model uses the CPU, if it has one. */
   readonly cores: Resource | undefined;
+  readonly hasThreads: boolean;
 }
 
 export function readPod(
@@ -36,7 +38,8 @@ export function readPod(
   const resources = section.node('resources');
   const runtime = section.node('runtime');
   if ((resources ?? runtime) === undefined) return {};
-  const owner = { path, model, cores: model.resources?.(visible(params))[CORES] };
+  const declared = model.resources?.(visible(params)) ?? {};
+  const owner = { path, model, cores: declared[CORES], hasThreads: THREADS in declared };
   const amounts = resources && readResources(context, resources, owner);
   return {
     ...(amounts && { resources: amounts }),
@@ -107,7 +110,7 @@ function readRuntime(context: ScenarioContext, node: Node, owner: Owner, resourc
       hint: 'with time slicing, no work waits for a core; remove one of the two settings',
     });
   const memory = read.node('memory');
-  const limited = { model: owner.model, limit: resources?.limits.memory };
+  const limited = { ...owner, limit: resources?.limits.memory };
   const use = memory && readMemoryUse(context, memory, join(path, 'memory'), limited);
   const gc = read.node('gc');
   return {

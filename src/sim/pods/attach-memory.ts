@@ -13,7 +13,7 @@ import { Headroom } from './headroom.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
 import { MemoryUsage } from './memory-usage.js';
-import type { PodSpec } from './resources.js';
+import { type PodSpec, THREADS } from './resources.js';
 import { Restarts } from './restarts.js';
 
 type Spec = PodSpec & { readonly versions?: readonly { readonly defects: Defects }[] | undefined };
@@ -45,7 +45,8 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
   kernel.describe(event, { describe: (id) => `${nodes[id]!.name} may run out of memory` });
   const heapLimit = heaps?.spec.limit ?? Infinity;
   const isLimited = Math.min(limit, heapLimit) < Infinity;
-  const settings = { ...use, limit, heapLimit };
+  const threads = group.model!.resources?.(nodes[group.members[0]!]!.ctx.params)[THREADS];
+  const settings = { ...use, limit, heapLimit, limitsThreads: Number.isFinite(threads?.servers) };
   const headroom = isLimited && use.perRequest > 0 ? new Headroom(world.measures.timing!) : undefined;
   const all = group.members.map((id) => {
     const node = nodes[id]!;
@@ -74,10 +75,12 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
       exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
     };
     const room = headroom?.record();
+    const waiting = all.reduce((most, { memory }) => Math.max(most, memory.waitingMax), 0);
     const memory = {
       limit_bytes: limit < Infinity ? limit : null,
       ...usage.course(),
       ...(leak && { leak }),
+      ...(waiting > 0 && { waiting }),
       ...(room && { room }),
       ...(heaps && { heap: heaps.record() }),
     };

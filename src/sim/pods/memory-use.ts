@@ -16,8 +16,14 @@ export interface Leak {
 export interface MemoryUse {
   readonly base: number;
   readonly perRequest: number;
+  /** Replaces `perRequest` for work that holds no thread. It is at most `perRequest`. */
+  readonly perWaiting?: number;
   readonly leak: Leak | undefined;
 }
+
+/** The share of `perRequest` that waiting work uses. */
+export const waitingShareOf = ({ perRequest, perWaiting = perRequest }: MemoryUse): number =>
+  perWaiting < perRequest ? perWaiting / perRequest : 1;
 
 const PERIODS = { s: SECOND, min: 60 * SECOND, h: 3600 * SECOND, d: 86_400 * SECOND } satisfies Record<
   string,
@@ -53,13 +59,17 @@ export const memoryUseFields = {
   perRequest: memoryField(
     'The memory for each request, record or scheduled job that is in progress or queued at the node. The default is 0.',
   ).optional(),
+  perWaiting: memoryField(
+    'The memory for each request, record or scheduled job that waits for one of the `threads`, in place of `perRequest`. With 0, only running work uses memory, so a concurrency limit or semaphore bounds it. The default is `perRequest`.',
+  ).optional(),
   leak: leakField('Memory that is freed only when the process ends.'),
 };
 
 export const printLeak = (leak: Leak | undefined) => leak && `${printMemory(leak.bytes)}/${leak.per}`;
 
-export const printMemoryUse = ({ base, perRequest, leak }: MemoryUse) => ({
+export const printMemoryUse = ({ base, perRequest, perWaiting, leak }: MemoryUse) => ({
   base: printMemory(base),
   perRequest: perRequest === 0 ? undefined : printMemory(perRequest),
+  perWaiting: perWaiting === undefined ? undefined : printMemory(perWaiting),
   leak: printLeak(leak),
 });

@@ -11,6 +11,7 @@ import type { MemoryHost, Node, NodeMemory } from '../world/node.js';
 import { type Headroom, NEAR } from './headroom.js';
 import type { MemoryUsage } from './memory-usage.js';
 import { leakPerRequest, leakRate, type MemoryUse } from './memory-use.js';
+import { THREADS } from './resources.js';
 
 export interface MemoryPort {
   readonly kernel: Kernel;
@@ -27,6 +28,8 @@ export interface MemorySettings extends MemoryUse {
   readonly limit: number;
   /** `Infinity` without a garbage collector. */
   readonly heapLimit: number;
+  /** Whether the node has a limited number of threads. */
+  readonly limitsThreads: boolean;
 }
 
 /** The rate of a leak in bytes per ns at the mean load so far, and the instant at which it alone fills the limit. */
@@ -37,10 +40,14 @@ interface Forecast {
 }
 
 export class Memory implements NodeMemory {
+  readonly resource: string | undefined;
+  /** The most work that has waited at one time. */
+  waitingMax = 0;
   private isRunning = false;
   /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
   private open = 0;
   private buffered = 0;
+  private busyThreads = 0;
   /** When the last pieces of work left the node, as a ring, and how many have left it. */
   private readonly departures = Array.from({ length: NEAR }, () => -Infinity);
   private departed = 0;
@@ -59,7 +66,9 @@ export class Memory implements NodeMemory {
   /** The bytes that `host` counts for this process. */
   private hosted = 0;
   /** Set when the process must end, with the work that it held at that moment. */
-  private end: { readonly cause: Kill['cause']; readonly requests: number } | undefined = undefined;
+  private end:
+    | { readonly cause: Kill['cause']; readonly requests: number; readonly bytes: number }
+    | undefined = undefined;
   /** The forecast of the last process that leaked, at the instant when it ended. */
   private interrupted: { readonly at: Instant; readonly forecast: Forecast } | undefined = undefined;
 
@@ -67,13 +76,29 @@ export class Memory implements NodeMemory {
     private readonly port: MemoryPort,
     private readonly node: Node,
     private readonly settings: MemorySettings,
-  ) {}
+  ) {
+    this.resource = settings.limitsThreads ? THREADS : undefined;
+  }
 
   live(): number {
     if (!this.isRunning) return 0;
-    const { base, perRequest } = this.settings;
     const since = this.port.kernel.now - this.at;
-    return base + perRequest * (this.open + this.buffered) + this.leaked + this.leakPerNs * since;
+    return this.settings.base + this.heldBytes() + this.leaked + this.leakPerNs * since;
+  }
+
+  private waiting(): number {
+    return this.buffered + (this.settings.limitsThreads ? Math.max(0, this.open - this.busyThreads) : 0);
+  }
+
+  private heldBytes(): number {
+    const { perRequest, perWaiting } = this.settings;
+    const all = perRequest * (this.open + this.buffered);
+    return perWaiting === undefined ? all : all - (perRequest - perWaiting) * this.waiting();
+  }
+
+  /** The work that the node holds, in whole multiples of `perRequest`. */
+  private pieces(): number {
+    return Math.floor(this.heldBytes() / this.settings.perRequest);
   }
 
   used(): number {
@@ -141,10 +166,18 @@ export class Memory implements NodeMemory {
     if (this.isRunning) this.doom('heap');
   }
 
-  change(open: number, received: number): void {
+  setBusyThreads(count: number): void {
+    if (this.settings.perWaiting === undefined || !this.isRunning) {
+      this.advance();
+      this.busyThreads = count;
+    } else this.change(0, 0, count);
+  }
+
+  change(open: number, received: number, busyThreads = this.busyThreads): void {
     const { node } = this;
     this.advance();
-    const before = this.open + this.buffered;
+    const before = this.pieces();
+    this.busyThreads = busyThreads;
     this.open += open;
     this.received += received;
     this.leaked += received * this.leakPerRequest;
@@ -157,7 +190,7 @@ export class Memory implements NodeMemory {
 
   private noteRoom(headroom: Headroom, before: number): void {
     const { departures, at } = this;
-    const held = this.open + this.buffered;
+    const held = this.pieces();
     for (let left = Math.min(NEAR, before - held); left > 0; left--) departures[this.departed++ % NEAR] = at;
     if (held <= before || !this.isRunning) return;
     const { limit, heapLimit, perRequest } = this.settings;
@@ -176,8 +209,7 @@ export class Memory implements NodeMemory {
     this.advance();
     this.check();
     if (this.end === undefined) return;
-    const { cause, requests } = this.end;
-    const held_bytes = requests * this.settings.perRequest;
+    const { cause, requests, bytes: held_bytes } = this.end;
     const memory = {
       requests: held_bytes > 0 ? requests : 0,
       held_bytes,
@@ -219,7 +251,10 @@ export class Memory implements NodeMemory {
     const slope = grown === 0 ? 0 : (this.used() - before) / (now - this.at);
     this.port.usage.add(this.at, now, before, slope);
     this.port.gauge.add(this.at, now, before, slope);
-    if (now > this.at) this.port.headroom?.holds(this.open + this.buffered);
+    if (now > this.at) {
+      this.port.headroom?.holds(this.pieces());
+      this.waitingMax = Math.max(this.waitingMax, this.waiting());
+    }
     this.leaked += grown;
     this.at = now;
     if (grown > 0) this.updateHost();
@@ -239,7 +274,7 @@ export class Memory implements NodeMemory {
 
   /** The kill comes 1 ns later, so that requests which the node rejects as they arrive do not count. */
   private doom(cause: Kill['cause']): void {
-    this.end ??= { cause, requests: this.open + this.buffered };
+    this.end ??= { cause, requests: this.open + this.buffered, bytes: this.heldBytes() };
     this.wakeAt(Math.min(this.timerAt, this.port.kernel.now + 1));
   }
 

@@ -32,6 +32,8 @@ export interface PodSpec {
 
 /** The resource of a model at which its nodes use the CPU. */
 export const CORES = 'cores';
+/** The resource that work holds while it runs. */
+export const THREADS = 'threads';
 /** The resource that stands for the quota. */
 export const CPU_LIMIT = 'CPU limit';
 export const MEMORY = 'memory';

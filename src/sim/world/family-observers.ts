@@ -1,6 +1,6 @@
 /** Records the channels and runs the observers that the expectations and charts of one run need. */
 
-import { type Emitted, keyOf, type Observed, type Recording } from '../../analysis/observed.js';
+import { type Emitted, EVIDENCE, keyOf, type Observed, type Recording } from '../../analysis/observed.js';
 import type { FaultRecord } from '../../analysis/run-record.js';
 import { isOwnKey } from '../../language/keys/own.js';
 import type { Channel } from '../../model/extensions.js';
@@ -63,7 +63,9 @@ export class FamilyObservers {
 
   finish(faults: readonly FaultRecord[]): Observed['observed'] {
     const { channels, observers } = this.wanted;
-    return new Map([
+    const evidence = this.running.flatMap((each) => each.evidence?.() ?? []);
+    return new Map<string, unknown>([
+      ...(evidence.length > 0 ? [[EVIDENCE, evidence] as const] : []),
       ...channels.map((channel) => [keyOf(channel), this.channels.get(channel.name)] as const),
       ...observers.map(({ observer }, i) => [keyOf(observer), this.running[i]!.finish(faults)] as const),
     ]);

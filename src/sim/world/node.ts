@@ -258,6 +258,9 @@ export interface NodeMemory {
   setLeak(perNs: number, perRequest: number): void;
   /** The node holds `open` more pieces of work, or fewer if it is negative, and has received this many new ones. */
   change(open: number, received: number): void;
+  /** The resource that work holds while it runs, if it is limited. It reports to {@link setBusyThreads}. */
+  readonly resource: string | undefined;
+  setBusyThreads(count: number): void;
   /** Counts the use of the process towards this machine. Call it while the node is down, or before it has any work. */
   moveTo(host: MemoryHost): void;
 }

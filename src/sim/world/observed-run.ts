@@ -60,6 +60,8 @@ export interface Observation<Result> {
   emitted?(node: ObservedNode, channel: Channel<unknown>, event: unknown): void;
   /** A node has crashed or been removed, has been paused, or has resumed. */
   changed?(node: ObservedNode): void;
+  /** Called once, after the run. Counts the events of `DefaultRules.events` that a model does not record itself. */
+  evidence?(): readonly { readonly group: string; readonly name: string; readonly value: number }[];
   /** Called once, after the run. Returns plain data, which expectations and charts read with `resultOf`. */
   finish(faults: readonly FaultRecord[]): Result;
 }

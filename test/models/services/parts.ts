@@ -39,7 +39,7 @@ export const parts: Parts = [
         resources: { limits: { cpu: `${millicores}m`, memory: '1Gi' } },
         runtime: {
           scheduling: site.between(0, 1) === 0 ? 'run-to-completion' : 'time-slicing',
-          memory: { base: '100Mi', perRequest: '64Ki' },
+          memory: { base: '100Mi', perRequest: '64Ki', perWaiting: '16Ki' },
         },
       };
       return {
@@ -60,7 +60,7 @@ export const parts: Parts = [
       const fixed = full / 2;
       const perItem = full / 2 / size;
       const batch = {
-        [`batch(size=${size}, concurrency=${concurrency})`]: [
+        [`batch(size=${size}, concurrency=${concurrency}, restartWait=${size > 4})`]: [
           `wait ${time(fixed)} + ${time(perItem)} per item`,
         ],
       };
@@ -170,7 +170,9 @@ export const parts: Parts = [
     build(site, next) {
       const { each, work } = sized(site, next.latency);
       return {
-        nodes: { [site.name]: serviceOf(work, next, { threads: each, discipline: 'fair' }) },
+        nodes: {
+          [site.name]: serviceOf(work, next, { threads: each, discipline: 'fair', idempotencyKeyTtl: '1h' }),
+        },
         latency: work + next.latency,
         resource: { group: site.name, resource: 'threads' },
       };

@@ -1,6 +1,7 @@
 /** Memory, kills and restarts, against arithmetic. */
 import { describe, expect, test } from 'vitest';
 import { reasonText } from '../../../reports/reason-text.js';
+import { assumedIn } from '../../../src/experiment/evaluate/assumed.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
@@ -8,7 +9,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { S } from '../../support/scenario.js';
-import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
+import { models, type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';
 
 const MI = 2 ** 20;
 
@@ -65,6 +66,7 @@ describe('a node holds', () => {
     const burst = {
       'nodes.api.params.threads': '2',
       'clients.users.arrivals': 'poisson(150/s, batch=150)',
+      'clients.users.until': '100ms',
       duration: '3s',
     };
     const killsWith = (queueLimit: string) =>
@@ -336,4 +338,37 @@ test.each([
   const [problem] = read.ok ? [] : read.problems;
   expect(problem?.path).toBe(path);
   expect(`${problem?.expected} ${problem?.hint}`).toContain(words);
+});
+
+describe('with perWaiting', () => {
+  const RENDER = textOf('services/render-semaphore.yaml');
+  const WAITING = 'nodes.render.runtime.memory.perWaiting';
+
+  test('waiting requests use that amount, and running ones perRequest', () => {
+    const queue = { 'nodes.api.params.threads': '2', 'nodes.api.params.queueLimit': '20' };
+    expect(heldIn({ ...queue, 'nodes.api.runtime.memory.perWaiting': '256Ki' })).toBe(2 + 20 / 4);
+  });
+
+  test('a concurrency limit prevents the kill', () => {
+    expect(podOf(RENDER)).toMatchObject({ restarts: 0, memory: { peak_bytes: 730 * MI } });
+    for (const threads of ['10', 'unlimited'])
+      expect(podOf(RENDER, { 'nodes.render.params.threads': threads }).restarts).toBeGreaterThan(0);
+  });
+
+  test('the default is named only if requests waited', () => {
+    const isNamed = (threads: string) => {
+      const { scenario } = evaluated(RENDER, { [WAITING]: 'null', 'nodes.render.params.threads': threads });
+      const { assumed = [] } = assumedIn(scenario, [runOne(scenario, models, '1').summary]);
+      return assumed.some(({ setting }) => setting === WAITING);
+    };
+    expect([isNamed('6'), isNamed('100')]).toEqual([true, false]);
+  });
+
+  test('the value is printed, and may not exceed perRequest', () => {
+    const { scenario } = evaluated(RENDER);
+    expect(evaluated(printScenario(scenario, models)).scenario.nodes[0]!.runtime).toEqual(
+      scenario.nodes[0]!.runtime,
+    );
+    expect(parsed(RENDER, { [WAITING]: '81Mi' }).ok).toBe(false);
+  });
 });

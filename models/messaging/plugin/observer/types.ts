@@ -14,6 +14,8 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   readonly drops: (Drop & { readonly subscription: number | string | undefined })[];
   /** If the broker has topics, the topic of each publish. */
   topics?: readonly string[];
+  /** The delivery in which each idempotency key first took effect, as the group and the key. */
+  applied?: Map<string, Cause>;
 }
 
 /** A request that is waiting for its response. */
@@ -38,6 +40,12 @@ export interface Seen {
   readonly onBehalfOf: Seen | undefined;
   /** Set once a change on behalf of this request has been answered. That change, and not this request, is then the effect. */
   isPassedOn?: true;
+  /** Set if the receiver, or the service behind it, knew the idempotency key. The request then has no effect. */
+  isDeduplicated?: true;
+  readonly operationSeed: number;
+  readonly hasKey: boolean;
+  /** The request that a proxy passes on as this one. */
+  readonly relayed: Seen | undefined;
   /** The delivery that caused this request, through any number of services. A delivery is its own cause. */
   readonly cause: Cause | undefined;
   /**
@@ -49,6 +57,7 @@ export interface Seen {
 
 export interface Cause {
   readonly delivery: Seen['transfer'];
+  readonly message: Entry;
   /** For each call, the idempotency key of its first successful attempt. */
   succeeded?: Map<string, string>;
 }

@@ -14,21 +14,29 @@ import { modelOf } from '../../../scenario/model-of.js';
 import { deliveryLimitOf } from '../../../scenario/read/nodes.js';
 import { visible } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { waitingShareOf } from '../../../sim/pods/memory-use.js';
 
 type Room = NonNullable<NonNullable<PodUse['memory']>['room']>;
 
-/** Whether a prefetch, or threads with a limited queue, admit no more work than fits. */
+/** Whether a prefetch, or threads with a queue that is limited or uses no memory, admit no more work than fits. */
 export function isCapped(rooms: readonly Room[], group: NodeGroup, scenario: Scenario): boolean {
   const model = modelOf(scenario, group);
-  if (rooms.length === 0 || model === undefined || model.buffered !== undefined) return false;
+  if (rooms.length === 0 || model === undefined) return false;
+  const share = waitingShareOf(group.runtime!.memory!);
+  if (model.buffered !== undefined && share > 0) return false;
   const params = visible(group.params);
   const { threads } = model.resources?.(params) ?? {};
   const hasSchedule = Object.keys(followsSchedule.of(model)?.(params) ?? {}).length > 0;
   const targets = scenario.clients.map(({ target }) => target);
   const delivered = deliveryLimitOf(group, scenario.nodes, (each) => modelOf(scenario, each), targets);
-  const caps = [threads && threads.servers + threads.queueLimit, hasSchedule ? undefined : delivered?.count];
+  const servers = threads?.servers ?? Infinity;
+  const piecesOf = (count = Infinity) =>
+    count <= servers ? count : servers + (share === 0 ? 0 : share * (count - servers));
+  const caps = [threads && servers + threads.queueLimit, hasSchedule ? undefined : delivered?.count].map(
+    piecesOf,
+  );
   // A cap does not bind work that continues after its delivery has expired, or that waits for a paused node.
-  return caps.some((cap = Infinity) => rooms.every(({ held, fits }) => held <= cap && cap <= fits));
+  return caps.some((cap) => rooms.every(({ held, fits }) => held <= cap && cap <= fits));
 }
 
 /** Estimates the probability that a further run has a kill. Rare high levels and regular timing can each rule it out. */

@@ -3,7 +3,9 @@
 import { MEBIBYTE } from '../../../analysis/format.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 import { type AmountKind, amountText, ROUND_AMOUNTS } from '../../../scenario/swept-amount.js';
-import { CORES, CPU_LIMIT, MEMORY, MEMORY_HEADROOM } from '../../../sim/pods/resources.js';
+import { heapLimitOf } from '../../../sim/pods/heap.js';
+import { waitingShareOf } from '../../../sim/pods/memory-use.js';
+import { CORES, CPU_LIMIT, MEMORY, MEMORY_HEADROOM, THREADS } from '../../../sim/pods/resources.js';
 import type { Candidate } from './candidate.js';
 import { ladderOf } from './ladder.js';
 
@@ -26,6 +28,7 @@ export function podCandidates(group: NodeGroup, pathOf: PathOf): readonly Candid
   return [
     ...(ofCpu ? ofAmount(group, 'cpu', pathOf) : []),
     ...(ofMemory ? ofAmount(group, 'memory', pathOf) : []),
+    ...ofConcurrency(group, pathOf),
     ...ofThreads(group, pathOf),
   ];
 }
@@ -79,6 +82,28 @@ function ofAmount({ name, resources, runtime }: NodeGroup, kind: AmountKind, pat
     weight: 1,
   };
   return [more, less].filter(({ steps }) => steps.length > 0);
+}
+
+/** If waiting work uses less memory than running work, fewer threads need less memory. */
+function ofConcurrency(group: NodeGroup, pathOf: PathOf): Candidate[] {
+  const { name, params, resources, runtime } = group;
+  const threads = params[THREADS];
+  const use = runtime?.memory;
+  if (typeof threads !== 'number' || use === undefined || waitingShareOf(use) === 1) return [];
+  const limit = Math.min(resources?.limits.memory ?? Infinity, heapLimitOf(group) ?? Infinity);
+  const fits = Math.max(1, Math.floor((limit / MEMORY_HEADROOM - use.base) / use.perRequest));
+  if (fits >= threads) return [];
+  const subject = `the concurrency of ${name}`;
+  const value = threads < Infinity ? String(threads) : 'unlimited';
+  const steps = [...new Set([fits, Math.ceil(fits / 2)])].map((to) => ({
+    label: `limit ${subject} to ${to}`,
+    settings: [{ path: pathOf(`params.${THREADS}`), value: String(to) }],
+    factor: fits / to,
+  }));
+  const factor = { subject, role: 'setting', value, group: name } as const;
+  return [
+    { factor, against: ['overload', 'errors'], steps, direction: 'less', isStated: true, weight: WEIGHT },
+  ];
 }
 
 /** Time slicing lets short work pass long work. Fewer threads spend a quota more slowly, so its pauses are shorter. */

@@ -7,7 +7,7 @@ import { MIB } from '../../../sim/pods/collectors.js';
 import { PERIOD } from '../../../sim/pods/cpu.js';
 import { gcCostPerRequest, heapLimitOf, heapSpecOf, isExhausted } from '../../../sim/pods/heap.js';
 import { heapCycleOf, residentIn } from '../../../sim/pods/heap-cycle.js';
-import { CORES, CPU_LIMIT, MACHINE_CPU, MEMORY } from '../../../sim/pods/resources.js';
+import { CORES, CPU_LIMIT, MACHINE_CPU, MEMORY, THREADS } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
 import type { Awaited, Usage } from './visit.js';
 
@@ -70,7 +70,7 @@ export function usesOfWork(
   if (runtime?.memory === undefined) return [];
   const { base, perRequest } = runtime.memory;
   const limit = resources?.limits.memory ?? Infinity;
-  const each = (perRequest * time) / SECOND;
+  const each = (perRequest * Math.min(time, runningTimeMax(group, limit, rateOf))) / SECOND;
   const held = { unit: 'memory', per: 'node', isHeld: true, waitsFor, memory: { base, perRequest } } as const;
   // The mean over time would hide that a single request, however rare, does not fit.
   const alone = base + perRequest > limit && { each: 0, memory: { base: base + perRequest, perRequest: 0 } };
@@ -82,6 +82,14 @@ export function usesOfWork(
     { group, resource: HEAP, capacity: Math.min(limit, heapLimitOf(group.stated!)!), each, ...held },
     { group, resource: MEMORY, capacity: limit, each: 0, unit: 'memory', per: 'node', memory: resident },
   ];
+}
+
+/** If only running work uses memory and all threads fit, an overload of the threads does not fill the memory. */
+function runningTimeMax(group: Member, limit: number, rateOf: () => number): number {
+  const { base, perRequest, perWaiting } = group.stated!.runtime!.memory!;
+  if (perWaiting !== 0) return Infinity;
+  const threads = serversOf(group, THREADS);
+  return base + threads * perRequest <= limit ? (SECOND * threads * group.nodes) / rateOf() : Infinity;
 }
 
 /** The bytes that a long-running process with a garbage collector keeps resident, as at the start of a run. */
@@ -114,8 +122,10 @@ function usesOfGc(group: Member, rate: number, held: number): readonly PodUsage[
   ];
 }
 
-const coresOf = ({ model, stated }: Member): number =>
-  model!.resources?.(visible(stated!.params))[CORES]?.servers ?? Infinity;
+const coresOf = (group: Member): number => serversOf(group, CORES);
+
+const serversOf = ({ model, stated }: Member, resource: string): number =>
+  model!.resources?.(visible(stated!.params))[resource]?.servers ?? Infinity;
 
 const gcCostAt = cached((group: Member, live: number) => {
   const spec = heapSpecOf(group.stated!, coresOf(group))!;

@@ -3,7 +3,8 @@ import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
 import type { Policy } from '../../../model/policy.js';
-import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
+import { waitingShareOf } from '../../../sim/pods/memory-use.js';
+import { CORES, CPU_LIMIT, MEMORY, THREADS } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
 import { HEAP, machineUse, quotaUse, throttledTime, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
@@ -180,7 +181,11 @@ export function useLimits(at: DemandPosition, time: number): void {
   const { name, stated } = visit.group;
   const { memory, gc } = stated?.runtime ?? {};
   if (memory === undefined) return;
-  for (const usage of usesOfWork(visit.group, time, at.awaited, () => system.load(visit).rate()))
+  const share = waitingShareOf(memory);
+  const saved = share === 1 ? 0 : (1 - share) * system.waitFor({ group: visit.group, resource: THREADS });
+  for (const usage of usesOfWork(visit.group, Math.max(0, time - saved), at.awaited, () =>
+    system.load(visit).rate(),
+  ))
     use({ ...at, awaited: [] }, usage);
   if (gc !== undefined && memory.perRequest > 0)
     system.ignore('the growth of the heap under load', name, { resources: [MEMORY] });

@@ -12,7 +12,7 @@ import { type Duration, wholeNs } from '../../../kernel/time.js';
 import type { Occupancy, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Resource } from '../../../model/model.js';
-import type { CpuJobs, Node, NodeCpu } from '../node.js';
+import type { CpuJobs, Node, NodeCpu, NodeMemory } from '../node.js';
 import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
 import { Counters, type StationAudit } from './counters.js';
@@ -61,6 +61,7 @@ export class Station implements NodeResource, JobOwner {
   private readonly ordered: boolean;
   private order = 0;
   private readonly cpu: NodeCpu | undefined;
+  private readonly memory: NodeMemory | undefined;
   /** Whether the CPU is throttled. The jobs in service then count as waiting. */
   private isStalled = false;
   /** The jobs in service that the statistics know of. They lag behind `inService` while a job comes or goes. */
@@ -89,6 +90,7 @@ export class Station implements NodeResource, JobOwner {
       spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline, cpu);
     this.cpu = cpu;
+    this.memory = name === node.memory?.resource ? node.memory : undefined;
     if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers | ServersOnCpu);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
@@ -423,6 +425,7 @@ export class Station implements NodeResource, JobOwner {
     this.present += present;
     this.counted += serving;
     if (this.cpu !== undefined && present !== 0) this.cpu.count(present);
+    if (this.memory !== undefined && serving !== 0) this.memory.setBusyThreads(this.counted);
     // With more jobs in service than servers, the additional jobs do not count as busy servers.
     const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
     const busy = idle || this.isStalled ? 0 : serving;
