@@ -105,7 +105,8 @@ describe('a crash of a consumer that charges a card in a transaction', () => {
       shortfall: 'hunt',
       label: expect.stringContaining('the work of billing'),
     });
-    expect(result.diagnosis!.causes).toEqual([]);
+    expect(result.diagnosis!.causes).toMatchObject([[{ group: 'cards', role: 'setting' }]]);
+    expect(result.advice![0]!.set).toEqual({ 'nodes.cards.params.idempotencyKeyTtl': '24h' });
   });
 
   test('is not explained by an abort without transactions', async () => {
