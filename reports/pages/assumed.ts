@@ -1,6 +1,6 @@
 /** Words the values that a file does not state and that acted. Each line begins with the setting to write. */
-import { formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
-import type { Assumed } from '../../src/analysis/results/assumed.js';
+import { formatBitRate, formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
+import { type Assumed, isOfBandwidth } from '../../src/analysis/results/assumed.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 
 export const assumedTexts = (assumed: readonly Assumed[] = []): string[] =>
@@ -12,7 +12,8 @@ export function assumedTextsOfVariants(
   preposition: string,
 ): string[] {
   const all = variants.flatMap(({ text, assumed = [] }) => assumed.map((each) => ({ ...each, text })));
-  return [...groupedBy(all, ({ setting, effect }) => `${setting} ${effect}`).values()].map((alike) => {
+  const keyOf = (each: Assumed) => (isOfBandwidth(each) ? each.setting : `${each.setting} ${each.effect}`);
+  return [...groupedBy(all, keyOf).values()].map((alike) => {
     const most = greatest(alike, ({ amount }) => amount)!;
     const isSame = alike.length === variants.length && alike.every((each) => textOf(each) === textOf(most));
     return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${preposition} ${most.text})`}.`;
@@ -56,6 +57,9 @@ function textOf(
       return `${assumption}: ${event} (${number} per run)`;
     case 'waited':
       return `${assumption}: work waited, in a queue of ${number} on average`;
+    case 'sent':
+    case 'received':
+      return `${assumption}: a node ${effect} ${formatBitRate(amount)} on average`;
     case 'used':
     case 'used hardware':
       return `${assumption}: a node used ${number} on average`;

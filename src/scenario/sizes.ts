@@ -13,6 +13,7 @@ import {
   type Bandwidth,
   carriesData,
   type GroupSizes,
+  linkBetween,
   type Sizes,
   type SizeTable,
   UNNAMED,
@@ -67,6 +68,14 @@ export function bandwidthsIn({ nodes, network }: Scenario): Bandwidths | undefin
     nodes.flatMap(({ name, bandwidth }) => (bandwidth ? [[name, bandwidth] as const] : [])),
   );
   return ofGroups.size > 0 || Math.min(zone, region) < Infinity ? { ofGroups, zone, region } : undefined;
+}
+
+/** The names of all links between the regions of a scenario, or between the zones of each region. */
+export function linksIn({ regions = [] }: Scenario, level: 'zone' | 'region'): readonly string[] {
+  const sets = level === 'zone' ? regions.map(({ zones }) => zones) : [regions.map(({ name }) => name)];
+  return sets.flatMap((places) =>
+    places.flatMap((from) => places.flatMap((to) => (from === to ? [] : linkBetween(from, to)))),
+  );
 }
 
 /** The sizes of all node groups and client groups, or `undefined` if the scenario states no size and no bandwidth. */

@@ -1,11 +1,13 @@
 /** Measures what the unstated values of a scenario did in one run. */
+
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
-import { evidenceIn } from '../../analysis/observed.js';
+import { evidenceIn, isRecorded, resultOf } from '../../analysis/observed.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Unstated } from '../../scenario/defaults/unstated.js';
+import { TRAFFIC } from '../../sim/wire/traffic.js';
 import { SLOTS } from '../../sim/world/listener.js';
 
 /** The amount of each effect that one value had. */
@@ -24,6 +26,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return { load: 1 };
     case 'waiting memory':
       return { 'held memory': record.pods?.find((of) => of.group === group)?.memory?.waiting ?? 0 };
+    case 'traffic':
+      return (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || {};
     case 'shedding':
       return { rejected: failed('shed', () => true) };
     case 'balancer':

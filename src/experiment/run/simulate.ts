@@ -34,6 +34,7 @@ import type { Journal } from '../../sim/journal/world.js';
 import { recordPods } from '../../sim/pods/attach-memory.js';
 import { sampleConnections } from '../../sim/sessions/sampler.js';
 import { sessionsOf } from '../../sim/sessions/sessions.js';
+import { trafficObserver } from '../../sim/wire/traffic.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { addClients } from '../../sim/workload/clients.js';
 import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
@@ -233,13 +234,21 @@ function deploy(world: World, scenario: Scenario, models: Models): Control {
   return control;
 }
 
-/** Attaches the observers that the expectations, the sessions and the prices need. Returns the billing, if there are prices. */
+/** Attaches the observers that the expectations, the sessions, the sizes and the prices need. Returns the billing, if there are prices. */
 function observe(world: World, scenario: Scenario, needs: Needs) {
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
   sampleConnections(world);
   const billing = billingOf(scenario, world);
-  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
+  const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
+  const own = [billing?.observer, traffic].flatMap((observer) =>
+    observer ? { observer, expectations: [] } : [],
+  );
+  const wanted = needs.recordings;
+  const recordings =
+    own.length === 0
+      ? wanted
+      : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
   world.observers = recordings && observersOf(world, recordings);
   world.lineage = lineageOf(scenario, world, needs);
   return billing;

@@ -1,4 +1,5 @@
 /** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
+
 import type { Node } from '../../language/document.js';
 import { printMemory } from '../../language/pod-quantity.js';
 import { percentNotation } from '../../language/quantity-format.js';
@@ -11,6 +12,7 @@ import { isStatistical } from '../expectations/bounded.js';
 import { visible } from '../read/params.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
+import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
 import { withUnstated } from './apply.js';
 import { type ModelOf, unstatedBalancers } from './balance.js';
@@ -47,6 +49,7 @@ export function withOrdinaryDefaults(
     ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
     ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
     ...nodes.flatMap((each) => unstatedMemory(each, modelOf)),
+    ...unstatedBandwidths(scenario, models, isStated),
   ];
   return {
     scenario: withUnstated(scenario, unstated),
@@ -85,6 +88,21 @@ function unstatedMemory({ name, params, runtime }: NodeGroup, modelOf: ModelOf):
   return [
     { section: 'nodes', group: name, path, text: printMemory(perRequest), watch: { kind: 'waiting memory' } },
   ];
+}
+
+/** Unlimited bandwidth can decide an answer only if the file states sizes. */
+function unstatedBandwidths(scenario: Scenario, models: Models, isStated: IsStated): readonly Unstated[] {
+  const sizes = [...(sizesIn(scenario, models)?.values() ?? [])];
+  if (!sizes.some((each) => each.requestSize ?? each.responseSize)) return [];
+  return scenario.nodes
+    .filter(({ name }) => !isStated('nodes', name, 'bandwidth'))
+    .map(({ name: group }) => ({
+      section: 'nodes',
+      group,
+      path: ['bandwidth'],
+      text: 'unlimited',
+      watch: { kind: 'traffic' },
+    }));
 }
 
 const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathProblem => ({

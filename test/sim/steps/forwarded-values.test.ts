@@ -26,8 +26,8 @@ test('a response of the stated size takes its time on a link with a bandwidth', 
 duration: 2s
 network: { latency: 0s, bandwidth: 10MB/s }
 nodes:
-  api: { model: service, params: { operations: [ respond ok ] }, price: { transfer: $1/GB, responseSize: 1MB } }
-clients: { app: { target: api, arrivals: constant(2/s) } }`,
+  api: { model: service, params: { operations: [ respond ok ] }, responseSize: 1MB }
+clients: { app: { target: api, operations: { read: 100% }, arrivals: constant(2/s) } }`,
     {},
   );
   expect(latencies(operations, [0, 2])[0]).toBeCloseTo(0.1, 3);

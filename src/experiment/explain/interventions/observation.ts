@@ -12,6 +12,7 @@ import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
 import { relevantResources } from '../../run/key-classes.js';
+import type { Candidate } from './candidate.js';
 
 export interface Observation extends Outcome {
   readonly seeds: readonly string[];
@@ -112,6 +113,15 @@ export const pressureAt = ({ pressures }: Observation, group?: string, resource?
       each.group === group && each.resource === (resource ?? each.resource) ? each.value : [],
     ),
   );
+
+/** The highest pressure on the resources that a candidate relieves. */
+export function pressureOn(observation: Observation, { factor, relieves }: Candidate): number {
+  if (relieves === undefined) return pressureAt(observation, factor.group, factor.resource);
+  const relieved = observation.pressures.filter(
+    ({ group, resource }) => group === (relieves.group ?? group) && relieves.resources.includes(resource),
+  );
+  return Math.max(0, ...relieved.map(({ value }) => value));
+}
 
 /** The pressure on a resource that rejects work, or on a saturated one without a queue. */
 const PRESSURE_WITHOUT_QUEUE = 0.7;

@@ -2,6 +2,7 @@
 
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
+import { isOfBandwidth } from '../../../analysis/results/assumed.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
@@ -123,7 +124,7 @@ export function assumedAround(
 ): Pick<SizingResult, 'assumed'> {
   const own = answer?.evaluation.assumed ?? [];
   const beyond = (next?.evaluation.assumed ?? [])
-    .filter(({ effect }) => effect !== 'used' && effect !== 'used hardware')
+    .filter((each) => each.effect !== 'used' && each.effect !== 'used hardware' && !isOfBandwidth(each))
     .filter(({ setting }) => own.every((each) => each.setting !== setting))
     .map((each) => ({ ...each, at: describe(next!.number).text }));
   return own.length + beyond.length === 0 ? {} : { assumed: [...beyond, ...own] };
