@@ -2,7 +2,7 @@
 
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
-import { isRecorded, resultOf } from '../../analysis/observed.js';
+import { evidenceIn, isRecorded, resultOf } from '../../analysis/observed.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -24,6 +24,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return {};
     case 'load':
       return { load: 1 };
+    case 'waiting memory':
+      return { 'held memory': record.pods?.find((of) => of.group === group)?.memory?.waiting ?? 0 };
     case 'traffic':
       return (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || {};
     case 'shedding':
@@ -40,7 +42,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
     case 'event': {
       const counters = record.counters.filter((each) => each.name === watch.name && isOwn(each));
       const condition = record.conditions.find((of) => of.group === group && of.condition === watch.name);
-      return { event: condition?.times ?? sumOf(counters, ({ value }) => value) };
+      const observed = evidenceIn(record).filter((of) => of.group === group && of.name === watch.name);
+      return { event: condition?.times ?? sumOf([...counters, ...observed], ({ value }) => value) };
     }
     case 'unlimited': {
       const nodes = record.audits.filter((each) => each.resource === watch.resource && isOwn(each));

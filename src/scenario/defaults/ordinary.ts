@@ -1,13 +1,16 @@
 /** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
 
 import type { Node } from '../../language/document.js';
+import { printMemory } from '../../language/pod-quantity.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { isNull, type PathProblem } from '../../language/section.js';
 import { consumerParamsOf } from '../../model/extensions.js';
+import { THREADS } from '../../sim/pods/resources.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { groupsCalledBy } from '../called-groups.js';
 import { isStatistical } from '../expectations/bounded.js';
-import type { Scenario } from '../scenario.js';
+import { visible } from '../read/params.js';
+import type { NodeGroup, Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
@@ -45,6 +48,7 @@ export function withOrdinaryDefaults(
     ...keys.unstated,
     ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
     ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
+    ...nodes.flatMap((each) => unstatedMemory(each, modelOf)),
     ...unstatedBandwidths(scenario, models, isStated),
   ];
   return {
@@ -73,6 +77,16 @@ function unstatedLoad(
   return [
     ...entry('maxInFlight', String(maxInFlight), 'shedding'),
     ...(isMixed ? entry('operations', `{ ${shares.join(', ')} }`, 'load') : []),
+  ];
+}
+
+function unstatedMemory({ name, params, runtime }: NodeGroup, modelOf: ModelOf): readonly Unstated[] {
+  const { perRequest = 0, perWaiting } = runtime?.memory ?? {};
+  if (perRequest === 0 || perWaiting !== undefined) return [];
+  if (modelOf(name).resources?.(visible(params))[THREADS] === undefined) return [];
+  const path = ['runtime', 'memory', 'perWaiting'];
+  return [
+    { section: 'nodes', group: name, path, text: printMemory(perRequest), watch: { kind: 'waiting memory' } },
   ];
 }
 

@@ -35,9 +35,11 @@ export type Watch =
     }
   /** A node uses more than one unit of an unlimited resource on average. */
   | { readonly kind: 'unlimited'; readonly resource: string; readonly isHardware: boolean }
+  /** Work uses memory while it waits for a thread. */
+  | { readonly kind: 'waiting memory' }
   /** The nodes transfer data without a limit on their bandwidth. */
   | { readonly kind: 'traffic' }
-  /** The model records this counter or condition. */
+  /** The model records this counter or condition, or an observer reports it. */
   | { readonly kind: 'event'; readonly name: string }
   /** The value describes the load, so it acts in every run. */
   | { readonly kind: 'load' };
