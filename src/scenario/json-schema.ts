@@ -300,6 +300,7 @@ const named = (description: string, of: string, minProperties: number): Schema =
 });
 
 const sizes = (about: string): Schema => ({
+  title: 'a size or a distribution, or a mapping from operations to them',
   type: ['string', 'number', 'object'],
   additionalProperties: { type: ['string', 'number'] },
   description: `${about} Write a size, a distribution, or one of them for each operation.`,
@@ -309,6 +310,7 @@ const sizes = (about: string): Schema => ({
 const trafficOfNodes = (): Schema => ({
   bandwidth: {
     ...section(bandwidthFields),
+    title: 'a bandwidth, or a mapping with in and out',
     type: ['string', 'number', 'object'],
     description:
       'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
