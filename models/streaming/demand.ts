@@ -73,7 +73,7 @@ export function logDemand(p: Log, load: Load): Demand {
       load.nodes > 1 &&
       demand.ignores('the uneven spread of keys over nodes', { resources: ['throughput'] }),
     demand.needs(isAll ? p.minInsyncReplicas : 1, replicas),
-    demand.store(replicas * p.recordSize, { retention }),
+    demand.store(replicas * p.recordSize, { retention, copies: replicas }),
     onLeaders(
       demand.times(copies, demand.replicate(p.recordSize + HEADER_BYTES / batch, HEADER_BYTES / batch)),
     ),

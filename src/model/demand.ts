@@ -104,6 +104,8 @@ interface Answer {
 interface Stored {
   /** Added to `bytes` for each item of a batch. */
   readonly perItem?: number;
+  /** The number of copies that `bytes` includes; default 1. A larger payload is stored that many times instead. */
+  readonly copies?: number;
   /** Old data is deleted when it is older than `time`, or when the whole group's data exceeds `bytes`. */
   readonly retention?: { readonly time: number; readonly bytes: number };
 }

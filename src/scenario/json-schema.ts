@@ -77,10 +77,10 @@ export function fileJsonSchema(
             'The size of the data (payload): of the response for a read, and of the request for any other operation.',
           ),
           requestSize: sizes(
-            'The size of a request (payload, upload). Calls, messages and replication that pass its data on have the same size. A single size does not apply to reads.',
+            'The size of a request (payload, upload). Calls, messages and replication that pass its data on have the same size. If `operations` has both reads and writes, a single size skips the reads.',
           ),
           responseSize: sizes(
-            'The size of a successful response (download), also in the calls that fetch its data. A single size does not apply to writes. The operation push stands for the frames that sessions receive.',
+            'The size of a successful response (download), also in the calls that fetch its data. If `operations` has both reads and writes, a single size skips the writes. The operation push stands for the frames that sessions receive.',
           ),
           schedule: {
             type: 'array',
@@ -316,10 +316,10 @@ const trafficOfNodes = (): Schema => ({
       'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
   },
   requestSize: sizes(
-    'The size of the requests that the group receives, and of the values that it stores. The default is the size of the request for which the call is made. A single size does not apply to reads.',
+    'The size of the requests that the group receives, and of the values that it stores. The default is the size of the request for which the call is made. A single size skips reads, unless one list of steps serves all operations.',
   ),
   responseSize: sizes(
-    'The size of the successful responses of the group. The default is the size that the clients state, or else that of the data which the group holds or has fetched. A single size does not apply to writes.',
+    'The size of the successful responses of the group. The default is the size that the clients state, or else that of the data which the group holds or has fetched. A single size skips writes, unless one list of steps serves all operations.',
   ),
 });
 

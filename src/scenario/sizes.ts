@@ -9,6 +9,7 @@ import { notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
 import type { OperationKinds } from '../model/operations.js';
 import { TXN } from '../model/transaction.js';
+import { OTHER } from '../sim/steps/compile.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import {
   type Bandwidth,
@@ -21,6 +22,7 @@ import {
 } from '../sim/world/wire/sizes.js';
 import type { Bandwidths } from '../sim/world/wire/transfers.js';
 import { groupsCalledBy, reachedFrom } from './called-groups.js';
+import { stepsOf } from './node-group.js';
 import type { NodeGroup, Scenario } from './scenario.js';
 
 export const sizeField = (outside: Outside) =>
@@ -99,9 +101,13 @@ export function sizesIn(
     const isCache = models.get(group.model)!.kind === 'cache';
     const responseSize =
       ownOf(group) ?? (isCache ? sourcesOf(group, nodes).map(ownOf).find(Boolean) : undefined);
+    // A plain list of steps does not tell reads from writes.
+    const isPlain = stepsOf(group).some(({ operation }) => operation === OTHER);
+    const widened = (table: SizeTable) =>
+      isPlain && table[UNNAMED] ? { ...table, read: table[UNNAMED], write: table[UNNAMED] } : table;
     return {
-      ...(requestSize && { requestSize }),
-      ...(responseSize && { responseSize }),
+      ...(requestSize && { requestSize: widened(requestSize) }),
+      ...(responseSize && { responseSize: widened(responseSize) }),
       ...(typeof valueSize === 'number' && { valueSize }),
       mayMiss: isCache && groupsCalledBy(group).length === 0,
     };

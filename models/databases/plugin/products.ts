@@ -59,6 +59,13 @@ export const products: readonly Product[] = [
     snippet: calling('hikari@6'),
   },
   {
+    names: ['golang', 'database/sql'],
+    model: 'service',
+    about:
+      'A service that queries a database through database/sql of Go. "foretell models go-sql" describes that preset.',
+    snippet: calling('go-sql@1.26'),
+  },
+  {
     names: ['mongodb'],
     model: 'database',
     about: 'A replica set with majority writes.',

@@ -20,6 +20,8 @@ interface Place {
   readonly kinds: OperationKinds;
   /** The operations that the group sends or serves, if they are known. */
   readonly operations: readonly string[] | undefined;
+  /** Set if the file leaves the operations to their default, and so does not tell reads from writes. */
+  readonly areAlike?: boolean;
 }
 
 export function readNodeSizes(
@@ -53,7 +55,9 @@ export function readClientSizes(place: Place, { node }: Section<AllFields['clien
         key === 'requestSize' ? carriesData(key, f, kinds) && f !== 'push' : kinds.isRead(f) || f === 'push',
       )
       .flatMap((f) => ((data?.[f] ?? data?.[UNNAMED]) ? [[f, data[f] ?? data[UNNAMED]!] as const] : []));
-    const table = readTable(place, key, node(key)) ?? (entries.length > 0 && Object.fromEntries(entries));
+    const table =
+      readTable({ ...place, areAlike: node('operations') === undefined }, key, node(key)) ??
+      (entries.length > 0 && Object.fromEntries(entries));
     return table ? [[key, table]] : [];
   });
   return Object.fromEntries(tables);
@@ -61,7 +65,16 @@ export function readClientSizes(place: Place, { node }: Section<AllFields['clien
 
 function readTable(place: Place, key: keyof Sizes | 'size', node: Node | undefined): SizeTable | undefined {
   if (node === undefined) return undefined;
-  const { context, path, kinds, operations } = place;
+  const { context, path, kinds, areAlike } = place;
+  const operations = place.operations?.filter(
+    (f) => f !== 'push' || key !== 'requestSize' || areAlike === undefined,
+  );
+  if (operations?.length === 0)
+    context.report(node, join(path, key), {
+      expected: 'a group with operations; otherwise this setting has no effect',
+      received: received(node),
+      hint: 'the size of a pushed frame is the responseSize of its receivers',
+    });
   const field = sizeField(context).optional();
   if (node.kind === 'map') {
     const names = operations
@@ -78,8 +91,9 @@ function readTable(place: Place, key: keyof Sizes | 'size', node: Node | undefin
   }
   const size = readScalar(place, key, node, field);
   // A size that would apply to no operation is meant for all of them.
-  const isVoid = key !== 'size' && operations?.every((f) => !carriesData(key, f, kinds) || f === 'push');
-  return size && Object.fromEntries((isVoid ? operations! : [UNNAMED]).map((f) => [f, size]));
+  const isForAll =
+    key !== 'size' && operations && (areAlike || operations.every((f) => !carriesData(key, f, kinds)));
+  return size && Object.fromEntries((isForAll ? operations : [UNNAMED]).map((f) => [f, size]));
 }
 
 function readBandwidth(place: Place, node: Node | undefined): Bandwidth | undefined {

@@ -1,6 +1,8 @@
 /** The mean sizes of the data in requests, responses and pushes, by the rules of `sim/world/wire/payloads.ts`. */
+
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
+import { followsSchedule } from '../../../model/extensions.js';
 import type { OperationKinds } from '../../../model/operations.js';
 import {
   carriesData,
@@ -58,8 +60,9 @@ export class MeanPayloads {
   }
 
   ofPush(at: DemandPosition, sessions: string): number {
-    const stated = this.sizes.get(sessions)!.responseSize?.push;
-    return stated ? mean(stated) : at.visit.payload.bytes || meanFetched(at);
+    return (
+      this.stated({ name: sessions }, 'responseSize', 'push') ?? (this.ownBytes(at.visit) || meanFetched(at))
+    );
   }
 
   /** The size of a response, if writes determine it. A cache also holds the values of its store. */
@@ -76,7 +79,7 @@ export class MeanPayloads {
     const { group, operation, payload } = at.visit;
     if (group.model === undefined) return this.stated(group, 'requestSize', f) ?? 0;
     if (!carriesData('requestSize', f, this.kinds)) return f === operation ? payload.bytes : 0;
-    return payload.bytes || (isStoring(f, this.kinds) ? meanFetched(at) : 0);
+    return this.ownBytes(at.visit) || (isStoring(f, this.kinds) ? meanFetched(at) : 0);
   }
 
   private statedResponse({ group, operation, items, payload }: Visit): number | undefined {
@@ -84,7 +87,15 @@ export class MeanPayloads {
     return own === undefined ? payload.wanted : own * items;
   }
 
-  private stated({ name }: Member, key: keyof Sizes, f: string): number | undefined {
+  /** A scheduled operation has the size that its group states. */
+  private ownBytes({ group, operation, payload }: Visit): number {
+    return (
+      payload.bytes ||
+      ((followsSchedule.of(group.model) && this.stated(group, 'requestSize', operation)) ?? 0)
+    );
+  }
+
+  private stated({ name }: Pick<Member, 'name'>, key: keyof Sizes, f: string): number | undefined {
     const size = statedSize(this.sizes.get(name)!, key, f, this.kinds);
     return size && mean(size);
   }

@@ -123,7 +123,13 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
       tally.sums.push({
         group: group.name,
         what: 'stored',
-        amount: (node.bytes + (node.perItem ?? 0) * items) * times * totalOf(spread, group.nodes),
+        amount:
+          Math.max(
+            node.bytes + (node.perItem ?? 0) * items,
+            (node.copies ?? 1) * at.visit.payload.bytes * items,
+          ) *
+          times *
+          totalOf(spread, group.nodes),
       });
       tally.retention = node.retention;
       return NOTHING;

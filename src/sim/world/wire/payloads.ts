@@ -7,7 +7,7 @@
  */
 import { put, sumOf } from '../../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../../kernel/hash.js';
-import { enqueues } from '../../../model/extensions.js';
+import { enqueues, followsSchedule } from '../../../model/extensions.js';
 import type { Message, NodeId, Reply, Request, RequestSpec } from '../../../model/message.js';
 import type { WorldCore } from '../core.js';
 import { compileDraw } from '../draw.js';
@@ -86,7 +86,7 @@ export class Payloads {
     // A request that a node passes on as it is keeps its size.
     if (message.kind === 'request')
       return (message as Request).from === from
-        ? withPayload(message, this.requested(from, to, message as Request))
+        ? this.withValue(to, message as Request, this.requested(from, to, message as Request))
         : message;
     const bytes = from === to ? 0 : this.streamed(from, to, message);
     return bytes === payloadOf(message) ? message : withPayload(message, bytes);
@@ -115,9 +115,10 @@ export class Payloads {
   /** The size of the frame that a node pushes to the sessions of a client group while it handles a request. */
   ofPush(from: NodeId, request: Request, sessions: string): number {
     return (
-      this.draw(sessions, 'responseSize', { ...request, f: 'push' }, true) ??
+      this.draw(sessions, 'responseSize', { ...request, f: 'push' }) ??
       (payloadOf(request) ||
         this.bytesIn(request.value, this.groupOf(from)) ||
+        this.ofOwnWork(from, request) ||
         (this.exchanges.get(request.id)?.fetched ?? 0))
     );
   }
@@ -169,9 +170,31 @@ export class Payloads {
     if (carried > 0)
       return typeof value === 'number' && parent?.request.items === undefined ? items * carried : carried;
     if (model === undefined) return this.draw(name, 'requestSize', request) ?? 0;
-    if (hasData && parent === undefined) return this.published.get(request.operationSeed) ?? 0;
+    if (hasData && parent === undefined) return this.ofOwnWork(from, request);
     if (!hasData) return parent?.request.f === f ? inherited : 0;
     return inherited || (isStoring(f, kinds) ? (parent?.fetched ?? 0) : 0);
+  }
+
+  /** The size of work that no request has brought: a message from a queue or a log, or a scheduled operation. */
+  private ofOwnWork(node: NodeId, request: Request): number {
+    const { name, model } = this.world.nodes[node]!.group;
+    return (
+      this.published.get(request.operationSeed) ??
+      (followsSchedule.of(model) && this.draw(name, 'requestSize', request)) ??
+      0
+    );
+  }
+
+  /** A store replicates only values, so data that reaches it without one gets one. */
+  private withValue(to: NodeId, request: Request, bytes: number): Message {
+    const { kinds, nodes } = this.world;
+    const lacksValue =
+      bytes > 0 &&
+      request.value === null &&
+      nodes[to]!.group.model?.kind === 'store' &&
+      isStoring(request.f, kinds);
+    const sent: Request = lacksValue ? { ...request, value: this.values.push(bytes) - 1 + MARK } : request;
+    return withPayload(sent, bytes);
   }
 
   private responded(from: NodeId, to: NodeId, { id, status, value, code }: Reply): number {
@@ -200,11 +223,10 @@ export class Payloads {
     group: string,
     key: keyof Sizes,
     request: RequestSpec & Pick<Request, 'operationSeed'>,
-    isNamed = false,
   ): number | undefined {
     const { kinds } = this.world;
     const sizes: Sizes = this.sizes.get(group) ?? {};
-    const law = isNamed ? sizes[key]?.[request.f] : statedSize(sizes, key, nameOf(request), kinds);
+    const law = statedSize(sizes, key, nameOf(request), kinds);
     if (law === undefined) return undefined;
     const isByKey = key === 'responseSize' && kinds.isRead(request.f) && typeof request.key === 'number';
     const seed = mix(isByKey ? (request.key as number) : request.operationSeed, this.salt);
@@ -221,7 +243,7 @@ export class Payloads {
   }
 
   private valuesIn(data: unknown): number[] {
-    if (!this.marksValues && this.published.size === 0) return [];
+    if (this.values.length === 1 && this.published.size === 0) return [];
     const values = new Set<number>();
     const seen = new Set<object>();
     const visit = (part: unknown, depth: number): void => {

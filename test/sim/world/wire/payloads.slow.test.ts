@@ -106,7 +106,10 @@ describe('a response', () => {
   );
 
   test('for a key from before the run is as large as the written values', () => {
-    const found = traffic(`a: ${group('database')}`, 'requestSize: 1MB');
+    const found = traffic(
+      `a: ${group('database')}`,
+      'operations: { read: 50%, write: 50% }, requestSize: 1MB',
+    );
     expect(found['a in']! + found['a out']!).toBeCloseTo(1);
   });
 
@@ -126,6 +129,13 @@ test('a pushed frame is sent once for each session, on each hop', () =>
       'sessions: 20, keys: uniform(1), operations: { send: 100% }, size: { send: 100kB }',
     ),
   ).toEqual({ 'a in': 2.1, 'a out': 2.1, 'b in': 0.1, 'b out': 2 }));
+
+test('a single size applies to all operations if the file does not tell them apart', () => {
+  expect(traffic(`a: ${service(undefined, 'responseSize: 1MB')}`, '')).toEqual({ 'a out': 1 });
+  expect(
+    traffic(`a: ${service('call b.write')}, b: ${group('database', '', 'count: 2')}`, 'requestSize: 1MB'),
+  ).toEqual({ 'a in': 1, 'a out': 1, 'b in': 2, 'b out': 1 });
+});
 
 test('all groups share the link between two zones', () => {
   const inZone = (zone: string, steps?: string) => service(steps, `placement: us-${zone}`);
