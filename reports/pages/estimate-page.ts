@@ -230,7 +230,7 @@ function resourceLine({
     memory: `${held}${formatBytes(used)} of ${formatBytes(capacity)}`,
     connections: `${plain(used)} of ${plain(capacity)}`,
     servers: `${rate(of.rate)} × ${time(each)} = ${plain(used)} of ${plain(capacity)}`,
-    bytes: `${rate(of.rate)} × ${bytes(each)} = ${bytes(used)}/s of ${bytes(capacity)}/s`,
+    bytes: `${bytes(used)}/s of ${bytes(capacity)}/s`,
     requests: `${plain(each) === '1' ? '' : `${rate(of.rate)} × ${plain(each)} = `}${rate(used)} of ${rate(capacity)}`,
   };
   return [

@@ -45,6 +45,19 @@ export function unstatedKeys(scenario: Scenario, modelOf: ModelOf, isStated: IsS
   const needs: NeedOfKeys[] = [];
   for (const client of clients) {
     const { name, keys } = client;
+    // The keys of sessions decide how many of them a push reaches.
+    if (
+      client.sessions &&
+      !isStated('clients', name, 'keys') &&
+      clients.some((each) => pushesTo(each, name, scenario))
+    )
+      unstated.push({
+        section: 'clients',
+        group: name,
+        path: ['keys'],
+        text: printKeys(keys),
+        watch: { kind: 'load' },
+      });
     if (['keys', 'sessions', 'script', 'schedule'].some((key) => isStated('clients', name, key))) continue;
     const visits = visitsOf(client, scenario);
     const isChecked = [...expect, ...observe].some((each) => needsSharedKeys(each, client, scenario));
@@ -65,6 +78,12 @@ export function unstatedKeys(scenario: Scenario, modelOf: ModelOf, isStated: IsS
   }
   return { unstated, needs };
 }
+
+const pushesTo = (client: ClientGroup, sessions: string, scenario: Scenario): boolean =>
+  client.maxOperations > 0 &&
+  visitsOf(client, scenario).some(({ steps }) =>
+    steps.some((each) => isPush(each) && each.sessions === sessions),
+  );
 
 /** Whether the expectation would check nothing if no two operations of these clients had the same key. */
 function needsSharedKeys(expectation: Expectation, client: ClientGroup, scenario: Scenario): boolean {

@@ -55,9 +55,31 @@ export function withOrdinaryDefaults(
     scenario: withUnstated(scenario, unstated),
     missing: [
       ...askForConsumers(scenario, root, modelOf, isStated),
+      ...askForValueSizes(scenario, root, isStated),
       ...keys.needs.map((need) => askForKeys(need, root)),
     ],
   };
+}
+
+/** The default size of a value is not ordinary in a file that states other sizes. */
+function askForValueSizes(
+  { nodes, clients }: Scenario,
+  root: Node,
+  isStated: IsStated,
+): readonly PathProblem[] {
+  if (![...nodes, ...clients].some((each) => each.requestSize ?? each.responseSize)) return [];
+  return nodes.flatMap(({ name, params }) => {
+    const memory = nodeIn(root, `nodes.${name}.params.memory`);
+    if (!memory || !params.memory || !params.valueSize || isStated('nodes', name, 'params', 'valueSize'))
+      return [];
+    return {
+      path: `nodes.${name}.params.valueSize`,
+      offset: memory.offset,
+      expected: `the mean size of a value, because it decides how many fit into the memory of ${name}`,
+      received: 'nothing',
+      hint: `write, for example, valueSize: 100kB under nodes.${name}.params`,
+    };
+  });
 }
 
 /** The limit on operations in flight, and the shares of operations if a bound can depend on them. */

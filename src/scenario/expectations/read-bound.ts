@@ -436,7 +436,9 @@ function ofCpuLimit(read: Bound | Measured, group: Group): Bound | Misuse | unde
 function ofBandwidth(read: Bound | Measured, group: Group, known: Known): Bound | Misuse | undefined {
   if (read.kind !== 'bound' || !isOfNetwork(read.operation)) return undefined;
   const { operation: resource, metric, during } = read;
-  if (metric.kind === 'utilisation' && during === 'always' && metersOf(group, known).includes(resource))
+  // A group with errors may have a bandwidth.
+  const isLimited = !known.bandwidths.has(group.name) || metersOf(group, known).includes(resource);
+  if (metric.kind === 'utilisation' && during === 'always' && isLimited)
     return { ...read, operation: undefined, station: { resource, statistic: 'sojourn' } };
   return {
     keyword: resource,

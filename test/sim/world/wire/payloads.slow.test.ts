@@ -207,6 +207,15 @@ describe('the keys', () => {
       clients,
     );
 
+  test.each([
+    ['', 1],
+    ['valueSize: 1MB', 0],
+  ])('require the size of a value in a cache with a memory (%s)', (more, asked) =>
+    expect(
+      parsed(system(`a: ${group('redis', `memory: 1GB, ${more}`)}`, `${READS}, size: 1MB, keys: uniform(5)`)),
+    ).toHaveProperty('missing.length', asked),
+  );
+
   test('are printed as they are read', () => {
     const { scenario } = evaluated(file('size: 5kB'));
     const again = evaluated(printScenario(scenario, models)).scenario;
