@@ -18,3 +18,4 @@ faults:
   - { at: 10s, for: 20s, crash: db/2, pinned: true }
 expect:
   - max(db.replication-lag) < 1s
+  - p99(app) < 20ms
