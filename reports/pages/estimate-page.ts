@@ -107,7 +107,7 @@ function caveatOf(reached: readonly Group[]): string {
 
 function headline({ resources: [first], load, clients }: EstimateResult, reached: readonly Group[]): string {
   const caveat = caveatOf(reached);
-  if (first !== undefined && load === 0 && first.utilisation > 0)
+  if (first?.saturatesAt === null && load === 0 && first.utilisation > 0)
     return `The busiest resource is ${first.group} (${first.resource}), at ${percent(first.utilisation)} utilisation.${caveat}`;
   if (first === undefined || first.saturatesAt === null)
     return `The estimate finds no resource that limits the load${load > 0 ? ` of ${rate(load)}` : ''}.${caveat || ' To add one, set a limit such as cores or threads.'}`;

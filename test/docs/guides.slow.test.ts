@@ -49,7 +49,7 @@ describe('the model tutorial', () => {
     expect(ran[6]).toMatchObject({ command: 'npx foretell run front.yaml', code: 0 });
     expect(ran[7]).toMatchObject({ code: 1 });
     expect(ran[7]!.output).toMatch(/^FAIL/);
-    expect(ran[7]!.output).toContain('with seed 4.');
+    expect(ran[7]!.output).toContain('with seed 2.');
   });
 
   test('the nodes eventually agree, but not without repeated announcements', () => {

@@ -8,6 +8,7 @@
 
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
+import { batchProblems } from '../../scenario/batches.js';
 import { contradictionsIn } from '../../scenario/never.js';
 import { defaultSettings } from '../../scenario/read/params.js';
 import { unknownDelayKeys, unsentOperations } from '../../scenario/read/unsent.js';
@@ -80,12 +81,14 @@ function onlySmaller(propose: Propose): Propose {
     const defaults = defaultsIn(scenario, context);
     const measure = measureOf(scenario, defaults);
     const models = context.models ?? NO_MODELS;
-    const unsent = (each: Scenario) =>
-      unsentOperations(each, models).length + unknownDelayKeys(each, models).length;
+    const problems = (each: Scenario) =>
+      unsentOperations(each, models).length +
+      unknownDelayKeys(each, models).length +
+      batchProblems(each.nodes, () => undefined).length;
     for (const candidate of propose(scenario, context))
       if (
         isSmaller(metricsOf(candidate.scenario, defaults), measure) &&
-        unsent(candidate.scenario) <= unsent(scenario) &&
+        problems(candidate.scenario) <= problems(scenario) &&
         contradictionsIn(candidate.scenario) <= contradictionsIn(scenario)
       )
         yield candidate;

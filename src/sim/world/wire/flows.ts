@@ -48,7 +48,8 @@ export interface Flow {
 }
 
 class Route {
-  readonly flows = new Heap<Flow>((a, b) => a.endsAt - b.endsAt);
+  readonly flows: { push(flow: Flow): void; pop(): Flow | undefined; peek(): Flow | undefined } =
+    new Heap<Flow>((a, b) => a.endsAt - b.endsAt);
   running = 0;
   /** Includes the transfers that have not started. */
   present = 0;
