@@ -46,10 +46,11 @@ export class SeriesRecorder {
   }
 
   /** Adds a member to a resource. */
-  gauge({ group, name, kind, queueLimit }: ResourceSpec, node: string, capacity = Infinity): Gauge {
+  gauge({ group, name, kind, queueLimit, isShare }: ResourceSpec, node: string, capacity = Infinity): Gauge {
     const key = `${kind} ${group} ${name}`;
     const { gauges } =
-      this.resources.get(key) ?? put(this.resources, key, { group, name, kind, queueLimit, gauges: [] });
+      this.resources.get(key) ??
+      put(this.resources, key, { group, name, kind, queueLimit, isShare, gauges: [] });
     const gauge = new Gauge(this.grid, this.clock, node, capacity);
     gauges.push(gauge);
     return gauge;

@@ -125,7 +125,7 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
   const { capacity } = members[0]!;
   const series = seriesFor({ source: 'resource', of: group, group, name });
   const size = kind === 'memory' ? formatBytes(capacity) : trimZeros(formatNumber(capacity));
-  const label = capacity === 1 && kind === 'units' ? name : `${name} (${size}${kind === 'rate' ? '/s' : ''})`;
+  const label = resource.isShare ? name : `${name} (${size}${kind === 'rate' ? '/s' : ''})`;
   if (members.some(({ cells }) => cells.some((cell) => cell?.busiestKey))) {
     const byKey = (period: Period) => {
       let area = 0;

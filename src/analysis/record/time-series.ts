@@ -76,6 +76,8 @@ export interface ResourceSpec {
   readonly kind: 'units' | 'rate' | 'memory' | 'burst' | 'level' | 'nodes';
   /** The longest queue that one member allows. */
   readonly queueLimit?: number | undefined;
+  /** Set if the capacity of 1 stands for a whole, such as a bandwidth, and not for one server. */
+  readonly isShare?: true | undefined;
 }
 
 export interface Resource extends ResourceSpec {

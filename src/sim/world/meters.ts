@@ -52,7 +52,11 @@ export class Meters {
    * `instance` distinguishes resources of one node that have the same name, such as its links to the members of a
    * group.
    */
-  of({ id, name: node, group }: MeteredNode, spec: MeterSpec, instance = 0): NodeMeter {
+  of(
+    { id, name: node, group }: MeteredNode,
+    spec: MeterSpec & { readonly isShare?: true },
+    instance = 0,
+  ): NodeMeter {
     const own = this.byNode.get(id) ?? put(this.byNode, id, new Map<string, NodeMeter>());
     const name = instance === 0 ? spec.name : `${spec.name}\n${instance}`;
     const known = own.get(name);
@@ -66,6 +70,7 @@ export class Meters {
       name: spec.partOf ?? spec.name,
       kind: isRate ? 'rate' : 'units',
       queueLimit: spec.queueLimit,
+      isShare: spec.isShare,
     } as const;
     const gauge = this.recorder.gauge(series, spec.partOf ? spec.name : node, capacity);
     const meter = new NodeMeter(total, gauge, () =>

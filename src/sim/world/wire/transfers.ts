@@ -168,7 +168,11 @@ export class Transfers {
   }
 
   private open(key: string, channel: Channel, owner: Node, name: string, instance = 0): Inlet {
-    const meter = this.world.meters.of(owner, { name, capacity: 1, isInternal: true }, instance);
+    const meter = this.world.meters.of(
+      owner,
+      { name, capacity: 1, isInternal: true, isShare: true },
+      instance,
+    );
     return put(this.inlets, key, new Inlet(this.inlets.size, channel, meter));
   }
 }
