@@ -11,8 +11,8 @@ mutants:
     source: nginx 1.22.1, measured
     file: src/model/balancing/round-robin.ts
     test: test/models/traffic/nginx.slow.test.ts
-    find: "! > scores[best"
-    replace: "! >= scores[best"
+    find: "first.index < best"
+    replace: "first.index > best"
     foundBy: ["smooth round robin"]
   - name: HAProxy's round robin discards the remainders of its weight calculation
     source: HAProxy 2.6.12, measured
@@ -44,10 +44,10 @@ mutants:
     foundBy: ["leastconn follows"]
   - name: nginx's least connections always gives a tie to the first server
     source: nginx 1.22.1, measured
-    file: models/traffic/load-balancer/pick/nginx-least-connections.ts
+    file: src/model/balancing/round-robin.ts
     test: test/models/traffic/nginx.slow.test.ts
-    find: "best && ties"
-    replace: "best ?? ties"
+    find: "-= total;"
+    replace: "-= 0 * total;"
     foundBy: ["least_conn breaks"]
   - name: peak EWMA does not react to latency peaks
     source: Finagle, peak EWMA

@@ -25,10 +25,10 @@ mutants:
     source: Raft §8
     file: src/sim/calls/calls.ts
     scenario: test/scenarios/services/raft-hunt.yaml
-    find: this.transmit(attempt, to);
+    find: balancer.named?.(to, outgoing.request);
     replace: |-
       attempt.operation.outgoing = { ...outgoing, session: 1e9 + attempt.id };
-            this.transmit(attempt, to);
+            balancer.named?.(to, outgoing.request);
     foundBy: [linearizable(app)]
   - name: a service drops the token of a response
     source: 'Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994'
