@@ -23,7 +23,7 @@ const COLORS = { delivered: OKABE_ITO.blue, delayed: OKABE_ITO.orange, lost: FAI
 const CROSS = 'M-.7,-.7L.7,.7M.7,-.7L-.7,.7';
 
 export const CHAIN_HOW_TO_READ =
-  'Each vertical line is a node, and time runs downwards, not to scale. The circles are the numbered steps of the explanation; the red ones contradict each other. A blue arrow is a message, an orange arrow a delayed message, and a dashed line with a cross a lost message. A grey square marks a node that a fault hits.';
+  'Each vertical line is a node, and time runs downwards, not to scale. The circles are the numbered steps of the explanation; the violation shows in the red ones. A blue arrow is a message, an orange arrow a delayed message, and a dashed line with a cross a lost message. A grey square marks a node that a fault hits.';
 
 /** The failure that has a chain, if any. */
 export const chainedOf = ({ detail: { failure, violated = [] } }: ReportData): Failure | undefined =>

@@ -1,66 +1,50 @@
-/** Shows the SQL statements of a chain side by side, with a column for each connection. */
-import { formatStepTime } from '../../src/analysis/format.js';
+/** Lays out the SQL statements of a chain side by side, with a column for each connection. */
 import type { Chain } from '../../src/analysis/results/chain.js';
-import { right, type Table, table } from './page.js';
 import { printable } from './printable.js';
 import { wrap } from './terminal-text.js';
 
-/** A step has its own `number` if others were omitted. */
-type Steps = readonly (Chain[number] & { readonly number?: number })[];
-
-const SEPARATOR = ' │ ';
-const LABEL_WIDTH = 5;
+const SEPARATOR = '│ ';
 /** The narrowest column in which a statement can still be read. */
-const COLUMN_WIDTH_MIN = 20;
+const COLUMN_WIDTH_MIN = 30;
+/** The statements of further connections take the whole width, and name their connection. */
+const COLUMNS_MAX = 6;
 
-/** The titles of the columns, in the order of their first steps. */
-const titlesOf = (steps: Steps): string[] => [...new Set(steps.flatMap(({ column }) => column?.title ?? []))];
-
-/** Returns `undefined` if the steps have no columns, or if the columns do not fit. Other steps take the whole width. */
-export function connectionLines(steps: Steps, width: number): string[] | undefined {
-  const titles = titlesOf(steps);
-  const room = Math.floor((width - LABEL_WIDTH + SEPARATOR.length) / titles.length) - SEPARATOR.length;
-  if (titles.length === 0 || room < COLUMN_WIDTH_MIN) return undefined;
-  const row = (texts: readonly string[]) => {
-    const cells = texts.map((text) => cellLines(text, room));
-    return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, y) =>
-      cells.map((lines) => (lines[y] ?? '').padEnd(room)).join(SEPARATOR),
-    );
-  };
-  const labelled = (label: string, lines: readonly string[]) =>
-    lines.map((line, y) => `${(y === 0 ? label : '').padStart(LABEL_WIDTH - 1)} ${line}`.trimEnd());
-  return [
-    ...labelled('', [...row(titles), titles.map(() => '─'.repeat(room)).join('─┼─')]),
-    ...steps.flatMap(({ column, text, isWitness, number }, i) =>
-      labelled(
-        `${isWitness ? '*' : ''}${number ?? i + 1}.`,
-        column === undefined
-          ? wrap(printable(text), width - LABEL_WIDTH)
-          : row(titles.map((title) => (title === column.title ? column.text : ''))),
-      ),
-    ),
-  ];
+/** The titles of the columns, in the order of their first steps. If there are too many, the latest to act are kept. */
+export function titlesOf(steps: Chain): string[] {
+  const all = steps.flatMap(({ column }) => column?.title ?? []);
+  const kept = [...new Set(all.toReversed())].slice(0, COLUMNS_MAX);
+  return [...new Set(all)].filter((title) => kept.includes(title));
 }
 
-/** A result that does not fit after its statement begins a new line. */
-function cellLines(text: string, width: number): string[] {
+/** The titles in one row if they fit, and otherwise each in a row of its own. */
+export function titleLines(titles: readonly string[], width: number): string[] {
+  const pitch = Math.floor(width / titles.length);
+  const cells = titles.map((title) => SEPARATOR + printable(title));
+  return titles.length > 0 && pitch >= COLUMN_WIDTH_MIN && cells.every(({ length }) => length < pitch)
+    ? [
+        cells
+          .map((cell) => cell.padEnd(pitch))
+          .join('')
+          .trimEnd(),
+      ]
+    : titles.flatMap((title, i) => cellLines(title, i, titles.length, width));
+}
+
+/**
+ * Returns the lines of a text in the column with this index. If the columns are too narrow, the text extends over those
+ * to its right, which are empty in its row.
+ */
+export function cellLines(text: string, index: number, count: number, width: number): string[] {
+  const isNarrow = width / count < COLUMN_WIDTH_MIN;
+  const pitch = Math.max(SEPARATOR.length, Math.floor(width / count / (isNarrow ? 2 : 1)));
+  const room = (isNarrow ? width - index * pitch : pitch - 1) - SEPARATOR.length;
+  const empty = SEPARATOR.padEnd(pitch);
   const parts = printable(text).split(/ (?=→ )/);
-  const whole = wrap(parts.join(' '), width);
-  const apart = parts.flatMap((part) => wrap(part, width));
-  return apart.length <= whole.length ? apart : whole;
-}
-
-/** Returns `undefined` if the steps have no columns. */
-export function connectionTable(steps: Steps): Table | undefined {
-  const titles = titlesOf(steps);
-  if (titles.length === 0) return undefined;
-  const hasOthers = steps.some(({ column }) => column === undefined);
-  const rows = steps.map(({ time_s, text, column, isWitness, number }, i) => [
-    `${isWitness ? '* ' : ''}${number ?? i + 1}`,
-    formatStepTime(time_s),
-    ...titles.map((title) => (title === column?.title ? column.text : '')),
-    ...(hasOthers ? [column === undefined ? text : ''] : []),
-  ]);
-  const columns = [right('Step', 9), right('Time', 1), ...titles, ...(hasOthers ? ['Other events'] : [])];
-  return { ...table(columns, rows), isWhole: true };
+  const whole = wrap(parts.join(' '), room);
+  const apart = parts.flatMap((part) => wrap(part, room));
+  // A result that does not fit after its statement begins a new line.
+  return (apart.length <= whole.length ? apart : whole).map((line) => {
+    const left = `${empty.repeat(index)}${SEPARATOR}${line} `;
+    return (left + empty.repeat(count).slice(left.length)).trimEnd();
+  });
 }

@@ -116,11 +116,6 @@ function textBlocks(overview: Overview): Block[] {
   const isExplained = findings.some(({ isEssential }) => isEssential);
   const ranked = (list: List, blocks: readonly Block[]) =>
     blocks.map((block, i): Block => ({ ...block, priority: priorityOf(list, i, isExplained) }));
-  const numbered = chain.map((step, i) => ({
-    ...step,
-    number: i + 1,
-    priority: priorityOf(step.isWitness || step.isDecisive ? 'decisive' : 'chain', step.rank),
-  }));
   return [
     ...ranked('question', question === '' ? [] : [{ kind: 'question', text: question }]),
     always({
@@ -160,7 +155,7 @@ function textBlocks(overview: Overview): Block[] {
       'steps',
       steps.map((each) => ({ kind: 'remark', role: 'step', ...each })),
     ),
-    ...(chain.length === 0 ? [] : [always({ kind: 'chain', length: chain.length, steps: numbered })]),
+    ...(chain.length === 0 ? [] : [always({ kind: 'chain', steps: chain })]),
     always({ kind: 'basis', text: overview.basis, rerun: overview.rerun, files: overview.files }),
   ];
 }

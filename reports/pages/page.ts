@@ -58,7 +58,7 @@ type Content =
   | ({ readonly kind: 'check' } & Check)
   | ({ readonly kind: 'remark'; readonly role: 'warning' | 'finding' | 'step' } & Remark)
   /** The steps that led to a violation. `length` also counts those that were omitted. */
-  | { readonly kind: 'chain'; readonly length: number; readonly steps: readonly ChainStep[] }
+  | { readonly kind: 'chain'; readonly steps: Chain }
   /** The runs on which the answer is based, the command that repeats them, and the files of the result. */
   | {
       readonly kind: 'basis';
@@ -111,8 +111,6 @@ export interface Remark {
   /** Set if the text explains a failure. A terminal takes more lines than usual rather than omit it. */
   readonly isEssential?: true;
 }
-
-export type ChainStep = Chain[number] & { readonly number: number; readonly priority: number };
 
 /** An event on the timeline. Its time is in seconds since the start of the run. */
 export interface TimelineLine {

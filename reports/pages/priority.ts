@@ -3,9 +3,7 @@
 import type { Block } from './page.js';
 
 /**
- * A list whose items have falling importance. `rows` does not count the key rows of a table.
- * `decisive` has the steps of a chain without which it does not show the bug.
- * `explanation` has the essential findings, which say what failed and why.
+ * A list whose items have falling importance. `rows` does not count the key rows of a table. * `explanation` has the essential findings, which say what failed and why.
  */
 export type List =
   | 'question'
@@ -15,8 +13,6 @@ export type List =
   | 'rows'
   | 'findings'
   | 'explanation'
-  | 'chain'
-  | 'decisive'
   | 'steps';
 
 /** Further rows of a table are omitted before any finding. */
@@ -27,7 +23,6 @@ export const MAIN_ROWS = 16;
  * The second number applies beside an essential explanation, which would otherwise lengthen the output.
  */
 const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: number])[] = [
-  ['chain', 8],
   ['rows', MAIN_ROWS],
   ['findings', 8],
   ['rows', 12],
@@ -37,14 +32,11 @@ const CUTS: readonly (readonly [list: List, least: number, leastIfExplained?: nu
   ['checks', 8, 4],
   ['assumed', 4],
   ['findings', 2],
-  ['chain', 0],
   ['steps', 2],
-  ['decisive', 6],
   ['findings', 1],
   ['rows', 6],
   ['question', 0],
   ['checks', 4],
-  ['decisive', 0],
   ['assumed', 2],
   ['rows', 2],
   ['checks', 1],
@@ -67,12 +59,10 @@ export function priorityOf(list: List, index: number, isExplained = false): numb
   return cut < 0 ? 0 : CUTS.length - cut + index / (index + 1);
 }
 
-/** The blocks, rows and steps whose priority is at most `max`. */
+/** The blocks and rows whose priority is at most `max`. */
 export const upTo = (blocks: readonly Block[], max: number): Block[] =>
   blocks.flatMap((block): Block[] => {
     if ((block.priority ?? 0) > max) return [];
-    if (block.kind === 'chain')
-      return [{ ...block, steps: block.steps.filter(({ priority }) => priority <= max) }];
     if (block.kind !== 'table' || block.rowPriorities === undefined) return [block];
     const isShown = (_: unknown, i: number) => block.rowPriorities![i]! <= max;
     return [
@@ -82,7 +72,6 @@ export const upTo = (blocks: readonly Block[], max: number): Block[] =>
 
 const prioritiesIn = (block: Block): readonly number[] => [
   block.priority ?? 0,
-  ...(block.kind === 'chain' ? block.steps.map(({ priority }) => priority) : []),
   ...(block.kind === 'table' ? (block.rowPriorities ?? []) : []),
 ];
 

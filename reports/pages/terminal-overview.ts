@@ -1,14 +1,13 @@
 /**
  * Writes the leading blocks of a result for a terminal.
  *
- * The default output has a fixed number of lines, and its last line says what is missing.
+ * The default output has a fixed number of lines apart from a counterexample, and its last line says what is missing.
  */
 
 import { formatCount } from '../../src/analysis/format.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
-import { CHAIN_TITLE } from './chain.js';
-import { connectionLines } from './connections.js';
+import { chainLines } from './chain.js';
 import { checkText, command, distinctLabels, observedText, signOf, withUnitsJoined } from './overview.js';
 import {
   type Block,
@@ -25,7 +24,7 @@ import { tableLines } from './terminal-table.js';
 import { clip, type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
 
 const LINES_MAX = { pass: 30, inconclusive: 40, fail: 45 };
-/** The limit if the explanation of a failure and its decisive steps do not fit otherwise. */
+/** The limit if the explanation of a failure does not fit otherwise. */
 const EXPLAINED_LINES_MAX = 60;
 /** The number of lines after which a text omits its remaining sentences. */
 const TEXT_LINES_MAX = { question: 3, answer: 5, check: 3, remark: 6, warning: 8, essential: 20 };
@@ -49,7 +48,13 @@ export function overviewLines({ title, blocks }: Page, writing: Writing): string
     leadLines(title, shown, { width, paint }, footerOf(all, shown));
   // Commands are not wrapped here, but the terminal wraps long ones, so count their extra lines.
   const heightOf = (shown: readonly Block[]) =>
-    sumOf(write(shown, painter(false)), ({ length }) => Math.max(1, Math.ceil(length / width)));
+    sumOf(
+      write(
+        shown.filter(({ kind }) => kind !== 'chain'),
+        painter(false),
+      ),
+      ({ length }) => Math.max(1, Math.ceil(length / width)),
+    );
   const max = LINES_MAX[blocksOf(all, 'answer')[0]?.verdict ?? 'pass'];
   const essential = remarksOf(all, 'finding').findLastIndex(({ isEssential }) => isEssential);
   // At this level, only the explanation is left of the findings.
@@ -75,7 +80,7 @@ export function leadLines(
       tableLines(table, writing.width, writing.paint, 'the report'),
     ),
     remarks.flatMap((each) => remarkLines(each, margin, writing)),
-    blocksOf(blocks, 'chain').flatMap((chain) => chainLines(chain, writing)),
+    blocksOf(blocks, 'chain').flatMap(({ steps }) => chainLines(steps, writing.width, writing.paint.bold)),
     footer.flatMap((each) => remarkLines(each, margin, writing, true)),
   ]
     .filter((lines) => lines.length > 0)
@@ -155,25 +160,6 @@ function remarkLines(
   return lines.map((line, i) => (i === 0 ? lead : ' '.repeat(margin)) + line);
 }
 
-function chainLines(
-  { length, steps }: Extract<Block, { kind: 'chain' }>,
-  { width, paint }: Writing,
-): string[] {
-  if (steps.length === 0) return [];
-  const part = steps.length < length ? ` (${steps.length} of ${length})` : '';
-  const columns = connectionLines(steps, width);
-  if (columns !== undefined) return [paint.bold(clip(`${CHAIN_TITLE}${part}:`, width)), ...columns];
-  return [
-    paint.bold(clip(`${CHAIN_TITLE}${part}:`, width)),
-    ...steps.flatMap(({ number, text, isWitness }) => {
-      const label = `${isWitness ? '*' : ''}${number}.`.padStart(4);
-      return wrapped(text, width - label.length - 1, Infinity).map(
-        (line, i) => `${i === 0 ? label : ' '.repeat(label.length)} ${line}`,
-      );
-    }),
-  ];
-}
-
 /** Says what `--verbose` adds. */
 function moreText(all: readonly Block[], shown: readonly Block[]): string {
   const counts: readonly (readonly [string | undefined, (blocks: readonly Block[]) => number])[] = [
@@ -185,7 +171,6 @@ function moreText(all: readonly Block[], shown: readonly Block[]): string {
     ],
     ['finding', (blocks) => remarksOf(blocks, 'finding').length],
     ['suggestion', (blocks) => remarksOf(blocks, 'step').filter(({ options }) => options).length],
-    ['step', (blocks) => sumOf(blocksOf(blocks, 'chain'), ({ steps }) => steps.length)],
   ];
   const cut = counts.flatMap(([noun, countIn]) =>
     countIn(all) > countIn(shown) ? formatCount(countIn(all) - countIn(shown), `more ${noun}`) : [],

@@ -139,8 +139,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     if (!requested && aggregated.verdict === 'fail') shown.followSystem();
     return { ...shown.replay(seed), aggregated, why };
   };
-  const present = (replayed: Replayed, explained?: Explained) =>
-    experimentOf({ scenario, models, options, aggregate, decision }, replayed, explained);
+  const present = (replayed: Replayed, explained?: Explained, mayRerun = false) =>
+    experimentOf({ scenario, models, options, aggregate, decision, mayRerun }, replayed, explained);
   return {
     get done() {
       return done;
@@ -184,11 +184,9 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       progress.end();
       const { again, summary, aggregated } = replayed;
       const setup = { name: file, scenario, models, modelFiles, seed: again.record.seed, runner };
-      const explained =
-        runner.stopped || replayed.notRepeated
-          ? undefined
-          : await explain(setup, { ...again, evaluations: summary.evaluations }, aggregated);
-      return present(replayed, runner.stopped ? undefined : explained);
+      if (runner.stopped || replayed.notRepeated) return present(replayed);
+      const explained = await explain(setup, { ...again, evaluations: summary.evaluations }, aggregated);
+      return runner.stopped ? present(replayed) : present(replayed, explained, true);
     },
   };
 }
@@ -311,10 +309,12 @@ interface Setting {
   readonly options: ExperimentOptions;
   readonly aggregate: Aggregate;
   readonly decision?: Decision | undefined;
+  /** Whether there is time to compare a violation with a passing run. */
+  readonly mayRerun?: boolean;
 }
 
 function experimentOf(
-  { scenario, models, options, aggregate, decision }: Setting,
+  { scenario, models, options, aggregate, decision, mayRerun }: Setting,
   replayed: Replayed,
   explained?: Explained,
 ): Experiment {
@@ -341,7 +341,10 @@ function experimentOf(
     informational,
     result,
     window,
-    chain: journal && { steps: journal.chain(marked), expectation: subject?.expectation },
+    chain: journal && {
+      steps: journal.chain(marked, mayRerun ? { scenario, models, shuffleTies } : undefined),
+      expectation: subject?.expectation,
+    },
   });
   const metrics = metricsOfRun(scenario, record);
   const report = reportWithDatasets(

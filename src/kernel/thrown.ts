@@ -38,14 +38,16 @@ const PACKAGE = framesOf(new Error('here'))[0]?.path.replace(/(src[\\/]kernel[\\
  */
 const NO_MODEL = /^src[\\/]|^[^\\/]+$|(^|[\\/])node_modules[\\/]/;
 
-/** Describes an error with its place: `RangeError: too long at lock.js:12`. */
+/** Describes an error with its stack in the user's models: `RangeError: too long at lock.js:12, called from lock.js:40`. */
 export function describeThrown(error: unknown): string {
   const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  const place = placeInModel(error);
-  return place === undefined ? what : `${what} at ${place.text}`;
+  const [place, ...callers] = placesInModels(error);
+  if (place === undefined) return what;
+  const stack = [place, ...callers.filter(({ isUsers }) => isUsers)].map(({ text }) => text);
+  return `${what} at ${[...new Set(stack)].join(', called from ')}`;
 }
 
-const OWN_FRAMES_MAX = 2;
+const OWN_FRAMES_MAX = 10;
 
 /** Shortens each stack trace in a text to its innermost frame and the innermost frames outside packages. */
 export const withoutOuterFrames = (text: string): string =>
@@ -56,13 +58,18 @@ export const withoutOuterFrames = (text: string): string =>
   });
 
 /** The innermost stack frame in a model, ignoring Node, Foretell's own code and libraries. */
-export function placeInModel(error: unknown): Place | undefined {
+export const placeInModel = (error: unknown): Place | undefined => placesInModels(error)[0];
+
+/** The frames of models up to the first call from Foretell's own code. Frames beyond it belong to whoever runs Foretell. */
+function placesInModels(error: unknown): Place[] {
+  const places: Place[] = [];
   for (const { path, text } of framesOf(error)) {
     const isUsers = PACKAGE === '' || !path.startsWith(PACKAGE);
     const inside = isUsers ? path : path.slice(PACKAGE.length);
-    if (!NO_MODEL.test(inside)) return { text, isUsers };
+    if (!NO_MODEL.test(inside)) places.push({ text, isUsers });
+    else if (!isUsers && places.length > 0) break;
   }
-  return undefined;
+  return places;
 }
 
 function framesOf(error: unknown): readonly Frame[] {

@@ -140,8 +140,7 @@ export interface LoggedSql {
   readonly transaction: number;
   readonly statement: string;
   readonly result: string;
-  readonly tables: readonly string[];
-  /** The values of its parameters, as text. */
+  /** Its parameters, its literals and the values that it returned, as text. */
   readonly values?: readonly (string | null | undefined)[];
   /** Whether it returned or changed a row. */
   readonly hasRows?: boolean;
@@ -149,8 +148,8 @@ export interface LoggedSql {
   /** The connections for which it begins to wait. Its next line `hasWaited`. */
   readonly blockers?: readonly number[];
   readonly hasWaited?: boolean;
-  /** Whether it had an error, or its transaction was rolled back. */
-  readonly hasFailed?: boolean;
+  /** Whether its transaction ends with it. */
+  readonly hasEnded?: boolean;
   /** Set for a commit. The answer is known only after the run. */
   readonly isReplyLost?: () => boolean;
 }
@@ -160,14 +159,18 @@ export interface LogLine {
   /** What the node does, without its name, as in `receives GET /items/3`. */
   readonly text: string;
   /**
-   * A `detail` and long console `output` are the first lines to be left out of a counterexample. An `effect` is a
+   * A `detail` of a driver is left out of a counterexample, and `output` is what a program prints. An `effect` is a
    * command that a store runs, a `failure` is a call that ends without a response, and an `exception` is an uncaught
    * exception.
    */
-  readonly level: 'detail' | 'output' | 'normal' | 'effect' | 'failure' | 'lifecycle' | 'exception';
-  /** Set if the node loses state, as at a restart. */
-  readonly isLoss?: boolean;
-  /** The text without the result, used to recognise repeated lines. The default is the whole text. */
+  readonly level:
+    | 'detail'
+    | 'output'
+    | 'normal'
+    | 'effect'
+    | 'failure'
+    | 'lifecycle'
+    | 'exception' /** The text without the result, by which the same action is recognised in another run. The default is the whole text. */;
   readonly action?: string;
   /** Whether the node sends a request or a response. */
   readonly isMessage?: true;

@@ -5,10 +5,12 @@ import { type Frame, fieldOf, int16At, int32At } from '../../kit/postgres-server
 import type { Statement } from './sql.js';
 import type { Command, Running, Session, SqlError } from './types.js';
 
-const SQL_LENGTH_MAX = 200;
-const RESULT_LENGTH_MAX = 80;
-const ROWS_MAX = 3;
-const TABLE = /\b(?:FROM|INTO|UPDATE|JOIN|TABLE)\s+(?:ONLY\s+)?(?:"?\w+"?\.)?"?(\w+)/gi;
+const SQL_LENGTH_MAX = 600;
+const RESULT_LENGTH_MAX = 200;
+const ROWS_MAX = 8;
+const LITERAL = /'([^']*)'|(?<![\w$."])(-?\d[\d.]*)/g;
+/** An ORM lists all columns of a table, which would bury the conditions of the statement. */
+const COLUMNS = /\b(SELECT|RETURNING) ((?:[\w."]+(?: AS [\w"]+)?, ){3})(?:[\w."]+(?: AS [\w"]+)?, ){3,}/gi;
 const WRITE = /(?<!\bFOR\s+(?:NO KEY\s+)?)\b(?:INSERT|UPDATE|DELETE|MERGE|CREATE|ALTER|DROP|TRUNCATE)\b/i;
 
 const waited = new WeakSet<Command>();
@@ -38,7 +40,8 @@ export function logResult(running: Running, session: Session, command: Command):
     transaction: session.transactions - Number(hasEnded),
     result: failure ?? shortened(resultOf(output), RESULT_LENGTH_MAX),
     hasRows: tags.some((tag) => / [1-9]\d*$/.test(tag)),
-    hasFailed,
+    values: [...sql.values, ...output.filter(({ type }) => type === 'D').flatMap(valuesOf)],
+    hasEnded,
     ...(hasCommitted && { isReplyLost: session.socket.watchNextWrite() }),
   });
 }
@@ -51,8 +54,7 @@ export function logEnd(running: Running, session: Session, error: SqlError | und
     transaction: session.transactions - Number(!isOpen),
     statement: failure === undefined ? '(closed)' : failure === 'ETIMEDOUT' ? '(timed out)' : '(reset)',
     result: [error?.message, isOpen && 'rolled back'].filter(Boolean).join('; '),
-    tables: [],
-    hasFailed: true,
+    hasEnded: true,
   });
 }
 
@@ -62,20 +64,22 @@ function log({ host }: Running, { id, socket }: Session, sql: Omit<LoggedSql, 'c
   host.log({ text, action, level: 'effect', from: socket.peer, sql: { ...sql, connection: id } });
 }
 
-/** The tables and the writes are guessed from the words. They decide only which statements a counterexample shows. */
+/** A write is guessed from the words. That decides only which statements a counterexample folds. */
 function described(command: Command) {
   const text = command.statements.map(({ sql }) => sql).join('; ');
   return {
     statement: sqlOf(command),
-    tables: [...text.matchAll(TABLE)].map(([, name]) => name!.toLowerCase()),
-    values: command.statements.flatMap(({ values }) => values),
+    values: [
+      ...command.statements.flatMap(({ values }) => values),
+      ...[...text.matchAll(LITERAL)].map(([, quoted, number]) => quoted ?? number),
+    ],
     isWrite: WRITE.test(text),
     hasWaited: waited.has(command),
   };
 }
 
 const sqlOf = ({ statements }: Command): string =>
-  shortened(statements.map(withValues).join('; '), SQL_LENGTH_MAX);
+  shortened(statements.map(withValues).join('; ').replace(COLUMNS, '$1 $2…, '), SQL_LENGTH_MAX);
 
 const withValues = ({ sql, values }: Statement): string =>
   sql.replace(/\$(\d+)/g, (name, number) => {
@@ -87,7 +91,10 @@ const withValues = ({ sql, values }: Statement): string =>
 /** The first rows, or else the number of rows that were affected. */
 function resultOf(output: readonly Frame[]): string {
   const rows = output.filter(({ type }) => type === 'D');
-  const shown = rows.slice(0, ROWS_MAX).map(rowText).join(', ');
+  const shown = rows
+    .slice(0, ROWS_MAX)
+    .map((row) => `(${valuesOf(row).join(', ')})`)
+    .join(', ');
   if (rows.length > 0) return rows.length > ROWS_MAX ? `${rows.length} rows: ${shown}, …` : shown;
   const tag = output.findLast(({ type }) => type === 'C')?.body.slice(0, -1) ?? '';
   const count = / (\d+)$/.exec(tag)?.[1];
@@ -95,14 +102,14 @@ function resultOf(output: readonly Frame[]): string {
   return tag === 'ROLLBACK' ? 'rolled back' : '';
 }
 
-function rowText({ body }: Frame): string {
+function valuesOf({ body }: Frame): string[] {
   const values: string[] = [];
   for (let at = 2; values.length < int16At(body, 0); ) {
     const length = int32At(body, at);
     values.push(length < 0 ? 'NULL' : body.slice(at + 4, at + 4 + length));
     at += 4 + Math.max(0, length);
   }
-  return `(${values.join(', ')})`;
+  return values;
 }
 
 export function shortened(text: string, max: number): string {

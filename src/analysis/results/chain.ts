@@ -17,19 +17,16 @@ const step = record('One event, or several events of the same kind. Steps are nu
   text: text('The event, the changes of state and the messages sent, as a sentence.'),
   event: text('The event without the content of its message.'),
   effect: text('The changes of state, or else the content of the message. May be empty.'),
-  isWitness: flag('Whether the step is one of those that contradict each other.'),
+  isWitness: flag('Whether the violation shows in this step.'),
   isFault: flag('Whether the step is the start or end of a fault other than a crash.'),
-  isDecisive: flag(
-    'True for a restart that forgets state, a crash that loses writes, a reply that precedes the sync or the replication of a write, the steps around an entry that a timer deletes too early, and the main steps of a violation in SQL.',
+  difference: text(
+    'Present if the nearest passing run first differs at this step. It says how.',
   ).exactOptional(),
-  rank: count('The order of importance, from 0. An output with little room shows the lowest ranks.'),
-  column: record(
-    'Present for an SQL statement, if its connection is among those that are shown side by side.',
-    {
-      title: text('The node of the program, and the number of the connection.'),
-      text: text('The statement and its result.'),
-    },
-  ).exactOptional(),
+  omittedBefore: count('The number of steps that are omitted directly before this one.').exactOptional(),
+  column: record('Present for an SQL statement. Connections are shown side by side.', {
+    title: text('The node of the program, and the number of the connection.'),
+    text: text('The statement and its result.'),
+  }).exactOptional(),
   messages: list('The messages to draw.', message),
 });
 

@@ -4,11 +4,10 @@
  * fast-check generates and shrinks the cases, which are checked as in a hunt. A smaller case counts only if it fails in
  * the same way.
  */
-import { legendOf } from '../../../reports/pages/chain.js';
-import { connectionLines } from '../../../reports/pages/connections.js';
+import { chainLines } from '../../../reports/pages/chain.js';
 import { huntReasonText } from '../../../reports/reason-text.js';
 import { uncontrolledTexts } from '../../../reports/uncontrolled-text.js';
-import { formatCount, formatStepTime } from '../../analysis/format.js';
+import { formatCount } from '../../analysis/format.js';
 import type { Success } from '../../analysis/results/hunt.js';
 import type { NotRepeated } from '../../analysis/results/uncontrolled.js';
 import { subjectOf } from '../../experiment/explain/chain/subject.js';
@@ -258,14 +257,6 @@ function explainFailure(
     evaluated === undefined
       ? ofViolation(run, failure.signature)
       : explain(evaluated, [], chain.length === 0);
-  const steps = chain.flatMap(({ time_s, text, isWitness }, i) =>
-    lines(
-      `${formatStepTime(time_s)}: ${text}`,
-      `${isWitness ? '*' : ''}${i + 1}. `.padStart(7),
-      ' '.repeat(7),
-    ),
-  );
-  const columns = connectionLines(chain, WIDTH);
   const network = networkConditionsOf(smallest.network);
   const changes = designTexts(designChanges(stated, smallest, models));
   const plan = smallest.faults.map(({ text }) => text);
@@ -273,10 +264,7 @@ function explainFailure(
   const how = `Found in case ${ordinal} of ${runs}. Shrunk in ${formatCount(tried, 'run')}: ${size}${finished ? '' : '; shrinking stopped early, so a smaller case may exist'}.`;
   return compose([
     timeline.split('\n'),
-    columns === undefined ? [] : [`  Statements (${legendOf(chain)}):`, ...columns],
-    steps.length === 0 || columns !== undefined
-      ? []
-      : ['  Steps that lead to the violation (those marked with * contradict each other):', ...steps],
+    chainLines(chain, WIDTH - 2).map((line) => line && `  ${line}`),
     lines(how),
     changes.length === 0 ? [] : lines(changes.join(' ')),
     network.length === 0 ? [] : lines(`The network has ${listed(network)}.`),

@@ -144,8 +144,7 @@ export class Programs implements ProgramHooks, Platform {
     const { name } = node.group;
     const usage = this.usage.get(name) ?? put(this.usage, name, { timers: new Set(), sendsTo: new Set() });
     const machine = new NodeMachine(this, node, env, usage);
-    if (node.incarnation > 0)
-      machine.log({ text: 'restarts with empty memory', level: 'lifecycle', isLoss: true });
+    if (node.incarnation > 0) machine.log({ text: 'restarts with empty memory', level: 'lifecycle' });
     return machine;
   }
 

@@ -1,18 +1,19 @@
-/** Describes the selected steps of a causal chain in sentences. */
+/** Describes the steps of a causal chain in sentences. */
 import { formatDuration } from '../../../analysis/format.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Reply, Request } from '../../../model/message.js';
-import { type Change, type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
+import { type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
 import { type Naming, nameIn, nodeNames } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
+import { repetitionText } from './entry.js';
 import type { Facts } from './facts.js';
-import { leavesOf } from './leaves.js';
+import type { Fold } from './fold.js';
+import { isClock } from './leaves.js';
 import { lostText, type Premature, syncText } from './losses.js';
 import type { Merged } from './merge.js';
-import type { Fold } from './select.js';
 import { eventText, fateText, sentTexts } from './step-text.js';
 import { contentText } from './value-text.js';
 import type { Witnesses } from './witnesses.js';
@@ -23,12 +24,7 @@ export interface Scene extends Naming {
   /** All messages of the period. */
   readonly flights: readonly Flight[];
   readonly crashes: readonly Merged[];
-  readonly premature: ReadonlyMap<Flight, Premature>;
-  /** See `earlyAcknowledgements`. */
-  readonly early: ReadonlyMap<Flight, string>;
-  /** The changes of a step that its text must have. */
-  readonly pivotal: ReadonlyMap<Merged, readonly Change[]>;
-  /** The requests of the period, by id. */
+  readonly premature: ReadonlyMap<Flight, Premature> /** The requests of the period, by id. */;
   readonly requests: ReadonlyMap<number, Flight>;
   /** The time of the violation. */
   readonly end: Instant;
@@ -38,27 +34,28 @@ export interface Scene extends Naming {
   isShown(flight: Flight): boolean;
 }
 
-const SENT_MAX = 3;
+const SENT_MAX = 6;
 
-export function describe(fold: Fold, line: number, scene: Scene): Omit<ChainStep, 'rank'> {
+export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
   const { facts, witnesses } = scene;
   const first = fold[0]!;
   const nameOf = ({ node, event, sent }: Merged) =>
     nameIn(scene, node, 'flight' in event ? event.flight : sent[0]);
-  const names = [...new Set(fold.toSorted((a, b) => a.node - b.node).map(nameOf))];
+  const firsts = [...groupedBy(fold, ({ node }) => node).values()].map(([step]) => step!);
+  const names = [...new Set(firsts.toSorted((a, b) => a.node - b.node).map(nameOf))];
   const isPlural = names.length > 1;
-  const times = isPlural || fold.length === 1 ? '' : ` ${fold.length} times`;
-  const event = (isBrief: boolean) =>
-    `${listed(names)} ${eventText(first, scene, { isBrief, isPlural })}${times}`;
-  const received = fold.flatMap((step) => (step.event.kind === 'receive' ? step.event.flight : []));
-  const sent = fold.flatMap((step) => step.sent).filter(({ sentAt }) => sentAt <= scene.end);
+  const event = (isBrief: boolean) => `${listed(names)} ${eventText(first, scene, { isBrief, isPlural })}`;
+  const received = firsts.flatMap((step) => (step.event.kind === 'receive' ? step.event.flight : []));
+  const sent = firsts.flatMap((step) => step.sent).filter(({ sentAt }) => sentAt <= scene.end);
   const own = nodeNames(scene, first.node);
-  const changed =
-    lostText(first, own) ||
-    changesText(isPlural ? [first] : fold, facts, witnesses, own, scene.pivotal.get(first));
+  // The timestamps of several nodes differ.
+  const changes = first.changes.filter((each) => !isPlural || !isClock(each));
+  const changed = lostText(first, own) || changesText(changes, own);
+  const repeats = fold.filter((step) => step === first || !firsts.includes(step));
+  const repeated = repetitionText(repeats, isPlural ? '' : changesText(fold.at(-1)!.changes, own));
   const sends = sendsOf(first, sent, scene).map((text) => `${isPlural ? 'send' : 'sends'} ${text}`);
   const effects = [changed, ...sends].filter((text) => text !== '');
-  const early = sent.find((flight) => scene.premature.get(flight)?.isReply || scene.early.get(flight));
+  const early = sent.find((flight) => scene.premature.get(flight)?.isReply);
   const answer = answerText(first, scene);
   const isWitness = witnesses.steps.includes(first);
   const onset = isWitness && witnesses.condition ? `; ${witnesses.condition} is false from here on` : '';
@@ -70,10 +67,13 @@ export function describe(fold: Fold, line: number, scene: Scene): Omit<ChainStep
     nodes: names,
     text:
       answer === undefined
-        ? `${event(false)}${circumstances(first, line, scene)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}${onset}`
-        : `${event(true)}: ${answer}`,
+        ? `${event(false)}${circumstances(first, line, scene)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}${onset}${repeated}`
+        : `${event(true)}: ${answer}${repeated}`,
     event: event(true),
-    effect: answer ?? [changed || content, early && earlyText(early, sent, scene)].filter(Boolean).join('; '),
+    effect: (
+      (answer ?? [changed || content, early && earlyText(early, sent, scene)].filter(Boolean).join('; ')) +
+      repeated
+    ).trim(),
     isWitness,
     isFault: false,
     messages: [...received, ...[...lost.values()].map((all) => all[0]!)].map((flight) => ({
@@ -106,17 +106,16 @@ function sendsOf(step: Merged, sent: readonly Flight[], scene: Scene): string[] 
   };
   const isDetailed = (flight: Flight) =>
     ['request', 'reply'].includes(flight.message.kind) ||
-    (!sent.some((each) => each.message.kind === flight.message.kind && scene.isShown(each)) &&
-      isDisputed(flight, scene));
+    !sent.some((each) => each.message.kind === flight.message.kind && scene.isShown(each));
   const sorted = sent.toSorted((a, b) => Number(premature.has(b)) - Number(premature.has(a)));
   const texts = sentTexts(sorted, scene, isDetailed, noteOf);
   return texts.length > SENT_MAX + 1 ? [...texts.slice(0, SENT_MAX), 'further messages'] : texts;
 }
 
 /** What a message did not wait for, or an empty string. */
-function hasteText(flight: Flight, { premature, early }: Scene): string {
+function hasteText(flight: Flight, { premature }: Scene): string {
   const write = premature.get(flight)?.write;
-  return write === undefined ? (early.get(flight) ?? '') : syncText(write);
+  return write === undefined ? '' : syncText(write);
 }
 
 /** A broadcast is not a reply, even if it also goes to the node whose message the step handles. */
@@ -139,9 +138,6 @@ function purposeOf(flight: Flight, scene: Scene): string {
   return request === undefined ? '' : `for ${contentText(request, nodeNames(scene, flight.from))}`;
 }
 
-const isDisputed = ({ message }: Flight, { facts, witnesses }: Scene): boolean =>
-  facts.valuesIn(leavesOf(message)).some((value) => witnesses.values.has(value));
-
 /** For a reply to a client, the operation and its result: `read key 0 returns null`. */
 function answerText(step: Merged, scene: Scene): string | undefined {
   const { event, node } = step;
@@ -152,9 +148,7 @@ function answerText(step: Merged, scene: Scene): string | undefined {
   const names = nodeNames(scene, event.flight.from);
   const result = contentText(reply, names);
   const isRead = request.f === 'read' && reply.status === 'ok';
-  const origin = scene.witnesses.origins?.get(step);
-  const from = origin === undefined ? '' : ` (read at ${scene.nodes[origin.node]!.name})`;
-  return `${contentText(request, names)} returns ${isRead ? result.slice('ok '.length) || 'null' : result}${from}`;
+  return `${contentText(request, names)} returns ${isRead ? result.slice('ok '.length) || 'null' : result}`;
 }
 
 /** When a message was sent, or which messages a node had missed before its timer fired. */

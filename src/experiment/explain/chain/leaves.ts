@@ -15,13 +15,6 @@ export const shapeOf = (path: readonly PathPart[]): string => path.filter(isName
 
 const isName = (part: PathPart): part is string => typeof part === 'string' && !/\d$/.test(part);
 
-export function leavesIn(changes: readonly Change[], side: 'before' | 'after'): Leaf[] {
-  const leaves: Leaf[] = [];
-  for (const change of changes.slice(0, LEAVES_MAX))
-    leaves.push(...leavesOf(change[side], change.path.findLast(isName)));
-  return leaves;
-}
-
 /** The numbers and strings in a value. For a long list, only the last items are included. */
 export function leavesOf(value: unknown, field = '', leaves: Leaf[] = [], depth = 0): Leaf[] {
   if (typeof value === 'number' || typeof value === 'string') leaves.push([field, value]);

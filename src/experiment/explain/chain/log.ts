@@ -4,7 +4,7 @@ import type { Instant } from '../../../kernel/time.js';
 import type { Reply, Request } from '../../../model/message.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isObject } from '../../../sim/journal/mirror.js';
-import { messageOf, type Step } from '../../../sim/journal/step.js';
+import { type Flight, messageOf, type Step } from '../../../sim/journal/step.js';
 import { learn, type Naming, nodeNames } from '../../run/node-names.js';
 import { type Models, type SimulateOptions, simulate } from '../../run/simulate.js';
 import { lostText } from './losses.js';
@@ -67,7 +67,7 @@ export function writeLog(
         const { name, group } = world.nodes[step.node]!;
         // A program writes its own log lines, so only the faults that hit it are added here.
         const isLogged = logging.has(group.name) && step.event.kind !== 'fault';
-        if (isOfKey(step) && !isLogged)
+        if (isOfKey(step) && !isLogged && !onlyCarriesBytes(step))
           print(step.at, name, () => stepText(step, { nodes: world.nodes, evidence }), world);
       },
       log({ at, node, text, origin }, world) {
@@ -78,6 +78,14 @@ export function writeLog(
     },
   });
   return { lines, record };
+}
+
+/** Whether a step only receives or sends TCP segments, undisturbed. The node logs what they contain. */
+function onlyCarriesBytes({ event, sent, changes }: Step): boolean {
+  const flights = 'flight' in event ? [event.flight, ...sent] : sent;
+  const isPlain = ({ message, fate, wasHeld }: Flight) =>
+    'tcp' in message && fate === 'delivered' && !wasHeld;
+  return changes.length === 0 && flights.length > 0 && flights.every(isPlain);
 }
 
 function stepText(step: Step, naming: Naming): string {

@@ -1,122 +1,128 @@
-/** Explains a violation in a scenario with programs by their logs: HTTP exchanges, console output and exceptions. */
+/** The entries of a counterexample in a scenario with programs: HTTP exchanges, commands, console output and exceptions. */
 import { formatDuration } from '../../../analysis/format.js';
+import type { Operation } from '../../../analysis/history/history.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
 import { put } from '../../../kernel/collect.js';
-import { pow } from '../../../kernel/math.js';
 import { withoutOuterFrames } from '../../../kernel/thrown.js';
-import { type Instant, MILLISECOND } from '../../../kernel/time.js';
+import { MILLISECOND } from '../../../kernel/time.js';
 import type { NodeId } from '../../../model/message.js';
 import type { Origin } from '../../../model/program.js';
 import type { Subject } from '../../run/job.js';
 import { type Nodes, processOn } from '../../run/node-names.js';
-import { DECISIVE_MAX } from './losses.js';
+import { type Action, comparable, type Entry, repetitionText, type Scope } from './entry.js';
 import type { Line } from './model-log.js';
-import { linesOf, repeatsIn } from './suspects.js';
+import { culpritOf, isSql, ownStatements, statementStep, transactionsIn, writesOf } from './statements.js';
 
-/** A line of the explanation. A higher `score` is more important. */
-export interface ScoredLine {
-  readonly at: Instant;
-  readonly score: number;
-  readonly step: Omit<ChainStep, 'rank'>;
-}
-
-const BY_LEVEL = {
-  exception: 0.9,
-  lifecycle: 0.7,
-  effect: 0.45,
-  failure: 0.4,
-  normal: 0.4,
-  output: 0.4,
-  detail: 0,
-};
-/** The score of evidence for the contradicting operations: store actions, and failed or repeated calls. */
-const OF_EVIDENCE = 0.82;
-const OF_FIRST_OPERATION = 0.05;
-/** Longer console output, such as a structured log record, ranks below all other lines. */
-const LONG_OUTPUT = { length: 80, score: -0.3 };
-/** The score of a request that changes a model's state. Such a request is more informative than a response. */
-const OF_WRITE = 0.5;
-/** A loss of state ranks directly after the marked lines. */
-const OF_LOSS = 1.5;
-const OF_WITNESS = 0.15;
-/** A late message is usually the cause of a race, so both its sending and its arrival are shown. */
-const OF_LATE = 0.8;
-/** A line in which a model only forwards a message is dropped first, unless it is a retry or a redelivery. */
-const BY_HOP = { plain: -0.2, repeated: 0.8 };
-
-/** Selects at most `count` lines, and merges them with the lines of `faults` in time order. */
-export function loggedLines(
-  subject: Subject,
-  all: readonly Line[],
-  nodes: Nodes,
-  faults: readonly ScoredLine[],
-  count: number,
-): ScoredLine[] {
-  const past = all.filter(({ at }) => at <= subject.to).sort((a, b) => a.at - b.at);
-  const { involved, witnesses, groups } = witnessesOf(subject, past, nodes);
-  const keys = new Set([...involved].map(({ origin }) => JSON.stringify(origin?.key)));
-  const isRelated = ({ origin, level }: Line) =>
-    origin === undefined || level === 'lifecycle' || keys.has(JSON.stringify(origin.key));
-  // Work without an origin, such as a periodic timer, can concern any key.
-  const isOfAnyKey = involved.size === 0 || [...involved].some(({ origin }) => origin === undefined);
+/** @param all the lines up to the violation, in time order */
+export function loggedEntries(subject: Subject, all: readonly Line[], nodes: Nodes): Entry[] {
+  const { involved, witnesses } = witnessesOf(subject, all, nodes);
   // Other nodes may act at the instant at which the last operation ends.
-  const last = subject.violation ? -1 : past.findLastIndex((line) => witnesses.has(line));
-  // An exception can depend on what operations on other keys have left in memory.
-  const isShown = (line: Line) => isOfAnyKey || isRelated(line) || subject.violation !== undefined;
-  const lines = past.filter((line, i) => (last < 0 || i <= last) && isShown(line));
-  const losses = new Set(lines.filter(({ isLoss }) => isLoss).slice(-DECISIVE_MAX));
+  const last = subject.operations.length > 0 ? all.findLastIndex((line) => witnesses.has(line)) : -1;
+  const past = last < 0 ? all : all.slice(0, last + 1);
   const sources = sourcesOf(past);
   const delayOf = (line: Line) => line.at - (sources.get(line) ?? line).at;
   const delays = past.flatMap((line) => delayOf(line) || []).sort((a, b) => a - b);
   // Use the lower quartile as the usual delay. With random latencies, the minimum would be too short.
   const usual = delays[Math.floor(delays.length / 4)] ?? Infinity;
   // A request takes three times the latency, because of the handshake.
-  const late = new Set(lines.filter((line) => delayOf(line) > 4 * usual + 2 * MILLISECOND));
-  const ends = new Set([...late].flatMap((line) => [line, sources.get(line)]));
-  const repeats = groups.flatMap(repeatsIn);
-  const repeated = new Set(repeats.flat());
-  const first = new Set(groups[0]);
-  const isEvidence = (line: Line) =>
-    involved.has(line) &&
-    (line.level === 'effect' || line.level === 'failure' || (line.isMessage && repeated.has(line)));
-  const scoreOf = (line: Line, i: number) => {
-    if (losses.has(line)) return OF_LOSS;
-    if (!isOfAnyKey && !isRelated(line)) return baseScoreOf(line) - 1;
-    const own = Math.max(
-      isEvidence(line) ? OF_EVIDENCE + (first.has(line) ? OF_FIRST_OPERATION : 0) : baseScoreOf(line),
-      ends.has(line) ? OF_LATE * pow((i + 1) / lines.length, 0.1) : -Infinity,
-    );
-    // Break ties in favour of later lines, which are closer to the violation.
-    return (
-      (witnesses.has(line) ? 2 : own + (involved.has(line) ? OF_WITNESS : 0)) + (0.04 * i) / lines.length
-    );
-  };
-  const scores = new Map(lines.map((line, i) => [line, scoreOf(line, i)]));
-  const best = new Set(lines.toSorted((a, b) => scores.get(b)! - scores.get(a)!).slice(0, count));
-  const merged = [...faults, ...lines.filter((line) => best.has(line))].sort((a, b) => a.at - b.at);
-  const processes = new Map(
-    groups.flatMap((group, i) =>
-      group.map((line) => [line, subject.operations[i]!.operation.process] as const),
-    ),
+  const isLate = (line: Line) => delayOf(line) > 4 * usual + 2 * MILLISECOND;
+  // The server's lines show the same exchanges as those of the driver.
+  const isImplied = (line: Line) =>
+    line.level === 'detail' && nodes[line.node]!.group.model === undefined && !isLate(line);
+  const lines = past.filter((line) => witnesses.has(line) || !isImplied(line));
+  const units = new Map<Line, readonly Line[]>(
+    transactionsIn(lines).flatMap((unit) => unit.map((line) => [line, unit] as const)),
   );
-  return merged.map((line) => {
-    if ('step' in line) return line;
+  const unitOf = (line: Line) => units.get(line) ?? [line];
+  const scopeOf = scopes(lines, involved, subject.transaction?.row, unitOf);
+  const entryOf = new Map<Line | undefined, Entry>();
+  return foldedLines(lines, witnesses, unitOf).map((fold) => {
+    const line = fold[0]!;
+    const isWitness = witnesses.has(line);
+    const scope = isWitness || line.level === 'lifecycle' ? 'marked' : scopeOf(line);
+    const note =
+      (isLate(line) ? ` (delayed by ${formatDuration(delayOf(line))})` : '') + repetitionText(fold);
     // A checker names the processes of clients, and not their nodes.
-    const process = subject.violation ? undefined : (processes.get(line) ?? line.origin?.session);
-    // A client library may send the commands of several operations in one write, so only messages are marked.
-    const isRepeated = line.isMessage && repeats.some((same) => same.indexOf(line) > 0);
-    const notes = [
-      ...(isRepeated ? ['(repeated)'] : []),
-      ...(late.has(line) ? [`(delayed by ${formatDuration(delayOf(line))})`] : []),
-    ];
-    const arrival = { sentIn: merged.indexOf(sources.get(line)!) + 1, isLate: late.has(line) };
-    const step = {
-      ...described(line, nodes, process, notes, arrival),
-      isWitness: witnesses.has(line),
-      ...(losses.has(line) && { isDecisive: true }),
-    };
-    return { at: line.at, score: scores.get(line)!, step };
+    const process = subject.violation ? undefined : line.origin?.session;
+    return put(entryOf, line, {
+      at: line.at,
+      scope,
+      actions: () => (line.level === 'lifecycle' || line.sql?.blockers ? [] : [loggedAction(line, nodes)]),
+      describe(numberOf) {
+        const arrival = { sentIn: numberOf(entryOf.get(sources.get(line))), isLate: isLate(line) };
+        const step = isSql(line)
+          ? statementStep(line, nodes, note)
+          : described(line, nodes, process, note, arrival);
+        return { ...step, isWitness };
+      },
+    });
   });
+}
+
+/** Another node of the group or another connection may do the same work in another run. */
+export function loggedAction({ at, node, text, action = text, sql }: Line, nodes: Nodes): Action {
+  const event = sql === undefined ? action : `${sql.statement}${sql.blockers ? ' waits' : ''}`;
+  return {
+    at,
+    event: `${nodes[node]!.name.split('/')[0]} ${event}`,
+    outcome: sql === undefined ? text : sql.result || 'ok',
+  };
+}
+
+function scopes(
+  lines: readonly Line[],
+  involved: ReadonlySet<Line>,
+  row: string | undefined,
+  unitOf: (line: Line) => readonly Line[],
+): (line: Line) => Scope {
+  const own = new Set([...involved, ...ownStatements(transactionsIn(lines), involved, row)]);
+  const hasSql = [...own].some(isSql);
+  const origins = new Set([...involved].flatMap(({ origin }) => origin ?? []));
+  const keys = new Set([...own].flatMap(({ origin }) => (origin ? JSON.stringify(origin.key) : [])));
+  return (line) => {
+    if (own.has(line)) return 'own';
+    const unit = unitOf(line);
+    const { origin } = unit[0]!;
+    if (origin === undefined) return unit.every(({ sql }) => sql && !sql.hasRows) ? 'idle' : 'related';
+    if (origins.has(origin)) return 'own';
+    if (keys.size > 0 && !keys.has(JSON.stringify(origin.key))) return 'unrelated';
+    return hasSql && !isSql(line) ? 'idle' : 'related';
+  };
+}
+
+/**
+ * Folds each transaction or other line into an earlier equal one with the same origin. Nothing is folded across a change
+ * of a row, a new command of an operation, or a crash, because a poll that misses a change must be shown after it.
+ */
+function foldedLines(
+  lines: readonly Line[],
+  alone: ReadonlySet<Line | undefined>,
+  unitOf: (line: Line) => readonly Line[],
+): Line[][] {
+  const folds = new Map<Line, Line[]>(lines.map((line) => [line, [line]]));
+  const cycle = new Map<string, readonly Line[]>();
+  const seen = new Set<string>();
+  for (const line of lines) {
+    const unit = unitOf(line);
+    const isWrite = unit.some(({ sql }) => sql?.isWrite && sql.hasRows);
+    if (isWrite || line.level === 'lifecycle' || unit.some((each) => alone.has(each))) {
+      if (line === unit.at(-1)) cycle.clear();
+      continue;
+    }
+    if (line !== unit[0]) continue;
+    const texts = unit.map(({ text, sql }) => (sql ? `${sql.statement} ${sql.result}` : text));
+    const key = `${line.node} ${line.from} ${line.origin?.session} ${line.origin?.at} ${comparable(texts.join())}`;
+    const earlier = cycle.get(key);
+    // The first retry of an operation is often the bug, so it keeps its place in the order.
+    if (earlier === undefined && (line.origin === undefined || seen.has(key))) cycle.set(key, unit);
+    if (line.level === 'effect' && line.origin !== undefined && !line.sql && !seen.has(key)) cycle.clear();
+    seen.add(key);
+    for (const [i, each] of earlier ? unit.entries() : []) {
+      folds.get(earlier![i]!)!.push(each);
+      folds.delete(each);
+    }
+  }
+  return [...folds.values()];
 }
 
 /** @param process the process by which a client is named */
@@ -124,43 +130,42 @@ function described(
   { at, node, from, to, text }: Line,
   nodes: Nodes,
   process: number | string | undefined,
-  notes: readonly string[],
+  note: string,
   { sentIn, isLate }: { readonly sentIn: number; readonly isLate: boolean },
-): Omit<ChainStep, 'rank' | 'isWitness'> {
+): Omit<ChainStep, 'isWitness'> {
   const nameOf = (id: NodeId) => {
     const { name, group } = nodes[id]!;
     return group.model !== undefined || process === undefined ? name : processOn(nodes[id]!, process);
   };
   const name = nameOf(node);
   const named = to === undefined ? text : text.replace(nodes[to]!.name, nameOf(to));
-  const [event = '', ...more] = [...withoutOuterFrames(named).split('\n'), ...notes];
+  const [event = '', ...more] = withoutOuterFrames(named).split('\n');
   const fate = isLate ? 'delayed' : 'delivered';
   return {
     time_s: at / 1e9,
     nodes: [name],
-    text: `${name} ${[event, ...more].join(' ')}`,
+    text: `${name} ${[event, ...more].join(' ')}${note}`,
     event,
-    effect: more.join(' '),
+    effect: (more.join(' ') + note).trim(),
     isFault: false,
     messages: from === undefined || from === node ? [] : [{ from: nameOf(from), to: name, sentIn, fate }],
   };
 }
 
-function baseScoreOf({ hop, level, isMessage, text }: Line): number {
-  if (level === 'output' && text.length > LONG_OUTPUT.length) return LONG_OUTPUT.score;
-  if (hop !== undefined) return BY_HOP[hop];
-  return level === 'normal' && isMessage ? OF_WRITE : BY_LEVEL[level];
-}
+/** The lines of the work that an operation has caused. */
+const linesOf = ({ process, invokedAt, completedAt = Infinity }: Operation, lines: readonly Line[]) =>
+  lines.filter(
+    ({ origin }) => origin?.session === process && origin.at >= invokedAt && origin.at < completedAt,
+  );
 
-/** Finds the lines of the subject's operations or exception, and picks one representative line for each. */
-function witnessesOf({ operations, violation, to }: Subject, lines: readonly Line[], nodes: Nodes) {
+/** Finds the lines of the subject's operations, transaction or exception, and picks one representative line for each. */
+function witnessesOf(subject: Subject, lines: readonly Line[], nodes: Nodes) {
+  const { operations, violation, to } = subject;
   const exception =
     violation &&
     lines.findLast(({ level, node }) => level === 'exception' && nodes[node]!.name === violation.node);
-  if (exception) {
-    const involved = new Set(lines.filter(({ origin }) => origin === exception.origin));
-    return { involved, witnesses: new Set([exception]), groups: [] };
-  }
+  const named = exception ?? culpritOf(subject, lines, nodes);
+  if (named) return { involved: new Set([named]), witnesses: new Set<Line | undefined>([named]) };
   const groups = operations.map(({ operation }) => linesOf(operation, lines));
   // An operation that is still in progress is shown by its start.
   const marked = groups.map((group, i) =>
@@ -168,11 +173,8 @@ function witnessesOf({ operations, violation, to }: Subject, lines: readonly Lin
       ? group[0]
       : group.findLast(({ node }) => node === group[0]!.node),
   );
-  return {
-    involved: new Set(groups.flat()),
-    witnesses: new Set(marked),
-    groups,
-  };
+  const writes = operations.flatMap(({ operation }) => writesOf(operation, lines));
+  return { involved: new Set([...groups.flat(), ...writes]), witnesses: new Set(marked) };
 }
 
 /** For each line that receives a message, finds the sender's last line for the same operation. */

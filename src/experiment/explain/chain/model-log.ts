@@ -11,7 +11,7 @@ import type { Flight, Step } from '../../../sim/journal/step.js';
 import type { Logged } from '../../../sim/programs/machine.js';
 import type { World } from '../../../sim/world/world.js';
 import { nodeNames } from '../../run/node-names.js';
-import { forgottenText } from './changes-text.js';
+import { changesText } from './changes-text.js';
 import { lostText } from './losses.js';
 import { eventText } from './step-text.js';
 
@@ -19,8 +19,6 @@ import { eventText } from './step-text.js';
 export interface Line extends Logged {
   /** The node to which a model sends its message. */
   readonly to?: NodeId;
-  /** Set if a model passes a message on. `repeated` marks a redelivery or a retry. */
-  readonly hop?: 'plain' | 'repeated';
 }
 
 /** A request of a program to a model. */
@@ -82,14 +80,14 @@ export class ModelLog {
   private ofLifecycle(step: Step, { nodes }: Run): void {
     const { node, at } = step;
     const names = nodeNames({ nodes }, node);
-    const loss = lostText(step, names) || forgottenText(step, names);
+    const loss = lostText(step, names) || changesText(step.changes, names);
     const text = `${eventText(step, { nodes })}${loss && `:\n${loss}`}`;
-    this.log({ node, at, text, origin: undefined, level: 'lifecycle', isLoss: loss !== '' });
+    this.log({ node, at, text, origin: undefined, level: 'lifecycle' });
   }
 
   private ofModel({ node, at, event, sent }: Step, { nodes }: Run): void {
     const isProgram = (id: NodeId) => nodes[id]!.group.model?.program !== undefined;
-    const log = ({ origin }: Call, text: string, more: Pick<Line, 'from' | 'to' | 'hop'>) =>
+    const log = ({ origin }: Call, text: string, more: Pick<Line, 'from' | 'to'>) =>
       this.log({ node, at, text, origin, level: 'detail', isMessage: true, ...more });
     const received = event.kind === 'receive' ? event.flight : undefined;
     const asked = received && requestOf(received);
@@ -119,7 +117,6 @@ export class ModelLog {
       log(call, `passes ${requestText(request!)} to ${nodes[to]!.name}${isRepeated ? ' again' : ''}`, {
         from: isRelayed(flight) ? received!.from : undefined,
         to,
-        hop: isRepeated ? 'repeated' : 'plain',
       });
     }
     if (received?.message.kind !== 'reply' || !isProgram(received.from)) return;
@@ -127,7 +124,7 @@ export class ModelLog {
     for (const { to, message } of replies)
       if (answered !== undefined && answered === this.byId.get((message as Reply).id)) {
         const text = `passes the response of ${nodes[received.from]!.name} to ${nodes[to]!.name}`;
-        log(answered, text, { from: received.from, to, hop: 'plain' });
+        log(answered, text, { from: received.from, to });
       }
   }
 

@@ -1,78 +1,78 @@
-/** The steps that contradict each other, and how to find them for a failed history check. */
+/** The steps in which a violation shows. */
+import type { ViolationRecord } from '../../../analysis/run-record.js';
 import type { Reply, Request } from '../../../model/message.js';
-import { type Change, type Flight, messageOf } from '../../../sim/journal/step.js';
-import type { Owned } from '../../run/job.js';
+import type { Flight } from '../../../sim/journal/step.js';
+import type { Owned, Subject } from '../../run/job.js';
 import type { Nodes } from '../../run/node-names.js';
 import { type Leaf, leavesOf } from './leaves.js';
 import { isEqual, type Merged } from './merge.js';
 
 export interface Witnesses {
-  /** The responses to the operations, or the steps that conflict. */
+  /** The responses to the operations that contradict each other, or the step that violates a rule. */
   readonly steps: readonly Merged[];
-  /** Further steps to show, such as the arrival of the requests. */
-  readonly related: readonly Merged[];
+  /** The steps whose results the checker or the monitor has seen. The counterexample is their causal past. */
+  readonly observed: readonly Merged[];
+  /** The ids of the requests of those operations. */
+  readonly requests: ReadonlySet<number>;
+  /** The values that those operations wrote or read. */
   readonly values: ReadonlySet<Leaf[1]>;
-  /** The changes that conflict. */
-  readonly changes?: readonly Change[];
   /** The liveness condition that the only witness made false. */
   readonly condition?: string;
-  /** The related steps that most likely kept that condition false. */
-  readonly aftermath?: ReadonlySet<Merged>;
-  /** For the response to a read that other nodes passed on, the step that produced it. */
-  readonly origins?: ReadonlyMap<Merged, Merged>;
 }
 
-export function ofOperations(operations: readonly Owned[], all: readonly Merged[], nodes: Nodes): Witnesses {
+export const witnessesOf = (
+  { violation, operations, aftermathTo }: Subject,
+  all: readonly Merged[],
+  nodes: Nodes,
+): Witnesses =>
+  violation
+    ? ofViolation(violation, aftermathTo !== undefined, all, nodes)
+    : ofOperations(operations, all, nodes);
+
+/** A monitor reads every node of its group. A liveness condition is also read after the step that made it false. */
+function ofViolation(
+  { node, at, rule }: ViolationRecord,
+  isLiveness: boolean,
+  all: readonly Merged[],
+  nodes: Nodes,
+): Witnesses {
+  const own = all.filter((step) => nodes[step.node]!.name === node && step.at <= at);
+  const last =
+    own.find(({ violated, until }) => until >= at && violated.includes(rule)) ??
+    // A liveness condition leaves no mark on a step, and steps without a change may follow at the same instant.
+    own.findLast(({ changes, until }) => isLiveness && until >= at && changes.length > 0) ??
+    // An exception ends its step before the violation is recorded.
+    own.at(-1);
+  const isObserved = (step: Merged) =>
+    nodes[step.node]!.group === nodes[last!.node]!.group && (isLiveness || step.id <= last!.id);
+  return {
+    steps: last ? [last] : [],
+    observed: last ? all.filter(isObserved) : [],
+    requests: new Set(),
+    values: new Set(),
+    ...(isLiveness && { condition: rule }),
+  };
+}
+
+function ofOperations(operations: readonly Owned[], all: readonly Merged[], nodes: Nodes): Witnesses {
   const flights = all.flatMap(({ sent }) => sent).filter(({ message }) => message.kind === 'request');
   const receipts = all.flatMap((step) =>
     step.event.kind === 'receive' ? { step, message: step.event.flight.message } : [],
   );
   const found = operations.map((owned) => {
-    const ids = new Set(attemptsOf(owned, flights, nodes).map(({ id }) => id));
-    const own = receipts.filter(({ message }) => ids.has((message as Request | Reply).id));
+    const ids = attemptsOf(owned, flights, nodes).map(({ id }) => id);
+    const own = receipts.filter(({ message }) => ids.includes((message as Request | Reply).id));
     const last = (kind: string) => own.findLast(({ message }) => message.kind === kind)?.step ?? [];
-    return { request: last('request'), reply: owned.operation.outcome === 'info' ? [] : last('reply') };
+    return { ids, request: last('request'), reply: owned.operation.outcome === 'info' ? [] : last('reply') };
   });
   const leaves = operations.flatMap(({ operation }) => leavesOf([operation.input, operation.output]));
   const steps = found.flatMap(({ reply }) => reply);
-  const requests = new Map(flights.map(({ message }) => [(message as Request).id, message as Request]));
-  const origins = new Map<Merged, Merged>();
-  for (const step of steps) {
-    const origin = originOf(step, requests);
-    if (origin !== undefined && origin.node !== step.source?.node) origins.set(step, origin);
-  }
   return {
     steps,
-    origins,
-    related: found.flatMap(({ request }) => request).map((step) => destinationOf(step, all)),
+    observed: [...steps, ...found.flatMap(({ request }) => request)],
+    requests: new Set(found.flatMap(({ ids }) => ids)),
     values: new Set(leaves.map(([, value]) => value)),
   };
-}
-
-/** Follows a request through the nodes that only pass it on, such as balancers. */
-function destinationOf(arrival: Merged, all: readonly Merged[]): Merged {
-  const { f, key, value } = messageOf(arrival) as Request;
-  const [flight, ...others] = arrival.sent;
-  const passed = flight?.message.kind === 'request' ? (flight.message as Request) : undefined;
-  if (others.length > 0 || !passed || !isEqual([passed.f, passed.key, passed.value], [f, key, value]))
-    return arrival;
-  const next = all.find(({ event }) => event.kind === 'receive' && event.flight === flight);
-  return next === undefined ? arrival : destinationOf(next, all);
-}
-
-/** Follows the response to a read back through the nodes that only passed on the same result for the same key. */
-function originOf(response: Merged, requests: ReadonlyMap<number, Request>): Merged | undefined {
-  const readIn = (step: Merged) => {
-    const { id, status, value = null } = messageOf(step) as Reply;
-    const request = requests.get(id);
-    return request?.f === 'read' && status === 'ok' ? [request.key, value] : undefined;
-  };
-  const read = readIn(response);
-  let step = read && response.source;
-  while (step !== undefined && messageOf(step)?.kind === 'reply')
-    step = isEqual(readIn(step), read) ? step.source : undefined;
-  // After a timer or other local work, the node may still be passing on a result that it received earlier.
-  return step?.event.kind === 'receive' ? step : undefined;
 }
 
 /** The requests that a client sent for an operation. */

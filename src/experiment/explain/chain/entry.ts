@@ -1,0 +1,82 @@
+/** The entries of a counterexample, and what is omitted if there are too many. */
+import { formatCount, formatStepTime } from '../../../analysis/format.js';
+import type { Chain, ChainStep } from '../../../analysis/results/chain.js';
+import type { Instant } from '../../../kernel/time.js';
+
+export const STEPS_MAX = 60;
+
+/**
+ * How an entry is connected with the violation. If a counterexample is too long, the last scope is omitted first.
+ *
+ * - `marked`: the violation, a crash, a restart, or a difference from the passing run.
+ * - `own`: other faults, and the work of the operations or on the rows that the violation names.
+ * - `related`: other work on the same keys, and work that belongs to no key.
+ * - `idle`: periodic work without an effect, such as heartbeats and empty polls. Beside SQL statements, also the HTTP
+ *   exchanges of other operations.
+ * - `unrelated`: work on other keys.
+ */
+const SCOPES = ['marked', 'own', 'related', 'idle', 'unrelated'] as const;
+export type Scope = (typeof SCOPES)[number];
+
+/** What a node did, in a form that can be compared between two runs. */
+export interface Action {
+  readonly at: Instant;
+  /** The node and its input. */
+  readonly event: string;
+  readonly outcome: string;
+}
+
+/** One step, or several that are folded into one line. */
+export interface Entry {
+  readonly at: Instant;
+  readonly scope: Scope;
+  /** Empty for faults and idle work, which are not compared. */
+  actions(): readonly Action[];
+  /** @param numberOf returns the number of an entry, or 0 if it is omitted */
+  describe(numberOf: (entry: Entry | undefined) => number): ChainStep;
+}
+
+/** Describes all entries, or `STEPS_MAX` of them. `differences` has the marks from the passing run. */
+export function described(entries: readonly Entry[], differences: ReadonlyMap<Entry, string>): Chain {
+  const shown = shownIndexes(entries.map((entry) => (differences.has(entry) ? 'marked' : entry.scope)));
+  const numbers = new Map<Entry | undefined, number>(shown.map((index, i) => [entries[index], i + 1]));
+  return shown.map((index, i) => {
+    const omittedBefore = index - (shown[i - 1] ?? -1) - 1;
+    const difference = differences.get(entries[index]!);
+    return {
+      ...entries[index]!.describe((entry) => numbers.get(entry) ?? 0),
+      ...(difference !== undefined && { difference }),
+      ...(omittedBefore > 0 && { omittedBefore }),
+    };
+  });
+}
+
+/** Within a scope, the entries nearest to a marked one are kept. So is the last entry. */
+function shownIndexes(scopes: readonly Scope[]): number[] {
+  const all = [...scopes.keys()];
+  if (all.length <= STEPS_MAX) return all;
+  const levels = scopes.map((scope) => SCOPES.indexOf(scope)).with(-1, 0);
+  const distances = levels.map((level) => (level === 0 ? 0 : all.length));
+  for (const order of [all, all.toReversed()])
+    for (let i = 1; i < order.length; i++)
+      distances[order[i]!] = Math.min(distances[order[i]!]!, distances[order[i - 1]!]! + 1);
+  return all
+    .filter((i) => SCOPES[levels[i]!] !== 'unrelated')
+    .sort((a, b) => levels[a]! - levels[b]! || distances[a]! - distances[b]! || b - a)
+    .slice(0, STEPS_MAX)
+    .sort((a, b) => a - b);
+}
+
+/** The note on a line that stands for several steps. `lastEffect` is what the last of them did. */
+export function repetitionText(steps: readonly { readonly at: Instant }[], lastEffect = ''): string {
+  if (steps.length < 2) return '';
+  const until = formatStepTime(steps.at(-1)!.at / 1e9);
+  return ` [${formatCount(steps.length - 1, 'repetition')}, the last at ${until}${lastEffect && `: ${lastEffect}`}]`;
+}
+
+/** UUIDs, the ids of operations, dates, clock readings, and the instants that `valueText` prints. */
+const VOLATILE =
+  /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?<=["'(])\d+-\d+(?=["',)])|\d{4}-\d\d-\d\d[ T][\d:.]+|\d{7,}(?:\.\d+)?|[\d.]+ s\b/gi;
+
+/** Blanks the values that depend on the time or on chance, so that equal actions have equal texts. */
+export const comparable = (text: string): string => text.replace(VOLATILE, '_');
