@@ -52,8 +52,13 @@ export function chainBlocks(chain: Chain = []): Block[] {
   ];
 }
 
-/** The marked steps and then all steps, for a terminal. `bold` paints the headings. */
-export function chainLines(chain: Chain, width: number, bold = (text: string) => text): string[] {
+/** The marked steps and then all steps, for a terminal. `bold` paints the headings, and `isBrief` leaves out the second list. */
+export function chainLines(
+  chain: Chain,
+  width: number,
+  bold = (text: string) => text,
+  isBrief = false,
+): string[] {
   if (chain.length === 0) return [];
   const labels = chain.map((step, i) => `${marksOf(step)}${i + 1}. ${formatStepTime(step.time_s)} `);
   const margin = Math.max(...labels.map(({ length }) => length));
@@ -74,9 +79,18 @@ export function chainLines(chain: Chain, width: number, bold = (text: string) =>
   };
   const heading = (text: string) => wrap(`${text}:`, width).map((line) => bold(line));
   const marked =
-    chain.length > SCREEN_STEPS_MAX
+    isBrief || chain.length > SCREEN_STEPS_MAX
       ? chain.flatMap((step, i) => (marksOf(step) ? stepLines(step, i, []) : []))
       : [];
+  if (isBrief)
+    return [
+      ...heading(`Marked steps${legendOf(chain)}`),
+      ...marked,
+      ...wrap(
+        `--verbose lists ${formatCount(chain.length, 'step')}. "foretell hunt" finds a minimal case.`,
+        width,
+      ),
+    ];
   const titles = titlesOf(chain);
   return [
     ...(marked.length > 0

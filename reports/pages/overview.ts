@@ -48,6 +48,8 @@ export interface Overview {
   readonly findings: readonly Remark[];
   /** The steps that led to a violation. */
   readonly chain?: Chain | undefined;
+  /** Whether the chain is an excerpt from a run that was not shrunk. A screen then has only its marked steps. */
+  readonly isOfLargeRun?: boolean;
   /** What to do next. */
   readonly steps: readonly Remark[];
   /** The runs on which the answer is based, such as `seeds 1–5 (5 runs), digest 9f3c01d2`. */
@@ -155,7 +157,9 @@ function textBlocks(overview: Overview): Block[] {
       'steps',
       steps.map((each) => ({ kind: 'remark', role: 'step', ...each })),
     ),
-    ...(chain.length === 0 ? [] : [always({ kind: 'chain', steps: chain })]),
+    ...(chain.length === 0
+      ? []
+      : [always({ kind: 'chain', steps: chain, isOfLargeRun: overview.isOfLargeRun })]),
     always({ kind: 'basis', text: overview.basis, rerun: overview.rerun, files: overview.files }),
   ];
 }

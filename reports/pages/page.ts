@@ -58,7 +58,7 @@ type Content =
   | ({ readonly kind: 'check' } & Check)
   | ({ readonly kind: 'remark'; readonly role: 'warning' | 'finding' | 'step' } & Remark)
   /** The steps that led to a violation. `length` also counts those that were omitted. */
-  | { readonly kind: 'chain'; readonly steps: Chain }
+  | { readonly kind: 'chain'; readonly steps: Chain; readonly isOfLargeRun?: boolean | undefined }
   /** The runs on which the answer is based, the command that repeats them, and the files of the result. */
   | {
       readonly kind: 'basis';

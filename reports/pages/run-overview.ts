@@ -1,6 +1,7 @@
 /** The overview of a run: the answer, the expectations, the table of phases, the cause and the next step. */
 
 import { formatBeside, withLowerBound } from '../../src/analysis/format.js';
+import { STEPS_MAX } from '../../src/analysis/results/chain.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
@@ -60,6 +61,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],
     chain: isViolated ? failure?.chain : undefined,
+    isOfLargeRun: detail.operations.length > STEPS_MAX,
     steps: [...next, ...replay, ...headroomRemarks(result.sensitivity, shown)],
     basis: [basisOf(result), result.period && periodText(result.period, result.followUp)]
       .filter(Boolean)

@@ -50,7 +50,7 @@ export function overviewLines({ title, blocks }: Page, writing: Writing): string
   const heightOf = (shown: readonly Block[]) =>
     sumOf(
       write(
-        shown.filter(({ kind }) => kind !== 'chain'),
+        shown.filter((block) => block.kind !== 'chain' || block.isOfLargeRun),
         painter(false),
       ),
       ({ length }) => Math.max(1, Math.ceil(length / width)),
@@ -80,7 +80,9 @@ export function leadLines(
       tableLines(table, writing.width, writing.paint, 'the report'),
     ),
     remarks.flatMap((each) => remarkLines(each, margin, writing)),
-    blocksOf(blocks, 'chain').flatMap(({ steps }) => chainLines(steps, writing.width, writing.paint.bold)),
+    blocksOf(blocks, 'chain').flatMap(({ steps, isOfLargeRun }) =>
+      chainLines(steps, writing.width, writing.paint.bold, isOfLargeRun && !writing.isWhole),
+    ),
     footer.flatMap((each) => remarkLines(each, margin, writing, true)),
   ]
     .filter((lines) => lines.length > 0)

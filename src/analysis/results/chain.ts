@@ -1,6 +1,9 @@
 /** The causal chain of a violation: the steps of the nodes that led to it. */
 import { count, flag, list, number, oneOf, record, type TypeOf, text, texts } from './definition.js';
 
+/** The most steps that a chain lists. A run with more operations than this is too large for a whole chain. */
+export const STEPS_MAX = 60;
+
 const message = record('A message that the step receives, or that it sends and that never arrives.', {
   from: text('The sender.'),
   to: text('The receiver.'),
@@ -18,7 +21,9 @@ const step = record('One event, or several events of the same kind. Steps are nu
   event: text('The event without the content of its message.'),
   effect: text('The changes of state, or else the content of the message. May be empty.'),
   isWitness: flag('Whether the violation shows in this step.'),
-  isFault: flag('Whether the step is the start or end of a fault other than a crash.'),
+  isFault: flag(
+    'Whether the step is the start or end of a fault other than a crash, or the start of the listed period.',
+  ),
   difference: text(
     'Present if the nearest passing run first differs at this step. It says how.',
   ).exactOptional(),

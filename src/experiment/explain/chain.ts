@@ -5,7 +5,7 @@
  * short. Nothing here depends on a particular protocol.
  */
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
-import type { Chain } from '../../analysis/results/chain.js';
+import { type Chain, STEPS_MAX } from '../../analysis/results/chain.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
@@ -17,7 +17,7 @@ import type { Subject } from '../run/job.js';
 import { byProcesses, type Nodes, processesOn } from '../run/node-names.js';
 import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
 import { summarise } from '../run/summary.js';
-import { type Action, described, type Entry, STEPS_MAX } from './chain/entry.js';
+import { type Action, described, type Entry, type Scope } from './chain/entry.js';
 import { loggedAction, loggedEntries } from './chain/logged.js';
 import { type Line, ModelLog } from './chain/model-log.js';
 import { modelActions, modelEntries } from './chain/model-steps.js';
@@ -58,7 +58,11 @@ export function journalFor(subject: Subject): ChainJournal {
         ...(lines.length > 0 ? ['reset'] : ['hold-next', 'drop-next']),
       ];
       const faults = faultEntries(record, { ...subject, to: journal.to }, shownElsewhere);
-      const entries = [...faults, ...own].sort((a, b) => a.at - b.at);
+      const start =
+        lines.length === 0 && subject.from > 0
+          ? [noteAt(subject.from, 'marked', 'the list begins', EARLIER)]
+          : [];
+      const entries = [...start, ...faults, ...own].sort((a, b) => a.at - b.at);
       // In a large run, any change reshuffles the random numbers, so the first difference means nothing.
       const isSmall = sumOf(record.clients, ({ operations }) => operations.length) <= STEPS_MAX;
       if (run === undefined || !isSmall) return described(entries, new Map());
@@ -121,6 +125,25 @@ function actionsIfPassing(
   return lines.length > 0 ? lines.map((line) => loggedAction(line, nodes)) : modelActions(steps, nodes);
 }
 
+const EARLIER = 'earlier steps are omitted, except faults; replay --trace prints them';
+
+/** An entry that is no step of a node. */
+const noteAt = (at: Instant, scope: Scope, event: string, effect: string, nodes: string[] = []): Entry => ({
+  at,
+  scope,
+  actions: () => [],
+  describe: () => ({
+    time_s: at / 1e9,
+    nodes,
+    text: `${event}: ${effect}`,
+    event,
+    effect,
+    isWitness: false,
+    isFault: true,
+    messages: [],
+  }),
+});
+
 function faultEntries(
   record: RunRecord,
   { from, to, violation }: Subject,
@@ -135,21 +158,8 @@ function faultEntries(
         return processes.length > 0 ? processes : node;
       });
       const effect = violation ? fault.text : byProcesses(fault.text, record);
-      const entry = (at: Instant, event: string): Entry => ({
-        at,
-        scope: fault.incidental ? 'unrelated' : 'own',
-        actions: () => [],
-        describe: () => ({
-          time_s: at / 1e9,
-          nodes,
-          text: `${event}: ${effect}`,
-          event,
-          effect,
-          isWitness: false,
-          isFault: true,
-          messages: [],
-        }),
-      });
+      const entry = (at: Instant, event: string) =>
+        noteAt(at, fault.incidental ? 'unrelated' : 'own', event, effect, nodes);
       const hasEnded = fault.to > fault.from && fault.to < to;
       return [entry(fault.from, 'fault begins'), ...(hasEnded ? [entry(fault.to, 'fault ends')] : [])];
     });

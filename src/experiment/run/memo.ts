@@ -38,10 +38,15 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
   const entry = entryFor(entries, point);
   const key = JSON.stringify([seed, seed === point.followed]);
   const known = entry.outcomes.get(key);
+  // A run in progress may stop at a limit of the variant that started it. Such an outcome is not kept.
+  const isCutShort = (each: Outcome) =>
+    each.kind === 'finished' && each.summary.stopped !== undefined && entry.outcomes.get(key) !== known;
   // A run that was started ahead may have been dropped just before it became necessary.
   if (known !== undefined)
     return known.then((each) =>
-      (each.kind === 'lost' && each.isDropped) || reachesLimit(each, point) ? run() : each,
+      (each.kind === 'lost' && each.isDropped) || isCutShort(each) || reachesLimit(each, point)
+        ? run()
+        : each,
     );
   const promised = run();
   entry.outcomes.set(key, promised);

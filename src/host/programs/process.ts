@@ -17,6 +17,7 @@ import {
   type RunningProgram,
 } from '../../model/program.js';
 import type { Bundle } from './bundle.js';
+import { Creations, stopWatchingPromises } from './creations.js';
 import { HttpClient } from './http/client.js';
 import { askProgram } from './http/models.js';
 import { HttpServer } from './http/server.js';
@@ -49,6 +50,7 @@ export class Process implements RunningProgram, Host {
   readonly client: HttpClient;
   readonly server: HttpServer;
   readonly network: Network;
+  readonly creations: Creations | undefined;
   private readonly timers: Timers;
   private readonly operations = new Map<
     number,
@@ -73,6 +75,7 @@ export class Process implements RunningProgram, Host {
     this.client = new HttpClient(this);
     this.server = new HttpServer(this);
     this.network = new Network(this, () => this.startAccepting());
+    this.creations = machine.isLogging ? new Creations() : undefined;
     this.realm = new Realm(this);
     const start = () => {
       const main = this.realm.evaluate(code.script);
@@ -85,7 +88,9 @@ export class Process implements RunningProgram, Host {
 
   turn(callback: (guest: Guest) => void): void {
     this.calls = 0;
+    this.creations?.watchPromises();
     if (this.isAlive) this.realm.turn(callback);
+    stopWatchingPromises();
   }
 
   request(request: Request, host: string, respond: (outcome: Outcome) => void): void {
@@ -217,10 +222,13 @@ export class Process implements RunningProgram, Host {
 
   die(error: unknown): void {
     if (!this.isAlive) return;
-    const text = tidy(inspect(error, { breakLength: Infinity }));
+    const text = errorText(error);
+    const stacks = ownFramesIn(text) === '' ? (this.creations?.stacksOf(error) ?? []) : [];
+    const created = stacks.map((sites) => ownFramesIn(this.frames(sites).join('\n'))).find(Boolean);
+    const origin = created ? `; its promise or emitter was created\n${created}` : '';
     this.isAlive = false;
-    this.machine.log({ text: `throws, and nothing catches it: ${text}`, level: 'exception' });
-    this.machine.exit(withoutOuterFrames(text).replaceAll('\n', ' '));
+    this.machine.log({ text: `throws, and nothing catches it: ${text}${origin}`, level: 'exception' });
+    this.machine.exit(text.replaceAll('\n', ' '));
   }
 }
 
@@ -238,6 +246,25 @@ function placeText(thrown: unknown): string {
     (hasStack(thrown) && String(thrown.stack).match(/^ +at .*:\d+:\d+\)?$/gm)) || [];
   const frame = frames.find((each) => !each.includes('node_modules/')) ?? frames[0];
   return frame === undefined ? '' : ` ${frame.trim()}`;
+}
+
+const ownFramesIn = (text: string): string =>
+  (text.match(/^at .*:\d+:\d+\)?$/gm) ?? []).filter((frame) => !frame.includes('node_modules/')).join('\n');
+
+const MESSAGE_MAX = 300;
+const CAUSES_MAX = 3;
+
+/** The message, the code and the stack of an error and its causes. Its other properties can hold a whole client. */
+function errorText(error: unknown, causes = CAUSES_MAX): string {
+  const text = inspect(error, { breakLength: Infinity });
+  if (!hasStack(error)) return tidy(text);
+  const { code, cause } = error as { readonly code?: unknown; readonly cause?: unknown };
+  const stack = /(?:\n +at .*?:\d+:\d+\)?)+/.exec(String(error.stack))?.[0] ?? '';
+  const [whole = ''] = text.split(/\n +at /, 1);
+  const message = whole.length > MESSAGE_MAX ? `${whole.slice(0, MESSAGE_MAX)}…` : whole;
+  const ofCode = typeof code === 'string' && !message.includes(code) ? ` (code ${code})` : '';
+  const own = tidy(withoutOuterFrames(message + ofCode + stack));
+  return cause === undefined || causes === 0 ? own : `${own}\ncaused by ${errorText(cause, causes - 1)}`;
 }
 
 const LOG_MAX = 2000;

@@ -16,8 +16,10 @@ export class Stacks {
   frames(sites: readonly NodeJS.CallSite[]): string[] {
     const frames: string[] = [];
     for (const site of sites) {
-      const place = frames.length < FRAMES_MAX ? this.placeOf(site) : undefined;
-      if (place === undefined) continue;
+      const place = this.placeOf(site);
+      // The program's own frames may lie below many frames of packages.
+      if (place === undefined || frames.length >= (place.includes('node_modules/') ? 1 : 2) * FRAMES_MAX)
+        continue;
       const name = site.getFunctionName();
       frames.push(`at ${site.isAsync() ? 'async ' : ''}${name ? `${name} (${place})` : place}`);
     }

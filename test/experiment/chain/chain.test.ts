@@ -1,8 +1,9 @@
-/** The causal chain of a violation shows the bug, and little else. */
+/** The causal chain of a violation is whole, has its repetitions folded, and marks where a passing run differs. */
 import { describe, expect, test } from 'vitest';
 import { spaceTime } from '../../../reports/charts/space-time.js';
 import { summary } from '../../../reports/pages/run-page.js';
-import { STEPS_MAX } from '../../../src/experiment/explain/chain.js';
+import { STEPS_MAX } from '../../../src/analysis/results/chain.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { texts as textsIn } from '../../reports/charts/contract.js';
 import { once } from '../../support/once.js';
 import { heightOf } from '../../support/terminal.js';
@@ -13,9 +14,9 @@ describe('a violated invariant of a model that declares nothing', () => {
   const run = once(() => explained(PAXOS));
 
   test('has both decisions, although the monitor reports only the second', async () => {
-    expect((await run()).chain.flatMap(({ isWitness, text }) => (isWitness ? text : []))).toEqual([
-      expect.stringMatching(/^db\/2 receives accepted \{ballot: 2\} from db\/3: chosen null → b/),
-      expect.stringMatching(/^db\/1 receives accepted \{ballot: 3\} from db\/2: chosen null → a/),
+    expect((await run()).texts.filter((text) => text.includes('chosen null'))).toEqual([
+      expect.stringMatching(/^db\/2 receives accepted \{ballot: 2\} from db\/3.*chosen null → b/),
+      expect.stringMatching(/^db\/1 receives accepted \{ballot: 3\} from db\/2.*chosen null → a/),
     ]);
   });
 
@@ -28,9 +29,11 @@ describe('a violated invariant of a model that declares nothing', () => {
     );
   });
 
-  test('has none of the 600 steps of heartbeats, nor their counters and clocks', async () => {
-    expect((await run()).texts.length).toBeLessThan(20);
-    expect((await run()).texts.join('\n')).not.toMatch(/beat|tick|heardAt/);
+  test('has its 600 steps of heartbeats folded, and omits nothing', async () => {
+    const { chain, texts } = await run();
+    expect(chain.filter(({ omittedBefore }) => omittedBefore)).toEqual([]);
+    const repetitions = texts.join().match(/\d+(?= repetition)/g)!;
+    expect(sumOf(repetitions, Number)).toBeGreaterThan(400);
   });
 
   test('names nodes in fields, sets and maps, but not ballots that equal a node id', async () => {
@@ -53,12 +56,10 @@ describe('a violated invariant of a model that declares nothing', () => {
     expect(drawn.filter((text) => /^\d\.\d{4} s: /.test(text))).toHaveLength(chain.length);
   });
 
-  test('is printed in part on the first screen, and whole with --verbose', async () => {
+  test('is printed whole, after its marked steps', async () => {
     const { report, chain } = await run();
-    const screen = summary(report, { width: 80, color: false });
-    expect(heightOf(screen)).toBeLessThanOrEqual(45);
-    expect(screen).toMatch(/\*\d+\. db\/2 receives accepted[\s\S]*\*\d+\. db\/1 receives accepted/);
-    const whole = summary(report, { width: 400, color: false, verbose: true });
+    const whole = summary(report, { width: 600, color: false });
+    expect(whole).toMatch(/Marked steps.*\*\d+\. [^\n]*db\/1 receives accepted.*Steps that lead/s);
     for (const { text } of chain) expect(whole).toContain(text);
   });
 });
@@ -74,7 +75,13 @@ test('a failed history check has the acknowledged write, the failover and the re
   ].map((pattern) => texts.findIndex((text) => pattern.test(text)));
   expect(wanted).not.toContain(-1);
   expect(wanted).toEqual(wanted.toSorted((a, b) => a - b));
-  expect(texts.length).toBeLessThanOrEqual(10);
+});
+
+test('a run without the fault marks only steps that follow the fault', async () => {
+  const { chain } = await explained(LOST_WRITE);
+  const marked = chain.filter(({ difference }) => difference);
+  expect(marked[0]!.difference).toContain('Without partition isolate(db/1)');
+  expect(marked.every(({ time_s }) => time_s > 0.1)).toBe(true);
 });
 
 const STALE = `
@@ -89,7 +96,9 @@ expect:
 `;
 
 test('the chain of a busy run that is not shrunk keeps to the limit, and ends with the stale read', async () => {
-  const { texts } = await explained(STALE);
+  const { texts, chain, report } = await explained(STALE);
+  expect(chain.some(({ omittedBefore }) => omittedBefore)).toBe(true);
+  expect(heightOf(summary(report, { width: 80, color: false }))).toBeLessThanOrEqual(45);
   expect(texts.length).toBeLessThanOrEqual(STEPS_MAX);
   expect(texts.at(-1)).toMatch(/^app#\d+ receives reply from db\/\d: read key \d returns /);
 });

@@ -35,8 +35,8 @@ describe('a reply that precedes its sync', () => {
     expect(JSON.stringify(chain)).not.toContain('app/');
   });
 
-  test('has no step that only counts', async () => {
-    expect((await run()).texts.join()).not.toContain('timer tick');
+  test('has one line for the steps that only count', async () => {
+    expect((await run()).texts.filter((text) => text.includes('timer tick'))).toHaveLength(1);
   });
 });
 

@@ -32,6 +32,10 @@ const { load } = programFolder({
       if (calls++ > 0) setTimeout(() => { throw new Refused('no ticket left'); });
       return Response.json(calls);
     };`,
+  'rejects.ts': `import pg from 'pg';
+    export default () => (new pg.Pool({ host: 'nowhere' }).query('SELECT 1'), Response.json(7));`,
+  'emits.ts': `import { connect } from 'node:net';
+    export default () => (connect(1, 'nowhere'), Response.json(7));`,
   'busy.ts': `let calls = 0;
     export default () => Response.json(7, { status: calls++ === 1 ? 503 : 200 });`,
   'counter.ts': `let next = 1;
@@ -73,12 +77,11 @@ test.each(['traffic/load-balancer', 'caching/cache'])(
 const QUEUE = `front: { code: ./api.ts }, worker: { code: ./worker.ts },
   jobs: { model: messaging/queue, params: { consumers: worker } }`;
 
-test('the steps of a consumer appear behind a queue, and a redelivery is among the most important', async () => {
+test('the steps of a consumer appear behind a queue, with a redelivery', async () => {
   const { chain, texts } = await explain(QUEUE, '{ at: 110ms, for: 10ms, crash: worker }');
   expect(texts.filter((text) => text.includes('prints: mailing'))).toHaveLength(3);
   const repeated = chain.filter(({ text }) => text.endsWith('to worker/1 again'));
   expect(repeated).toHaveLength(1);
-  expect(repeated[0]!.rank).toBeLessThan(8);
   expect((await explain(QUEUE)).texts.join()).not.toContain('again');
 });
 
@@ -110,12 +113,16 @@ test('an error that is only derived from Error.prototype has its message and its
   expect(texts.join()).toMatch(thrown);
 });
 
-test('the restart of a program ranks directly after the marked steps', async () => {
+test('the restart of a program is listed', async () => {
   const { chain } = await explain('front: { code: ./counter.ts }', '{ at: 300ms, for: 10ms, crash: front }');
-  expect(chain.find(({ rank }) => rank === 2)).toMatchObject({
-    text: 'front/1 restarts with empty memory',
-    isDecisive: true,
-  });
+  expect(chain.map(({ text }) => text)).toContain('front/1 restarts with empty memory');
+});
+
+test.each(['rejects', 'emits'])('an error that a package %s has a place in the program', async (name) => {
+  const { chain } = await explain(`front: { code: ./${name}.ts }`);
+  expect(chain.find(({ isWitness }) => isWitness)!.text).toMatch(
+    new RegExp(`was created at \\S*${name}\\.ts:2:`),
+  );
 });
 
 test('an error that a driver throws has its place', async () => {

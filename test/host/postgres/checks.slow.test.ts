@@ -126,6 +126,21 @@ test('a function in single quotes reads the simulated clock', () => {
   expect(run(query(create) + query('SELECT f()')).printed.at(-1)).toContain('done localtime 2025-01-01');
 });
 
+test('a long run keeps the transactions on the violating row, also one that only receives its key', () => {
+  const others = `for (let i = 0; i < 80; i++) await b.query("INSERT INTO notes (text) VALUES ('other " + i + "')");`;
+  const steps = [
+    'INSERT INTO notes (text) VALUES (gen_random_uuid()) RETURNING text',
+    'UPDATE notes SET id = -id WHERE length(text) = 36',
+  ];
+  const query = expecting('SELECT text FROM notes WHERE id < 0');
+  write({ 'key.yaml': scenarioOf(steps.map((sql) => `await a.query("${sql}");`).join(others), query) });
+  const args = ['key.yaml', '--as-is', '--no-shrink', '--jobs', '1', '--no-report', '--json'];
+  const { chain } = JSON.parse(foretellIn(folder)('hunt', ...args).stdout).failures[0].minimal;
+  const text = JSON.stringify(chain);
+  for (const sql of steps) expect(text).toContain(sql);
+  expect(text).not.toContain("'other 0'");
+});
+
 test('a hunt that does not shrink shows both writes of a duplicated row, and searches for no remedy', () => {
   const insert = (client: string, text: string) =>
     `for (const sql of ['BEGIN', "INSERT INTO notes (text) VALUES ('${text}')", 'COMMIT']) await ${client}.query(sql);`;
@@ -137,8 +152,8 @@ test('a hunt that does not shrink shows both writes of a duplicated row, and sea
   const { stdout } = foretellIn(folder)('hunt', ...args);
   vi.unstubAllEnvs();
   const { failures, diagnosis } = JSON.parse(stdout);
-  const chain: { event: string; isDecisive?: true }[] = failures[0].minimal.chain;
-  expect(chain.filter(({ isDecisive }) => isDecisive).map(({ event }) => event)).toEqual(
+  const chain: { event: string }[] = failures[0].minimal.chain;
+  expect(chain.map(({ event }) => event)).toEqual(
     expect.arrayContaining(["connection 1: INSERT INTO notes (text) VALUES ('x')", 'connection 1: COMMIT']),
   );
   expect(diagnosis).toMatchObject({ runs: 0, tried: [] });

@@ -113,7 +113,7 @@ describe('counterexamples', () => {
       'clients.app.maxOperations': '1',
       faults: '[{ at: 0s, reset: web, only: 9 }]',
     });
-    expect(steps()).toEqual([
+    expect(steps().filter((text) => text.includes('connection'))).toEqual([
       'web/1, connection 1: BEGIN',
       'web/1, connection 1: INSERT INTO charges (request) VALUES (1) → 1 row',
       'web/1, connection 1: COMMIT → committed, but the reply is lost',
@@ -127,7 +127,7 @@ describe('counterexamples', () => {
 
   test('assertHolds shows the connections side by side', () => {
     expect(() => assertHolds(load('withdraw', undefined), { runs: 5, shrinkTries: 2, out })).toThrow(
-      /web\/1, connection \d +│ web\/1, connection \d\n[\s\S]+waits for connection \d[\s\S]+Reproduce: foretell replay/,
+      /│ web\/1, connection \d[\s│]+web\/1, connection \d[\s\S]+waits for connection \d[\s\S]+Reproduce: foretell replay/,
     );
   });
 });

@@ -115,7 +115,7 @@ test('the steps of a failure take the place of the coverage on the first screen 
   const [lost] = failingHunt().failures;
   const text = 'db/1 fires timer expire';
   const step = { time_s: 0, nodes: ['db/1'], text, event: text, effect: '', messages: [] };
-  const chain = [{ ...step, isWitness: true, isFault: false, rank: 0 }];
+  const chain = [{ ...step, isWitness: true, isFault: false }];
   const screen = await firstScreenOf(
     failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, chain } }] }),
   );

@@ -131,7 +131,6 @@ test('--verbose prints a long chain to its end', () => {
     effect: '',
     isWitness: i === 49,
     isFault: false,
-    rank: 49 - i,
     messages: [],
   }));
   const hunt = failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, chain } }] });
@@ -171,37 +170,26 @@ describe('the first screen', () => {
   const screenOf = (hunt: HuntResult) => huntSummary(hunt, { ...plain, verbose: false }).replace(/\s+/g, ' ');
   const [lost] = failingHunt().failures;
 
-  const decisiveSteps = (clauses: number) =>
-    Array.from({ length: 6 }, (_, rank) => ({
-      time_s: rank,
+  const longSteps = (clauses: number) =>
+    Array.from({ length: 6 }, (_, i) => ({
+      time_s: i,
       nodes: ['db/1'],
-      text: `db/1 takes step ${rank}${', which is long'.repeat(clauses)}`,
+      text: `db/1 takes step ${i}${', which is long'.repeat(clauses)}`,
       event: '',
       effect: '',
       isWitness: false,
       isFault: false,
-      isDecisive: true,
-      rank,
       messages: [],
     }));
 
-  test('keeps the whole explanation, the cause and six decisive steps, even if they need more than 40 lines', () => {
+  test('keeps the whole explanation, the cause and all steps, even if they need more than 60 lines', () => {
     const explanation = `The first sentence${', which goes on and on'.repeat(22)}. The second one names the culprit.`;
-    const chain = decisiveSteps(15);
+    const chain = longSteps(50);
     const minimal = { ...lost!.minimal!, explanation, chain };
     const screen = screenOf(failingHunt({ failures: [{ ...lost!, minimal }] }));
     expect(screen).toContain(`Failure: ${explanation} Cause: crash`);
     for (const { text } of chain) expect(screen).toContain(text);
   });
-
-  test('omits decisive steps before the cause, if both do not fit in 60 lines', () => {
-    const minimal = { ...lost!.minimal!, chain: decisiveSteps(50) };
-    const hunt = failingHunt({ failures: [{ ...lost!, minimal }] });
-    expect(screenOf(hunt)).toMatch(/Failure: .* Cause: crash.* takes step 0/);
-    expect(screenOf(hunt)).not.toContain('takes step 5');
-    expect(huntSummary(hunt, { ...plain, verbose: false }).match(/\n/g)!.length).toBeLessThanOrEqual(60);
-  });
-
   test('does not pass a stated rule that was violated', () => {
     const expectations = ['leader-completeness', 'log-matching'].map((rule) => ({
       expectation: `invariant(db.${rule})`,

@@ -1,9 +1,7 @@
 /** The entries of a counterexample, and what is omitted if there are too many. */
 import { formatCount, formatStepTime } from '../../../analysis/format.js';
-import type { Chain, ChainStep } from '../../../analysis/results/chain.js';
+import { type Chain, type ChainStep, STEPS_MAX } from '../../../analysis/results/chain.js';
 import type { Instant } from '../../../kernel/time.js';
-
-export const STEPS_MAX = 60;
 
 /**
  * How an entry is connected with the violation. If a counterexample is too long, the last scope is omitted first.

@@ -42,6 +42,10 @@ export interface Host {
   /** Ends the run as inconclusive. `what` is the reason, phrased to follow the name of the node. */
   stop(what: string, sites: readonly NodeJS.CallSite[]): void;
   exit(code: number): void;
+  /** Present only in a run with a log; see `creations.ts`. */
+  readonly creations:
+    | { created(carrier: object): void; carried(error: unknown, carrier: object): void }
+    | undefined;
   /** Crashes the node because of an uncaught exception. */
   die(error: unknown): void;
   /** The program has started, so the node accepts connections. */

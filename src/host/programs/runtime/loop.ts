@@ -16,6 +16,7 @@ export function uncaught(error: unknown, origin = 'uncaughtException'): void {
 }
 
 export function unhandled(reason: unknown, promise: unknown): void {
+  system.creations?.carried(reason, promise as object);
   guarded(
     () =>
       hooks.emit?.('unhandledRejection', reason, promise) || uncaught(asError(reason), 'unhandledRejection'),

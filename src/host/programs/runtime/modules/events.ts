@@ -1,6 +1,6 @@
 /** `node:events`: the npm package `events`, with the abort signals and the error monitor that it lacks. */
 import type { EventEmitter } from 'node:events';
-import { defineLazy, unsupported } from '../border.js';
+import { defineLazy, system, unsupported } from '../border.js';
 import type { AbortSignal } from '../events.js';
 import { queueMicrotask } from '../loop.js';
 import { abortError } from './async.js';
@@ -53,8 +53,23 @@ function monitorErrors({ prototype }: typeof EventEmitter): symbol {
   return errorMonitor;
 }
 
+/** Tells the host where each emitter is created, and which errors it emits. */
+function reportEmitters(module: typeof EventEmitter & { init(): void }): void {
+  const { init, prototype } = module;
+  const { emit } = prototype;
+  module.init = function () {
+    system.creations!.created(this);
+    init.call(this);
+  };
+  prototype.emit = function (this: EventEmitter, name: string | symbol, ...args: unknown[]) {
+    if (name === 'error') system.creations!.carried(args[0], this);
+    return emit.call(this, name, ...args);
+  };
+}
+
 export function eventsModule(): typeof EventEmitter {
   const module = require('events/');
+  if (system.creations) reportEmitters(module);
   defineLazy(module, 'errorMonitor', () => monitorErrors(module), true);
   Object.defineProperty(module, 'captureRejections', {
     get: () => false,

@@ -84,7 +84,10 @@ const replaying: AnyModel = {
 const write = (at: string, value: number) => `{ at: ${at}, f: write, key: 0, value: ${value}, to: db/1 }`;
 const read = (node: string) => `{ at: 800ms, f: read, key: 0, to: ${node} }`;
 
-async function decisiveTexts(model: AnyModel, schedule: readonly string[], fault = ''): Promise<string[]> {
+const stepTexts = async (...args: Parameters<typeof chainOf>) =>
+  (await chainOf(...args)).map(({ text }) => text);
+
+async function chainOf(model: AnyModel, schedule: readonly string[], fault = '') {
   const models = new Map([['own', model]]);
   const text = `duration: 1s
 nodes: { db: { model: own, count: 3, disk: { sync: 20ms } } }
@@ -95,11 +98,11 @@ expect: [ linearizable(app) ]`;
   const file = parsed(text, {}, models);
   if (!file.ok) throw new Error(JSON.stringify(file.problems));
   const { chain } = await explainedRun({ scenario: file.scenario, models });
-  return chain.filter(({ isDecisive }) => isDecisive).map((step) => step.text);
+  return chain;
 }
 
-test('a timer that lets a node accept the lost write is decisive', async () => {
-  const texts = await decisiveTexts(
+test('a timer that lets a node accept the lost write is listed', async () => {
+  const texts = await stepTexts(
     handoff,
     [write('400ms', 8), read('db/2')],
     '{ at: 50ms, for: 450ms, hold-next: db/2, message: copy }',
@@ -107,23 +110,22 @@ test('a timer that lets a node accept the lost write is decisive', async () => {
   expect(texts).toContainEqual(expect.stringMatching(/^db\/1 fires timer giveUp.*phase frozen → serving/));
 });
 
-test('a report to a third node that precedes the sync is decisive', async () => {
-  const texts = await decisiveTexts(
+test('a report to a third node that precedes the sync is listed', async () => {
+  const texts = await stepTexts(
     handoff,
     [write('50ms', 8), read('db/2')],
     '{ at: 110ms, for: 10ms, crash: db/2, disk: lose }',
   );
   expect(texts).toContainEqual(expect.stringContaining('sends ready to db/3 (before value is synced)'));
-  expect(texts.join()).not.toContain('giveUp');
 });
 
-test('the step that brings back an older value is decisive', async () => {
-  const texts = await decisiveTexts(replaying, [write('100ms', 8), write('200ms', 9), read('db/1')]);
-  expect(texts).toEqual([expect.stringContaining('value 9 → 8')]);
+test('the step that brings back an older value is listed', async () => {
+  const texts = await stepTexts(replaying, [write('100ms', 8), write('200ms', 9), read('db/1')]);
+  expect(texts).toContainEqual(expect.stringContaining('value 9 → 8'));
 });
 
-test('the step in which a restarted node resumes its role is decisive', async () => {
-  const texts = await decisiveTexts(
+test('the step in which a restarted node resumes its role is listed', async () => {
+  const texts = await stepTexts(
     replaying,
     [write('100ms', 8), read('db/1')],
     '{ at: 300ms, for: 10ms, crash: db/1 }',
@@ -131,4 +133,26 @@ test('the step in which a restarted node resumes its role is decisive', async ()
   expect(texts).toContainEqual(
     expect.stringContaining('receives resume from db/2: phase recovering → serving'),
   );
+});
+
+test('the first step that a passing run lacks is marked, and the first with another outcome', async () => {
+  const chain = await chainOf(
+    handoff,
+    [write('400ms', 8), read('db/2')],
+    '{ at: 50ms, for: 450ms, hold-next: db/2, message: copy }',
+  );
+  expect(chain.filter(({ difference }) => difference)).toMatchObject([
+    { event: 'db/1 fires timer giveUp', difference: expect.stringContaining('does not occur') },
+    { effect: 'value null → 8', difference: expect.stringContaining('fail: frozen') },
+  ]);
+});
+
+test('control: a fault without which the run fails too marks nothing', async () => {
+  const chain = await chainOf(
+    replaying,
+    [write('100ms', 8), write('200ms', 9), read('db/1')],
+    '{ at: 300ms, for: 10ms, crash: db/3 }',
+  );
+  expect(chain).not.toEqual([]);
+  expect(chain.filter(({ difference }) => difference)).toEqual([]);
 });
