@@ -68,7 +68,7 @@ test('a failed history check has the acknowledged write, the failover and the re
   const { texts } = await explained(LOST_WRITE);
   const wanted = [
     /^fault begins: partition isolate\(db\/1\)/,
-    /^db\/1 receives request \{write 1 to key 0\} from writer#0: .*sends append to db\/2 \(dropped\)/,
+    /^db\/1 receives request \{write 1 to key 0\} from writer#0: .*sends append .*to db\/2 \(dropped\)/,
     /^writer#0 receives reply from db\/1: write 1 to key 0 returns ok$/,
     /^db\/2 fires timer .*has not received the last \d+ messages from db\/1.*role \w+ → leader/,
     /^reader#1 receives reply from db\/2: read key 0 returns null$/,
@@ -107,7 +107,7 @@ test('a restart shows what the node has forgotten', async () => {
   const { texts } = await explained(
     PAXOS.replace(/at: \w+, for: \w+, hold-next.*\}/, 'at: 140ms, for: 5ms, crash: db/3 }'),
   );
-  const restart = texts.indexOf('db/3 crashes') + 1;
+  const restart = texts.findIndex((text) => text.startsWith('db/3 restarts'));
   expect(texts[restart]).toMatch(/^db\/3 restarts: vote \{ballot: 2, value: b\} → null/);
 });
 

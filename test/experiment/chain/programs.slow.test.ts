@@ -33,9 +33,9 @@ const { load } = programFolder({
       return Response.json(calls);
     };`,
   'rejects.ts': `import pg from 'pg';
-    export default () => (new pg.Pool({ host: 'nowhere' }).query('SELECT 1'), Response.json(7));`,
+    export default () => (new pg.Pool({ host: 'down' }).query('SELECT 1'), Response.json(7));`,
   'emits.ts': `import { connect } from 'node:net';
-    export default () => (connect(1, 'nowhere'), Response.json(7));`,
+    export default () => (connect(1, 'down'), Response.json(7));`,
   'busy.ts': `let calls = 0;
     export default () => Response.json(7, { status: calls++ === 1 ? 503 : 200 });`,
   'counter.ts': `let next = 1;
@@ -119,7 +119,10 @@ test('the restart of a program is listed', async () => {
 });
 
 test.each(['rejects', 'emits'])('an error that a package %s has a place in the program', async (name) => {
-  const { chain } = await explain(`front: { code: ./${name}.ts }`);
+  const { chain } = await explain(
+    `front: { code: ./${name}.ts }, down: { code: ./seven.ts }`,
+    '{ at: 10ms, crash: down }',
+  );
   expect(chain.find(({ isWitness }) => isWitness)!.text).toMatch(
     new RegExp(`was created at \\S*${name}\\.ts:2:`),
   );

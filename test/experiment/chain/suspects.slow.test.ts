@@ -85,13 +85,12 @@ test('a lost update shows the commands of the additions that raced, and ends wit
 
 test('a double addition shows the timeout and the retry, however many additions follow', async () => {
   const later = [2, 3, 4, 5, 6, 7, 8].map((value) => [200 + 20 * value, value] as const);
-  const { main, last } = await explain('web: { code: ./retrying.ts }, store: { code: ./store.ts }', [
+  const { main } = await explain('web: { code: ./retrying.ts }, store: { code: ./store.ts }', [
     [100, 1],
     ...later,
     [450, 0],
   ]);
-  expect(main).toMatch(/starts add\(key 0, 1\).*sends POST.*aborts POST.*sends POST/s);
-  expect(last).toContain('ends read');
+  expect(main).toMatch(/starts add\(key 0, 1\).*sends POST.*aborts POST.*sends POST.*ends read/s);
 });
 
 test.each([
