@@ -7,6 +7,7 @@ import { fetch } from './fetch.js';
 import { Headers } from './headers.js';
 import { queueMicrotask, timers } from './loop.js';
 import { Request, Response } from './messages.js';
+import { reportEmitters } from './modules/events.js';
 import { builtin } from './modules/index.js';
 import { createConsole, createPerformance, createProcess } from './modules/process.js';
 import { random, webCrypto } from './random.js';
@@ -162,6 +163,7 @@ export function installGlobals(): void {
   // The bundler replaces `**` by this function, also for big integers.
   const pow = (x: number, y: number) => (typeof x === 'bigint' ? x ** y : native.pow(Number(x), Number(y)));
   Object.assign(Math, { random, pow });
+  if (system.creations) reportEmitters();
   Error.stackTraceLimit = STACK_FRAMES;
   Error.prepareStackTrace = (error, sites) =>
     [Error.prototype.toString.call(error), ...system.frames(sites)].join('\n    ');

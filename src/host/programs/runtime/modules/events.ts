@@ -54,7 +54,8 @@ function monitorErrors({ prototype }: typeof EventEmitter): symbol {
 }
 
 /** Tells the host where each emitter is created, and which errors it emits. */
-function reportEmitters(module: typeof EventEmitter & { init(): void }): void {
+export function reportEmitters(): void {
+  const module: typeof EventEmitter & { init(): void } = require('events/');
   const { init, prototype } = module;
   const { emit } = prototype;
   module.init = function () {
@@ -69,7 +70,6 @@ function reportEmitters(module: typeof EventEmitter & { init(): void }): void {
 
 export function eventsModule(): typeof EventEmitter {
   const module = require('events/');
-  if (system.creations) reportEmitters(module);
   defineLazy(module, 'errorMonitor', () => monitorErrors(module), true);
   Object.defineProperty(module, 'captureRejections', {
     get: () => false,
