@@ -1,4 +1,4 @@
-# Deploys the browser page with its templates to GitHub Pages. See "Releasing" in CONTRIBUTING.md.
+# Deploys the documentation site, which includes the browser page, to GitHub Pages. See "Releasing" in CONTRIBUTING.md.
 name: pages
 on:
   push:
@@ -6,6 +6,7 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+  pages: read
 concurrency:
   group: pages
 jobs:
@@ -18,8 +19,11 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      - run: npm run build
-      - run: node dist/bundle/cli.js open --out out/site/index.html
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: npm run site
+        env:
+          SITE_BASE: ${{ steps.pages.outputs.base_path }}
       - uses: actions/upload-pages-artifact@v3
         with:
           path: out/site

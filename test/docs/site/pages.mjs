@@ -1,0 +1,80 @@
+/**
+ * Collects the sources of the documentation site in `out/`, beside this file: the documents, the scenarios, every file
+ * that they link to, and the browser page. Each keeps its path in the repository.
+ */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join, relative } from 'node:path/posix';
+import { openScenario } from '../../../dist/src/host/files/scenario-file.js';
+import { fragmentOf } from '../../../dist/src/host/page/link.js';
+import { codeOf } from '../../../dist/src/scenario/source.js';
+import { code, codeBlock, plain } from '../../reference/markdown.mjs';
+
+const OUT = 'test/docs/site/out';
+/** Code, which stays as it is, a comment, or the target of a relative link. */
+const MARKUP = /^```[\s\S]*?^```$|`[^`\n]*`|<!--[\s\S]*?-->|(?<!\\)\]\((?!https?:)([^)\s#]+)/gm;
+
+const run = (program, ...args) => execFileSync(program, args, { encoding: 'utf8' });
+const filesIn = (...patterns) =>
+  run('git', 'ls-files', '--cached', '--others', '--exclude-standard', ...patterns).match(/.+/g);
+const isImage = (path) => /\.(svg|png)$/.test(path);
+const isDownload = (path) => path.endsWith('.gz');
+
+/** The files of the site. The set grows while their links are followed. */
+const paths = new Set(filesIn('README.md', 'docs/*.md', 'scenarios/*.yaml'));
+
+rmSync(OUT, { recursive: true, force: true });
+writeBrowserPage('run/index.html');
+for (const path of paths) {
+  const target = join(OUT, isDownload(path) ? 'public' : '', sitePathOf(path));
+  mkdirSync(dirname(target), { recursive: true });
+  if (isImage(path) || isDownload(path)) cpSync(path, target);
+  // `v-pre` keeps Vue from reading the text as a template.
+  else writeFileSync(target, `::: v-pre\n${await pageOf(path)}\n:::\n`);
+}
+
+function sitePathOf(path) {
+  if (isImage(path) || isDownload(path)) return path;
+  return path.endsWith('.md') ? path.replace(/README\.md$/, 'index.md') : `${path}.md`;
+}
+
+async function pageOf(path) {
+  if (statSync(path).isDirectory()) {
+    const items = filesIn(path).map((file) => `- [${code(file)}](${relative(dirname(path), file)})`);
+    return withSiteLinks(path, `# ${path}\n\n${items.join('\n')}`);
+  }
+  const text = readFileSync(path, 'utf8');
+  if (path.endsWith('.md')) return withSiteLinks(path, text);
+  const head = /^scenarios\/.*\.yaml$/.test(path) ? await scenarioHead(path, text) : [`# ${path}`];
+  return [...head, codeBlock(extname(path).slice(1), text)].join('\n\n');
+}
+
+function withSiteLinks(path, text) {
+  return text.replace(MARKUP, (match, link) => {
+    if (link === undefined) return match.startsWith('<!--') ? '' : match;
+    const target = join(dirname(path), link).replace(/\/$/, '');
+    paths.add(target);
+    return `](./${relative(dirname(path), sitePathOf(target))}`;
+  });
+}
+
+async function scenarioHead(path, text) {
+  const title = `# Scenario: ${basename(path, '.yaml')}`;
+  const command = codeBlock('sh', `npx foretell run ${path}`);
+  const source = openScenario(path);
+  if (codeOf(source.modelFiles([])).length > 0)
+    return [title, 'This scenario has code of its own, so it runs only on the command line.', command];
+  const { scenario } = await source.load([]);
+  // A link cannot hold other files, so a scenario that reads some gets its own copy of the page.
+  const link =
+    source.sources().length > 1
+      ? writeBrowserPage(`run/${path}.html`, path)
+      : `run/index.html${await fragmentOf(text)}`;
+  const button = `[Run it in the browser](${relative(dirname(path), '.')}/${link})`;
+  return [title, plain(scenario.question), button, command];
+}
+
+function writeBrowserPage(path, ...scenario) {
+  run('node', 'dist/bundle/cli.js', 'open', ...scenario, '--out', join(OUT, 'public', path));
+  return path;
+}
