@@ -5,7 +5,7 @@ import { chartOf } from './chart.js';
 import { comparisonsIn, errorOf } from './comparison.js';
 import { PUBLISHED, type Results } from './results.js';
 import { FOLDER } from './settings.js';
-import { summaryOf, tablesOf } from './tables.js';
+import { claimOf, summaryOf, tablesOf } from './tables.js';
 
 const ROOT = join(FOLDER, '../..');
 const CHART = 'predicted-against-measured.svg';
@@ -13,7 +13,7 @@ const MARKED = /(<!-- npm run bench -- stack report -->\n)[\s\S]*?(<!-- end -->)
 
 /** The generated text of each document, by its path from the root. */
 export const quotationsOf = (results: Results): Readonly<Record<string, string>> => ({
-  'README.md': summaryOf(results),
+  'README.md': claimOf(results),
   'docs/explanation/accuracy.md': [
     summaryOf(results),
     tablesOf(results),

@@ -18,6 +18,16 @@ const NOT_MEASURED = 'no valid measurement';
 
 export const QUANTITIES = { capacityPerS: 'capacity', meanMs: 'mean', p99Ms: 'p99', slo: 'outcome' } as const;
 
+/** The sentence of the README, which counts only first predictions. */
+export function claimOf(results: Results): string {
+  const all = comparisonsIn(results).filter(({ experiment }) => !experiment?.isReplication);
+  const met = all.filter(({ quantity, first, measured }) => meetsTarget(quantity, first, measured));
+  return (
+    `On a real stack of nginx, Node.js, Redis and PostgreSQL, ${met.length} of ${all.length} first predictions ` +
+    '[met their accuracy targets](docs/explanation/accuracy.md).'
+  );
+}
+
 /** One sentence, which counts the first predictions apart from the corrected ones. */
 export function summaryOf(results: Results): string {
   const all = comparisonsIn(results).filter(({ experiment }) => !experiment?.isReplication);

@@ -36,7 +36,7 @@ describe('the README', () => {
   });
 
   test('it opens with the scenario of npm start, which is also the default template', () => {
-    const { text } = blocks[0]!;
+    const { text } = blocks.find(({ language }) => language === 'yaml')!;
     expect(readFileSync(join(ROOT, 'scenarios/designs/web-stack.yaml'), 'utf8')).toContain(text);
     expect(project.run('npx foretell new mine').code).toBe(0);
     expect(readFileSync(join(project.folder, 'mine.yaml'), 'utf8')).toContain(
