@@ -2,8 +2,14 @@
 import { builtinFamilies } from '../../dist/models/index.js';
 import { modelsOf } from '../../dist/src/scenario/family.js';
 import { acceptedNamesOf } from '../../dist/src/scenario/model-names.js';
+import { comparisonOf, evidenceOf } from './comparisons.mjs';
 import { anchorOf, code, plain, sentence, table } from './markdown.mjs';
 import { keysTable, schema } from './schema.mjs';
+
+const COMMON = ['service', 'database', 'caching/cache', 'traffic/load-balancer', 'messaging/queue'];
+const ENTRIES = builtinFamilies.flatMap(({ name, models }) =>
+  models.map((model) => ({ model, page: `${name}.md` })),
+);
 
 export const modelPages = () => ({
   'models/README.md': index(),
@@ -15,17 +21,23 @@ const linkTo = (name, page = '') => `[${code(name)}](${page}#${anchorOf(name)})`
 const index = () => [
   '# Models',
   'The key `model` of a node group names one of these models, or a file with [your own model](../../tutorials/write-a-model.md). `npx foretell models NAME` prints the description of a model in the terminal.',
-  table(
-    ['Model', 'Short names', 'Description'],
-    builtinFamilies.flatMap((family) =>
-      family.models.map((model) => [
-        linkTo(model.name, `${family.name}.md`),
-        shortNamesOf(model),
-        plain(model.about),
-      ]),
-    ),
-  ),
+  'Each model was compared with a real program, with theory, or with nothing. The comparison covers only the behaviour that it names, and the page of the model names the test. Many presets were written from the same measurements; see [Accuracy](../../explanation/accuracy.md). A model that was compared with nothing is tested only against its own rules.',
+  '## Models that most designs need',
+  modelTable(COMMON.map((name) => ENTRIES.find(({ model }) => model.name === name))),
+  '## Other models',
+  modelTable(ENTRIES.filter(({ model }) => !COMMON.includes(model.name))),
 ];
+
+const modelTable = (entries) =>
+  table(
+    ['Model', 'Description', 'Compared with', 'Short names'],
+    entries.map(({ model, page }) => [
+      linkTo(model.name, page),
+      plain(model.about),
+      comparisonOf(model.name),
+      shortNamesOf(model),
+    ]),
+  );
 
 const familyPage = ({ name, models }) => [
   `# Models: ${name}`,
@@ -45,6 +57,7 @@ function modelSection(model) {
     `## ${name}`,
     plain(model.about),
     `**Source:** ${plain(model.source)}`,
+    `**Compared with:** ${evidenceOf(name)}`,
     `**Not modelled:** ${sentence(model.leavesOut)}`,
     listed('Invariants, for `invariant(GROUP.NAME)`', rules),
     listed('Node selectors, for faults', Object.keys(selectors)),
