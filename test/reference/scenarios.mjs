@@ -13,7 +13,7 @@ const TOPICS = {
   tenants: ['Tenants', 'isolate-tenants'],
   scaling: ['Autoscaling and cost', 'autoscaling', 'serverless', 'cost'],
   releases: ['Releases and alerts', 'rollouts', 'alerts'],
-  regions: ['Zones and regions', 'survive-a-zone', 'global-routing', 'disaster-recovery'],
+  regions: ['Zones and regions', 'zones-and-regions', 'global-routing', 'disaster-recovery'],
   caching: ['Caches', 'caches', 'size-a-cache'],
   cdn: ['HTTP proxies and CDNs', 'http-proxies'],
   databases: ['Databases', 'databases'],
