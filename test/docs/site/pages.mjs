@@ -11,6 +11,7 @@ import { codeOf } from '../../../dist/src/scenario/source.js';
 import { code, codeBlock, plain } from '../../reference/markdown.mjs';
 
 const OUT = 'test/docs/site/out';
+const BROWSER_PAGE = 'run/index.html';
 /** Code, which stays as it is, a comment, or the target of a relative link. */
 const MARKUP = /^```[\s\S]*?^```$|`[^`\n]*`|<!--[\s\S]*?-->|(?<!\\)\]\((?!https?:)([^)\s#]+)/gm;
 
@@ -18,13 +19,13 @@ const run = (program, ...args) => execFileSync(program, args, { encoding: 'utf8'
 const filesIn = (...patterns) =>
   run('git', 'ls-files', '--cached', '--others', '--exclude-standard', ...patterns).match(/.+/g);
 const isImage = (path) => /\.(svg|png)$/.test(path);
-const isDownload = (path) => path.endsWith('.gz');
+const isDownload = (path) => /\.(gz|json)$/.test(path);
 
 /** The files of the site. The set grows while their links are followed. */
 const paths = new Set(filesIn('README.md', 'docs/*.md', 'scenarios/*.yaml'));
 
 rmSync(OUT, { recursive: true, force: true });
-writeBrowserPage('run/index.html');
+run('node', 'dist/bundle/cli.js', 'open', '--out', join(OUT, 'public', BROWSER_PAGE));
 for (const path of paths) {
   const target = join(OUT, isDownload(path) ? 'public' : '', sitePathOf(path));
   mkdirSync(dirname(target), { recursive: true });
@@ -35,7 +36,9 @@ for (const path of paths) {
 
 function sitePathOf(path) {
   if (isImage(path) || isDownload(path)) return path;
-  return path.endsWith('.md') ? path.replace(/README\.md$/, 'index.md') : `${path}.md`;
+  // VitePress skips hidden folders.
+  const visible = path.replace(/(^|\/)\./g, '$1');
+  return path.endsWith('.md') ? visible.replace(/README\.md$/, 'index.md') : `${visible}.md`;
 }
 
 async function pageOf(path) {
@@ -62,19 +65,9 @@ async function scenarioHead(path, text) {
   const title = `# Scenario: ${basename(path, '.yaml')}`;
   const command = codeBlock('sh', `npx foretell run ${path}`);
   const source = openScenario(path);
-  if (codeOf(source.modelFiles([])).length > 0)
-    return [title, 'This scenario has code of its own, so it runs only on the command line.', command];
-  const { scenario } = await source.load([]);
-  // A link cannot hold other files, so a scenario that reads some gets its own copy of the page.
-  const link =
-    source.sources().length > 1
-      ? writeBrowserPage(`run/${path}.html`, path)
-      : `run/index.html${await fragmentOf(text)}`;
-  const button = `[Run it in the browser](${relative(dirname(path), '.')}/${link})`;
-  return [title, plain(scenario.question), button, command];
-}
-
-function writeBrowserPage(path, ...scenario) {
-  run('node', 'dist/bundle/cli.js', 'open', ...scenario, '--out', join(OUT, 'public', path));
-  return path;
+  const loaded = codeOf(source.modelFiles([])).length === 0 && (await source.load([]));
+  if (!loaded || source.sources().length > 1)
+    return [title, 'This scenario needs other files, so run it in a clone of the repository:', command];
+  const link = relative(dirname(path), BROWSER_PAGE) + (await fragmentOf(text));
+  return [title, plain(loaded.scenario.question), `[Run it in the browser](${link})`, command];
 }

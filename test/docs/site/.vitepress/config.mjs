@@ -7,6 +7,9 @@ const BROWSER_PAGE = /^(\.\.\/)+run\//;
 const STYLE = `
 .vp-doc a.run, .vp-doc a.run:hover { display: inline-block; padding: 6px 20px; border-radius: 20px;
   background: var(--vp-button-brand-bg); color: var(--vp-button-brand-text); text-decoration: none }
+#app .vp-doc { --vp-code-font-size: 0.8125em; --vp-code-line-height: 1.5 }
+.vp-doc pre:not(.shiki) { overflow-x: auto; padding: 16px 24px; border-radius: 8px; font-size: 13px;
+  background: var(--vp-code-block-bg) }
 #app .VPDoc.has-aside .content-container { max-width: 860px }`;
 
 const read = (path) => readFileSync(new URL(path, DOCS), 'utf8');
@@ -45,6 +48,10 @@ export default {
   srcDir: 'out',
   outDir: '../../../out/site',
   metaChunk: true,
+  // The page of a scenario has long lines and no sections.
+  transformPageData: ({ relativePath, frontmatter }) => ({
+    frontmatter: { ...frontmatter, aside: !relativePath.endsWith('.yaml.md') },
+  }),
   head: [
     ['style', {}, STYLE],
     ['link', { rel: 'icon', href: 'data:,' }],
