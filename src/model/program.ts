@@ -11,11 +11,14 @@ import type { NodeId, Reply, Request, RequestSpec } from './message.js';
 /** The Unix time that programs see when the wall clock reads 0. */
 export const EPOCH_MS = Date.UTC(2025, 0, 1);
 
+/** The contents of files, by their paths relative to the program's working directory. */
+export type ProgramFiles = Readonly<Record<string, string | { readonly base64: string }>>;
+
 export interface Program {
   /** Identifies the bundled code and the Node.js version. It is recorded with a failure. */
   readonly build: string;
   /** Starts the program on a node that has just started, or as the driver of a client. */
-  start(machine: Machine): RunningProgram;
+  start(machine: Machine, files?: ProgramFiles): RunningProgram;
   /** Calls `work`, which runs a limited number of events. Returns `undefined` if it had to be aborted. */
   watch<T>(work: () => T): T | undefined;
   /** Loads a module that Foretell depends on, such as a protocol parser. Scenarios without programs never load it. */

@@ -143,6 +143,7 @@ const nodeFields = {
       'A TypeScript or JavaScript file that the nodes run in place of a model, such as ./src/server.ts. It exports a fetch handler.',
   }).optional(),
   env: z.unknown().optional(),
+  files: z.unknown().optional(),
   count: byDefault(
     field({
       is: 'count',

@@ -356,6 +356,11 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
       description: 'The environment variables of a program.',
       additionalProperties: { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] },
     },
+    files: {
+      description:
+        'The files and folders that a program can read, such as [./.env, ./migrations], or the contents of files by their paths.',
+      anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }, { type: 'object' }],
+    },
     calls: {
       type: 'object',
       description: 'The call policy for each node group that these nodes call.',

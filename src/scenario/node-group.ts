@@ -5,6 +5,7 @@ import type { Distribution } from '../language/distributions/index.js';
 import { FIRST_VERSION } from '../model/control-plane.js';
 import type { MeasuresSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
+import type { ProgramFiles } from '../model/program.js';
 import type { Groups } from '../sim/declared-groups.js';
 import type { Defects } from '../sim/deployments/defects.js';
 import type { Lifecycle } from '../sim/deployments/lifecycle.js';
@@ -24,6 +25,8 @@ export interface NodeGroup extends PodSpec, Sizes {
   readonly model: string;
   /** The environment variables of a program. Only a group that runs a program has this field. */
   readonly env?: Readonly<Record<string, string>>;
+  /** The files that a program can read, besides those of installed packages. */
+  readonly files?: ProgramFiles;
   readonly count: number;
   /** Absent if the nodes are not in any region or zone. */
   readonly placement?: Placement;

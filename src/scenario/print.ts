@@ -229,6 +229,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
   const [unconsumed] = groupsCalledBy(group).length === 0 ? consumerParamsOf(model) : [];
   return {
     ...(group.env ? { code: group.model, env: unlessEmpty(group.env) } : { model: group.model }),
+    files: group.files,
     count: unless(group.count, 1),
     placement: group.placement && printPlacement(group.placement, countOf(group.name) !== group.count),
     params: unlessEmpty({ ...Object.fromEntries(params), ...(unconsumed && { [unconsumed]: [] }) }),

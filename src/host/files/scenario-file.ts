@@ -13,6 +13,7 @@ import type { Problem } from '../../language/problem.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, parseVariant, prepare } from '../../scenario/parse.js';
+import { listingOf } from '../../scenario/read/files.js';
 import type { Warning } from '../../scenario/rename.js';
 import type { Family } from '../../scenario/scenario.js';
 import { copiesAfter, type Setting, textAt, valuesIn } from '../../scenario/settings.js';
@@ -23,6 +24,7 @@ import { checkReadable } from './confinement.js';
 import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
 import { type LoadedModels, loadModels } from './model-files.js';
+import { readListing } from './program-files.js';
 import { readText } from './read-write.js';
 import { readKeys } from './trace-file.js';
 import { printNoEffect, printWarning } from './warnings.js';
@@ -68,7 +70,7 @@ function open(file: string, warn: (warning: Warning) => void, read: typeof parse
   const prepared = new WeakMap<LoadedModels['families'], ReturnType<typeof prepare>>();
   let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
-    if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
+    if (!data.has(path)) data.set(path, readData(dirname(file), path, decompressors));
     return data.get(path);
   };
   const modelFilesOf = modelFilesIn(file, text);
@@ -143,7 +145,14 @@ export const loadScenario = async (
   settings: readonly Setting[] = [],
 ): Promise<LoadedScenario> => openScenario(file).load(settings);
 
-function readData(absolute: string, decompressors: Decompressors | undefined): string | undefined {
+function readData(
+  folder: string,
+  path: string,
+  decompressors: Decompressors | undefined,
+): string | undefined {
+  const listing = listingOf(path);
+  if (listing !== undefined) return readListing(folder, listing);
+  const absolute = resolve(folder, path);
   const excerpt = excerptOf(absolute);
   if (excerpt !== undefined) return isFile(excerpt.path) ? readKeys(excerpt, decompressors) : undefined;
   const readable = isFile(absolute) && statSync(absolute).size <= MAX_DATA_BYTES;

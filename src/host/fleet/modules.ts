@@ -21,7 +21,7 @@ import { init, parse } from 'es-module-lexer';
 import type { ModelFiles } from '../../scenario/source.js';
 import { typeScriptNames } from '../files/typescript-hooks.js';
 import { inPackage } from '../files/version.js';
-import { BUNDLE_SUFFIX, bundleOf } from '../programs/bundle.js';
+import { BUNDLE_SUFFIX, portableBundleOf } from '../programs/bundle.js';
 
 export interface Modules {
   /** The user's models. `path` is the path as written in the scenario, and `file` is the module's key in `texts`. */
@@ -43,7 +43,7 @@ export async function packModules({ own, plugins, programs }: ModelFiles): Promi
   const bundles = programs.map(({ path, url }, i) => ({
     path,
     file: `${i}${BUNDLE_SUFFIX}`,
-    text: JSON.stringify(bundleOf(url)),
+    text: JSON.stringify(portableBundleOf(url)),
   }));
   const named = ({ path, url }: ModelFiles['own'][number]) => ({ path, file: keyOf(fileURLToPath(url)) });
   return {

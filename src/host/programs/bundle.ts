@@ -1,13 +1,15 @@
 /**
  * Bundles a program and its npm dependencies into one script, and replaces Node's modules with the runtime's versions.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { builtinModules, createRequire } from 'node:module';
-import { dirname, join, relative, resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BuildFailure, BuildOptions, BuildResult } from 'esbuild';
 import { quoted } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
+import { rootOf } from '../files/program-files.js';
+import { type Packages, packageFoldersOf, packagesToSend, viewPathOf } from './packages.js';
 
 /** Plain data. */
 export interface Bundle {
@@ -19,12 +21,18 @@ export interface Bundle {
   readonly entry: string;
   /** Optional packages that the code requires, and that are not installed. */
   readonly missing: readonly string[];
+  /** The paths of the modules whose `import.meta` the code takes from the list `__metas`. */
+  readonly located: readonly string[];
+  readonly packages: Packages;
 }
 
 /** A file with this suffix holds a {@link Bundle} as JSON. */
 export const BUNDLE_SUFFIX = '.foretell-bundle.json';
 
 const ONLY_WITH_PREFIX = ['node:sea', 'node:sqlite', 'node:test', 'node:test/reporters'];
+
+/** Stands for `import.meta` until {@link withLocations} replaces it. */
+const META = '__foretell_meta';
 
 const OPTIONS: BuildOptions = {
   bundle: true,
@@ -42,7 +50,7 @@ const OPTIONS: BuildOptions = {
   keepNames: true,
   // `**` differs between versions of V8, and a script cannot call `import()`.
   supported: { 'exponent-operator': false, 'dynamic-import': false, 'import-meta': true },
-  define: { 'import.meta': '__meta' },
+  define: { 'import.meta': META, __filename: `${META}.filename`, __dirname: `${META}.dirname` },
   external: ['*.node'],
 };
 
@@ -63,7 +71,7 @@ const RENAMING_CLASSES = `${LOOSENING} ${RENAMING}!('prototype' in target) || (_
 const NEEDLESS_RENAMING = /^ *__name\(([\w$]+), "\1"\);$/gm;
 
 /**
- * Matches imports of native addons, because a script cannot contain `import`. Loading an addon ends the run, so the
+ * Matches imports of native addons, because a script cannot contain `import`. Loading an addon throws, so the
  * imported names are never used.
  */
 const ADDON_IMPORT = /^import [^;"]*("[^"]+\.node");$/gm;
@@ -90,9 +98,15 @@ export function bundleOf(url: string): Bundle {
   return bundle;
 }
 
+/** The bundle for a machine on which the program's packages are not installed. */
+export function portableBundleOf(url: string): Bundle {
+  const bundle = bundleOf(url);
+  return { ...bundle, packages: packagesToSend(bundle.packages, JSON.parse(bundle.map).sources) };
+}
+
 function build(file: string): { readonly bundle: Bundle; readonly inputs: readonly string[] } {
   const esbuild: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
-  const root = packageFolder(dirname(file)) ?? dirname(file);
+  const root = rootOf(file);
   const entry = relative(root, file).replaceAll('\\', '/');
   const contents = `import * as program from ${JSON.stringify(`./${entry}`)}; __exports(program);`;
   try {
@@ -113,9 +127,11 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
       .replace(RENAMING, RENAMING_CLASSES)
       .replace(NEEDLESS_RENAMING, '')
       .replace(ADDON_IMPORT, 'require($1);');
-    const inputs = Object.keys(metafile!.inputs).filter((path) => !/^<|^data:|node_modules/.test(path));
+    const sources = Object.keys(metafile!.inputs);
+    const packages = { folders: packageFoldersOf(root, sources) };
+    const inputs = sources.filter((path) => !/^<|^data:|node_modules/.test(path));
     return {
-      bundle: { code, map: text('.map'), entry, missing },
+      bundle: { ...withLocations(code, new Set(sources)), map: text('.map'), entry, missing, packages },
       inputs: inputs.map((path) => resolve(root, path)),
     };
   } catch (error) {
@@ -125,6 +141,22 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
     const hint = UNRESOLVED_PACKAGE.test(text) ? `; install the package with: ${installCommand(root)}` : '';
     throw new UsageError(`${text}${at ? ` (${at.file}:${at.line}:${at.column + 1})` : ''}${hint}`);
   }
+}
+
+/**
+ * Gives each module its own `import.meta`. esbuild puts a comment with the path before the code of each module. The
+ * replacement has the same length, so that the source map stays valid.
+ */
+function withLocations(bundled: string, sources: ReadonlySet<string>): Pick<Bundle, 'code' | 'located'> {
+  const located: string[] = [];
+  let current = '';
+  const code = bundled.replace(new RegExp(`^// (.+)$|${META}`, 'gm'), (match, comment: string) => {
+    if (sources.has(comment)) current = viewPathOf(comment);
+    if (match !== META) return match;
+    if (located.at(-1) !== current) located.push(current);
+    return `__metas[${located.length - 1}]`.padEnd(META.length);
+  });
+  return { code, located };
 }
 
 /** The command that installs the dependencies of the package in `folder`, from the working directory. */
@@ -164,8 +196,3 @@ const aliases = (): Record<string, string> =>
       return [...new Set([name, `node:${bare}`])].map((each) => [each, module]);
     }),
   );
-
-function packageFolder(folder: string): string | undefined {
-  if (existsSync(join(folder, 'package.json'))) return folder;
-  return dirname(folder) === folder ? undefined : packageFolder(dirname(folder));
-}

@@ -10,6 +10,7 @@ import type { Program } from '../../model/program.js';
 import type { ModuleFile } from '../../scenario/source.js';
 import { openServer } from '../postgres/open.js';
 import { type Bundle, bundleOf } from './bundle.js';
+import { openPackages } from './packages.js';
 import { Process } from './process.js';
 import { createWatch } from './realm.js';
 import { PROGRAM_FILE, Stacks } from './stacks.js';
@@ -36,13 +37,18 @@ export function loadProgram({ path, url }: ModuleFile): AnyModel | string {
 
 /** Compiles the code once. All contexts share its bytecode. */
 const programOf = cached((bundle: Bundle): Program => {
-  const parameters = '__exports, __builtin, __meta, require, __filename, __dirname';
+  const parameters = '__exports, __builtin, __metas, require';
   const source = `(async function (${parameters}) {"use strict";\n${bundle.code}\n})`;
-  const code = { bundle, script: compile(source), stacks: new Stacks(bundle) };
+  const code = {
+    bundle,
+    script: compile(source),
+    stacks: new Stacks(bundle),
+    packages: openPackages(bundle.packages),
+  };
   const hash = createHash('sha256').update(bundle.code).digest('hex').slice(0, 12);
   return {
     build: `bundle ${hash} on Node ${process.versions.node}`,
-    start: (machine) => new Process(machine, code),
+    start: (machine, files = {}) => new Process(machine, code, files),
     watch: createWatch(),
     library: (name) => (name === POSTGRES_LIBRARY ? openServer : createRequire(import.meta.url)(name)),
   };

@@ -5,7 +5,7 @@
 import assert from 'node:assert';
 import { createHash, createHmac } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
-import { createRequire } from 'node:module';
+import { createRequire, isBuiltin } from 'node:module';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { posix } from 'node:path';
 import querystring from 'node:querystring';
@@ -29,6 +29,7 @@ export const native = {
   parsedUrl,
   http: { parserOf, bytesOf, dateOf, methods, STATUS_CODES },
   net: { isIP, isIPv4, isIPv6 },
+  isBuiltin,
   assert,
   path: posix,
   querystring,

@@ -14,16 +14,20 @@ import {
   HTTP_PORT,
   type Machine,
   type Outcome,
+  type ProgramFiles,
   type RunningProgram,
 } from '../../model/program.js';
 import type { Bundle } from './bundle.js';
 import { Creations, stopWatchingPromises } from './creations.js';
+import { FileView } from './file-view.js';
+import { Gaps } from './gaps.js';
 import { HttpClient } from './http/client.js';
 import { askProgram } from './http/models.js';
 import { HttpServer } from './http/server.js';
 import { clipped } from './http/wire.js';
 import { native } from './native.js';
 import { Network } from './network.js';
+import { type LookUp, viewPathOf } from './packages.js';
 import { Realm } from './realm.js';
 import type { Guest, Host } from './runtime/host.js';
 import type { Stacks } from './stacks.js';
@@ -34,6 +38,7 @@ export interface Code {
   readonly bundle: Bundle;
   readonly script: Script;
   readonly stacks: Stacks;
+  readonly packages: LookUp;
 }
 
 /** The time that Node takes to start. Some libraries treat a `performance.now()` of 0 as missing. */
@@ -47,10 +52,13 @@ export class Process implements RunningProgram, Host {
   readonly env: string;
   readonly entry: string;
   readonly missing: readonly string[];
+  readonly located: readonly string[];
+  readonly files: FileView;
   readonly client: HttpClient;
   readonly server: HttpServer;
   readonly network: Network;
   readonly creations: Creations | undefined;
+  private readonly gaps = new Gaps();
   private readonly timers: Timers;
   private readonly operations = new Map<
     number,
@@ -66,11 +74,14 @@ export class Process implements RunningProgram, Host {
   constructor(
     readonly machine: Machine,
     private readonly code: Code,
+    files: ProgramFiles,
   ) {
     this.hostname = machine.host;
     this.env = JSON.stringify({ HOSTNAME: machine.host, ...machine.env });
     this.entry = code.bundle.entry;
     this.missing = code.bundle.missing;
+    this.located = code.bundle.located;
+    this.files = new FileView(files, code.packages);
     this.timers = new Timers(machine, (id) => this.turn((guest) => guest.fire(id)));
     this.client = new HttpClient(this);
     this.server = new HttpServer(this);
@@ -89,6 +100,7 @@ export class Process implements RunningProgram, Host {
   turn(callback: (guest: Guest) => void): void {
     this.calls = 0;
     this.creations?.watchPromises();
+    this.gaps.recent = undefined;
     if (this.isAlive) this.realm.turn(callback);
     stopWatchingPromises();
   }
@@ -193,6 +205,8 @@ export class Process implements RunningProgram, Host {
   }
 
   print(args: readonly unknown[]): void {
+    const gap = this.gaps.isEmpty ? undefined : this.gaps.printed(args.map(textOrStack).join(' '));
+    if (gap !== undefined && this.machine.origin !== undefined) this.giveUp(gap);
     if (!this.isAlive || !this.machine.isLogging) return;
     const text = `prints: ${tidy(format(...args))}`;
     // Web frameworks catch what a handler throws, and print it.
@@ -203,9 +217,27 @@ export class Process implements RunningProgram, Host {
     return this.code.stacks.frames(sites);
   }
 
+  fileOf(sites: readonly NodeJS.CallSite[]): string {
+    return viewPathOf(this.code.stacks.fileOf(sites));
+  }
+
+  lacksFile(path: string, message: string): void {
+    this.gaps.add(message, `needs ${path}, which the scenario does not list under files`);
+  }
+
+  lacksAddon(name: string, message: string, sites: readonly NodeJS.CallSite[]): void {
+    // Loaders often replace this error with one of their own.
+    this.gaps.recent = this.placed(`uses the native addon ${name}, which is not simulated`, sites);
+    this.gaps.add(message, this.gaps.recent);
+  }
+
   stop(what: string, sites: readonly NodeJS.CallSite[]): void {
+    this.giveUp(this.placed(what, sites));
+  }
+
+  private placed(what: string, sites: readonly NodeJS.CallSite[]): string {
     const place = this.code.stacks.callSite(sites);
-    this.giveUp(place === undefined ? what : `${what} (at ${place})`);
+    return place === undefined ? what : `${what} (at ${place})`;
   }
 
   private giveUp(what: string): void {
@@ -214,6 +246,7 @@ export class Process implements RunningProgram, Host {
   }
 
   exit(code: number): void {
+    if (this.gaps.recent !== undefined) this.giveUp(`${this.gaps.recent}, and then exits`);
     if (!this.isAlive) return;
     this.isAlive = false;
     this.machine.log({ text: `exits with code ${code}`, level: 'lifecycle' });
@@ -221,6 +254,11 @@ export class Process implements RunningProgram, Host {
   }
 
   die(error: unknown): void {
+    const { gaps } = this;
+    const thrown = inspect(error);
+    const gap =
+      gaps.quotedIn(thrown) ?? (gaps.recent && `${gaps.recent}, and then throws ${clipped(thrown)}`);
+    if (gap !== undefined) this.giveUp(gap);
     if (!this.isAlive) return;
     const text = errorText(error);
     const stacks = ownFramesIn(text) === '' ? (this.creations?.stacksOf(error) ?? []) : [];
@@ -239,6 +277,9 @@ const callText = ({ f, key = null, value = null }: Request): string =>
 
 const hasStack = (value: unknown): value is { readonly stack: unknown } =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, 'stack');
+
+const textOrStack = (value: unknown): string =>
+  typeof value === 'string' ? value : hasStack(value) ? String(value.stack) : '';
 
 /** The innermost frame of an error outside packages, as in ` at read (driver.ts:3:9)`. Empty if it has none. */
 function placeText(thrown: unknown): string {

@@ -36,6 +36,12 @@ export class Stacks {
     return own === undefined || own === places[0] ? places[0] : `${places[0]}, called from ${own}`;
   }
 
+  /** The source file of the innermost frame. */
+  fileOf(sites: readonly NodeJS.CallSite[]): string {
+    const [place = this.bundle.entry] = sites.flatMap((site) => this.placeOf(site) ?? []);
+    return place.replace(/:\d+:\d+$/, '');
+  }
+
   private placeOf(site: NodeJS.CallSite): string | undefined {
     if (site.getFileName() !== PROGRAM_FILE) return undefined;
     this.map ??= new SourceMap(JSON.parse(this.bundle.map));

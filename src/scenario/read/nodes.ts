@@ -31,6 +31,7 @@ import { billedAmountsOf } from '../price.js';
 import type { NodeGroup } from '../scenario.js';
 import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { readConnections } from './connections.js';
+import { readFiles } from './files.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
@@ -309,6 +310,7 @@ export function readNodes(
     const parts = {
       calls,
       ...readConnections(context, section.node('connections'), join(path, 'connections'), model),
+      ...readFiles(context, section, path),
       ...pod,
       ...(placement && { placement }),
       ...(versions.length > 0 && { versions }),

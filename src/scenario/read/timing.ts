@@ -71,7 +71,7 @@ function provisionalDuration(scenario: Scenario, plans: readonly Plan[]): number
 }
 
 /** A limit on waiting starts no work, and neither does the expiry of an idempotency key. The work that waits shows as a stock. */
-const WITHOUT_TIMERS = /timeout$|keyTtl$|^(deadline|backoff|price|clock|env|code|model)$/i;
+const WITHOUT_TIMERS = /timeout$|keyTtl$|^(deadline|backoff|price|clock|env|files|code|model)$/i;
 /** After such a wait, a model acts again, as by a redelivery. No stock shows a single item, but it can violate a property. */
 const WAIT_OF_MODEL = /Timeout$|^backoff$/;
 const DURATION = /(?<![\w.])\d[\d.]*(?:ms|s|m|min|h|d)\b/g;

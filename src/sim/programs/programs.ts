@@ -8,7 +8,7 @@ import { put } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
-import type { Machine, Program, RunningProgram } from '../../model/program.js';
+import type { Machine, Program, ProgramFiles, RunningProgram } from '../../model/program.js';
 import { type ServerHost, type TcpServer, tcpServer } from '../../model/tcp-server.js';
 import { CANCEL } from '../calls/request.js';
 import { exitIn } from '../world/exit.js';
@@ -18,10 +18,11 @@ import type { World } from '../world/world.js';
 import { hostName, type Logged, NodeMachine, type Platform } from './machine.js';
 import { Sockets } from './sockets.js';
 
-/** A program with the environment variables of its group. */
+/** A program with the environment variables and the files of its group. */
 export interface Deployment {
   readonly program: Program;
   readonly env: Machine['env'];
+  readonly files: ProgramFiles | undefined;
 }
 
 /** The time after which a supervisor restarts a program that has exited. */
@@ -135,9 +136,9 @@ export class Programs implements ProgramHooks, Platform {
   }
 
   private start(node: Node): Started {
-    const { program, env } = this.deployments.get(node.group.name)!;
+    const { program, env, files } = this.deployments.get(node.group.name)!;
     const machine = this.boot(node, env);
-    return put(this.started, node.id, { machine, running: program.start(machine) });
+    return put(this.started, node.id, { machine, running: program.start(machine, files) });
   }
 
   private boot(node: Node, env: Machine['env']): NodeMachine {

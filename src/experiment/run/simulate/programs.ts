@@ -12,9 +12,10 @@ export const hasPrograms = ({ nodes, clients }: Pick<Scenario, 'nodes' | 'client
 export function programsOf(world: World, scenario: Scenario, models: Models, journal?: Journal) {
   if (!hasPrograms(scenario)) return undefined;
   const deployments = new Map<string, Deployment>();
-  const add = (group: string, path: string, env: Deployment['env']) =>
-    deployments.set(group, { program: models.get(path)!.program!, env });
-  for (const { name, model, env } of scenario.nodes) if (env !== undefined) add(name, model, env);
+  const add = (group: string, path: string, env: Deployment['env'], files?: Deployment['files']) =>
+    deployments.set(group, { program: models.get(path)!.program!, env, files });
+  for (const { name, model, env, files } of scenario.nodes)
+    if (env !== undefined) add(name, model, env, files);
   for (const { name, driver } of scenario.clients) if (driver !== undefined) add(name, driver, {});
   return new Programs(world, deployments, journal && ((line) => journal.log(line, world)));
 }

@@ -7,6 +7,15 @@
  */
 import type { native } from '../native.js';
 
+/** The working directory of every program. */
+export const FOLDER = '/app';
+
+/** A file or a folder. `unsent` is a part of a package that a worker has not received. */
+export type Entry =
+  | { readonly kind: 'file'; readonly bytes: string }
+  | { readonly kind: 'folder'; readonly names: readonly string[] }
+  | { readonly kind: 'unsent' };
+
 type HeaderList = readonly string[];
 export type Content = string | Uint8Array | undefined;
 
@@ -19,6 +28,9 @@ export interface Host {
   readonly entry: string;
   /** Optional packages that are not installed. */
   readonly missing: readonly string[];
+  /** The paths of the modules that ask for their own location. */
+  readonly located: readonly string[];
+  readonly files: HostFiles;
   readonly client: HostClient;
   readonly server: HostServer;
   readonly network: HostNetwork;
@@ -41,6 +53,11 @@ export interface Host {
   frames(sites: readonly NodeJS.CallSite[]): readonly string[];
   /** Ends the run as inconclusive. `what` is the reason, phrased to follow the name of the node. */
   stop(what: string, sites: readonly NodeJS.CallSite[]): void;
+  /** The path of the module that makes a call. */
+  fileOf(sites: readonly NodeJS.CallSite[]): string;
+  /** These two report the message of an error that the deployed program might not get; see `gaps.ts`. */
+  lacksFile(path: string, message: string): void;
+  lacksAddon(name: string, message: string, sites: readonly NodeJS.CallSite[]): void;
   exit(code: number): void;
   /** Present only in a run with a log; see `creations.ts`. */
   readonly creations:
@@ -54,6 +71,13 @@ export interface Host {
   expectListener(): void;
   /** A driver has finished an operation. `result` is its value as JSON, or else the error. */
   performed(id: number, status: 'ok' | 'no' | 'fail' | 'unknown', result: string, thrown?: unknown): void;
+}
+
+export interface HostFiles {
+  /** Takes an absolute, normalised path. */
+  lookUp(path: string): Entry | undefined;
+  /** Finds a module as `require` in the file `from` would, but ignores the `exports` of packages. */
+  resolve(name: string, from: string): string | undefined;
 }
 
 export interface HostClient {
@@ -106,10 +130,8 @@ export type SocketEvent =
 export type Main = (
   exports: (program: Record<string, unknown>) => void,
   builtin: (name: string) => unknown,
-  meta: object,
+  metas: readonly object[],
   require: (name: string) => unknown,
-  filename: string,
-  dirname: string,
 ) => Promise<void>;
 
 /** The events that the host delivers. None of them throws. */

@@ -1,13 +1,15 @@
 /** Node's modules. Each export that is not implemented here ends the run as inconclusive when it is called. */
 import { streams } from '../body.js';
 import { borrowed, define, defineLazy, native, stub, stubs, system } from '../border.js';
+import { FOLDER } from '../host.js';
 import { timers } from '../loop.js';
 import { nodeCrypto } from '../random.js';
 import { TextDecoder, TextEncoder, URL, URLSearchParams } from '../url.js';
 import { asyncHooks, diagnostics, timerPromises } from './async.js';
 import { bufferModule } from './buffer.js';
 import { eventsModule } from './events.js';
-import { FOLDER, standardOutput, USER } from './process.js';
+import { USER } from './process.js';
+import { createRequire } from './require.js';
 
 const words = <Name extends string>(text: string) => text.split(' ') as Name[];
 
@@ -105,13 +107,6 @@ function utilModule() {
   };
 }
 
-/** ioredis 5 reads its version from package.json, which a bundle lacks. It works without that file. */
-function readFile(path: unknown) {
-  if (!String(path).endsWith('/package.json')) return stub('fs.promises.readFile')();
-  const error = new Error(`ENOENT: no such file or directory, open '${path}'`);
-  return Promise.reject(Object.assign(error, { code: 'ENOENT' }));
-}
-
 function streamModule() {
   builtin('buffer');
   // The main file of the package exports `Readable` where Node exports `Stream`.
@@ -124,6 +119,7 @@ function streamModule() {
 
 /** `require` makes the bundler defer the code of a file until its first use. */
 const net = (): typeof import('../net/index.js') => require('../net/index.js');
+const fs = (): typeof import('./fs.js') => require('./fs.js');
 const http = (): typeof import('../http/index.js') => require('../http/index.js');
 
 const MODULES: Readonly<Record<string, () => object>> = {
@@ -144,10 +140,14 @@ const MODULES: Readonly<Record<string, () => object>> = {
       ),
   }),
   events: eventsModule,
-  fs: () => ({ ...standardOutput(), promises: builtin('fs/promises') }),
-  'fs/promises': () => ({ readFile }),
+  fs: () => fs().fsModule(builtin),
+  'fs/promises': () => fs().fsPromises(),
   http: () => http().httpModule(false),
   https: () => http().httpModule(true),
+  module: () => ({
+    ...borrowed(native, ['isBuiltin']),
+    createRequire: (from: unknown) => createRequire(builtin, from),
+  }),
   net: () => net().netModule(),
   os: () => ({
     EOL: '\n',
@@ -157,6 +157,9 @@ const MODULES: Readonly<Record<string, () => object>> = {
     platform: () => 'linux',
     type: () => 'Linux',
     arch: () => 'x64',
+    endianness: () => 'LE',
+    release: () => '6.1.0',
+    tmpdir: () => '/tmp',
     availableParallelism: () => 1,
     networkInterfaces: () => ({ lo: [{ address: '127.0.0.1', family: 'IPv4', internal: true }] }),
   }),
@@ -180,6 +183,15 @@ const MODULES: Readonly<Record<string, () => object>> = {
     pathToFileURL: (path: string) => new URL(`file://${native.path.resolve(FOLDER, path)}`),
   }),
   util: utilModule,
+  v8: () => ({
+    startupSnapshot: {
+      ...stubs(
+        'v8.startupSnapshot',
+        'addDeserializeCallback addSerializeCallback setDeserializeMainFunction',
+      ),
+      isBuildingSnapshot: () => false,
+    },
+  }),
   // A program runs in its main thread, even if the simulator runs in a worker.
   worker_threads: () => ({
     isMainThread: true,

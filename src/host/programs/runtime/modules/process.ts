@@ -12,10 +12,10 @@ import {
   unsupported,
 } from '../border.js';
 import { uptime } from '../clock.js';
+import { FOLDER } from '../host.js';
 import { hooks, nextTick, timers } from '../loop.js';
 
 const VERSION = '22.12.0';
-export const FOLDER = '/app';
 /** An ordinary user, and not root. */
 export const USER = { uid: 1000, gid: 1000, username: 'node', homedir: FOLDER, shell: '/bin/sh' };
 
@@ -114,7 +114,11 @@ export function createProcess(builtin: (name: string) => unknown): object {
     config: { variables: {} },
     features: { inspector: false, ipv6: true, tls: true },
     allowedNodeEnvironmentFlags: new Set(),
-    report: stubs('process.report', 'getReport writeReport'),
+    // The loaders of addons look for the C library here.
+    report: {
+      ...stubs('process.report', 'writeReport'),
+      getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }),
+    },
     sourceMapsEnabled: false,
     constrainedMemory: () => 0,
     hasUncaughtExceptionCaptureCallback: () => false,
