@@ -45,7 +45,12 @@ export interface Origin {
 
 /** The target of a host name: a node that accepts TCP connections, a modelled group, or one node of such a group. */
 export type Address =
-  | { readonly kind: 'program'; readonly node: NodeId }
+  | {
+      readonly kind: 'program';
+      readonly node: NodeId;
+      /** The only port of a model that has a protocol of its own. */
+      readonly port?: number | undefined;
+    }
   | {
       readonly kind: 'model';
       readonly nodes: readonly NodeId[];

@@ -9,6 +9,7 @@ import type { BuildFailure, BuildOptions, BuildResult } from 'esbuild';
 import { quoted } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { rootOf } from '../files/program-files.js';
+import { buildCompiled, compileWithMetadata } from './decorators.js';
 import { type Packages, packageFoldersOf, packagesToSend, viewPathOf } from './packages.js';
 
 /** Plain data. */
@@ -105,7 +106,6 @@ export function portableBundleOf(url: string): Bundle {
 }
 
 function build(file: string): { readonly bundle: Bundle; readonly inputs: readonly string[] } {
-  const esbuild: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
   const root = rootOf(file);
   const entry = relative(root, file).replaceAll('\\', '/');
   const contents = `import * as program from ${JSON.stringify(`./${entry}`)}; __exports(program);`;
@@ -116,7 +116,7 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
       alias: aliases(),
       stdin: { contents, resolveDir: root },
     };
-    const { outputFiles, metafile } = withoutMissing(esbuild.buildSync, options);
+    const { outputFiles, metafile } = withMetadata(options);
     const text = (suffix: string) => outputFiles!.find(({ path }) => path.endsWith(suffix))!.text;
     const external = Object.values(metafile!.outputs).flatMap(({ imports }) => imports);
     const foreign = external.filter(({ path }) => !path.endsWith('.node'));
@@ -129,10 +129,9 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
       .replace(ADDON_IMPORT, 'require($1);');
     const sources = Object.keys(metafile!.inputs);
     const packages = { folders: packageFoldersOf(root, sources) };
-    const inputs = sources.filter((path) => !/^<|^data:|node_modules/.test(path));
     return {
       bundle: { ...withLocations(code, new Set(sources)), map: text('.map'), entry, missing, packages },
-      inputs: inputs.map((path) => resolve(root, path)),
+      inputs: ownFiles(root, sources),
     };
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
@@ -141,6 +140,19 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
     const hint = UNRESOLVED_PACKAGE.test(text) ? `; install the package with: ${installCommand(root)}` : '';
     throw new UsageError(`${text}${at ? ` (${at.file}:${at.line}:${at.column + 1})` : ''}${hint}`);
   }
+}
+
+const ownFiles = (root: string, sources: readonly string[]): readonly string[] =>
+  sources.filter((path) => !/^<|^data:|node_modules/.test(path)).map((path) => resolve(root, path));
+
+/** The first build finds the sources. Only a program with decorators may need a second one. */
+function withMetadata(options: BuildOptions): BuildResult {
+  const esbuild: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
+  const first = withoutMissing(esbuild.buildSync, options);
+  if (!first.outputFiles!.some(({ text }) => text.includes('__decorateClass('))) return first;
+  const compiled = compileWithMetadata(ownFiles(options.absWorkingDir!, Object.keys(first.metafile!.inputs)));
+  if (Object.keys(compiled).length === 0) return first;
+  return withoutMissing((each) => buildCompiled(each, compiled), options);
 }
 
 /**

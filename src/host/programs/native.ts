@@ -3,6 +3,7 @@
  * The runtime copies their results into its context.
  */
 import assert from 'node:assert';
+import { isAscii, isUtf8 } from 'node:buffer';
 import { createHash, createHmac } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
 import { createRequire, isBuiltin } from 'node:module';
@@ -41,6 +42,8 @@ export const native = {
   URLSearchParams,
   TextDecoder,
   Buffer,
+  isAscii,
+  isUtf8,
   atob,
   btoa,
   pow,

@@ -1,4 +1,5 @@
 /** The system calls behind `node:net`: the connections and listening ports of one process. */
+import { MILLISECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import type { Socket, SocketEvents } from '../../model/program.js';
 import { failureHead, serveModel } from './http/models.js';
@@ -12,12 +13,19 @@ import type { Content, HostNetwork, SocketEvent } from './runtime/host.js';
  */
 const DEFAULT_PORTS = [80, 443];
 const FIRST_EPHEMERAL_PORT = 32_768;
+/** An HTTP client writes as soon as it is connected. A client that is silent for this long waits for a greeting. */
+const SILENCE = 50 * MILLISECOND;
+const START_OF_REQUEST = /^[A-Z-]+( |$)/;
 
 export class Network implements HostNetwork {
   readonly connections = new Map<number, Connection>();
   /** Whether the program has ever listened. */
   hasListened = false;
   private readonly ports: number[] = [];
+  /** The host names by the addresses that the program has looked up. */
+  private readonly names = new Map<string, string>();
+  /** The models to which the program has spoken HTTP, as `host:port`. */
+  private readonly httpPeers = new Set<string>();
   private nextPort = FIRST_EPHEMERAL_PORT;
   private nextId = 0;
 
@@ -52,22 +60,56 @@ export class Network implements HostNetwork {
 
   lookup(host: string): string | undefined {
     const address = this.process.machine.resolve(host);
-    return address && ipOf(address.kind === 'program' ? address.node : address.nodes[0]!);
+    const ip = address && ipOf(address.kind === 'program' ? address.node : address.nodes[0]!);
+    if (ip !== undefined) this.names.set(ip, host);
+    return ip;
   }
 
-  connect(host: string, port: number): number | undefined {
+  connect(given: string, port: number, sites: () => readonly NodeJS.CallSite[]): number | undefined {
+    const host = this.names.get(given) ?? given;
     const { machine, isAlive } = this.process;
     // Never complete the connection, so that a stopped program does not retry it forever.
     if (!isAlive) return this.nextId++;
     const address = machine.resolve(host);
     if (address === undefined) return undefined;
+    if (address.kind === 'program' && (address.port ?? port) !== port)
+      this.process.stop(
+        `connects to ${host}:${port}, but only the protocol on port ${address.port} is simulated`,
+        sites(),
+      );
     const connection = new Connection(this, this.nextId++, undefined, address.kind === 'model');
     if (address.kind === 'program') connection.socket = machine.connect(address.node, connection, port);
     else {
-      connection.socket = machine.pipe(connection, (far) => serveModel(machine, address, far, connection));
+      connection.socket = machine.pipe(connection, (far) =>
+        this.onlyHttp(serveModel(machine, address, far, connection), host, port, sites),
+      );
       machine.after(0, () => connection.connected());
     }
     return connection.id;
+  }
+
+  /** Ends the run if the client of a model speaks another protocol, because it would wait for a response forever. */
+  private onlyHttp(
+    server: SocketEvents,
+    host: string,
+    port: number,
+    sites: () => readonly NodeJS.CallSite[],
+  ): SocketEvents {
+    const { process, httpPeers } = this;
+    const peer = `${host}:${port}`;
+    if (httpPeers.has(peer)) return server;
+    const caller = sites();
+    const check = () => {
+      if (!httpPeers.has(peer))
+        process.stop(`uses a protocol other than HTTP with ${peer}, which is not simulated`, caller);
+    };
+    if (!DEFAULT_PORTS.includes(port)) process.machine.after(SILENCE, check);
+    const data = (bytes: string) => {
+      if (START_OF_REQUEST.test(bytes)) httpPeers.add(peer);
+      check();
+      server.data(bytes);
+    };
+    return { ...server, data };
   }
 
   private open(id: number): Connection | undefined {

@@ -105,15 +105,16 @@ export class NodeMachine implements Machine, Owner {
     if (nodes === undefined) return undefined;
     const { name, model, promotions } = world.nodes[nodes[0]!]!.group;
     this.usage.sendsTo.add(name);
-    if (tcpServer.of(model) !== undefined) {
+    const port = tcpServer.of(model)?.port;
+    if (port !== undefined) {
       const primary = promotions.at(-1)?.node;
-      if (primary !== undefined && nodes.includes(primary)) return { kind: 'program', node: primary };
+      if (primary !== undefined && nodes.includes(primary)) return { kind: 'program', node: primary, port };
     } else if (model !== undefined && model.program === undefined)
       return { kind: 'model', nodes, operations: model.operations && Object.keys(model.operations) };
     const draw = nodes.length === 1 ? 0 : world.stream(`resolver/${this.node.name}`)();
     // If no node is listed, the first one refuses the connection.
     const listed = nodes.filter((id) => world.nodes[id]!.isListed);
-    return { kind: 'program', node: listed[Math.floor(draw * listed.length)] ?? nodes[0]! };
+    return { kind: 'program', node: listed[Math.floor(draw * listed.length)] ?? nodes[0]!, port };
   }
 
   connect(node: NodeId, events: SocketEvents, port?: number): Socket {

@@ -63,6 +63,7 @@ export function serveModel(
   const parser = messageParser('REQUEST', (head, body) => {
     const respond = ({ httpStatus, headers, body: bytes }: CarriedResponse) =>
       socket.write(responseHead(httpStatus, headers, bytes.length) + (head.method === 'HEAD' ? '' : bytes));
+    if (head.isUpgrade) return machine.giveUp('sends an HTTP upgrade to a model, which is not simulated');
     const spec = operationOf(head, body, address);
     if (address.operations?.includes(spec.f) === false)
       return machine.giveUp(

@@ -8,5 +8,7 @@ export interface ProcessPort {
   readonly isAlive: boolean;
   /** The wall clock in milliseconds since 1970. */
   now(): number;
+  /** Ends the run as inconclusive, and names the call site. */
+  stop(what: string, sites: readonly NodeJS.CallSite[]): void;
   turn(callback: (guest: Guest) => void): void;
 }

@@ -1,15 +1,18 @@
 /**
- * Logs the HTTP messages on a `node:net` socket, in the same format as `fetch` and its server. It ignores other
- * protocols.
+ * Logs the HTTP messages on a `node:net` socket, in the same format as `fetch` and its server, and the frames of
+ * WebSocket. It ignores other protocols.
  */
 import type { NodeId } from '../../../model/message.js';
 import type { Machine } from '../../../model/program.js';
+import { frameReader } from './frames.js';
 import { bodyForLog, type Head, headerOf, messageParser, type Parser } from './wire.js';
 
 const REQUEST_LINE = /^[A-Z-]+ \S+ HTTP\/1/;
 
 export class Tap {
   private isHttp: boolean | undefined;
+  /** Set once the connection has become a WebSocket. */
+  private frames: Record<'sent' | 'received', (bytes: string) => void> | undefined;
   /** The requests without a response. */
   private pending: { readonly name: string; readonly responses: Parser }[] = [];
   private readonly requests = messageParser('REQUEST', (head, body) => this.request(head, body));
@@ -30,6 +33,7 @@ export class Tap {
   }
 
   closed(): void {
+    if (this.frames) this.machine.log({ text: 'closes a WebSocket', level: 'normal' });
     for (const { name } of this.pending)
       this.machine.log({
         text: `closes the connection of ${name}${this.isClient ? ' without a response' : ''}`,
@@ -43,8 +47,24 @@ export class Tap {
 
   private read(bytes: string, isRequest: boolean): void {
     this.isHttp ??= isRequest && REQUEST_LINE.test(bytes);
-    if (this.isHttp)
-      this.isHttp = (isRequest ? this.requests : this.pending[0]?.responses)?.read(bytes) ?? true;
+    if (!this.isHttp) this.frames?.[isRequest === this.isClient ? 'sent' : 'received'](bytes);
+    else if ((isRequest ? this.requests : this.pending[0]?.responses)?.read(bytes) === false)
+      this.isHttp = false;
+  }
+
+  private upgrade(protocol: string | undefined, rest: string): void {
+    const { machine } = this;
+    this.isHttp = false;
+    if (protocol?.toLowerCase() !== 'websocket') return;
+    this.frames = {
+      sent: frameReader((frame) =>
+        machine.log({ text: `sends ${frame} on a WebSocket`, level: 'normal', isMessage: true }),
+      ),
+      received: frameReader((frame) =>
+        machine.log({ text: `receives ${frame} on a WebSocket`, level: 'detail', from: this.peer() }),
+      ),
+    };
+    this.read(rest, false);
   }
 
   private request({ method, target, headers }: Head, body: string): void {
@@ -54,8 +74,8 @@ export class Tap {
     const level = this.isToModel && method !== 'GET' ? 'normal' : 'detail';
     if (isClient) machine.log({ text: `sends ${name}${bodyForLog(body)}`, level, isMessage: true });
     else machine.log({ text: `receives ${name}${bodyForLog(body)}`, level, from: this.peer() });
-    const respond = ({ status }: Head, bytes: string) => {
-      if (status < 200) return;
+    const respond = ({ status, isUpgrade }: Head, bytes: string) => {
+      if (status < 200 && !isUpgrade) return;
       this.pending.shift();
       const what = `${status}${bodyForLog(bytes)}`;
       if (!isClient) machine.log({ text: `responds ${what} to ${name}`, level, isMessage: true, origin });
@@ -65,6 +85,10 @@ export class Tap {
         machine.log({ text, level: isRoutine ? 'detail' : 'normal', from: this.peer(), origin });
       }
     };
-    this.pending.push({ name, responses: messageParser('RESPONSE', respond, method === 'HEAD') });
+    const upgrade = {
+      accepts: ({ isUpgrade }: Head) => isUpgrade || method === 'CONNECT',
+      begin: (rest: string) => this.upgrade(headerOf(headers, 'upgrade'), rest),
+    };
+    this.pending.push({ name, responses: messageParser('RESPONSE', respond, method === 'HEAD', upgrade) });
   }
 }

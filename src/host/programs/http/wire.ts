@@ -24,6 +24,15 @@ export interface Receiver {
   head(head: Head): void;
   body(bytes: string): void;
   complete(trailers?: readonly string[]): void;
+  readonly upgrade?: Upgrade | undefined;
+}
+
+/** Takes over a connection that changes to another protocol. */
+export interface Upgrade {
+  /** Whether HTTP ends after this head. */
+  accepts(head: Head): boolean;
+  /** Receives the bytes that arrived together with that head. The parser must not be used again. */
+  begin(rest: string): void;
 }
 
 export interface Parser {
@@ -51,12 +60,13 @@ const heads = new Map<string, { readonly head: Head; readonly length: number }>(
 export function parserOf(type: Kind, receiver: Receiver, hasNoBody = false): Parser {
   let parser: InstanceType<typeof HTTPParser> | undefined;
   let head: Head | undefined;
+  let isUpgraded = false;
   return {
     read(bytes) {
       const isFirst = parser === undefined && !hasNoBody;
       const text = isFirst ? bytes.slice(0, bytes.indexOf('\r\n\r\n') + 4) : '';
       const known = isFirst ? heads.get(text) : undefined;
-      if (known?.length === bytes.length) {
+      if (known?.length === bytes.length && !receiver.upgrade?.accepts(known.head)) {
         receiver.head(known.head);
         receiver.body(bytes.slice(text.length));
         receiver.complete();
@@ -64,8 +74,12 @@ export function parserOf(type: Kind, receiver: Receiver, hasNoBody = false): Par
       }
       parser ??= httpParser(type, receiver, hasNoBody, (parsed) => {
         head ??= parsed;
+        isUpgraded = receiver.upgrade?.accepts(parsed) ?? false;
+        return isUpgraded;
       });
-      if (typeof parser.execute(Buffer.from(bytes, 'latin1')) !== 'number') return false;
+      const used = parser.execute(Buffer.from(bytes, 'latin1'));
+      if (typeof used !== 'number') return false;
+      if (isUpgraded) receiver.upgrade!.begin(bytes.slice(used));
       const length =
         head &&
         (headerOf(head.headers, 'content-length') ??
@@ -79,7 +93,8 @@ export function parserOf(type: Kind, receiver: Receiver, hasNoBody = false): Par
   };
 }
 
-function httpParser(type: Kind, receiver: Receiver, hasNoBody: boolean, onHead: (head: Head) => void) {
+/** `onHead` returns true to stop after the head. */
+function httpParser(type: Kind, receiver: Receiver, hasNoBody: boolean, onHead: (head: Head) => boolean) {
   const parser = new HTTPParser(type);
   let trailers: string[] = [];
   parser[HTTPParser.kOnHeaders] = (received) => {
@@ -98,9 +113,9 @@ function httpParser(type: Kind, receiver: Receiver, hasNoBody: boolean, onHead: 
       isKeptAlive: info.shouldKeepAlive,
       isUpgrade: info.upgrade,
     };
-    onHead(head);
+    const isLast = onHead(head);
     receiver.head(head);
-    return hasNoBody ? 1 : 0;
+    return isLast ? 2 : hasNoBody ? 1 : 0;
   };
   parser[HTTPParser.kOnBody] = (chunk) => receiver.body(chunk.toString('latin1'));
   parser[HTTPParser.kOnMessageComplete] = () => receiver.complete(trailers.splice(0));
@@ -112,6 +127,7 @@ export function messageParser(
   type: Kind,
   receive: (head: Head, body: string) => void,
   hasNoBody = false,
+  upgrade?: Upgrade,
 ): Parser {
   let head: Head;
   let body = '';
@@ -123,6 +139,7 @@ export function messageParser(
       body += bytes;
     },
     complete: () => receive(head, body),
+    upgrade,
   };
   return parserOf(type, receiver, hasNoBody);
 }

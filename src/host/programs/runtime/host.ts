@@ -102,7 +102,7 @@ export interface HostNetwork {
   listen(port: number): number | undefined;
   unlisten(port: number): void;
   /** Returns the number of the connection, or `undefined` if the host name is unknown. */
-  connect(host: string, port: number): number | undefined;
+  connect(host: string, port: number, sites: () => readonly NodeJS.CallSite[]): number | undefined;
   /** After `full`, the event `drained` follows. */
   write(id: number, content: Content): 'sent' | 'full' | 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
   end(id: number): void;

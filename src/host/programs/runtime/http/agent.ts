@@ -1,7 +1,7 @@
 /** `http.Agent`: the pool of a client's connections. */
 import { EventEmitter } from '../net/shared.js';
 import { connect, type SocketOptions } from '../net/socket.js';
-import type { IncomingMessage } from './incoming.js';
+import { type IncomingMessage, listenTo } from './incoming.js';
 import type { HttpSocket, OutgoingMessage } from './outgoing.js';
 
 export interface AgentOptions extends SocketOptions {
@@ -116,13 +116,19 @@ export class Agent extends EventEmitter {
       if (error || socket === undefined) return done(error);
       add(this.sockets, name, socket);
       this.totalSocketCount++;
-      socket
-        .on('free', () => this.emit('free', socket, options))
-        .on('timeout', () => this.freeSockets[name]?.includes(socket) && socket.destroy())
-        .on('close', () => {
-          this.totalSocketCount--;
-          this.removeSocket(socket, options);
-        });
+      const close = () => {
+        this.totalSocketCount--;
+        this.removeSocket(socket, options);
+      };
+      const detach = listenTo(socket, {
+        free: () => this.emit('free', socket, options),
+        timeout: () => this.freeSockets[name]?.includes(socket) && socket.destroy(),
+        close,
+        agentRemove() {
+          close();
+          detach();
+        },
+      });
       done(null, socket);
     };
     const socket = this.createConnection(options, created);

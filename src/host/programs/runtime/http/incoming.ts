@@ -97,6 +97,20 @@ export class IncomingMessage extends Readable {
   }
 }
 
+/** Takes over a connection that changes to another protocol. */
+interface Upgrade {
+  accepts(head: Head): boolean;
+  begin(message: IncomingMessage, rest: Buffer): void;
+}
+
+/** Adds listeners to a socket, and returns the function that removes them. */
+export function listenTo(socket: Socket, listeners: Readonly<Record<string, Listener>>): () => void {
+  for (const name in listeners) socket.on(name, listeners[name]!);
+  return () => {
+    for (const name in listeners) socket.off(name, listeners[name]!);
+  };
+}
+
 /** Parses the messages that arrive on one socket. */
 export class MessageReader {
   /** The last message whose head has arrived. */
@@ -112,6 +126,7 @@ export class MessageReader {
     kind: 'REQUEST' | 'RESPONSE',
     private readonly socket: Socket,
     private readonly onMessage: (message: IncomingMessage, head: Head) => void,
+    private readonly upgrade: Upgrade,
     hasNoBody = false,
     private readonly type = IncomingMessage,
   ) {
@@ -122,6 +137,7 @@ export class MessageReader {
         head: (head) => steps.push(() => this.begin(head, kind === 'REQUEST')),
         body: (bytes) => bytes === '' || steps.push(() => this.add(bytes)),
         complete: (trailers) => steps.push(() => this.complete(trailers)),
+        upgrade: { accepts: upgrade.accepts, begin: (rest) => steps.push(() => this.handOver(rest)) },
       },
       hasNoBody,
     );
@@ -151,7 +167,14 @@ export class MessageReader {
     if (isRequest) [message.method, message.url] = [head.method, head.target];
     else [message.statusCode, message.statusMessage] = [head.status, head.statusText];
     this.incoming = message;
-    this.onMessage(message, head);
+    message.upgrade = this.upgrade.accepts(head);
+    if (!message.upgrade) this.onMessage(message, head);
+  }
+
+  private handOver(rest: string): void {
+    // The socket keeps further data until its new owner reads it.
+    Reflect.set(this.socket, 'readableFlowing', null);
+    this.upgrade.begin(this.incoming!, bufferOf(rest));
   }
 
   private add(bytes: string): void {

@@ -6,11 +6,12 @@ import { Buffer, coded, type Listener, runInStore, Stream } from '../net/shared.
 import type { SocketOptions } from '../net/socket.js';
 import type { Agent, Created } from './agent.js';
 import { fieldsOf, type GivenHeaders } from './headers.js';
-import { connectionReset, type IncomingMessage, MessageReader } from './incoming.js';
+import { connectionReset, type IncomingMessage, listenTo, MessageReader } from './incoming.js';
 import { type HttpSocket, OutgoingMessage } from './outgoing.js';
 
 export interface RequestOptions extends SocketOptions {
   readonly protocol?: string;
+  readonly defaultPort?: number;
   readonly hostname?: string;
   readonly method?: string;
   readonly headers?: GivenHeaders;
@@ -22,7 +23,7 @@ export interface RequestOptions extends SocketOptions {
   createConnection?(options: SocketOptions, done: Created): HttpSocket | undefined;
 }
 
-const WITHOUT_BODY = ['GET', 'HEAD', 'DELETE', 'OPTIONS', 'TRACE'];
+const WITHOUT_BODY = ['GET', 'HEAD', 'DELETE', 'OPTIONS', 'TRACE', 'CONNECT'];
 const hangUp = () => connectionReset('socket hang up');
 
 export class ClientRequest extends OutgoingMessage {
@@ -47,7 +48,8 @@ export class ClientRequest extends OutgoingMessage {
     const fresh = () => new (usual.constructor as typeof Agent)();
     const agent =
       options.agent === false ? fresh() : (options.agent ?? (options.createConnection ? undefined : usual));
-    const { protocol, defaultPort } = agent ?? usual;
+    const { protocol } = agent ?? usual;
+    const defaultPort = options.defaultPort ?? (agent ?? usual).defaultPort;
     const port = Number(options.port || defaultPort || usual.defaultPort);
     this.agent = agent;
     this.protocol = options.protocol || usual.protocol;
@@ -56,7 +58,6 @@ export class ClientRequest extends OutgoingMessage {
     this.path = options.path || '/';
     this.timeout = options.timeout;
     if (options.socketPath) unsupported('a Unix domain socket');
-    if (this.method === 'CONNECT') unsupported('an HTTP upgrade');
     if (/[^\u0021-\u00ff]/.test(this.path))
       throw coded('ERR_UNESCAPED_CHARACTERS', 'Request path contains unescaped characters', TypeError);
     if (protocol && this.protocol !== protocol)
@@ -106,7 +107,17 @@ export class ClientRequest extends OutgoingMessage {
   }
 
   #attach(socket: HttpSocket): void {
-    const reader = new MessageReader('RESPONSE', socket, this.#begin.bind(this), this.method === 'HEAD');
+    const upgrade = {
+      accepts: (head: Head) => head.isUpgrade || this.method === 'CONNECT',
+      begin: this.#upgrade.bind(this),
+    };
+    const reader = new MessageReader(
+      'RESPONSE',
+      socket,
+      this.#begin.bind(this),
+      upgrade,
+      this.method === 'HEAD',
+    );
     const fail = (error: Error) => {
       socket._hadError = true;
       this.emit('error', error);
@@ -140,10 +151,7 @@ export class ClientRequest extends OutgoingMessage {
         if (!this.#hasResponseEnded) this.res?.emit('timeout');
       },
     };
-    for (const [name, listener] of Object.entries(listeners)) socket.on(name, listener);
-    this.#detach = () => {
-      for (const [name, listener] of Object.entries(listeners)) socket.off(name, listener);
-    };
+    this.#detach = listenTo(socket, listeners);
     this.#wantsTimeout ||= this.timeout !== undefined || Boolean(this.agent?.options?.timeout);
     this.socket = socket;
     socket._httpMessage = this;
@@ -153,8 +161,7 @@ export class ClientRequest extends OutgoingMessage {
   }
 
   #begin(res: IncomingMessage, head: Head): void {
-    if (head.isUpgrade) unsupported('an HTTP upgrade');
-    if (head.status < 200) {
+    if (head.status < 200 && head.status !== 101) {
       const { statusCode, statusMessage, httpVersion, headers, rawHeaders } = res;
       if (statusCode === 100) this.emit('continue');
       this.emit('information', { statusCode, statusMessage, httpVersion, headers, rawHeaders });
@@ -169,6 +176,22 @@ export class ClientRequest extends OutgoingMessage {
     });
     this.on('finish', () => this.shouldKeepAlive && this.#hasResponseEnded && this.#release());
     if (this.aborted || !this.emit('response', res)) res._dump();
+  }
+
+  #upgrade(res: IncomingMessage, rest: Uint8Array): void {
+    const socket = this.socket!;
+    const event = this.method === 'CONNECT' ? 'connect' : 'upgrade';
+    this.res = res;
+    if (this.listenerCount(event) === 0) {
+      socket.destroy();
+      return;
+    }
+    this.#detach!();
+    socket.emit('agentRemove');
+    socket._httpMessage = null;
+    this.emit(event, res, socket, rest);
+    this.destroyed = true;
+    this._close();
   }
 
   /** Returns the connection to the agent. */

@@ -1,10 +1,10 @@
 /** `http.Server`. */
 import type { Head } from '../../http/wire.js';
-import { native, system, unsupported } from '../border.js';
+import { native, system } from '../border.js';
 import { nextTick, timers } from '../loop.js';
 import { Server as NetServer } from '../net/server.js';
 import { type Callback, callable, coded, type Listener } from '../net/shared.js';
-import { connectionReset, IncomingMessage, MessageReader } from './incoming.js';
+import { connectionReset, IncomingMessage, listenTo, MessageReader } from './incoming.js';
 import type { HttpSocket } from './outgoing.js';
 import { ServerResponse } from './response.js';
 
@@ -68,6 +68,7 @@ class Connection {
   readonly reader: MessageReader;
   /** The responses that have not finished, in the order of their requests. The first one has the socket. */
   private readonly responses: ServerResponse[] = [];
+  private readonly detach: () => void;
   private requests = 0;
   private isIdle = false;
   private hasFailed = false;
@@ -77,26 +78,48 @@ class Connection {
     private readonly server: Server & Settings,
     readonly socket: HttpSocket,
   ) {
-    const reader = new MessageReader('REQUEST', socket, this.begin.bind(this), false, server.IncomingMessage);
+    const upgrade = {
+      accepts: (head: Head) =>
+        head.isUpgrade && (head.method === 'CONNECT' || server.listenerCount('upgrade') > 0),
+      begin: this.upgrade.bind(this),
+    };
+    const reader = new MessageReader(
+      'REQUEST',
+      socket,
+      this.begin.bind(this),
+      upgrade,
+      false,
+      server.IncomingMessage,
+    );
     this.reader = reader;
     if (server.timeout) socket.setTimeout(server.timeout);
-    socket
-      .on('timeout', () => this.timeOut())
-      .on('data', (chunk) => this.read(chunk))
-      .on('error', (error) => this.fail(error))
-      .on('end', () => {
+    this.detach = listenTo(socket, {
+      timeout: () => this.timeOut(),
+      data: (chunk) => this.read(chunk),
+      error: (error) => this.fail(error),
+      end: () => {
         const error = reader.finish();
         if (error === undefined) socket.end();
         else this.fail(error);
-      })
-      .on('close', () => {
+      },
+      close: () => {
         server._open.delete(this);
         this.deadline?.close();
         for (const { req } of this.responses.splice(0)) req.destroy(connectionReset('aborted'));
-      })
-      .on('drain', () => socket._httpMessage?._drain())
-      .on('pause', () => socket._setReading(false))
-      .on('resume', () => socket._setReading(!socket.isPaused()));
+      },
+      drain: () => socket._httpMessage?._drain(),
+      pause: () => socket._setReading(false),
+      resume: () => socket._setReading(!socket.isPaused()),
+    });
+  }
+
+  private upgrade(req: IncomingMessage, rest: Uint8Array): void {
+    const { server, socket } = this;
+    this.stopWaiting();
+    if (this.imposeFailure(req)) return;
+    this.detach();
+    server._open.delete(this);
+    if (!server.emit(req.method === 'CONNECT' ? 'connect' : 'upgrade', req, socket, rest)) socket.destroy();
   }
 
   private read(chunk: Uint8Array): void {
@@ -114,23 +137,29 @@ class Connection {
       );
   }
 
-  private begin(req: IncomingMessage, head: Head): void {
-    const { server, socket } = this;
+  private stopWaiting(): void {
     this.deadline?.close();
     this.deadline = undefined;
-    if (this.isIdle) socket.setTimeout(server.timeout);
+    if (this.isIdle) this.socket.setTimeout(this.server.timeout);
     this.isIdle = false;
-    if (head.isUpgrade && (req.method === 'CONNECT' || server.listenerCount('upgrade') > 0))
-      unsupported('an HTTP upgrade');
-    const imposed = socket._id === undefined ? undefined : system.network.imposedResponse(socket._id);
-    if (head.target.length + head.rawHeaders.join('').length >= server.maxHeaderSize)
+  }
+
+  private begin(req: IncomingMessage, head: Head): void {
+    this.stopWaiting();
+    if (head.target.length + head.rawHeaders.join('').length >= this.server.maxHeaderSize)
       this.fail(coded('HPE_HEADER_OVERFLOW', 'Parse Error: Header overflow'));
-    else if (imposed === undefined) this.dispatch(req, this.respondTo(req, head));
-    else {
-      req._dump();
-      if (imposed === '') socket.destroy();
-      else socket.write(imposed);
-    }
+    else if (!this.imposeFailure(req)) this.dispatch(req, this.respondTo(req, head));
+  }
+
+  /** Returns whether a `fail` fault has answered in place of the program. */
+  private imposeFailure(req: IncomingMessage): boolean {
+    const { socket } = this;
+    const imposed = socket._id === undefined ? undefined : system.network.imposedResponse(socket._id);
+    if (imposed === undefined) return false;
+    req._dump();
+    if (imposed === '') socket.destroy();
+    else socket.resume().write(imposed);
+    return true;
   }
 
   private respondTo(req: IncomingMessage, head: Head): ServerResponse {

@@ -1,6 +1,6 @@
 /** `node:buffer`: the npm package `buffer`, with the encoding `base64url`, which it lacks. */
 import { Blob } from '../body.js';
-import { define, stub } from '../border.js';
+import { borrowed, define, native, stub } from '../border.js';
 
 const isUrl = (encoding: unknown): boolean =>
   typeof encoding === 'string' && encoding.toLowerCase() === 'base64url';
@@ -61,6 +61,7 @@ export function bufferModule() {
     Buffer,
     kMaxLength: module.kMaxLength,
     INSPECT_MAX_BYTES: module.INSPECT_MAX_BYTES,
+    ...borrowed(native, ['isAscii', 'isUtf8']),
     Blob,
     atob,
     btoa,

@@ -132,6 +132,7 @@ const MODULES: Readonly<Record<string, () => object>> = {
   diagnostics_channel: diagnostics,
   dns: () => ({ lookup: net().lookup, promises: builtin('dns/promises') }),
   'dns/promises': () => ({
+    Resolver: net().Resolver,
     lookup: (host: string, options: object = {}) =>
       new Promise((resolve, reject) =>
         net().lookup(host, options, (error: unknown, address: unknown, family: unknown) =>

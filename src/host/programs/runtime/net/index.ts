@@ -1,8 +1,8 @@
 /** `node:net`, `node:tls` and `node:dns`. TLS connections carry plain text, and have no handshake of their own. */
-import { borrowed, native, system, unsupported } from '../border.js';
+import { borrowed, define, native, stubs, system, unsupported } from '../border.js';
 import { timers } from '../loop.js';
 import { Server } from './server.js';
-import { callable, type Listener } from './shared.js';
+import { callable, coded, type Listener } from './shared.js';
 import { connect, endpointOf, Socket } from './socket.js';
 
 export function netModule() {
@@ -25,6 +25,16 @@ export function connectSecurely(...args: unknown[]): Socket {
   if (listener !== undefined) socket.once('secureConnect', listener);
   return socket.once('connect', () => socket.emit('secureConnect'));
 }
+
+/** The resolver of `dns/promises`. No host has TXT records, in which gRPC looks for its configuration. */
+export class Resolver {
+  async resolveTxt(host: string): Promise<never> {
+    throw coded('ENODATA', `queryTxt ENODATA ${host}`);
+  }
+}
+const QUERIES = `cancel getServers resolve resolve4 resolve6 resolveAny resolveCaa resolveCname resolveMx resolveNaptr
+  resolveNs resolvePtr resolveSoa resolveSrv reverse setLocalAddress setServers`;
+define(Resolver.prototype, stubs('dns.Resolver', QUERIES));
 
 /** Sockets resolve names themselves. fastify looks up `localhost`, and node-redis checks whether its server's address is private. */
 export function lookup(host: string, options: { all?: boolean } | Listener, callback?: Listener): void {

@@ -1,5 +1,5 @@
 /** `net.Socket`. */
-import { define, native, stop, system, unsupported } from '../border.js';
+import { callSites, define, native, stop, system, unsupported } from '../border.js';
 import { connections } from '../connections.js';
 import type { SocketEvent } from '../host.js';
 import { nextTick, timers } from '../loop.js';
@@ -108,7 +108,11 @@ export class Socket extends Duplex {
       throw coded('ERR_SOCKET_BAD_PORT', `Port should be >= 0 and < 65536. Received ${port}.`, RangeError);
     if (listener !== undefined) this.once('connect', listener);
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
-    const id = network.connect(LOOPBACK.includes(host) ? 'localhost' : host.toLowerCase(), Number(port));
+    const id = network.connect(
+      LOOPBACK.includes(host) ? 'localhost' : host.toLowerCase(),
+      Number(port),
+      callSites,
+    );
     this._attach(id ?? stop(`connects to ${host}, which is not a node group of the scenario`));
     this.#target = { address: host, port: Number(port) };
     this.connecting = true;
