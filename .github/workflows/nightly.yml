@@ -31,6 +31,7 @@ jobs:
           - log
           - metamorphic
           - node-versions
+          - packages
           - page
           - postgres
           - raft --for 1h

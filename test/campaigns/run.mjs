@@ -38,6 +38,11 @@ const CAMPAIGNS = {
   log: [BUILD, hunt('streaming/log-hunt.yaml')],
   metamorphic: [BUILD, `${NODE_FOR_SHORT_RUNS} test/campaigns/metamorphic/run.mjs`],
   'node-versions': ['npm run -s compile', 'node test/determinism/node-versions.mjs'],
+  packages: [
+    'node test/support/install.mjs test/campaigns/packages',
+    'npm run -s compile',
+    'node test/campaigns/packages/run.mjs',
+  ],
   page: [BUILD, `${VITEST} test/host/page -t digest`],
   postgres: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/postgres`],
   raft: [BUILD, 'node test/zoo/raft.mjs'],

@@ -24,6 +24,8 @@ export interface Bundle {
   readonly missing: readonly string[];
   /** The paths of the modules whose `import.meta` the code takes from the list `__metas`. */
   readonly located: readonly string[];
+  /** The paths of the program's own modules, as it sees them. */
+  readonly own: readonly string[];
   readonly packages: Packages;
 }
 
@@ -130,7 +132,14 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
     const sources = Object.keys(metafile!.inputs);
     const packages = { folders: packageFoldersOf(root, sources) };
     return {
-      bundle: { ...withLocations(code, new Set(sources)), map: text('.map'), entry, missing, packages },
+      bundle: {
+        ...withLocations(code, new Set(sources)),
+        map: text('.map'),
+        entry,
+        missing,
+        own: sources.filter(isOwn).map(viewPathOf),
+        packages,
+      },
       inputs: ownFiles(root, sources),
     };
   } catch (error) {
@@ -142,8 +151,10 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
   }
 }
 
+const isOwn = (source: string): boolean => !/^<|^data:|node_modules/.test(source);
+
 const ownFiles = (root: string, sources: readonly string[]): readonly string[] =>
-  sources.filter((path) => !/^<|^data:|node_modules/.test(path)).map((path) => resolve(root, path));
+  sources.filter(isOwn).map((path) => resolve(root, path));
 
 /** The first build finds the sources. Only a program with decorators may need a second one. */
 function withMetadata(options: BuildOptions): BuildResult {

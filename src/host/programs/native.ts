@@ -12,6 +12,7 @@ import { posix } from 'node:path';
 import querystring from 'node:querystring';
 import url from 'node:url';
 import util from 'node:util';
+import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
 import { methods } from 'http-parser-js';
 import { put } from '../../kernel/collect.js';
 import { pow } from '../../kernel/math/pow.js';
@@ -30,6 +31,7 @@ export const native = {
   parsedUrl,
   http: { parserOf, bytesOf, dateOf, methods, STATUS_CODES },
   net: { isIP, isIPv4, isIPv6 },
+  zlib: { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync },
   isBuiltin,
   assert,
   path: posix,

@@ -1,7 +1,7 @@
 /** The system calls behind `node:net`: the connections and listening ports of one process. */
 import { MILLISECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
-import type { Socket, SocketEvents } from '../../model/program.js';
+import type { Address, Socket, SocketEvents } from '../../model/program.js';
 import { failureHead, serveModel } from './http/models.js';
 import type { ProcessPort } from './http/port.js';
 import { Tap } from './http/tap.js';
@@ -22,8 +22,8 @@ export class Network implements HostNetwork {
   /** Whether the program has ever listened. */
   hasListened = false;
   private readonly ports: number[] = [];
-  /** The host names by the addresses that the program has looked up. */
-  private readonly names = new Map<string, string>();
+  /** The IP addresses that the program has looked up. */
+  private readonly lookedUp = new Map<string, { readonly host: string; readonly address: Address }>();
   /** The models to which the program has spoken HTTP, as `host:port`. */
   private readonly httpPeers = new Set<string>();
   private nextPort = FIRST_EPHEMERAL_PORT;
@@ -60,17 +60,17 @@ export class Network implements HostNetwork {
 
   lookup(host: string): string | undefined {
     const address = this.process.machine.resolve(host);
-    const ip = address && ipOf(address.kind === 'program' ? address.node : address.nodes[0]!);
-    if (ip !== undefined) this.names.set(ip, host);
+    if (address === undefined) return undefined;
+    const ip = ipOf(address.kind === 'program' ? address.node : address.nodes[0]!);
+    this.lookedUp.set(ip, { host, address });
     return ip;
   }
 
   connect(given: string, port: number, sites: () => readonly NodeJS.CallSite[]): number | undefined {
-    const host = this.names.get(given) ?? given;
     const { machine, isAlive } = this.process;
     // Never complete the connection, so that a stopped program does not retry it forever.
     if (!isAlive) return this.nextId++;
-    const address = machine.resolve(host);
+    const { host, address } = this.lookedUp.get(given) ?? { host: given, address: machine.resolve(given) };
     if (address === undefined) return undefined;
     if (address.kind === 'program' && (address.port ?? port) !== port)
       this.process.stop(
@@ -80,36 +80,29 @@ export class Network implements HostNetwork {
     const connection = new Connection(this, this.nextId++, undefined, address.kind === 'model');
     if (address.kind === 'program') connection.socket = machine.connect(address.node, connection, port);
     else {
-      connection.socket = machine.pipe(connection, (far) =>
-        this.onlyHttp(serveModel(machine, address, far, connection), host, port, sites),
-      );
+      connection.socket = machine.pipe(connection, (far) => serveModel(machine, address, far, connection));
+      if (!this.httpPeers.has(`${host}:${port}`)) this.expectHttp(connection, host, port, sites());
       machine.after(0, () => connection.connected());
     }
     return connection.id;
   }
 
   /** Ends the run if the client of a model speaks another protocol, because it would wait for a response forever. */
-  private onlyHttp(
-    server: SocketEvents,
+  private expectHttp(
+    connection: Connection,
     host: string,
     port: number,
-    sites: () => readonly NodeJS.CallSite[],
-  ): SocketEvents {
+    sites: readonly NodeJS.CallSite[],
+  ): void {
     const { process, httpPeers } = this;
     const peer = `${host}:${port}`;
-    if (httpPeers.has(peer)) return server;
-    const caller = sites();
-    const check = () => {
-      if (!httpPeers.has(peer))
-        process.stop(`uses a protocol other than HTTP with ${peer}, which is not simulated`, caller);
-    };
-    if (!DEFAULT_PORTS.includes(port)) process.machine.after(SILENCE, check);
-    const data = (bytes: string) => {
+    const check = (bytes = '') => {
+      if (httpPeers.has(peer) || this.open(connection.id) === undefined) return;
       if (START_OF_REQUEST.test(bytes)) httpPeers.add(peer);
-      check();
-      server.data(bytes);
+      else process.stop(`uses a protocol other than HTTP with ${peer}, which is not simulated`, sites);
     };
-    return { ...server, data };
+    connection.checkProtocol = check;
+    if (!DEFAULT_PORTS.includes(port)) process.machine.after(SILENCE, () => connection.checkProtocol?.());
   }
 
   private open(id: number): Connection | undefined {
@@ -122,13 +115,17 @@ export class Network implements HostNetwork {
     const { socket, tap } = connection;
     if (socket.failure !== undefined) return socket.failure;
     const bytes = bytesOf(content);
+    if (bytes !== '') connection.checkProtocol?.(bytes);
     tap?.sent(bytes);
     if (bytes !== '') socket.write(bytes);
     return socket.isFull ? 'full' : 'sent';
   }
 
   end(id: number): void {
-    this.open(id)?.socket.end();
+    const connection = this.open(id);
+    if (connection === undefined) return;
+    connection.checkProtocol = undefined;
+    connection.socket.end();
   }
 
   close(id: number, isReset: boolean): void {
@@ -156,6 +153,7 @@ class Connection implements SocketEvents {
   /** The modelled node that has responded. */
   responder: NodeId | undefined;
   readonly tap: Tap | undefined;
+  checkProtocol: ((bytes?: string) => void) | undefined;
   private isAnnounced = false;
 
   /** @param listener the port that accepted the connection, or `undefined` for an outgoing connection */

@@ -221,6 +221,10 @@ export class Process implements RunningProgram, Host {
     return viewPathOf(this.code.stacks.fileOf(sites));
   }
 
+  hasSources(folder: string): boolean {
+    return this.code.bundle.own.some((path) => path.startsWith(`${folder}/`));
+  }
+
   lacksFile(path: string, message: string): void {
     this.gaps.add(message, `needs ${path}, which the scenario does not list under files`);
   }

@@ -1,5 +1,4 @@
 /** Each node migrates the database when it starts. It waits for a migration that another node is running. */
-import './migration-files.mjs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import migrate from 'node-pg-migrate';
 import pg from 'pg';

@@ -2,7 +2,11 @@
 question: Can two nodes migrate a new database at once?
 duration: 1s
 nodes:
-  web: { code: ./node-pg-migrate.mjs, count: 2 }
+  web:
+    code: ./node-pg-migrate.mjs
+    count: 2
+    files:
+      migrations/1700000000000_deposits.sql: CREATE TABLE deposits (account integer NOT NULL, amount integer NOT NULL);
   db: { model: databases/postgres-server }
 clients:
   app:

@@ -8,9 +8,9 @@ const OF_STREAMS = `asIndexedPairs compose cork destroy drop end every filter fi
     toArray uncork unpipe unshift wrap`;
 const OF_SOCKETS = 'address connect destroySoon ref resetAndDestroy setKeepAlive setNoDelay setTimeout unref';
 const OF_ASSERT = 'AssertionError CallTracker doesNotReject doesNotThrow rejects throws';
-const OF_DNS = `Resolver getDefaultResultOrder getServers lookupService resolve resolve4 resolve6 resolveAny
-    resolveCaa resolveCname resolveMx resolveNaptr resolveNs resolvePtr resolveSoa resolveSrv
-    resolveTxt reverse setDefaultResultOrder setServers`;
+const OF_RESOLVERS = `getServers resolve resolve4 resolve6 resolveAny resolveCaa resolveCname resolveMx
+    resolveNaptr resolveNs resolvePtr resolveSoa resolveSrv reverse setServers`;
+const OF_DNS = `${OF_RESOLVERS} getDefaultResultOrder lookupService setDefaultResultOrder`;
 
 /** Functions and classes that end the run as inconclusive when they are called, and name the call site. */
 const STUBS = {
@@ -18,7 +18,7 @@ const STUBS = {
   'assert/strict.': `${OF_ASSERT} strict`,
   'async_hooks.': 'createHook executionAsyncId executionAsyncResource triggerAsyncId',
   'async_hooks.AsyncResource#': 'asyncId triggerAsyncId',
-  'buffer.': 'File SlowBuffer isAscii isUtf8 resolveObjectURL transcode',
+  'buffer.': 'File SlowBuffer resolveObjectURL transcode',
   'buffer.Buffer.': 'copyBytesFrom',
   'console.': 'Console context createTask',
   'crypto.': `Certificate Cipher Cipheriv Decipher Decipheriv DiffieHellman DiffieHellmanGroup ECDH Hash
@@ -36,29 +36,26 @@ const STUBS = {
   'diagnostics_channel.': 'Channel subscribe unsubscribe',
   'diagnostics_channel.channel()#': 'bindStore subscribe unbindStore unsubscribe',
   'diagnostics_channel.tracingChannel()#': 'subscribe unsubscribe',
-  'dns.': OF_DNS,
+  'dns.': `${OF_DNS} Resolver resolveTxt`,
+  'dns/promises.Resolver#': `${OF_RESOLVERS} cancel setLocalAddress`,
   'dns/promises.': OF_DNS,
   'events.': 'EventEmitterAsyncResource getEventListeners on',
-  'fs.': `Dir Dirent FileReadStream FileWriteStream ReadStream Stats WriteStream access accessSync
-    appendFile appendFileSync chmod chmodSync chown chownSync close closeSync copyFile
-    copyFileSync cp cpSync createReadStream createWriteStream exists existsSync fchmod
-    fchmodSync fchown fchownSync fdatasync fdatasyncSync fstat fstatSync fsync fsyncSync
-    ftruncate ftruncateSync futimes futimesSync lchown lchownSync link linkSync lstat lstatSync
-    lutimes lutimesSync mkdir mkdirSync mkdtemp mkdtempSync open openAsBlob openSync opendir
-    opendirSync read readFile readFileSync readSync readdir readdirSync readlink readlinkSync
-    readv readvSync realpath realpathSync rename renameSync rm rmSync rmdir rmdirSync stat
-    statSync statfs statfsSync symlink symlinkSync truncate truncateSync unlink unlinkSync
-    unwatchFile utimes utimesSync watch watchFile writeFile writeFileSync writev writevSync`,
-  'fs/promises.': `access appendFile chmod chown copyFile cp lchmod lchown link lstat lutimes mkdir mkdtemp
-    open opendir readdir readlink realpath rename rm rmdir stat statfs symlink truncate unlink
-    utimes watch writeFile`,
+  'fs.': `Dir Dirent FileReadStream FileWriteStream ReadStream Stats WriteStream appendFile
+    appendFileSync chmod chmodSync chown chownSync copyFile copyFileSync cp cpSync
+    createWriteStream fchmod fchmodSync fchown fchownSync fdatasync fdatasyncSync fsync
+    fsyncSync ftruncate ftruncateSync futimes futimesSync lchown lchownSync link linkSync
+    lutimes lutimesSync mkdir mkdirSync mkdtemp mkdtempSync openAsBlob opendir opendirSync
+    readv readvSync rename renameSync rm rmSync rmdir rmdirSync statfs statfsSync symlink
+    symlinkSync truncate truncateSync unlink unlinkSync unwatchFile utimes utimesSync watch
+    watchFile writeFile writeFileSync writev writevSync`,
+  'fs/promises.': `appendFile chmod chown copyFile cp lchmod lchown link lutimes mkdir mkdtemp opendir rename
+    rm rmdir statfs symlink truncate unlink utimes watch writeFile`,
   'http.': 'setMaxIdleHTTPParsers',
   'http.ServerResponse#': 'writeEarlyHints writeHeader writeProcessing',
   'https.Server#': 'addContext getTicketKeys setOptions setSecureContext setTicketKeys',
   'net.': `BlockList SocketAddress getDefaultAutoSelectFamily getDefaultAutoSelectFamilyAttemptTimeout
     setDefaultAutoSelectFamily setDefaultAutoSelectFamilyAttemptTimeout`,
-  'os.': `cpus endianness freemem getPriority loadavg machine release setPriority tmpdir
-    totalmem uptime version`,
+  'os.': `cpus freemem getPriority loadavg machine setPriority totalmem uptime version`,
   'path.': 'matchesGlob toNamespacedPath',
   'path.win32.': `basename dirname extname format isAbsolute join matchesGlob normalize parse relative resolve
     toNamespacedPath`,

@@ -10,6 +10,8 @@ test.each<[suite: string, server?: string]>([
   ['event-loop'],
   ['web-classes'],
   ['modules'],
+  ['files'],
+  ['upgrades'],
   ['fetch', 'server'],
   ['middleware', 'middleware'],
 ])('the suite %s gives the results of Node', (...files) => {

@@ -24,19 +24,19 @@ ${code};
 } catch {} return Response.json(null); };`,
 });
 
-const FS = handling("readFileSync('x')", "import { readFileSync } from 'node:fs';");
+const FS = handling("writeFileSync('x')", "import { writeFileSync } from 'node:fs';");
 
 test.each([
-  ['fs.readFileSync', "fs.readFileSync('x')", "import fs from 'fs';"],
-  ['fs.promises.readFile', "await fs.promises.readFile('x')", "import fs from 'node:fs';"],
-  ['fs.promises.readFile', "await (await import('node:fs/promises')).readFile('x')", ''],
+  ['fs.writeFileSync', "fs.writeFileSync('x')", "import fs from 'fs';"],
+  ['fs/promises.writeFile', "await fs.promises.writeFile('x')", "import fs from 'node:fs';"],
+  ['fs/promises.writeFile', "await (await import('node:fs/promises')).writeFile('x')", ''],
   ['child_process.execSync', "execSync('true')", "import { execSync } from 'node:child_process';"],
   ['a Unix domain socket', "net.connect('/run/x')", "import * as net from 'node:net';"],
   ['http2.connect', "require('http2').connect('http://web')", ''],
   ['worker_threads.Worker', "new Worker('x')", "import { Worker } from 'node:worker_threads';"],
-  ['the native addon ./addon.node', "require('./addon.node')", ''],
-  ['the native addon ./addon.node', "await import('./addon.node')", ''],
-  ['a computed name to load GET', 'await import(request.method)', ''],
+  ['fs.open for writing', "fs.openSync('x', 'w')", "import fs from 'fs';"],
+  ['a computed name to load hono', "await import(['hono'].join())", ''],
+  ['a computed name to load ./own.js', "await import(['./own.js'].join())", ''],
   ['connects to example.com', "await fetch('https://example.com')", ''],
   ['connects to example.com', "for (;;) await fetch('https://example.com').catch(() => {})", ''],
   ['WebSocket', "new WebSocket('ws://web')", ''],
@@ -62,6 +62,41 @@ test.each([
 test('a static import of a native addon ends the run', () => {
   const { record } = run(SCENARIO, handling('a(b)', "import a, { b } from './addon.node';"));
   expect(record.stopped).toMatch(/^web uses the native addon \.\/addon\.node.*\(at web\.ts:1:\d+\)$/);
+});
+
+test.each([
+  ["require('./addon.node')", 'ERR_DLOPEN_FAILED'],
+  ["await import('./addon.node')", 'ERR_DLOPEN_FAILED'],
+  ["require(['absent'].join())", 'MODULE_NOT_FOUND'],
+  ["require(process.cwd() + '/node_modules/absent')", 'MODULE_NOT_FOUND'],
+])('a program can do without an optional module: %s', (code, error) => {
+  const { record, printed } = run(SCENARIO, handling(`try { ${code} } catch (e) { console.log(e.code) }`));
+  expect([record.stopped, printed[0]]).toEqual([undefined, error]);
+});
+
+test.each([
+  ["try { require('./addon.node'); } catch { throw new Error('no binding'); }", 'unsimulated', 0],
+  ["try { require('./addon.node'); } catch { process.exit(1); }", 'unsimulated', 0],
+  ["export default () => require('./addon.node');", 'unsimulated', 0],
+  ["try { require('./addon.node'); } catch {} setTimeout(() => { throw new Error('bug'); });", undefined, 1],
+])('only a failure that follows from an addon is inconclusive: %s', (code, aborted, violations) => {
+  const { record } = run(SCENARIO, { 'web.ts': code });
+  expect([record.aborted, record.violations.length]).toEqual([aborted, violations]);
+});
+
+test.each([
+  ["net.connect(9092, 'db').write(Buffer.of(0, 0, 0, 17))", 'unsimulated'],
+  ["net.connect(3306, 'db')", 'unsimulated'],
+  ["net.connect(3306, 'cache')", 'unsimulated'],
+  ["http.get('http://db/1', { headers: { connection: 'upgrade', upgrade: 'websocket' } })", 'unsimulated'],
+  ["net.connect(3306, 'db').end()", undefined],
+  ["net.connect(8080, 'db'); http.get('http://db:8080/1')", undefined],
+])('only a protocol that the model does not speak ends the run: %s', (code, aborted) => {
+  const nodes = 'web: { code: ./web.ts }, db: { model: database }, cache: { model: caching/redis-server }';
+  const { record } = run(`{ duration: 300ms, nodes: { ${nodes} } }`, {
+    'web.ts': `import http from 'node:http'; import net from 'node:net'; ${code}`,
+  });
+  expect([record.aborted, record.violations]).toEqual([aborted, []]);
 });
 
 test("the adapter's own request object ends the run", () => {
@@ -107,7 +142,7 @@ test.each([['run'], ['hunt', '--runs', '3']])(
     write({ ...FS, 's.yaml': SCENARIO });
     const { status, stdout } = start();
     expect(stdout.replace(/\s+/g, ' ')).toContain(
-      'web uses fs.readFileSync, which is not simulated (at web.ts:3:1)',
+      'web uses fs.writeFileSync, which is not simulated (at web.ts:3:1)',
     );
     expect(status).toBe(2);
     write(handling(''));

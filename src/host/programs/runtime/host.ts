@@ -55,6 +55,8 @@ export interface Host {
   stop(what: string, sites: readonly NodeJS.CallSite[]): void;
   /** The path of the module that makes a call. */
   fileOf(sites: readonly NodeJS.CallSite[]): string;
+  /** Whether modules of the program come from this folder, or from one below it. */
+  hasSources(folder: string): boolean;
   /** These two report the message of an error that the deployed program might not get; see `gaps.ts`. */
   lacksFile(path: string, message: string): void;
   lacksAddon(name: string, message: string, sites: readonly NodeJS.CallSite[]): void;

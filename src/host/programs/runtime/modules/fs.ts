@@ -77,6 +77,9 @@ function find(path: unknown, syscall: string): Found {
   if (entry !== undefined) return entry;
   const name = nameOf(path);
   if (lookUp(native.path.dirname(name))?.kind === 'file') throw failure('ENOTDIR', syscall, name);
+  // A search for modules by a pattern would silently find none.
+  if (syscall === 'scandir' && name !== '' && system.hasSources(absolute(path)))
+    unsupported(`a search of its source folder ${absolute(path)}`);
   const error = failure('ENOENT', syscall, name);
   system.lacksFile(absolute(path), error.message);
   throw error;

@@ -1,6 +1,6 @@
 /** Node's modules. Each export that is not implemented here ends the run as inconclusive when it is called. */
 import { streams } from '../body.js';
-import { borrowed, define, defineLazy, native, stub, stubs, system } from '../border.js';
+import { atBorder, borrowed, define, defineLazy, native, stub, stubs, system } from '../border.js';
 import { FOLDER } from '../host.js';
 import { timers } from '../loop.js';
 import { nodeCrypto } from '../random.js';
@@ -107,6 +107,16 @@ function utilModule() {
   };
 }
 
+/** Some packages unpack their tables when they load. Compression is left out, because its output depends on the machine. */
+const zlibModule = () =>
+  Object.fromEntries(
+    Object.entries(native.zlib).map(([name, call]) => [
+      name,
+      (data: Uint8Array, options?: object) =>
+        Buffer.from(new Uint8Array(atBorder(() => call(data, options))).buffer),
+    ]),
+  );
+
 function streamModule() {
   builtin('buffer');
   // The main file of the package exports `Readable` where Node exports `Stream`.
@@ -133,6 +143,7 @@ const MODULES: Readonly<Record<string, () => object>> = {
   dns: () => ({ lookup: net().lookup, promises: builtin('dns/promises') }),
   'dns/promises': () => ({
     Resolver: net().Resolver,
+    resolveTxt: net().Resolver.prototype.resolveTxt,
     lookup: (host: string, options: object = {}) =>
       new Promise((resolve, reject) =>
         net().lookup(host, options, (error: unknown, address: unknown, family: unknown) =>
@@ -205,6 +216,7 @@ const MODULES: Readonly<Record<string, () => object>> = {
     markAsUncloneable() {},
   }),
   'util/types': () => borrowed(native.util.types, Object.keys(native.util.types) as never[]),
+  zlib: zlibModule,
 };
 
 const loaded = new Map<string, object>();
