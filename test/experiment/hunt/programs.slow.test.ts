@@ -35,6 +35,12 @@ test.each(['IGNORE_FETCH_ABORT', 'ALLOW_STALE_ON_FETCH_ABORT'])('the hunt passes
   expect(code).toBe(0);
 });
 
+test('socket.io loses a message in a reconnect, unless the server sends it again', () => {
+  const args = `socket-io.yaml --no-shrink --runs ${effort(8, 200)}`;
+  expect(hunt(args)).toMatchObject({ code: 1, text: expect.stringContaining('linearizable(app) fails') });
+  expect(hunt(`${args} --set nodes.chat.env.CATCH_UP=true`).code).toBe(0);
+});
+
 test('the race in the express service is found, and its fix passes', () => {
   const { code, text } = hunt(effort('express.yaml --no-shrink', 'express.yaml'));
   expect(text).toMatch(/web\/\d gets 200 \w+ for GET db\/\d \(delayed by/);
