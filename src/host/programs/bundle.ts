@@ -24,8 +24,8 @@ export interface Bundle {
   readonly missing: readonly string[];
   /** The paths of the modules whose `import.meta` the code takes from the list `__metas`. */
   readonly located: readonly string[];
-  /** The paths of the program's own modules, as it sees them. */
-  readonly own: readonly string[];
+  /** The paths of all modules, as in the comments that precede them in the code. */
+  readonly sources: readonly string[];
   readonly packages: Packages;
 }
 
@@ -104,7 +104,7 @@ export function bundleOf(url: string): Bundle {
 /** The bundle for a machine on which the program's packages are not installed. */
 export function portableBundleOf(url: string): Bundle {
   const bundle = bundleOf(url);
-  return { ...bundle, packages: packagesToSend(bundle.packages, JSON.parse(bundle.map).sources) };
+  return { ...bundle, packages: packagesToSend(bundle.packages, bundle.sources) };
 }
 
 function build(file: string): { readonly bundle: Bundle; readonly inputs: readonly string[] } {
@@ -137,7 +137,7 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
         map: text('.map'),
         entry,
         missing,
-        own: sources.filter(isOwn).map(viewPathOf),
+        sources,
         packages,
       },
       inputs: ownFiles(root, sources),
@@ -151,7 +151,7 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
   }
 }
 
-const isOwn = (source: string): boolean => !/^<|^data:|node_modules/.test(source);
+export const isOwn = (source: string): boolean => !/^<|^data:|node_modules/.test(source);
 
 const ownFiles = (root: string, sources: readonly string[]): readonly string[] =>
   sources.filter(isOwn).map((path) => resolve(root, path));

@@ -17,7 +17,7 @@ import {
   type ProgramFiles,
   type RunningProgram,
 } from '../../model/program.js';
-import type { Bundle } from './bundle.js';
+import { type Bundle, isOwn } from './bundle.js';
 import { Creations, stopWatchingPromises } from './creations.js';
 import { FileView } from './file-view.js';
 import { Gaps } from './gaps.js';
@@ -222,7 +222,7 @@ export class Process implements RunningProgram, Host {
   }
 
   hasSources(folder: string): boolean {
-    return this.code.bundle.own.some((path) => path.startsWith(`${folder}/`));
+    return this.code.bundle.sources.some((path) => isOwn(path) && viewPathOf(path).startsWith(`${folder}/`));
   }
 
   lacksFile(path: string, message: string): void {

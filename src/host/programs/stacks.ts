@@ -9,6 +9,7 @@ const FRAMES_MAX = 10;
 
 export class Stacks {
   private map: SourceMap | undefined;
+  private starts: readonly { readonly line: number; readonly path: string }[] | undefined;
 
   constructor(private readonly bundle: Bundle) {}
 
@@ -36,10 +37,16 @@ export class Stacks {
     return own === undefined || own === places[0] ? places[0] : `${places[0]}, called from ${own}`;
   }
 
-  /** The source file of the innermost frame. */
+  /** The module of the innermost frame. The source map would name the file from which a package was compiled. */
   fileOf(sites: readonly NodeJS.CallSite[]): string {
-    const [place = this.bundle.entry] = sites.flatMap((site) => this.placeOf(site) ?? []);
-    return place.replace(/:\d+:\d+$/, '');
+    const { code, sources, entry } = this.bundle;
+    this.starts ??= code
+      .split('\n')
+      .flatMap((text, line) =>
+        text.startsWith('// ') && sources.includes(text.slice(3)) ? { line, path: text.slice(3) } : [],
+      );
+    const at = sites.find((site) => site.getFileName() === PROGRAM_FILE)?.getLineNumber() ?? 0;
+    return this.starts.findLast(({ line }) => line < at)?.path ?? entry;
   }
 
   private placeOf(site: NodeJS.CallSite): string | undefined {

@@ -22,7 +22,7 @@ write({
   'large.txt': 'x'.repeat(500_001),
   'node_modules/greeter/package.json': '{}',
   'node_modules/greeter/text.txt': 'hello',
-  'node_modules/greeter/index.js': 'exports.folder = __dirname;',
+  'node_modules/greeter/index.js': "exports.folder = require(['./package.json'].join()) && __dirname;",
 });
 afterEach(() => vi.unstubAllEnvs());
 
