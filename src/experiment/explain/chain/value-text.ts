@@ -117,10 +117,6 @@ function fieldsText(fields: object, names: NodeNames, depth: number): string {
 
 const shortened = (text: string) => (text.length <= TEXT_MAX ? text : `${text.slice(0, TEXT_MAX - 1)}…`);
 
-/** The name of the last field in a path. */
-export const fieldOf = (path: readonly PathPart[]): string =>
-  path.findLast((part) => typeof part === 'string') ?? '';
-
 /** One text for each changed field, or for each object with several changed fields: `accepted {ballot 9 → 1, value 3 → 7}`. */
 export function changeTexts(changes: readonly Change[], names: NodeNames): string[] {
   const parentOf = ({ path }: Change, i: number) =>
