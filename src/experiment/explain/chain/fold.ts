@@ -1,8 +1,9 @@
 /** Folds the steps that repeat an earlier step into its line. */
+import { groupedBy } from '../../../kernel/collect.js';
 import type { NodeId } from '../../../model/message.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
 import { type Facts, isLate } from './facts.js';
-import { isClock, shapeOf } from './leaves.js';
+import { isClock, leavesOf, shapeOf } from './leaves.js';
 import { isEqual, type Merged } from './merge.js';
 
 /** Steps that share one line: one event at several nodes, or a repeated event at one node. */
@@ -11,7 +12,7 @@ export type Fold = readonly Merged[];
 /**
  * Returns the folds in the order of their first steps. A step is a repetition in three cases:
  *
- * - It is idle, and its node has had an idle step of the same form from the same sender.
+ * - It is idle, and its node has had the same idle step, apart from running numbers.
  * - It is quiet, and its node has had the same step since its last change.
  * - It is a timer with the same form as the node's last change, such as a further election.
  *
@@ -33,10 +34,10 @@ export function folded(
   const folds: Merged[][] = [];
   const open = new Map<string, Merged[]>();
   const changedIn = new Map<NodeId, number>();
+  const idle = idleKeys(steps.filter(facts.isIdle), facts);
   const keyOf = (step: Merged) =>
-    facts.isIdle(step)
-      ? `${step.node} ${step.source?.node ?? step.node} ${formOf(step, facts)}`
-      : `${step.node} ${changedIn.get(step.node)} ${facts.isQuiet(step) ? textOf(step) : formOf(step, facts)}`;
+    idle.get(step) ??
+    `${step.node} ${changedIn.get(step.node)} ${facts.isQuiet(step) ? textOf(step) : formOf(step, facts)}`;
   for (const step of steps) {
     const mayRepeat =
       !alone.has(step) && !senders.has(step) && (facts.isQuiet(step) || step.event.kind === 'timer');
@@ -46,6 +47,28 @@ export function folded(
     if (!alone.has(step)) open.set(keyOf(step), fold);
   }
   return withCopiesJoined(folds, alone, facts, textOf);
+}
+
+/** Equal idle steps have equal keys. A field is a running number if it changes in most steps of a form, as a sequence number does. */
+function idleKeys(steps: readonly Merged[], facts: Facts): ReadonlyMap<Merged, string> {
+  const keys = new Map<Merged, string>();
+  const byForm = groupedBy(
+    steps,
+    (step) => `${step.node} ${step.source?.node ?? step.node} ${formOf(step, facts)}`,
+  );
+  for (const [form, alike] of byForm) {
+    const contents = alike.map((step) =>
+      leavesOf([messageOf(step), ...step.sent.map(({ message }) => message)]),
+    );
+    const fields = new Set(contents.flat().map(([field]) => field));
+    const steady = [...fields]
+      .map((field) => contents.map((leaves) => leaves.filter(([name]) => name === field).join()))
+      .filter(
+        (values) => values.filter((value, i) => i > 0 && value !== values[i - 1]).length <= values.length / 2,
+      );
+    for (const [i, step] of alike.entries()) keys.set(step, `${form} ${steady.map((values) => values[i])}`);
+  }
+  return keys;
 }
 
 /** What a step has in common with its repetitions: everything but the numbers. */

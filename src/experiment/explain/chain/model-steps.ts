@@ -56,7 +56,7 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
     const entry: Entry = {
       at: first.at,
       scope: scopes.get(first)!,
-      actions: () => (isCompared ? [actionOf(first, naming)] : []),
+      actions: () => (isCompared ? [actionOf(first, nodes)] : []),
       describe: (numberOf) =>
         describe(fold, numberOf(entry), {
           ...scene,
@@ -72,16 +72,14 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
   });
 }
 
-export function modelActions(steps: readonly Step[], nodes: Nodes): Action[] {
-  const { all } = merged(steps);
-  const naming = namingOf(all, nodes);
-  return all.map((step) => actionOf(step, naming));
-}
+export const modelActions = (steps: readonly Step[], nodes: Nodes): Action[] =>
+  merged(steps).all.map((step) => actionOf(step, nodes));
 
-const actionOf = (step: Merged, naming: Naming): Action => ({
+/** It uses no names that were learnt from the run, because another run may teach other ones. */
+const actionOf = (step: Merged, nodes: Nodes): Action => ({
   at: step.at,
-  event: `${step.node} ${eventText(step, { nodes: naming.nodes })}`,
-  outcome: outcomeOf(step, naming),
+  event: `${step.node} ${eventText(step, { nodes })}`,
+  outcome: outcomeOf(step, { nodes }),
 });
 
 /** The changes and the messages of a step, without timestamps and without what the network did. */
