@@ -197,3 +197,9 @@ export const defineInheritedMeta = <Value>(name: string): MetaSlot<Value> => ({
   of: ({ meta }) => meta?.inherited?.[name] as Value | undefined,
   set: (value, meta) => withField(meta, 'inherited', withField(meta?.inherited, name, value)),
 });
+
+/**
+ * Declares that callers trust no single node of the group. They send each request to all nodes, and wait for this number of
+ * equal replies. Refusals and resets do not count, so a call without enough replies times out.
+ */
+export const needsEqualReplies = defineTrait<(nodes: number) => number>('needs equal replies');

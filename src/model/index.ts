@@ -56,6 +56,7 @@ export {
   followsSchedule,
   forwards,
   limitsDeliveries,
+  needsEqualReplies,
   type Plan,
   pullsFrom,
   readsStoredValues,

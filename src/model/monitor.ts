@@ -40,6 +40,8 @@ export interface MonitoredGroup<T extends ModelTypes> {
   peerMessages(): number;
   /** Whether no partition separates two nodes in this direction at present. */
   reaches(from: NodeId, to: NodeId): boolean;
+  /** False once the fault `twin` has hit the node. To the monitor, the node crashes at that moment and never restarts. */
+  isHonest(node: NodeId): boolean;
   /** Whether an expectation refers to the measure. If none does, a monitor may skip a costly measure. */
   isBounded(measure: MeasuresOf<T>): boolean;
   /** Records a value of a measure, as `ctx.measure` does. */

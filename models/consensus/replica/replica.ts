@@ -9,6 +9,7 @@ import { reportWrite } from '../../kit/fencing.js';
 import {
   applyAndReport,
   emptyMachine,
+  isSameOperation,
   type Machine,
   newOperationOf,
   type Operation,
@@ -19,13 +20,16 @@ import { type Replay, replayAfter, replayUpTo } from '../../kit/replay.js';
 
 export type Command = Operation | { readonly kind: 'noop' };
 
+export const isSameCommand = (a: Command, b: Command): boolean =>
+  a.kind === 'noop' || b.kind === 'noop' ? a.kind === b.kind : isSameOperation(a, b);
+
 export interface Replica {
   role: string;
   /** The node to which clients are redirected. */
   leader: NodeId | undefined;
   /** The commands that this node knows to be decided, without gaps. Slot `s` is at position `s - 1`. */
   readonly decided: Command[];
-  /** The decisions that this node made while an earlier slot was still open. Only the monitor reads them. */
+  /** The decisions that this node made out of the order of the slots. Only the monitor reads them. */
   readonly ahead: { readonly slot: number; readonly command: Command }[];
   /** The last slot that was applied to `machine`. */
   applied: number;

@@ -12,7 +12,7 @@ import {
 } from '../../../src/model/index.js';
 import { withCapacity } from '../../kit/capacity.js';
 import { fencedBy } from '../../kit/fencing.js';
-import { entriesOf, isSameOperation, OPERATIONS } from '../../kit/key-value.js';
+import { entriesOf, OPERATIONS } from '../../kit/key-value.js';
 import { leaderSelectors } from '../../kit/leaders.js';
 import { majorityOf } from '../../kit/majority.js';
 import { measureElections } from '../../kit/raft/monitor/measures.js';
@@ -20,7 +20,7 @@ import { measures } from '../../kit/raft/types.js';
 import { withReplay } from '../../kit/replayed-log.js';
 import { type Exchange, heartbeats, leaderDemand } from '../../kit/store-demand.js';
 import { withMessageCount } from '../message-count.js';
-import { applyDecided, type Command, isWrite, type Replica } from './replica.js';
+import { applyDecided, type Command, isSameCommand, isWrite, type Replica } from './replica.js';
 
 /** What all these protocols leave out. */
 export const LEAVES_OUT =
@@ -33,7 +33,7 @@ export const LEAVES_OUT =
  * @param term the ballot, view or epoch of a node
  * @param exchange the messages for one entry between the leader and each follower
  */
-export function replicatedStore<T extends Monitored>(
+export function replicatedStore<T extends Monitored & { readonly state: Replica }>(
   protocol: Model<T>,
   term: (state: T['state']) => number,
   exchange: Exchange = { appends: 1, responses: 1 },
@@ -50,7 +50,7 @@ export function replicatedStore<T extends Monitored>(
     selectors: leaderSelectors(term),
     contents: ({ machine }: Replica) => entriesOf(machine),
     quorum: (_, replicas) => majorityOf(replicas),
-    monitor,
+    monitor: agreementMonitor,
     demand: {
       request: (_, load) => leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: 'log', exchange }),
       perSecond: (_, { params }) => heartbeats(params.heartbeat as number, 0),
@@ -71,13 +71,18 @@ export function replicatedStore<T extends Monitored>(
 }
 
 interface Monitored extends ModelTypes {
-  readonly state: Replica;
+  readonly state: Pick<Replica, 'role' | 'decided' | 'ahead'>;
   readonly measures: 'failover';
   readonly rules: 'agreement';
 }
 
 /** Checks that all nodes decide the same command for each slot, over the whole run, and measures the failover time. */
-function monitor({ members, name, checked, measure }: MonitoredGroup<Monitored>): Monitor<Monitored> {
+export function agreementMonitor({
+  members,
+  name,
+  checked,
+  measure,
+}: MonitoredGroup<Monitored>): Monitor<Monitored> {
   /** The first decision for each slot. */
   const first = new Map<number, { readonly node: NodeId; readonly command: Command }>();
   const unseen = () => ({ decided: 0, ahead: 0, role: '' });
@@ -90,7 +95,7 @@ function monitor({ members, name, checked, measure }: MonitoredGroup<Monitored>)
     checked.agreement++;
     const known = first.get(slot);
     if (known === undefined) first.set(slot, { node, command });
-    if (known === undefined || isSame(known.command, command)) return undefined;
+    if (known === undefined || isSameCommand(known.command, command)) return undefined;
     const earlier = `${name(known.node)} had decided ${describe(known.command)}`;
     const explanation = `${name(node)} decided ${describe(command)} for slot ${slot}, but ${earlier}`;
     return { rule: 'agreement', explanation };
@@ -114,9 +119,6 @@ function monitor({ members, name, checked, measure }: MonitoredGroup<Monitored>)
     },
   };
 }
-
-const isSame = (a: Command, b: Command): boolean =>
-  a.kind === 'noop' || b.kind === 'noop' ? a.kind === b.kind : isSameOperation(a, b);
 
 function describe(command: Command): string {
   if (command.kind === 'noop') return 'a no-op';

@@ -52,6 +52,7 @@ export function monitor({
   check,
   checked: evaluated,
   measure,
+  isHonest,
 }: MonitoredGroup<Raft>): Monitor<Raft> {
   const tracker: Tracker = {
     members,
@@ -59,6 +60,7 @@ export function monitor({
     check,
     checked: evaluated,
     measure,
+    isHonest,
     nodes: new ByNode(),
     ledger: newLedger(),
     latestTerm: 0,
@@ -72,6 +74,7 @@ export function monitor({
   return {
     crashed: (node, now) => {
       tracker.nodes.get(node)!.up = false;
+      if (!isHonest(node)) tracker.nodes.get(node)!.state = undefined;
       elections.crashed(node, now);
     },
     after: (node, state, now) => {

@@ -27,6 +27,7 @@ import { withinAssumptions } from './assumed.js';
 import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
 import { longRunOf } from './generate/longer.js';
 import { generateNetwork, usualNetwork } from './generate/network.js';
+import { withTwins } from './generate/twins.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import {
   dense,
@@ -151,6 +152,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     chance(schedule, WHEN_AIMED.dense);
   const isQuiet = scheduled?.isAimed ? chance(schedule, WHEN_AIMED.quiet) : scheduled && ofPrograms('quiet');
   const others = scheduled?.faults ?? generateFaults(choose('faults'), cluster, room);
+  const faults = placed.length === 0 ? others : [...placed, ...others].sort((a, b) => a.at - b.at);
   const workloadOf = (client: ClientGroup) => {
     if (isListener(client)) return client;
     const own = choose(`workload/${client.name}`);
@@ -163,7 +165,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     // Keep the file's keys if it has key classes, because generated keys could leave a class empty.
     return base.keyClasses === undefined ? workload : { ...workload, keys: client.keys };
   };
-  return {
+  const scenario = {
     ...base,
     seed,
     network: hunting.network
@@ -180,13 +182,9 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
           ...variedIn(client, `clients.${client.name}`, hunting),
         }))
       : base.clients,
-    faults: base.faults.concat(
-      withinAssumptions(
-        base,
-        placed.length === 0 ? others : [...placed, ...others].sort((a, b) => a.at - b.at),
-      ),
-    ),
+    faults: base.faults.concat(withinAssumptions(base, faults)),
   };
+  return hunting.faults.max === 0 ? scenario : withTwins(scenario, cluster, () => choose('twins'));
 }
 
 /** Data common to all seeds of a variant: duration, expectations, and the cluster with and without probe results. */

@@ -28,6 +28,7 @@ import { reset } from './reset.js';
 import { restart } from './restart.js';
 import type { Scope } from './shrink/selectors.js';
 import { slow } from './slow.js';
+import { twin } from './twin.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyFault = FaultKeyword<any>;
@@ -92,6 +93,7 @@ const BUILT_IN = [
   interrupt,
   reset,
   outage,
+  twin,
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
 

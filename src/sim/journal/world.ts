@@ -67,11 +67,11 @@ export class JournalledWorld extends World {
     this.record(node.id, { kind }, undefined, () => super.step(node, run));
   }
 
-  override send(from: NodeId, to: NodeId, message: Message): void {
+  protected override transmit(from: NodeId, to: NodeId, message: Message): void {
     const { running } = this;
-    if (this.isOver) super.send(from, to, message);
+    if (this.isOver) super.transmit(from, to, message);
     else if (running?.node !== from)
-      this.record(from, { kind: 'send' }, undefined, () => this.send(from, to, message));
+      this.record(from, { kind: 'send' }, undefined, () => this.transmit(from, to, message));
     else {
       const start = {
         from,
@@ -81,7 +81,7 @@ export class JournalledWorld extends World {
         step: running.id,
         process: this.processOf(from, message),
       };
-      this.flights.send(start, running.sent, () => super.send(from, to, message));
+      this.flights.send(start, running.sent, () => super.transmit(from, to, message));
     }
   }
 

@@ -9,6 +9,7 @@ import type { FailedCalls } from '../../analysis/run-record.js';
 import { put, withField } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
+import { needsEqualReplies } from '../../model/extensions.js';
 import type {
   Failure,
   Message,
@@ -29,6 +30,7 @@ import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
+import { EqualReplies } from './equal-replies.js';
 import { handlerOf } from './handlers.js';
 import { Handshakes } from './handshakes.js';
 import { namePort, rankOf } from './names.js';
@@ -76,6 +78,9 @@ export class Callers {
 
   private readonly following = new Map<Group, Set<Edge>>();
 
+  /** Created by the first call to a group that needs it. */
+  private equalReplies: EqualReplies | undefined = undefined;
+
   readonly handshakes: Handshakes;
 
   readonly failedCalls: FailedCalls[] = [];
@@ -86,6 +91,7 @@ export class Callers {
       kernel,
       kinds: world.kinds,
       send: (from, to, message) => {
+        if (this.equalReplies?.multicast(from, to, message) === true) return;
         if (this.drivers?.drives(from, to, message) !== true) world.send(from, to, message);
       },
       run: (node, run) => world.callback(nodes[node]!, run),
@@ -138,7 +144,7 @@ export class Callers {
         caller: node.id,
         clock: node.clock,
         callee: to,
-        place: node.id - node.group.members[0]!,
+        place: node.ctx.self - node.group.members[0]!,
         group,
         members,
         // A caller that addresses single nodes, such as a load balancer, has already chosen the node.
@@ -178,6 +184,7 @@ export class Callers {
       given,
     );
     if (!edge.isName) edge.transport = this.handshakes.poolFor(edge, edge.shared, first);
+    if (needsEqualReplies.of(model)) this.equalReplies ??= new EqualReplies(world);
     node.edges.set(to, edge);
     if (edge.breaker !== undefined) this.recordBreakers(node, group);
     if (typeof to !== 'number') this.follow(edge, to);
@@ -354,9 +361,12 @@ export class Callers {
   /** Handles a message that belongs to the call engine. Returns false for any other message. */
   receive(node: Node, message: Message): boolean {
     switch (message.kind) {
-      case 'reply':
-        this.calls.reply(node.id, message as Reply);
+      case 'reply': {
+        const reply = message as Received<Reply>;
+        if (this.equalReplies?.awaitsMore(this.calls.attemptOf(node.id, reply.id), reply) !== true)
+          this.calls.reply(node.id, reply);
         return true;
+      }
       case HANDSHAKE:
         if (refusesConnections(node)) this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
         else this.respond(node, message as Request, 'ok', null);

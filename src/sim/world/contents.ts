@@ -43,13 +43,19 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
         group: group.name,
         every,
         requestedAt: requested.at,
-        members: members.map(({ id, series }) => {
-          const node = world.nodes[id]!;
-          const cut = cutOff.has(id) ? 'cut off' : undefined;
-          const out =
-            node.mode !== 'up' && !isUpOrCollecting(node) ? node.mode : replicas.has(id) ? cut : 'no replica';
-          return { node: node.name, series, out, last: contentsOf(world, node) };
-        }),
+        members: members
+          .filter(({ id }) => world.nodes[id]!.isHonest)
+          .map(({ id, series }) => {
+            const node = world.nodes[id]!;
+            const cut = cutOff.has(id) ? 'cut off' : undefined;
+            const out =
+              node.mode !== 'up' && !isUpOrCollecting(node)
+                ? node.mode
+                : replicas.has(id)
+                  ? cut
+                  : 'no replica';
+            return { node: node.name, series, out, last: contentsOf(world, node) };
+          }),
       };
     },
   };

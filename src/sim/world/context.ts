@@ -67,21 +67,22 @@ export class NodeContext implements ContextWithTimers {
 
   constructor(
     private readonly world: ContextPort,
-    id: NodeId,
+    private readonly id: NodeId,
     members: readonly NodeId[],
+    identity: NodeId,
   ) {
-    this.self = id;
+    this.self = identity;
     this.members = members;
     this.kinds = world.kinds;
     this.keyClass = world.keyClasses.of;
     this.keyClassNames = world.keyClasses.names;
-    this.timers = new NodeTimers(world, id);
-    this.disk = new ContextDisk(world, id);
+    this.timers = new NodeTimers(world, id, identity);
+    this.disk = new ContextDisk(world, id, identity);
   }
 
   /** Called by the world after it has added the node. */
   attach(): void {
-    this.node = this.world.nodes[this.self]!;
+    this.node = this.world.nodes[this.id]!;
   }
 
   name(node: NodeId): string {
@@ -93,7 +94,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   send(to: NodeId, message: Message): void {
-    this.world.send(this.self, to, signed(message, this.self));
+    this.world.send(this.id, to, signed(message, this.self));
     if (message.kind === 'request')
       this.world.work.sent(this.node, this.world.nodes[to]!, message as Request);
   }
@@ -102,13 +103,13 @@ export class NodeContext implements ContextWithTimers {
     const sent = signed(message, this.self);
     for (let i = 0; i < this.members.length; i++) {
       const member = this.members[i]!;
-      if (member !== this.self) this.world.send(this.self, member, sent);
+      if (member !== this.self) this.world.send(this.id, member, sent);
     }
   }
 
   connect(peer: NodeId): void {
     this.world.pipes ??= new Pipes(this.world);
-    this.world.pipes.connect(this.self, this.world.nodes[peer]!);
+    this.world.pipes.connect(this.id, this.world.nodes[peer]!);
   }
 
   randomPeer(): NodeId {
@@ -251,7 +252,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   after(delay: Duration, message: Message): void {
-    this.world.sendToSelfLater(this.self, delay, signed(message, this.self));
+    this.world.sendToSelfLater(this.id, delay, signed(message, this.self));
   }
 
   serve(
@@ -339,7 +340,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   random(): number {
-    this.uniform ??= this.world.stream(`node/${this.name(this.self)}`);
+    this.uniform ??= this.world.stream(`node/${this.node.name}`);
     return this.uniform();
   }
 
@@ -380,7 +381,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   track(name: string, value: number | string): void {
-    track(this.world, this.self, name, value);
+    track(this.world, this.id, name, value);
   }
 
   sleep(duration: Duration): Process {
@@ -433,6 +434,7 @@ class ContextDisk implements Disk<Message> {
   constructor(
     private readonly world: Pick<WorldCore, 'nodes' | 'freeze' | 'sync'>,
     private readonly id: NodeId,
+    private readonly identity: NodeId,
   ) {}
 
   write(name: string, value: unknown): void {
@@ -468,7 +470,7 @@ class ContextDisk implements Disk<Message> {
   }
 
   sync(done: Message, isGroupCommit = false): void {
-    this.world.sync(this.id, signed(done, this.id), isGroupCommit);
+    this.world.sync(this.id, signed(done, this.identity), isGroupCommit);
   }
 
   private disk(): NodeDisk {

@@ -31,8 +31,8 @@ export function watchCondition(world: World, group: string, condition: string): 
   const watching: typeof after = (node, own, now) => {
     const violation = after?.(node, own, now);
     const running = members.flatMap((id) => {
-      const { mode, state } = world.nodes[id]!;
-      return mode === 'down' ? [] : { id, state };
+      const { mode, state, isHonest } = world.nodes[id]!;
+      return mode === 'down' || !isHonest ? [] : { id, state };
     });
     const result = holds(running);
     checked += 1;

@@ -21,7 +21,7 @@ import { createDisk } from './disk.js';
 import { compileDraw } from './draw.js';
 import { handlersOf } from './handlers.js';
 import { createInbox } from './inbox.js';
-import { type Group, type Node, nodeName, type Receiver } from './node.js';
+import { copyName, type Group, type Node, nodeName, type Receiver } from './node.js';
 import { SERVER_DEFAULTS } from './server-connections.js';
 import { withPersisted } from './snapshot.js';
 
@@ -79,6 +79,7 @@ export function createGroup(
     changes: undefined,
     restarts: undefined,
     responses: undefined,
+    addCopy: undefined,
   };
 }
 
@@ -88,16 +89,27 @@ export function addNodes(
   group: Group,
   options: GroupOptions,
 ): void {
+  const { topology, nodes } = world;
+  const places = options.placement && placesOfNodes(options.placement, topology!.regions, options.count);
+  const add = nodeFactory(world, group, options);
+  group.members.forEach((id, i) => {
+    add(id, nodeName(group.name, i + 1), places && topology!.sites.get(places[i]!));
+  });
+  group.addCopy = ({ id, name, site }) => {
+    add(id, copyName(name), site);
+    return nodes.at(-1)!;
+  };
+}
+
+/** Returns a function that adds one node, with the next free id. */
+function nodeFactory(world: ContextPort, group: Group, options: GroupOptions) {
   const sync = compileDraw(options.disk?.sync ?? NO_TIME);
   const clock = compileClock(options.clock);
   const hasModel = group.model !== undefined;
-  const { topology } = world;
-  const places = options.placement && placesOfNodes(options.placement, topology!.regions, options.count);
-  group.members.forEach((id, i) => {
-    const site = places && topology!.sites.get(places[i]!);
-    if (topology !== undefined) world.network.sites.push(site?.index ?? 0);
-    const name = nodeName(group.name, i + 1);
-    const ctx = new NodeContext(world, id, group.members);
+  return (identity: NodeId, name: string, site: Node['site']): void => {
+    const id = world.nodes.length;
+    if (world.topology !== undefined) world.network.sites.push(site?.index ?? 0);
+    const ctx = new NodeContext(world, id, group.members, identity);
     const node: Omit<Node, 'persisted'> = {
       id,
       name,
@@ -105,6 +117,7 @@ export function addNodes(
       receive: options.receive,
       site,
       mode: hasModel ? 'down' : 'up',
+      isHonest: true,
       outages: 0,
       silence: undefined,
       exists: true,
@@ -146,7 +159,7 @@ export function addNodes(
     world.nodes.push(withPersisted(node));
     ctx.attach();
     if (hasModel && options.params !== undefined) ctx.params = options.params(id, name);
-  });
+  };
 }
 
 /** Returns a function that creates a node's clock with a random offset and drift, each with a random sign. */

@@ -126,6 +126,8 @@ export class Network {
   losses: { lost(to: NodeId, message: Message): void } | undefined = undefined;
   /** The number of each node's site, if there is a topology. */
   readonly sites: number[] = [];
+  /** For the second copy of each twin, the id of the original. */
+  identities: NodeId[] | undefined = undefined;
   private readonly distances: Topology['distances'] | undefined;
   private readonly siteCount: number;
   private duplicated = 0;
@@ -161,11 +163,18 @@ export class Network {
     } else this.pass(from, to, message);
   }
 
+  /** The id under which rules and links know a node. They apply alike to both copies of a twin. */
+  identityOf(node: NodeId): NodeId {
+    return this.identities === undefined ? node : (this.identities[node] ?? node);
+  }
+
   /** Whether a fault blocks all messages from one node to another. If so, it has affected a message that is not sent. */
   isBlocked(from: NodeId, to: NodeId): boolean {
     const { rules } = this;
     if (rules.length === 0) return false;
-    const rule = rules.find((each) => each.action !== 'copy' && each.blocks(from, to));
+    const rule = rules.find(
+      (each) => each.action !== 'copy' && each.blocks(this.identityOf(from), this.identityOf(to)),
+    );
     if (rule !== undefined) rule.affected++;
     return rule !== undefined;
   }
@@ -196,7 +205,7 @@ export class Network {
     let message = sent;
     for (let i = 0; i < this.rules.length; i++) {
       const rule = this.rules[i]!;
-      if (!rule.blocks(from, to, message)) continue;
+      if (!rule.blocks(this.identityOf(from), this.identityOf(to), message)) continue;
       if (rule.action !== 'copy') {
         this.block(rule, from, to, message);
         return;
@@ -210,7 +219,9 @@ export class Network {
 
   /** Applies the rules to a message that a node sends to itself. Returns true if a rule dropped or held it. */
   blocksOwn(node: NodeId, message: Message): boolean {
-    const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
+    const rule = this.rules.find(
+      (each) => each.hitsOwn === true && each.blocks(this.identityOf(node), this.identityOf(node), message),
+    );
     if (rule === undefined) return false;
     this.sent++;
     this.block(rule, node, node, message);
@@ -224,7 +235,8 @@ export class Network {
   sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean | Rule {
     this.sent++;
     for (const rule of this.rules) {
-      if (rule.action === 'copy' || !rule.blocks(from, to, message)) continue;
+      if (rule.action === 'copy' || !rule.blocks(this.identityOf(from), this.identityOf(to), message))
+        continue;
       rule.affected++;
       this.dropped++;
       this.port.trace?.(from, to, message, undefined, rule.action === 'hold' ? 'held' : 'partition');
@@ -316,7 +328,7 @@ export class Network {
   private overridesOf(from: NodeId, to: NodeId, message: Message): readonly Override[] | undefined {
     return this.overrides.length === 0
       ? undefined
-      : this.overrides.filter((each) => each.applies(from, to, message));
+      : this.overrides.filter((each) => each.applies(this.identityOf(from), this.identityOf(to), message));
   }
 
   private carry(
@@ -419,7 +431,7 @@ export class Network {
   private linkOf(from: NodeId, to: NodeId, message: Message): CompiledLink {
     let link = this.byDefault;
     for (let i = 0; i < this.linkRules.length; i++) {
-      const own = this.linkRules[i]!(from, to);
+      const own = this.linkRules[i]!(this.identityOf(from), this.identityOf(to));
       if (own !== undefined) {
         link = own;
         break;
@@ -427,7 +439,7 @@ export class Network {
     }
     for (let i = 0; i < this.overrides.length; i++) {
       const override = this.overrides[i]!;
-      if (!override.applies(from, to, message)) continue;
+      if (!override.applies(this.identityOf(from), this.identityOf(to), message)) continue;
       override.affected++;
       link = withChanges(link, override.link);
     }

@@ -37,6 +37,7 @@ export class NodeTimers {
   constructor(
     private readonly world: TimerPort,
     private readonly self: NodeId,
+    private readonly identity: NodeId,
   ) {}
 
   set(message: Message, after: Duration): void {
@@ -77,7 +78,7 @@ export class NodeTimers {
   /** The message of the timer that fires. */
   message(index: number): Message {
     this.steering?.fired(this.timers[index]!.kind);
-    return signed(this.timers[index]!.message, this.self);
+    return signed(this.timers[index]!.message, this.identity);
   }
 
   /** Returns a counter that changes whenever the timer is set or cancelled. */

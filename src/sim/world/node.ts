@@ -65,6 +65,8 @@ export interface Group {
   restarts: GroupRestarts | undefined;
   /** Set if a model observes the group's responses. */
   responses: Responses | undefined;
+  /** Adds a node that has the identity of a member, and is down; see `twins.ts`. Set once the members exist. */
+  addCopy: ((original: Node) => Node) | undefined;
 }
 
 /** The events that the world reports to a group that changes size. Implemented in `sim/deployments`. */
@@ -127,6 +129,8 @@ export interface Node {
   readonly receive: Receiver | undefined;
   readonly site: Site | undefined;
   mode: Mode;
+  /** False for both copies of a twin. The `ctx.self` of the second copy is the id of the original. */
+  isHonest: boolean;
   /** The number of active `outage` faults that include it. */
   outages: number;
   /** The rule that drops its messages after the machine under it was lost. */
@@ -364,6 +368,10 @@ export interface FailBy {
 
 /** The name of a node, from its group and its number from 1. */
 export const nodeName = (group: string, number: number): string => `${group}/${number}`;
+
+/** The name of a twin's second copy, such as `db/1'`, and the reverse. */
+export const copyName = (original: string): string => `${original}'`;
+export const originalOf = (name: string): string => name.replace(/'$/, '');
 
 const MAX_NODES = 2 ** 24;
 

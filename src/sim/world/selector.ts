@@ -49,10 +49,10 @@ export function resolve(world: World, selector: Selector, draw: Stream): readonl
   }
 }
 
-/** All nodes with a model, that is, without clients and administrators. */
+/** All nodes with a model, that is, without clients, administrators and the second copies of twins. */
 export function modelNodes(world: World): readonly NodeId[] {
   return mapped(
-    filtered(world.nodes, (node) => node.group.model !== undefined),
+    filtered(world.nodes, (node) => node.group.model !== undefined && node.ctx.self === node.id),
     (node) => node.id,
   );
 }

@@ -24,6 +24,7 @@ export function watchedBy(
     params = () => ({}),
     isBounded = () => false,
     peerMessages = () => 0,
+    isHonest = () => true,
     reaches = () => true,
   }: Pick<AnyMonitoredGroup, 'members' | 'name' | 'measure'> & Partial<AnyMonitoredGroup>,
 ): AnyMonitoredGroup {
@@ -35,6 +36,7 @@ export function watchedBy(
     params,
     isBounded,
     peerMessages,
+    isHonest,
     reaches,
     checked,
     check(rule, holds, explanation) {
@@ -64,6 +66,7 @@ export function monitored(
     params: () => (params?.(members[0]!, group) ?? {}) as ReturnType<AnyMonitoredGroup['params']>,
     isBounded: (measure) => bounded.includes(measure),
     peerMessages: () => nodes[members[0]!]!.group.peerMessages,
+    isHonest: (node) => nodes[node]!.isHonest,
     reaches: (from, to) => !network.rules.some((rule) => rule.action !== 'copy' && rule.blocks(from, to)),
   });
   const monitor = model.monitor(watched);

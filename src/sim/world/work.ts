@@ -89,7 +89,7 @@ export class Work {
 
   /** Implements `ctx.begin`. */
   beginOwn(node: Node, request: Request): CallResult | undefined {
-    if (request.from !== node.id || request.id >= 0)
+    if (request.from !== node.ctx.self || request.id >= 0)
       throw new Error('ctx.begin needs a request from this node, with a negative id');
     this.arrived(node, request, request.items ?? 1);
     this.beginJob(node, request, request.items ?? 1);

@@ -52,6 +52,7 @@ import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
 import type { Tracer } from './trace.js';
+import type { Twins } from './twins.js';
 import { monitored } from './watched.js';
 import { Payloads } from './wire/payloads.js';
 import { failureOf, Work } from './work.js';
@@ -81,6 +82,8 @@ export class World implements WorldCore {
   readonly quorums = new Quorums(this);
   lineage: Lineage | undefined = undefined;
   pipes: Pipes | undefined = undefined;
+  /** Created by the first `twin` fault. */
+  twins: Twins | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
   control: WorldControl | undefined = undefined;
   /** Each returns what a group has recorded about its memory and restarts in the run with this seed. */
@@ -218,7 +221,8 @@ export class World implements WorldCore {
     if (first === this.nodes.length) return;
     while (this.booted < this.nodes.length) {
       const node = this.nodes[this.booted++]!;
-      if (node.group.model !== undefined && node.exists) start(this, node, node.group.prepared?.(node.id));
+      if (node.group.model !== undefined && node.exists && node.isHonest)
+        start(this, node, node.group.prepared?.(node.id));
     }
     for (const { members, monitor } of this.groups.values()) {
       const node = this.nodes[members[0]!];
@@ -260,7 +264,16 @@ export class World implements WorldCore {
 
   // ---- messages
 
-  send(from: NodeId, to: NodeId, given: Message): void {
+  send(from: NodeId, to: NodeId, message: Message): void {
+    const { twins } = this;
+    if (twins === undefined) this.transmit(from, to, message);
+    else {
+      const receiver = twins.receiverOf(from, to);
+      if (receiver !== undefined) this.transmit(from, receiver, twins.disguised(from, message));
+    }
+  }
+
+  protected transmit(from: NodeId, to: NodeId, given: Message): void {
     const group = this.nodes[to]?.group;
     if (group === undefined) throw new Error(`a ${given.kind} was sent to ${to}, which is not a node`);
     const message = this.payloads === undefined ? given : this.payloads.sized(from, to, given);

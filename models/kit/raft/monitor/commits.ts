@@ -74,7 +74,9 @@ const isMember = ({ voters, outgoing }: Config, node: NodeId): boolean =>
 
 function hasOnDisk(tracker: Tracker, id: NodeId, index: number, term: number): boolean {
   const state = tracker.nodes.get(id)?.state;
-  if (state === undefined || state.durableIndex < index) return false;
+  // A leader is not to blame for believing a twin.
+  if (state === undefined) return !tracker.isHonest(id);
+  if (state.durableIndex < index) return false;
   const held = termIn(state, index);
   return held === undefined || held === term;
 }

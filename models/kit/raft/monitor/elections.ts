@@ -27,7 +27,7 @@ export function checkVotes(tracker: Tracker, seen: Seen, state: State): Found {
     tracker.ballots.set(state.term, ballots);
   }
   for (const [voter, granted] of state.votes) {
-    if (!granted) continue;
+    if (!granted || !tracker.isHonest(voter)) continue;
     tracker.checked['one-vote-per-term'] += 1;
     const other = ballots.get(voter);
     ballots.set(voter, seen.id);
@@ -61,6 +61,7 @@ const hasVotedFor = (voter: State, candidate: NodeId, term: number): boolean =>
 export function checkFollowed(tracker: Tracker, seen: Seen, state: State): Found {
   const { leader, term } = state;
   if (leader === undefined || leader === seen.id || tracker.leaders.get(term) === leader) return undefined;
+  if (!tracker.isHonest(leader)) return undefined;
   return {
     rule: 'election-safety',
     explanation: `${tracker.name(seen.id)} follows ${tracker.name(leader)} in term ${term}, in which ${tracker.name(leader)} was never elected.`,
@@ -188,7 +189,7 @@ export function checkPreVote(tracker: Tracker, seen: Seen, state: State, now: In
   for (const voter of tracker.nodes.keys()) {
     const heardAt = seen.heardByThen[i++] ?? -Infinity;
     if (voter === seen.id || state.preVotes.get(voter) !== true) continue;
-    if (now - heardAt >= state.lease / 2) continue;
+    if (now - heardAt >= state.lease / 2 || !tracker.isHonest(voter)) continue;
     return {
       rule: 'pre-vote',
       explanation: `${tracker.name(seen.id)} began term ${state.term} with a pre-vote of ${tracker.name(voter)}, which had received a message from its leader ${Math.round((now - heardAt) / 1e6)} ms earlier.`,
@@ -200,7 +201,8 @@ export function checkPreVote(tracker: Tracker, seen: Seen, state: State, now: In
 /** Dissertation §3.10: a node skips the pre-votes only if the leader of that term transferred leadership to it. */
 export function checkHandover(tracker: Tracker, seen: Seen, { term }: State): Found {
   tracker.checked['undisturbed-leader'] += 1;
-  if (tracker.handovers.get(term - 1)?.has(seen.id)) return undefined;
+  if (tracker.handovers.get(term - 1)?.has(seen.id) || !tracker.members.every(tracker.isHonest))
+    return undefined;
   return {
     rule: 'undisturbed-leader',
     explanation: `${tracker.name(seen.id)} began term ${term} as a leadership transfer, but the leader of term ${term - 1} had not requested a transfer.`,

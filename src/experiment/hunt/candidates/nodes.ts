@@ -56,6 +56,9 @@ function resized(
   models: Models,
 ): ShrinkCandidate | undefined {
   const { name } = group;
+  // A smaller group tolerates fewer twins, so it could fail without the bug.
+  if (scenario.faults.some(({ action }) => action.kind === 'twin' && groupsOf(action.nodes).has(name)))
+    return undefined;
   const addressed = scenario.clients.flatMap(({ target, schedule = [] }) =>
     target === name ? schedule : [],
   );

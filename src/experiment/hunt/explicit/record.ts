@@ -9,6 +9,7 @@ import { withoutSizes } from '../../../scenario/sizes.js';
 import { union } from '../../../sim/faults/generate/nodes.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { Region } from '../../../sim/places/regions.js';
+import { originalOf } from '../../../sim/world/node.js';
 import type { TracedMessage } from '../../../sim/world/trace.js';
 import { type Models, simulate } from '../../run/simulate.js';
 import { inOrder } from '../candidates/plans.js';
@@ -51,7 +52,8 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
       if (world.programs !== undefined) world.programs.sockets.onWrite = onWrite;
     },
   });
-  const names = nodes.map(({ name }) => name);
+  // Faults know both copies of a twin by the name of the original.
+  const names = nodes.map(({ name }) => originalOf(name));
   if (trace!.left > 0) return;
   const traced = trace!.messages.filter(({ from, to }) => from !== to);
   const latency = shortestLatency(traced);

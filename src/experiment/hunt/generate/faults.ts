@@ -37,6 +37,7 @@ import { pause } from '../../../sim/faults/pause.js';
 import { request as requestFault } from '../../../sim/faults/request.js';
 import { restart } from '../../../sim/faults/restart.js';
 import { slow } from '../../../sim/faults/slow.js';
+import { twin } from '../../../sim/faults/twin.js';
 import type { Drawn } from './drawn.js';
 import { generateGroup, isJump, victimsOf } from './groups.js';
 import { generateSchedules, type Scheduled } from './schedules.js';
@@ -113,7 +114,8 @@ const ON = 0.4;
 
 const possibleKinds = cached((cluster: HuntedCluster): readonly AnyFault[] =>
   cluster.kinds.filter(
-    (kind) => kind !== interrupt && cluster.groups.some((group) => kind.canDraw(cluster, group)),
+    (kind) =>
+      kind !== interrupt && kind !== twin && cluster.groups.some((group) => kind.canDraw(cluster, group)),
   ),
 );
 
