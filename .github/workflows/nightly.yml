@@ -33,6 +33,7 @@ jobs:
           - node-versions
           - packages
           - page
+          - pbft
           - postgres
           - raft --for 1h
           - redis

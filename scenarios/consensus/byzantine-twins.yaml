@@ -21,7 +21,7 @@ clients:
     count: 2
     target: db
     arrivals: poisson(40/s)
-    operations: { read: 50%, write: 50% }
+    operations: { read: 30%, write: 70% }
     keys: uniform(2)
     timeout: 100ms
     attempts: unlimited

@@ -11,7 +11,7 @@ const INSTALL_REDIS_LIBRARIES = 'node test/support/install.mjs test/campaigns/re
 const NODE_FOR_SHORT_RUNS =
   'node --min-semi-space-size=32 --max-semi-space-size=32 --single-threaded-gc --no-allocation-site-pretenuring --no-turbo-inlining';
 const ZOO = 'node test/zoo/zoo.mjs';
-const hunt = (file) => `node dist/bundle/cli.js hunt scenarios/${file} --runs 10000`;
+const hunt = (file, runs = 10_000) => `node dist/bundle/cli.js hunt scenarios/${file} --runs ${runs}`;
 
 const CAMPAIGNS = {
   advice: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/advice`],
@@ -44,6 +44,7 @@ const CAMPAIGNS = {
     'node test/campaigns/packages/run.mjs',
   ],
   page: [BUILD, `${VITEST} test/host/page -t digest`],
+  pbft: [BUILD, hunt('consensus/pbft-hunt.yaml', 20_000)],
   postgres: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/postgres`],
   raft: [BUILD, 'node test/zoo/raft.mjs'],
   redis: [INSTALL_PROGRAMS, BUILD, `${VITEST} --maxWorkers 1 test/campaigns/redis test/models/caching/redis`],

@@ -55,6 +55,7 @@ const PICTURES = [
   ['sweep', 'caching/stampede', [], { stampedes: 'cache-stampede' }],
   ['run', 'consensus/raft-stale-reads', ['--runs', '1'], { 'space-time': 'stale-read' }],
   ['run', 'consensus/raft-leader-partition', [], { leadership: 'leader-partition-leadership' }],
+  ['sweep', 'consensus/byzantine-cost', [], { expectation: 'byzantine-cost' }],
   ['sweep', 'replication/guarantees', [], { guarantees: 'guarantees' }],
   ['sweep', 'replication/quorum-price', [], { 't-visibility': 'quorum-price' }],
   ['sweep', 'transactions/cost-of-serializable', [], { aborts: 'cost-of-serializable' }],

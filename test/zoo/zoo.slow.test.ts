@@ -96,6 +96,7 @@ const SAMPLE = [
   'a confirmed reservation still expires',
   'a participant votes before its prepare is synced',
   'a service reads a balance, and writes it back after an await',
+  'PBFT uses quorums of 2f',
   "ZAB truncates a history only if it is longer than the leader's",
 ];
 /** A test file detects each of these, in a test runner that must transform all sources. One such mutant is enough here. */

@@ -1,5 +1,5 @@
 /**
- * A Multi-Paxos, VR or ZAB cluster in which the test triggers each message, timer and restart. The handlers and the
+ * A Multi-Paxos, VR, ZAB or PBFT cluster in which the test triggers each message, timer and restart. The handlers and the
  * monitor are the real ones. A node's messages to itself arrive at once, and so do its syncs unless its disk is stalled.
  */
 import type { AnyModel, Json, Message, NodeId, Request } from '../../../src/model/index.js';
@@ -17,6 +17,7 @@ export function scripted<State>(model: AnyModel, flaw = 'none', count = 3) {
     flaw,
     electionTimeout: () => 200,
     heartbeat: 0,
+    checkpointEvery: 2,
     maxConnections: Infinity,
     service: NO_TIME,
     servicePerItem: NO_TIME,

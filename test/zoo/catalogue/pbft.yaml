@@ -42,10 +42,12 @@ mutants:
     find: "const quorum = quorumOf(ctx.members.length);"
     replace: "const quorum = quorumOf(ctx.members.length) - 1;"
     foundBy: [agreement, linearizable(app)]
+  # A hunt misses this one in 2,000 seeds.
   - name: a new view of PBFT ignores the stable checkpoints of other nodes
     source: 'Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, §4.4'
     file: models/consensus/pbft/view-change.ts
     scenario: scenarios/consensus/pbft-hunt.yaml
     find: "for (const { stable } of proofs) stabilise(state, stable);"
     replace: ""
-    foundBy: [agreement, linearizable(app)]
+    test: test/models/consensus/pbft.test.ts
+    foundBy: [a new view begins after the latest stable checkpoint]
