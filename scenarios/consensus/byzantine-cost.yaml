@@ -30,9 +30,9 @@ expect:
   - p50(app) < 6ms
 sweep:
   protocol:
-    Raft f=1: { nodes.db.model: consensus/raft, nodes.db.count: 3 }
-    Raft f=2: { nodes.db.model: consensus/raft, nodes.db.count: 5 }
-    Raft f=3: { nodes.db.model: consensus/raft, nodes.db.count: 7 }
     PBFT f=1: {}
     PBFT f=2: { nodes.db.count: 7 }
     PBFT f=3: { nodes.db.count: 10 }
+    Raft f=1: { nodes.db.model: consensus/raft, nodes.db.count: 3 }
+    Raft f=2: { nodes.db.model: consensus/raft, nodes.db.count: 5 }
+    Raft f=3: { nodes.db.model: consensus/raft, nodes.db.count: 7 }

@@ -45,3 +45,8 @@ sweep:
       faults:
         - { at: 0s, for: 2s, twin: db/1, with: [db/3, app/2] }
         - { at: 0s, for: 2s, partition: 'split([db/3, app/2], [db/2, app/1])' }
+    Raft without a twin:
+      nodes.db.model: consensus/raft
+      nodes.db.count: 3
+      faults:
+        - { at: 0s, for: 2s, partition: 'split([db/3, app/2], [db/2, app/1])' }

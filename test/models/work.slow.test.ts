@@ -73,7 +73,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
 
 /** The models that do work only for the requests that they receive, or that do none. */
 const OF_REQUESTS = `
-  consensus/raft consensus/paxos consensus/vr consensus/zab coordination/locks databases/postgres-server
+  consensus/raft consensus/paxos consensus/vr consensus/zab consensus/pbft coordination/locks databases/postgres-server
   coordination/swim coordination/heartbeats replication/leader-follower replication/chain
   replication/multi-leader replication/leaderless clocks/stamps partitioning/sharded-store
   partitioning/placement partitioning/shard partitioning/hot-keys partitioning/tablets

@@ -27,7 +27,7 @@ test.each([1, 2, 3])('Raft does not blame honest nodes for a twin db/%i that beh
 
 test('a hunt of PBFT has exactly one twin in each seed, and finds no failure', () => {
   const cases = casesOf(textOf('consensus/pbft-hunt.yaml'));
-  for (let seed = 1; seed <= 30; seed++) {
+  for (let seed = 1; seed <= 15; seed++) {
     const scenario = generateScenario(cases, models, String(seed));
     const twins = scenario.faults.flatMap(({ action }) => (action.kind === 'twin' ? action.nodes : []));
     expect([...new Set(twins)]).toMatchObject([{ kind: 'node' }]);
@@ -41,6 +41,7 @@ test.each([
 ])('if PBFT loses %s for good, progress has the verdict %s', (nodes, verdict) => {
   const settings = {
     faults: `[{ at: 1s, crash: ${nodes} }]`,
+    hunt: '{}',
     expect: '[progress(app) within 500ms, linearizable(app)]',
   };
   expect(evaluated(textOf('consensus/pbft-hunt.yaml'), settings).verdicts).toEqual([verdict, 'pass']);

@@ -32,6 +32,7 @@ const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own' | 'reset'> | '
   partition: { kind: 'partition', shape: { kind: 'isolate', of: one } },
   hold: { kind: 'hold', shape: { kind: 'isolate', of: one } },
   outage: { kind: 'outage', nodes: one },
+  twin: { kind: 'twin', nodes: one, with: two },
   'hold-next': { kind: 'hold-next', nodes: one },
   'drop-next': { kind: 'drop-next', nodes: one },
   interrupt: {
