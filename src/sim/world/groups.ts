@@ -95,10 +95,11 @@ export function addNodes(
   group.members.forEach((id, i) => {
     add(id, nodeName(group.name, i + 1), places && topology!.sites.get(places[i]!));
   });
-  group.addCopy = ({ id, name, site }) => {
+  const addCopy = ({ id, name, site }: Node) => {
     add(id, copyName(name), site);
     return nodes.at(-1)!;
   };
+  group.addCopy = addCopy;
 }
 
 /** Returns a function that adds one node, with the next free id. */

@@ -41,6 +41,10 @@ interface Segment extends Message {
   readonly failure?: Failure;
 }
 
+/** Whether a message opens, tests or closes a connection. */
+export const isSegment = ({ kind }: Message): boolean =>
+  kind === HELLO || kind === ACCEPT || kind === CLOSE || kind === TEST || kind === ALIVE;
+
 export type HandshakePort = ListenerPort &
   Pick<WorldCore, 'nodes' | 'network' | 'send' | 'sendToSelfLater' | 'callback'>;
 
@@ -155,7 +159,7 @@ export class Handshakes implements Servers {
   /** Handles a message that opens or closes a connection. Returns false for any other message. */
   receive(node: Node, message: Message): boolean {
     const { kind } = message;
-    if (kind !== HELLO && kind !== ACCEPT && kind !== CLOSE && kind !== TEST && kind !== ALIVE) return false;
+    if (!isSegment(message)) return false;
     const segment = message as Segment;
     const connection = this.known.get(segment.connection);
     if (connection === undefined) return true;

@@ -73,11 +73,15 @@ export class Twins {
 function hideFromMonitor({ monitor }: Group, hidden: readonly NodeId[]): void {
   if (monitor === undefined) return;
   const after = monitor.after?.bind(monitor);
-  monitor.after = (node, state, now) => (hidden.includes(node) ? undefined : after?.(node, state, now));
+  const ifHonest: typeof after = (node, state, now) =>
+    hidden.includes(node) ? undefined : after?.(node, state, now);
+  monitor.after = ifHonest;
   for (const event of ['crashed', 'paused', 'resumed'] as const) {
     const report = monitor[event]?.bind(monitor);
     monitor[event] = (node, now) => (hidden.includes(node) ? undefined : report?.(node, now));
   }
   // The monitor can no longer account for all work of the group.
-  monitor.balances = () => [];
+  monitor.balances = noBalances;
 }
+
+const noBalances = () => [];

@@ -32,7 +32,7 @@ import type { WorldCore } from './core.js';
 import type { FamilyObservers } from './family-observers.js';
 import { addNodes, createGroup, type GroupOptions } from './groups.js';
 import { handlerOf, operationOf, requestOf } from './handlers.js';
-import { HELLO, TEST } from './handshakes.js';
+import { HELLO, isSegment, TEST } from './handshakes.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { start } from './lifecycle.js';
 import type { Lineage } from './lineage.js';
@@ -266,7 +266,8 @@ export class World implements WorldCore {
 
   send(from: NodeId, to: NodeId, message: Message): void {
     const { twins } = this;
-    if (twins === undefined) this.transmit(from, to, message);
+    // The original holds the connections of a twin's callers, whichever copy gets their requests.
+    if (twins === undefined || isSegment(message)) this.transmit(from, to, message);
     else {
       const receiver = twins.receiverOf(from, to);
       if (receiver !== undefined) this.transmit(from, receiver, twins.disguised(from, message));

@@ -15,7 +15,7 @@ clients: { app: { target: db, arrivals: constant(100/s), operations: { read: 100
 `;
 
 /** Every 10 ms, each node sends the number of its ticks to all others, and the first node calls the second. */
-function run(faults: string) {
+function run(faults: string, settings = {}) {
   const heard = new Map<string, unknown[]>();
   const monitored = new Map<number, number>();
   const steps = new Set<string>();
@@ -43,7 +43,7 @@ function run(faults: string) {
     monitor: () => ({ after: (node: number, _: unknown, now: number) => void monitored.set(node, now) }),
   } as unknown as AnyModel;
   const models = new Map([[model.name, model]]);
-  const read = parsed(TEXT, { faults }, models);
+  const read = parsed(TEXT, { faults, ...settings }, models);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const { record } = simulate(read.scenario, models, {
     seed: '1',
@@ -71,6 +71,12 @@ test('the listed nodes hear a second copy with fresh state under the same name, 
 
 test('the second copy gets the replies to its calls', () => {
   expect(run(`[${TWIN}]`).replies.slice(0, 5)).toEqual([1, 2, 1, 2, 6]);
+});
+
+test('connections to and from a second copy can be opened', () => {
+  const settings = { 'nodes.db.calls': '{ db: { connection: tcp } }' };
+  const { replies } = run('[{ at: 0s, twin: [db/1, db/2], with: db/3 }]', settings);
+  expect(replies.slice(0, 4)).toEqual([1, 1, 2, 2]);
 });
 
 test('the second copy keeps its state for a later fault', () => {
