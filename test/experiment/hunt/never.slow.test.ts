@@ -31,8 +31,8 @@ function happenedIn(scenario: Scenario): Set<string> {
   const steer = (world: World) => {
     worlds.push(world);
     world.trace!.message = (sender, receiver, _message, _now, _at, fate) => {
-      const from = world.nodes[sender]!;
-      const to = world.nodes[receiver]!;
+      const from = world.nodes[world.network.identityOf(sender)]!;
+      const to = world.nodes[world.network.identityOf(receiver)]!;
       // An outage drops the messages of a node that is down anyway.
       if (fate === 'delivered' || fate === 'down' || from.outages + to.outages > 0) return;
       if (fate !== 'held') for (const node of [from, to]) note(node, 'loss');
