@@ -36,6 +36,7 @@ const COMPARISONS = {
   'consensus/paxos': PROTOCOL,
   'consensus/vr': PROTOCOL,
   'consensus/zab': PROTOCOL,
+  'consensus/pbft': theory('latency and messages, by arithmetic', 'models/consensus/byzantine.slow'),
   'coordination/locks': real(
     'failover times of etcd and ZooKeeper, partly fitted',
     'models/coordination/locks-measured.slow',
