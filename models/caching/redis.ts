@@ -18,10 +18,11 @@ import { type Ctx, params, type Redis, type State } from './redis/types.js';
 
 export const redis: Model<Redis> = {
   name: 'caching/redis-server',
-  about: 'Redis 7.0 for programs: the wire protocol, transactions, Lua scripts, and a replica with failover.',
+  about:
+    'Redis 7.0 for programs: the wire protocol, transactions, Lua scripts, streams, blocking commands, and a replica with failover.',
   source: 'Redis 7.0 documentation: commands, RESP, scripting, replication and Sentinel',
   leavesOut:
-    'The time that commands take, memory limits, eviction, authentication, publish and subscribe, streams, blocking commands other than WAIT, and Redis Cluster. ' +
+    'The time that commands take, memory limits, eviction, authentication, publish and subscribe, consumer groups of streams, and Redis Cluster. ' +
     'There are no Sentinel nodes: the replica promotes itself, and the name of the group then resolves to it.',
   kind: 'cache',
   operations: { read: 'returns the value of a key, or null', write: 'sets the value of a key' },

@@ -1,6 +1,5 @@
 /** Client connections: reads commands, runs them in order, and writes the replies. */
 import type { ServerHost, Socket, SocketEvents } from '../../../src/model/index.js';
-import { replicasOf } from './commands/server.js';
 import { run } from './commands/table.js';
 import { Unsupported } from './errors.js';
 import { Database } from './keyspace.js';
@@ -19,6 +18,9 @@ type Parser = new (options: {
   returnError(): void;
 }) => { execute(bytes: Bytes): void };
 
+/** The connections that can run commands, each with the replies that it has not sent yet. */
+type Outputs = Map<Session, string>;
+
 const WORD_LENGTH_MAX = 40;
 const REPLY_LENGTH_MAX = 80;
 
@@ -35,7 +37,6 @@ export function accept(state: State, socket: Socket, ctx: Ctx, host: ServerHost)
     watched: new Set(),
     isTouched: false,
     offset: 0,
-    wait: undefined,
     waits: 0,
     isClosing: false,
   };
@@ -54,7 +55,7 @@ export function accept(state: State, socket: Socket, ctx: Ctx, host: ServerHost)
   return {
     data(bytes) {
       parser.execute(Buffer.from(bytes, 'latin1'));
-      serve(state, session, '', ctx);
+      serve(state, new Map([[session, '']]), ctx);
     },
     end: () => close(state, session),
     error: () => close(state, session),
@@ -63,49 +64,77 @@ export function accept(state: State, socket: Socket, ctx: Ctx, host: ServerHost)
 
 /** Ends each WAIT for which enough replicas have acknowledged. */
 export function resumeWaiting(state: State, ctx: Ctx): void {
-  for (const session of state.sessions.values())
-    if (session.wait !== undefined && replicasOf(state, session) >= session.wait.replicas)
-      endWait(state, session.id, session.waits, ctx);
+  const outputs: Outputs = new Map();
+  for (const [session, wait] of state.blocked) finish(state, session, wait.onAcknowledged?.(), outputs, ctx);
+  serve(state, outputs, ctx);
 }
 
 export function endWait(state: State, id: number, wait: number, ctx: Ctx): void {
   const session = state.sessions.get(id);
-  if (session?.wait === undefined || session.waits !== wait) return;
-  session.wait = undefined;
-  const replicas = replicasOf(state, session);
-  log(session, ['WAIT'], replicas);
-  serve(state, session, encode(replicas, session.protocol), ctx);
+  if (session?.waits !== wait) return;
+  const outputs: Outputs = new Map();
+  finish(state, session, state.blocked.get(session)?.onTimeout(), outputs, ctx);
+  serve(state, outputs, ctx);
 }
 
-/** Runs the commands that have arrived, and sends their replies in one write, after `first`. */
-function serve(state: State, session: Session, first: string, ctx: Ctx): void {
-  let output = first;
+/** Runs the commands that have arrived on each connection, and on those that they unblock. Each sends its replies in one write. */
+function serve(state: State, outputs: Outputs, ctx: Ctx): void {
   state.keyspace.at(ctx.wallClock());
-  try {
-    while (session.input.length > 0 && session.wait === undefined && !session.isClosing) {
-      const command = session.input.shift()!;
-      const reply = run({ db: session.db, session, state, ctx, within: 'connection', run }, command);
-      commit(state, ctx);
-      if (session.wait !== undefined) break;
-      session.offset = state.offset;
-      log(session, command, reply);
-      output += encode(reply, session.protocol);
+  for (const session of outputs.keys()) {
+    try {
+      while (session.input.length > 0 && !state.blocked.has(session) && !session.isClosing)
+        runNext(state, session, outputs, ctx);
+    } catch (thrown) {
+      if (!(thrown instanceof Unsupported)) throw thrown;
+      session.host.giveUp(`received ${thrown.what}, which is not simulated`);
+      return;
     }
-  } catch (thrown) {
-    if (!(thrown instanceof Unsupported)) throw thrown;
-    session.host.giveUp(`received ${thrown.what}, which is not simulated`);
+    const output = outputs.get(session)!;
+    outputs.delete(session);
+    if (output !== '')
+      afterSync(
+        state,
+        session.host.deferred(() => session.socket.write(output)),
+      );
+    if (session.isClosing) close(state, session);
+  }
+}
+
+/** Runs one command, transaction or script, and then offers each changed key to the blocked connections. */
+function runNext(state: State, session: Session, outputs: Outputs, ctx: Ctx): void {
+  const reply = run({ db: session.db, session, state, ctx, within: 'connection', run }, session.input[0]!);
+  if (state.blocked.has(session)) {
+    commit(state, ctx);
     return;
   }
-  if (output !== '')
-    afterSync(
-      state,
-      session.host.deferred(() => session.socket.write(output)),
-    );
-  if (session.isClosing) close(state, session);
+  const changed = finish(state, session, reply, outputs, ctx);
+  // The list grows, because BLMOVE can unblock a further connection.
+  for (const name of changed)
+    for (const [waiter, wait] of state.blocked)
+      changed.push(...finish(state, waiter, wait.onChange?.(name), outputs, ctx));
+}
+
+/** Ends the first command of a connection, if it has a reply. Returns the names of the keys that it has written. */
+function finish(
+  state: State,
+  session: Session,
+  reply: Reply | undefined,
+  outputs: Outputs,
+  ctx: Ctx,
+): string[] {
+  if (reply === undefined) return [];
+  const changed = state.keyspace.changes.filter(([, entry]) => entry !== undefined).map(([name]) => name);
+  commit(state, ctx);
+  state.blocked.delete(session);
+  session.offset = state.offset;
+  log(session, session.input.shift()!, reply);
+  outputs.set(session, (outputs.get(session) ?? '') + encode(reply, session.protocol));
+  return changed;
 }
 
 function close(state: State, session: Session): void {
   state.sessions.delete(session.id);
+  state.blocked.delete(session);
   state.keyspace.unwatch(session);
   afterSync(state, () => session.socket.close());
 }

@@ -9,7 +9,14 @@ export interface Values {
   readonly set: readonly string[];
   /** Ordered by score, then by member. */
   readonly zset: readonly (readonly [member: string, score: number])[];
+  readonly stream: {
+    /** Redis keeps entries in nodes, and approximate trimming removes only whole nodes. `added` includes deleted entries. */
+    readonly nodes: readonly { readonly entries: readonly StreamEntry[]; readonly added: number }[];
+    readonly lastId: string;
+  };
 }
+
+export type StreamEntry = readonly [id: string, fields: readonly string[]];
 
 export type Entry = {
   [T in keyof Values]: {
@@ -71,13 +78,18 @@ export class Database {
 
   constructor(
     private readonly keyspace: Keyspace,
-    index: number,
+    readonly index: number,
   ) {
     this.prefix = `${index}:`;
   }
 
   get nowMs(): number {
     return this.keyspace.nowMs;
+  }
+
+  /** The name of a key in the keyspace. */
+  nameOf(key: string): string {
+    return this.prefix + key;
   }
 
   entry(key: string): Entry | undefined {
@@ -101,14 +113,14 @@ export class Database {
     return entry?.value as Values[T] | undefined;
   }
 
-  /** Replaces the value and keeps the expiry. An empty collection deletes the key. */
+  /** Replaces the value and keeps the expiry. An empty collection, other than a stream, deletes the key. */
   update<T extends keyof Values>(type: T, key: string, value: Values[T]): void {
-    if (type !== 'string' && value.length === 0) this.remove(key);
+    if (Array.isArray(value) && value.length === 0) this.remove(key);
     else this.put(key, { type, value, expiresAt: this.entry(key)?.expiresAt } as Entry);
   }
 
   /** Removes the matching items of a collection, and returns their number. */
-  removeFrom<T extends Exclude<keyof Values, 'string'>>(
+  removeFrom<T extends Exclude<keyof Values, 'string' | 'stream'>>(
     type: T,
     key: string,
     matches: (item: Values[T][number], index: number) => boolean,

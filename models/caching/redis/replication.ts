@@ -29,6 +29,7 @@ export function restore(durable: unknown, ctx: Ctx): State {
   const state: State = {
     keyspace,
     sessions: new Map(),
+    blocked: new Map(),
     accepted: 0,
     scripts: new Map(),
     lua: undefined,
@@ -110,6 +111,7 @@ function takeRole(state: State, role: Role, ctx: Ctx): void {
     session.socket.close();
   }
   state.sessions.clear();
+  state.blocked.clear();
   if (role.isPrimary) ctx.announcePrimary(role.term);
   if (ctx.members.length === 1) return;
   ctx.track('role', role.isPrimary ? 'primary' : 'replica');

@@ -30,6 +30,8 @@ export const params = withChanges(definitions, {
 export interface State {
   readonly keyspace: Keyspace;
   readonly sessions: Map<number, Session>;
+  /** The connections that a command blocks, in the order in which they began to wait. */
+  readonly blocked: Map<Session, Wait>;
   /** The number of connections so far. */
   accepted: number;
   /** The script cache, by SHA-1. It is neither replicated nor persisted. */
@@ -54,17 +56,22 @@ export interface Session extends Watcher {
   db: Database;
   protocol: 2 | 3;
   name: string | null;
-  /** Commands that have arrived and have not run yet. */
+  /** Commands that have arrived and have no reply yet. Only the first can be blocked. */
   readonly input: (readonly string[])[];
   /** The commands since MULTI. `isAborted` is set if one of them was rejected. */
   transaction: { readonly commands: (readonly string[])[]; isAborted: boolean } | undefined;
   /** The offset after the last command. */
   offset: number;
-  /** Set while WAIT blocks the connection. */
-  wait: { readonly replicas: number } | undefined;
-  /** The number of times that WAIT has blocked. */
+  /** The number of times that a command has blocked. */
   waits: number;
   isClosing: boolean;
+}
+
+/** The events that end a blocked command. Each returns the reply, or `undefined` to keep waiting. */
+export interface Wait {
+  onTimeout(): Reply;
+  onChange?(name: string): Reply | undefined;
+  onAcknowledged?(): Reply | undefined;
 }
 
 /** What the primary sends to the replica. */
@@ -110,8 +117,8 @@ export interface Call {
 export interface Command {
   /** The number of words, including the name. A negative number is a minimum, as in the reply to COMMAND. */
   readonly arity: number;
-  /** Scripts cannot call `session` and `immediate` commands. An `immediate` command is not queued after MULTI. */
-  readonly kind: 'read' | 'write' | 'session' | 'immediate';
+  /** Scripts can call only `read` and `write` commands. An `immediate` command is not queued after MULTI. */
+  readonly kind: 'read' | 'write' | 'blocking write' | 'session' | 'immediate';
   readonly run: (call: Call, ...args: string[]) => Reply;
 }
 
@@ -123,6 +130,7 @@ const commandOf =
 
 export const reads = commandOf('read');
 export const writes = commandOf('write');
+export const blocks = commandOf('blocking write');
 export const ofSession = commandOf('session');
 export const immediate = commandOf('immediate');
 

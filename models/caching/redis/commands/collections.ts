@@ -1,10 +1,10 @@
 /** Commands for hashes, lists and sets. */
-import { refuse, wrongArity } from '../errors.js';
+import { refuse, SYNTAX, unsupported, wrongArity } from '../errors.js';
 import type { Database } from '../keyspace.js';
 import { addFloats, addIntegers, float, int64, integer, isInteger, natural } from '../numbers.js';
 import { NO_ARRAY, OK } from '../reply.js';
-import { type Commands, reads, writes } from '../types.js';
-import { pairsOf } from './keys.js';
+import { type Call, type Commands, reads, writes } from '../types.js';
+import { pairsOf, scanned } from './keys.js';
 
 const hashOf = (db: Database, key: string) => new Map(db.get('hash', key));
 
@@ -24,6 +24,10 @@ export const hashes: Commands = {
   hvals: reads(2, ({ db }, key) => [...hashOf(db, key).values()]),
   hlen: reads(2, ({ db }, key) => hashOf(db, key).size),
   hexists: reads(3, ({ db }, key, field) => Number(hashOf(db, key).has(field))),
+  hscan: reads(-3, ({ db }, key, _cursor, ...options) => {
+    const hash = hashOf(db, key);
+    return ['0', scanned([...hash.keys()], options).flatMap((field) => [field, hash.get(field)!])];
+  }),
   hset: writes(-4, ({ db }, key, ...words) => setFields(db, key, pairsOf(words, wrongArity('hset')))),
   hmset: writes(-4, ({ db }, key, ...words) => {
     setFields(db, key, pairsOf(words, wrongArity('hmset')));
@@ -81,11 +85,38 @@ const pop = (name: 'lpop' | 'rpop') =>
     return args.length === 0 ? popped[0]! : popped;
   });
 
+export const isLeft = (side: string): boolean =>
+  /^(left|right)$/i.test(side) ? side.toLowerCase() === 'left' : refuse(SYNTAX);
+
+function move({ db }: Call, from: string, to: string, ...sides: string[]): string | null {
+  const [isFromLeft, isToLeft] = sides.map(isLeft);
+  const source = [...listOf(db, from)];
+  const item = isFromLeft ? source.shift() : source.pop();
+  if (item === undefined) return null;
+  const target = from === to ? source : listOf(db, to);
+  db.update('list', to, isToLeft ? [item, ...target] : [...target, item]);
+  if (from !== to) db.update('list', from, source);
+  return item;
+}
+
 export const lists: Commands = {
   lpush: push(true),
   rpush: push(false),
   lpop: pop('lpop'),
   rpop: pop('rpop'),
+  lmove: writes(5, move),
+  rpoplpush: writes(3, (call, from, to) => move(call, from, to, 'right', 'left')),
+  lpos: reads(-3, ({ db }, key, item, ...options) => {
+    if (options.length > 0) unsupported('the command LPOS with options');
+    const index = listOf(db, key).indexOf(item);
+    return index < 0 ? null : index;
+  }),
+  lset: writes(4, ({ db }, key, index, item) => {
+    const list = db.get('list', key) ?? refuse('ERR no such key');
+    if (list.at(integer(index)) === undefined) refuse('ERR index out of range');
+    db.update('list', key, list.with(integer(index), item));
+    return OK;
+  }),
   llen: reads(2, ({ db }, key) => listOf(db, key).length),
   lindex: reads(3, ({ db }, key, index) => db.get('list', key)?.at(integer(index)) ?? null),
   lrange: reads(4, ({ db }, key, start, stop) => {
@@ -123,5 +154,6 @@ export const sets: Commands = {
   srem: writes(-3, ({ db }, key, ...members) => db.removeFrom('set', key, (each) => members.includes(each))),
   scard: reads(2, ({ db }, key) => setOf(db, key).length),
   sismember: reads(3, ({ db }, key, member) => Number(setOf(db, key).includes(member))),
+  sscan: reads(-3, ({ db }, key, _cursor, ...options) => ['0', scanned(setOf(db, key), options)]),
   smembers: reads(2, ({ db }, key) => ({ type: 'set', items: setOf(db, key) })),
 };

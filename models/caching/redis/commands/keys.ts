@@ -80,17 +80,10 @@ export const keys: Commands = {
     return 1;
   }),
   keys: reads(2, ({ db }, pattern) => matching(db.keys(), pattern)),
-  // Redis may return any number of keys in one call, and the model returns all.
-  scan: reads(-2, ({ db }, _cursor, ...options) => {
-    let found = db.keys();
-    for (const [option, value] of pairsOf(options, SYNTAX)) {
-      const name = option.toUpperCase();
-      if (name === 'MATCH') found = matching(found, value);
-      else if (name === 'TYPE') found = found.filter((key) => db.entry(key)!.type === value.toLowerCase());
-      else if (name !== 'COUNT') refuse(SYNTAX);
-    }
-    return ['0', found];
-  }),
+  scan: reads(-2, ({ db }, _cursor, ...options) => [
+    '0',
+    scanned(db.keys(), options, (key) => db.entry(key)!.type),
+  ]),
   dbsize: reads(1, ({ db }) => db.keys().length),
   flushdb: writes(-1, ({ db }) => {
     for (const key of db.keys()) db.remove(key);
@@ -106,6 +99,22 @@ export const pairsOf = (words: readonly string[], problem: string): (readonly [s
   words.length % 2 === 1
     ? refuse(problem)
     : words.flatMap((word, i) => (i % 2 ? [] : [[word, words[i + 1]!] as const]));
+
+/** Applies the options of SCAN, HSCAN or SSCAN. Redis may return any number of names in one call, and the model returns all. */
+export function scanned(
+  names: readonly string[],
+  options: readonly string[],
+  typeOf?: (key: string) => string,
+): readonly string[] {
+  let found = names;
+  for (const [option, value] of pairsOf(options, SYNTAX)) {
+    const name = option.toUpperCase();
+    if (name === 'MATCH') found = matching(found, value);
+    else if (name === 'TYPE' && typeOf) found = found.filter((key) => typeOf(key) === value.toLowerCase());
+    else if (name !== 'COUNT') refuse(SYNTAX);
+  }
+  return found;
+}
 
 function matching(names: readonly string[], glob: string): string[] {
   const source = glob.replace(/\*+|\\.|\[\^?[\w-]+\]|\W/gs, (part) => {

@@ -1,10 +1,11 @@
 /** Commands for connections, the server and transactions. */
-import { EPOCH_MS, MICROSECOND, MILLISECOND, SECOND } from '../../../../src/model/index.js';
-import { refuse, wrongArity } from '../errors.js';
+import { EPOCH_MS, MICROSECOND, SECOND } from '../../../../src/model/index.js';
+import { refuse, unsupported, wrongArity } from '../errors.js';
 import { Database } from '../keyspace.js';
 import { integer } from '../numbers.js';
 import { error, NO_ARRAY, OK, type Reply, status } from '../reply.js';
-import { type Call, type Commands, immediate, ofSession, reads, type Session, type State } from '../types.js';
+import { type Call, type Commands, immediate, ofSession, reads, type Session } from '../types.js';
+import { block, timeoutOfMs } from './blocking.js';
 
 const VERSION = '7.0.15';
 const DATABASES = 16;
@@ -35,6 +36,12 @@ export const server: Commands = {
     return OK;
   }),
   'client|id': ofSession(2, ({ session }) => session.id),
+  'client|info': ofSession(2, ({ session }) => clientsOf([session])),
+  'client|list': ofSession(-2, ({ state }, ...filter) =>
+    filter.length > 0
+      ? unsupported('the command CLIENT LIST with a filter')
+      : clientsOf([...state.sessions.values()]),
+  ),
   'client|getname': ofSession(2, ({ session }) => session.name),
   'client|setname': ofSession(3, ({ session }, name) => {
     session.name = name === '' ? null : name;
@@ -121,20 +128,19 @@ function info({ state }: Call, ...wanted: string[]): Reply {
   return { type: 'verbatim', text };
 }
 
-/** The number of replicas that have all writes up to the session's last command. */
-export const replicasOf = (state: State, session: Session): number =>
-  Number(state.acknowledged >= session.offset);
+const clientsOf = (sessions: readonly Session[]): Reply => ({
+  type: 'verbatim',
+  text: sessions.map(({ id, name, db }) => `id=${id} name=${name ?? ''} db=${db.index}\n`).join(''),
+});
 
-function wait({ session, state, ctx, within }: Call, count: string, timeout: string): Reply {
+/** Replies with the number of replicas that have all writes up to the session's last command. */
+function wait(call: Call, count: string, timeout: string): Reply {
+  const { session, state } = call;
   if (!state.keyspace.isPrimary) refuse('ERR WAIT cannot be used with replica instances.');
-  const replicas = integer(count);
-  const timeoutMs = integer(timeout, 'ERR timeout is not an integer or out of range');
-  if (timeoutMs < 0) refuse('ERR timeout is negative');
-  if (within === 'connection' && replicasOf(state, session) < replicas) {
-    session.wait = { replicas };
-    session.waits++;
-    if (timeoutMs > 0)
-      ctx.after(timeoutMs * MILLISECOND, { kind: 'wait-timeout', session: session.id, wait: session.waits });
-  }
-  return replicasOf(state, session);
+  const wanted = integer(count);
+  const timeoutMs = timeoutOfMs(timeout);
+  const replicas = () => Number(state.acknowledged >= session.offset);
+  const onAcknowledged = () => (replicas() < wanted ? undefined : replicas());
+  if (replicas() < wanted) block(call, timeoutMs, { onTimeout: replicas, onAcknowledged });
+  return replicas();
 }

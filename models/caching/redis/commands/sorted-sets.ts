@@ -1,5 +1,5 @@
 /** Commands for sorted sets. */
-import { refuse, SYNTAX, unsupported } from '../errors.js';
+import { refuse, SYNTAX } from '../errors.js';
 import type { Database, Values } from '../keyspace.js';
 import { float, integer, natural } from '../numbers.js';
 import { double, type Reply } from '../reply.js';
@@ -16,22 +16,25 @@ const withScores = (members: Members) => members.map(([member, score]) => [membe
 const range = (...fixed: string[]) =>
   reads(-4, ({ db }, key, from, to, ...words) => {
     const given = new Set(fixed);
+    const isByValue = () => given.has('BYSCORE') || given.has('BYLEX');
     let offset = 0;
     let count = -1;
     for (let i = 0; i < words.length; i++) {
       const option = words[i]!.toUpperCase();
-      if (option === 'BYLEX') unsupported('the command ZRANGE BYLEX');
       if (option === 'LIMIT' && i + 2 < words.length)
         [offset, count] = [integer(words[++i]!), integer(words[++i]!)];
       else if (option === 'WITHSCORES') given.add(option);
-      else if (fixed.length === 0 && ['REV', 'BYSCORE'].includes(option) && !given.has(option))
-        given.add(option);
+      else if (fixed.length > 0 || given.has(option)) refuse(SYNTAX);
+      else if (option === 'REV' || (['BYSCORE', 'BYLEX'].includes(option) && !isByValue())) given.add(option);
       else refuse(SYNTAX);
     }
     const ordered = () => (given.has('REV') ? membersOf(db, key).toReversed() : membersOf(db, key));
     let found: Members;
-    if (given.has('BYSCORE')) {
-      const has = given.has('REV') ? scoreRange(to, from) : scoreRange(from, to);
+    if (given.has('BYLEX') && given.has('WITHSCORES'))
+      refuse(`${SYNTAX}, WITHSCORES not supported in combination with BYLEX`);
+    if (isByValue()) {
+      const rangeOf = given.has('BYLEX') ? textRange : scoreRange;
+      const has = given.has('REV') ? rangeOf(to, from) : rangeOf(from, to);
       found = ordered().filter(has);
       found = offset < 0 ? [] : found.slice(offset, count < 0 ? undefined : offset + count);
     } else {
@@ -43,6 +46,12 @@ const range = (...fixed: string[]) =>
     return given.has('WITHSCORES')
       ? { type: 'pairs', items: withScores(found) }
       : found.map(([member]) => member);
+  });
+
+const countIn = (rangeOf: typeof scoreRange) =>
+  reads(4, ({ db }, key, min, max) => {
+    const has = rangeOf(min, max);
+    return membersOf(db, key).filter(has).length;
   });
 
 const rank = (isReversed: boolean) =>
@@ -73,13 +82,12 @@ export const sortedSets: Commands = {
   }),
   zrank: rank(false),
   zrevrank: rank(true),
-  zcount: reads(4, ({ db }, key, min, max) => {
-    const has = scoreRange(min, max);
-    return membersOf(db, key).filter(has).length;
-  }),
+  zcount: countIn(scoreRange),
+  zlexcount: countIn(textRange),
   zrange: range(),
   zrevrange: range('REV'),
   zrangebyscore: range('BYSCORE'),
+  zrangebylex: range('BYLEX'),
   zrevrangebyscore: range('BYSCORE', 'REV'),
   zremrangebyscore: writes(4, ({ db }, key, min, max) => db.removeFrom('zset', key, scoreRange(min, max))),
   zremrangebyrank: writes(4, ({ db }, key, start, stop) => {
@@ -97,6 +105,16 @@ function scoreRange(min: string, max: string): (member: Members[number]) => bool
   const high = bound(max);
   return ([, score]) =>
     (min[0] === '(' ? score > low : score >= low) && (max[0] === '(' ? score < high : score <= high);
+}
+
+/** Redis defines the result only if all members have the same score. */
+function textRange(min: string, max: string): (member: Members[number]) => boolean {
+  if (![min, max].every((bound) => /^([[(]|[+-]$)/.test(bound)))
+    refuse('ERR min or max not valid string range item');
+  const isAbove = (member: string, bound: string) =>
+    bound === '-' || (bound !== '+' && member > bound.slice(1));
+  return ([member]) =>
+    (isAbove(member, min) || min === `[${member}`) && !isAbove(member, max) && max !== `(${member}`;
 }
 
 function add({ db }: Call, key: string, ...words: string[]): Reply {

@@ -2,16 +2,20 @@
 import { Refusal, refuse, unsupported, wrongArity } from '../errors.js';
 import { error, type Reply, status } from '../reply.js';
 import type { Call, Command } from '../types.js';
+import { blocking } from './blocking.js';
 import { hashes, lists, sets } from './collections.js';
 import { keys } from './keys.js';
 import { scripts } from './scripts.js';
 import { server, transactions } from './server.js';
 import { sortedSets } from './sorted-sets.js';
+import { streams } from './streams.js';
 import { strings } from './strings.js';
 
 /** A subcommand is named as in `client|id`. */
 export const COMMANDS: ReadonlyMap<string, Command> = new Map(
-  [server, transactions, scripts, keys, strings, hashes, lists, sets, sortedSets].flatMap(Object.entries),
+  [server, transactions, scripts, keys, strings, hashes, lists, sets, sortedSets, streams, blocking].flatMap(
+    Object.entries,
+  ),
 );
 
 const CONTAINERS = ['client', 'script'];
@@ -40,9 +44,9 @@ function problemOf({ within, state }: Call, name: string, { arity, kind }: Comma
   const isScript = within === 'script' || within === 'read-only script';
   if (arity < 0 ? words < -arity : words !== arity)
     return isScript ? 'ERR Wrong number of args calling Redis command from script' : wrongArity(name);
-  if (isScript && (kind === 'session' || kind === 'immediate'))
+  if (isScript && kind !== 'read' && kind !== 'write')
     return 'ERR This Redis command is not allowed from script';
-  if (kind !== 'write') return undefined;
+  if (kind !== 'write' && kind !== 'blocking write') return undefined;
   if (within === 'read-only script') return 'ERR Write commands are not allowed from read-only scripts.';
   return state.keyspace.isPrimary ? undefined : "READONLY You can't write against a read only replica.";
 }

@@ -9,7 +9,7 @@ import { Refusal, refuse, unsupported } from '../errors.js';
 import { error, type Reply } from '../reply.js';
 import type { Call, Interpreter } from '../types.js';
 import { libraryOf, MISSING, Raised } from './library.js';
-import { type Builtin, formatNumber, listOf, type Table, toReply, type Value } from './values.js';
+import { type Builtin, bytesOf, formatNumber, listOf, type Table, toReply, type Value } from './values.js';
 
 type Library = ServerHost['library'];
 // biome-ignore lint/suspicious/noExplicitAny: fengari has no type declarations; it follows the C API of Lua
@@ -192,12 +192,6 @@ const undefinedGlobal: Builtin = (name) =>
   MISSING.includes(name as string)
     ? unsupported(`a script that uses ${name}`)
     : refuse(`Script attempted to access nonexistent global variable '${name}'`);
-
-function bytesOf(text: string): Uint8Array {
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-  return bytes;
-}
 
 function textOf(bytes: Uint8Array): string {
   let text = '';

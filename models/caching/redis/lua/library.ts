@@ -3,6 +3,7 @@ import { exp, log } from '../../../../src/model/index.js';
 import { refuse, unsupported } from '../errors.js';
 import { DECIMAL, formatDouble } from '../numbers.js';
 import { error, type Reply } from '../reply.js';
+import { fromMessagePack } from './msgpack.js';
 import { type Builtin, formatNumber, fromJson, fromReply, tableOf, toJson, type Value } from './values.js';
 
 /** The Redis functions that are available to the running script. */
@@ -20,7 +21,6 @@ export class Raised {
 /** Globals of Redis that are not simulated. Reading one ends the run. */
 export const MISSING = [
   'bit',
-  'cmsgpack',
   'struct',
   'coroutine',
   'getfenv',
@@ -57,6 +57,10 @@ export const libraryOf = (script: Script): Readonly<Record<string, Readonly<Reco
     ...missing('math', 'randomseed', 'log10', 'ldexp', 'frexp', 'mod'),
   },
   cjson: { encode: toJson, decode: fromJson, null: null },
+  cmsgpack: {
+    unpack: (text) => fromMessagePack(textOf(text)),
+    ...missing('cmsgpack', 'pack', 'unpack_one', 'unpack_limit'),
+  },
   redis: {
     call(...args) {
       const value = call(script, args);

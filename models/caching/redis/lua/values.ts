@@ -12,6 +12,12 @@ export const listOf = (items: readonly Value[]): Table => new Map(items.map((ite
 export const tableOf = (fields: Readonly<Record<string, Value>>): Table => new Map(Object.entries(fields));
 export const formatNumber = (value: number): string => formatDouble(value, 14);
 
+export function bytesOf(text: string): Uint8Array {
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  return bytes;
+}
+
 export function fromReply(given: Reply): Value {
   const reply = inResp2(given);
   if (typeof reply !== 'object') return typeof reply === 'string' ? reply : Number(reply);

@@ -50,6 +50,17 @@ test.each(Object.entries(CLIENTS))('%s runs a lock, a transaction and a script',
   expect(printed).toEqual(['OK', 'null', 'OK', 'OK', 'QUEUED', 'QUEUED', '1,1', '1735689600000']);
 });
 
+test('blocking commands time out in simulated time, which also numbers the entries of a stream', () => {
+  const { printed, printedAtMs } = sending([
+    'BZPOPMIN z 1.5',
+    'XREAD BLOCK 500 STREAMS s $',
+    'XADD s * a 1',
+    'BLPOP l 0',
+  ]);
+  expect(printed).toEqual(['null', 'null', expect.stringMatching(/^17356896020\d\d-0$/)]);
+  expect(printedAtMs.map((ms) => Math.floor(ms / 100))).toEqual([15, 20, 20]);
+});
+
 test('a watched key that expires aborts the transaction', () => {
   const { printed } = sending([
     'SET a 1 PX 100',
@@ -92,9 +103,9 @@ test('a failover loses the writes that WAIT has not confirmed', () => {
 });
 
 test.each([
-  ['XADD s * a 1', 'the command XADD'],
+  ['XGROUP CREATE s g $', 'the command XGROUP'],
   [['EVAL', "pcall(redis.call, 'publish', 'a', 'b')", '0'], 'the command PUBLISH'],
-  [['EVAL', 'return cmsgpack.pack(1)', '0'], 'a script that uses cmsgpack'],
+  [['EVAL', 'return cmsgpack.pack(1)', '0'], 'a script that calls cmsgpack.pack'],
 ])('%j ends the run as inconclusive', (command, name) => {
   const { record, printed } = sending([command]);
   expect(printed).toEqual([]);

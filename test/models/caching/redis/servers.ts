@@ -46,6 +46,7 @@ export async function realRedis() {
     child.on('exit', reject);
   });
   return {
+    path,
     stop() {
       child.kill('SIGKILL');
       rmSync(folder, { recursive: true, force: true });
@@ -71,6 +72,7 @@ export function modelledRedis(nowMs: () => number) {
     members: [0],
     params: { persistence: false },
     disk: { log: () => [] },
+    after: nothing,
     persist: nothing,
     announcePrimary: nothing,
     wallClock: () => (nowMs() - EPOCH_MS) * MILLISECOND,
@@ -93,9 +95,13 @@ export function modelledRedis(nowMs: () => number) {
     let output = '';
     const socket = { write: (bytes: string) => (output = bytes), close: nothing } as unknown as Socket;
     const events = accept(state, socket, ctx, host);
-    return (words: Words): Frame => {
-      events.data(bytesOf(words));
-      return frameAt(output)!;
+    /** Returns the reply to the latest command, or `undefined` while that is blocked. */
+    return (words?: Words): Frame | undefined => {
+      if (words !== undefined) {
+        output = '';
+        events.data(bytesOf(words));
+      }
+      return frameAt(output);
     };
   };
 }

@@ -1,0 +1,32 @@
+/** BullMQ behaves in a simulation as it does in Node with a real Redis. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { programFolder } from '../../../support/programs.js';
+import { hasRedis70, realRedis } from './servers.js';
+
+const { folder, run } = programFolder({
+  'bullmq.mjs': readFileSync(new URL('bullmq.mjs', import.meta.url), 'utf8'),
+});
+
+test.skipIf(!hasRedis70)(
+  'the features of BullMQ give the same results and events as with redis-server',
+  async () => {
+    const { path, stop } = await realRedis();
+    onTestFinished(stop);
+    const env = { REDIS: JSON.stringify({ path }) };
+    const real = execFileSync(process.execPath, ['bullmq.mjs'], {
+      cwd: folder,
+      env,
+      encoding: 'utf8',
+      timeout: 30_000,
+    });
+    const { record, printed } = run(`duration: 5s
+nodes:
+  web: { code: ./bullmq.mjs, env: { REDIS: '{ "host": "cache" }', MSGPACKR_NATIVE_ACCELERATION_DISABLED: "true" } }
+  cache: { model: caching/redis-server, count: 2, params: { persistence: true } }`);
+    expect(record.stopped).toBeUndefined();
+    expect(printed).toEqual(real.trim().split('\n'));
+    expect(printed).toHaveLength(7);
+  },
+);
