@@ -134,7 +134,11 @@ export const blocks = commandOf('blocking write');
 export const ofSession = commandOf('session');
 export const immediate = commandOf('immediate');
 
-/** Runs the scripts of one node. */
-export interface Interpreter {
-  run(call: Call, sha: string, source: string, keys: readonly string[], args: readonly string[]): Reply;
-}
+/** Runs the scripts of one node. It is a function, so that a journal does not copy the heap of Lua as part of the state. */
+export type Interpreter = (
+  call: Call,
+  sha: string,
+  source: string,
+  keys: readonly string[],
+  args: readonly string[],
+) => Reply;

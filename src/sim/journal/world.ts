@@ -7,6 +7,7 @@
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Request } from '../../model/message.js';
 import type { Logged } from '../programs/machine.js';
+import { End } from '../programs/sockets.js';
 import { NodeMeter } from '../world/meters.js';
 import type { Fate } from '../world/network.js';
 import type { Node } from '../world/node.js';
@@ -213,7 +214,9 @@ export class JournalledWorld extends World {
 
   private mirror({ id, state, ctx }: Node): void {
     const foreign = new Set<unknown>([ctx, ctx.params, ctx.disk, ctx.kinds]);
-    this.mirrors.set(id, new Mirror(state, (value) => foreign.has(value) || value instanceof NodeMeter));
+    const isForeign = (value: object) =>
+      foreign.has(value) || value instanceof NodeMeter || value instanceof End;
+    this.mirrors.set(id, new Mirror(state, isForeign));
   }
 }
 

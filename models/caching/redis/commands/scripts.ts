@@ -1,13 +1,13 @@
 /** Commands for Lua scripts. */
 import { refuse } from '../errors.js';
-import { Lua, sha1 } from '../lua/interpreter.js';
+import { createInterpreter, sha1 } from '../lua/interpreter.js';
 import { integer } from '../numbers.js';
 import { OK } from '../reply.js';
 import { type Call, type Commands, type Interpreter, ofSession } from '../types.js';
 
 /** The interpreter is created at the first script, and lasts until the node crashes. */
 function luaOf({ state, session }: Call): Interpreter {
-  state.lua ??= new Lua(session.host.library);
+  state.lua ??= createInterpreter(session.host.library);
   return state.lua;
 }
 
@@ -24,7 +24,7 @@ const evaluate = (shaOf: (call: Call, script: string) => string, within: Call['w
     if (keys < 0) refuse("ERR Number of keys can't be negative");
     const sha = shaOf(call, script);
     const source = call.state.scripts.get(sha) ?? refuse('NOSCRIPT No matching script. Please use EVAL.');
-    return luaOf(call).run({ ...call, within }, sha, source, args.slice(0, keys), args.slice(keys));
+    return luaOf(call)({ ...call, within }, sha, source, args.slice(0, keys), args.slice(keys));
   });
 
 const named = (_: Call, sha: string) => sha.toLowerCase();

@@ -40,7 +40,12 @@ export function sha1(library: Library, text: string): string {
   return (library('node:crypto') as Api).createHash('sha1').update(text, 'latin1').digest('hex');
 }
 
-export class Lua implements Interpreter {
+export function createInterpreter(library: Library): Interpreter {
+  const lua = new Lua(library);
+  return lua.run.bind(lua);
+}
+
+class Lua {
   private readonly lua: Api;
   private readonly aux: Api;
   private readonly L: unknown;
