@@ -11,8 +11,8 @@ name: A job queue with BullMQ
 question: Does each job take effect at most once?
 duration: 3s
 nodes:
-  web: { code: ./bullmq/server.ts, env: { MSGPACKR_NATIVE_ACCELERATION_DISABLED: "true" } }
-  worker: { code: ./bullmq/worker.ts, env: { IDEMPOTENT: "false", MSGPACKR_NATIVE_ACCELERATION_DISABLED: "true" } }
+  web: { code: ./bullmq/server.ts }
+  worker: { code: ./bullmq/worker.ts, env: { IDEMPOTENT: "false" } }
   cache: { model: caching/redis-server, params: { persistence: true } }
 clients:
   app:

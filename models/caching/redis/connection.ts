@@ -3,9 +3,10 @@ import type { ServerHost, Socket, SocketEvents } from '../../../src/model/index.
 import { run } from './commands/table.js';
 import { Unsupported } from './errors.js';
 import { Database } from './keyspace.js';
+import { log, recording } from './log.js';
 import { afterSync, commit } from './replication.js';
-import { describe, encode, type Reply } from './reply.js';
-import type { Ctx, Session, State } from './types.js';
+import { encode, type Reply } from './reply.js';
+import type { Call, Ctx, Session, State } from './types.js';
 
 interface Bytes {
   toString(encoding: 'latin1'): string;
@@ -20,9 +21,6 @@ type Parser = new (options: {
 
 /** The connections that can run commands, each with the replies that it has not sent yet. */
 type Outputs = Map<Session, string>;
-
-const WORD_LENGTH_MAX = 40;
-const REPLY_LENGTH_MAX = 80;
 
 export function accept(state: State, socket: Socket, ctx: Ctx, host: ServerHost): SocketEvents {
   const session: Session = {
@@ -102,7 +100,15 @@ function serve(state: State, outputs: Outputs, ctx: Ctx): void {
 
 /** Runs one command, transaction or script, and then offers each changed key to the blocked connections. */
 function runNext(state: State, session: Session, outputs: Outputs, ctx: Ctx): void {
-  const reply = run({ db: session.db, session, state, ctx, within: 'connection', run }, session.input[0]!);
+  const call: Call = {
+    db: session.db,
+    session,
+    state,
+    ctx,
+    within: 'connection',
+    run: session.host.isLogging ? recording : run,
+  };
+  const reply = run(call, session.input[0]!);
   if (state.blocked.has(session)) {
     commit(state, ctx);
     return;
@@ -137,19 +143,4 @@ function close(state: State, session: Session): void {
   state.blocked.delete(session);
   state.keyspace.unwatch(session);
   afterSync(state, () => session.socket.close());
-}
-
-const HANDSHAKE = /^(hello|client|info|auth|select|ping)$/i;
-
-function log({ host, socket }: Session, command: readonly string[], reply: Reply): void {
-  if (!host.isLogging || HANDSHAKE.test(command[0]!)) return;
-  const [name, ...args] = command.map((word) => shortened(word, WORD_LENGTH_MAX));
-  const action = `runs ${[name!.toUpperCase(), ...args].join(' ')}`;
-  const text = `${action}: ${shortened(describe(reply), REPLY_LENGTH_MAX)}`;
-  host.log({ text, action, level: 'effect', from: socket.peer });
-}
-
-function shortened(text: string, max: number): string {
-  const line = text.trim().replace(/[^!-~]+/g, ' ');
-  return line.length > max ? `${line.slice(0, max)}…` : line;
 }

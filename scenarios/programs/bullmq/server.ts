@@ -15,7 +15,7 @@ export async function fetch(request: Request) {
     return Response.json(credits.reduce((sum, amount) => sum + Number(amount), 0));
   }
   // With its own identifier, the job is added once even if ioredis sends the command again.
-  const options = { jobId: crypto.randomUUID(), attempts: 1 };
+  const options = { jobId: `job-${crypto.randomUUID().slice(0, 8)}`, attempts: 1 };
   const job = await queue.add('credit', { account, amount: await request.text() }, options);
   await job.waitUntilFinished(events);
   return Response.json(null);

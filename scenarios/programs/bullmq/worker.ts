@@ -15,5 +15,5 @@ async function credit({ id, data }: Job) {
 
 // Both periods are 30 s by default. Shorter ones keep the runs short.
 new Worker('credits', credit, { connection, concurrency: 4, lockDuration: 300, stalledInterval: 300 })
-  .on('stalled', (id) => console.log(`job ${id} has stalled`))
+  .on('stalled', (id) => console.log(`${id} has stalled`))
   .on('error', report);
