@@ -1,7 +1,9 @@
-/** BullMQ behaves in a simulation as it does in Node with a real Redis. */
+/** BullMQ behaves in a simulation as it does in Node with a real Redis, and a hunt finds a job that runs twice. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { projectOutside } from '../../../support/outside.js';
+import { ROOT } from '../../../support/repository.js';
 import { programFolder } from '../../../support/programs.js';
 import { hasRedis70, realRedis } from './servers.js';
 
@@ -23,10 +25,20 @@ test.skipIf(!hasRedis70)(
     });
     const { record, printed } = run(`duration: 5s
 nodes:
-  web: { code: ./bullmq.mjs, env: { REDIS: '{ "host": "cache" }', MSGPACKR_NATIVE_ACCELERATION_DISABLED: "true" } }
+  web: { code: ./bullmq.mjs, env: { REDIS: '{ "host": "cache" }' } }
   cache: { model: caching/redis-server, count: 2, params: { persistence: true } }`);
     expect(record.stopped).toBeUndefined();
     expect(printed).toEqual(real.trim().split('\n'));
     expect(printed).toHaveLength(7);
   },
 );
+
+test('a hunt finds and explains a stalled job that counts twice, and the idempotent worker passes the same seeds', () => {
+  const project = projectOutside();
+  onTestFinished(project.remove);
+  const hunt = (options: string) =>
+    project.run(`foretell hunt ${ROOT}/scenarios/programs/bullmq.yaml --seed 3 --runs 1 --jobs 1 --no-report ${options}`);
+  const { code, output } = hunt('--no-shrink');
+  expect(output).toContain('counter(app) fails');
+  expect([code, hunt('--set nodes.worker.env.IDEMPOTENT=true').code]).toEqual([1, 0]);
+});
