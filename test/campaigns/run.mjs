@@ -47,7 +47,12 @@ const CAMPAIGNS = {
   pbft: [BUILD, hunt('consensus/pbft-hunt.yaml', 20_000)],
   postgres: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/postgres`],
   raft: [BUILD, 'node test/zoo/raft.mjs'],
-  redis: [INSTALL_PROGRAMS, BUILD, `${VITEST} --maxWorkers 1 test/campaigns/redis test/models/caching/redis`],
+  redis: [
+    INSTALL_PROGRAMS,
+    INSTALL_REDIS_LIBRARIES,
+    BUILD,
+    `${VITEST} --maxWorkers 1 test/campaigns/redis test/models/caching/redis`,
+  ],
   settings: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/settings`],
   'test-cpu': ['node test/campaigns/cpu.mjs'],
   verdicts: [BUILD, `${VITEST} test/campaigns/verdicts`],

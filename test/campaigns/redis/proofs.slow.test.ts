@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { ROOT } from '../../support/repository.js';
 
@@ -72,3 +72,22 @@ test.runIf(effort(false, true))(
     expect(found).toMatch(/Cause: clock cache\/1 \(jump/);
   },
 );
+
+describe.runIf(effort(false, true))('BullMQ', () => {
+  const huntWith = (file: string, setting: string) =>
+    hunt(file, '--runs', '50', '--no-shrink', '--set', setting);
+
+  test('a stalled job counts twice, unless it is idempotent', () => {
+    const file = 'scenarios/programs/bullmq.yaml';
+    expect(huntWith(file, 'nodes.worker.env.IDEMPOTENT=false')).toMatch(/counter\(app\) fails/);
+    expect(huntWith(file, 'nodes.worker.env.IDEMPOTENT=true')).toMatch(/^PASS/);
+  });
+
+  test.each([
+    ['FEATURES=flows', /a\s+parent\s+waits/],
+    ['FEATURES=events', /an\s+event\s+was\s+skipped/],
+    ['REMEDIES=true', /^PASS/],
+  ])('the hunt with %s reports %s', (variable, result) => {
+    expect(huntWith('test/campaigns/redis/bullmq.yaml', `nodes.web.env.${variable}`)).toMatch(result);
+  });
+});
