@@ -57,7 +57,8 @@ export const streams: Commands = {
 
 function idOf(text: string, defaultSequence = 0n): bigint {
   const [, ms, sequence = defaultSequence] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? refuse(INVALID_ID);
-  const [high, low] = [BigInt(ms!), BigInt(sequence)];
+  const high = BigInt(ms!);
+  const low = BigInt(sequence);
   return high > PART_MAX || low > PART_MAX ? refuse(INVALID_ID) : (high << 64n) + low;
 }
 
@@ -70,7 +71,9 @@ function boundOf(text: string, side: 'start' | 'end'): string {
 
 function add({ db }: Call, key: string, ...words: string[]): Reply {
   const takeFlag = () => /^nomkstream$/i.test(words[0] ?? '') && words.shift() !== undefined;
-  const [isFlagFirst, trim, isFlagLast] = [takeFlag(), takeTrim(words), takeFlag()];
+  const isFlagFirst = takeFlag();
+  const trim = takeTrim(words);
+  const isFlagLast = takeFlag();
   const [text = '*', ...fields] = words;
   const lowest = text === '*' ? BigInt(db.nowMs) << 64n : idOf(text.replace(/-\*$/, '-0'));
   const highest = text === '*' ? ID_MAX : text.endsWith('*') ? lowest + PART_MAX : lowest;

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { projectOutside } from '../../../support/outside.js';
-import { ROOT } from '../../../support/repository.js';
 import { programFolder } from '../../../support/programs.js';
+import { ROOT } from '../../../support/repository.js';
 import { hasRedis70, realRedis } from './servers.js';
 
 const { folder, run } = programFolder({
@@ -33,12 +33,13 @@ nodes:
   },
 );
 
-test('a hunt finds and explains a stalled job that counts twice, and the idempotent worker passes the same seeds', () => {
+// The campaign `redis` hunts the corrected worker.
+test('a hunt finds and explains a stalled job that counts twice', () => {
   const project = projectOutside();
   onTestFinished(project.remove);
-  const hunt = (options: string) =>
-    project.run(`foretell hunt ${ROOT}/scenarios/programs/bullmq.yaml --seed 3 --runs 1 --jobs 1 --no-report ${options}`);
-  const { code, output } = hunt('--no-shrink');
+  const { code, output } = project.run(
+    `foretell hunt ${ROOT}/scenarios/programs/bullmq.yaml --seed 3 --runs 20 --jobs 1 --no-report --no-shrink`,
+  );
   expect(output).toContain('counter(app) fails');
-  expect([code, hunt('--set nodes.worker.env.IDEMPOTENT=true').code]).toEqual([1, 0]);
+  expect(code).toBe(1);
 });

@@ -17,7 +17,9 @@ function agree([name]: Words, a: Frame, b: Frame): boolean {
   const [x, y] = [a, b].map(([line]) => Number(line.slice(1))) as [number, number];
   if (TIMED.includes(name!) && x > 0 && y > 0) return Math.abs(x - y) < DAY_S * (name![0] === 'p' ? 1000 : 1);
   const text = (frame: Frame) => JSON.stringify(UNORDERED.includes(name!) ? frame.toSorted() : frame);
-  return text(a) === text(b);
+  // If the sequence numbers of a millisecond are used up, the message of XADD in Redis depends on earlier errors.
+  const usual = 'The ID specified in XADD is equal or smaller than the target stream top item';
+  return text(a).replaceAll('Elements are too large to be stored', usual) === text(b);
 }
 
 /** Returns the first difference of each seed. `alter` changes the commands that the model receives. */
