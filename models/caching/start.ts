@@ -67,6 +67,8 @@ export interface PastUse<V = unknown> extends Place {
 export interface Past<V = unknown> {
   /** Returns the entry, if it is still cached at `now`. `count` is the number of entries that the node stores itself. */
   recall(place: Place, now: number, count: number, onEvicted?: () => void): Recalled<V> | undefined;
+  /** The mean number of entries in the steady state. */
+  count?(): number;
   /** Uses to apply before the run, so that the eviction policy reaches its own steady state. `from` is negative. */
   readonly replay?: { readonly from: number; readonly uses: Iterable<PastUse<V>> };
   /** In a pilot run, receives each use of the cache. */
@@ -157,6 +159,8 @@ export function startCache<V>(
       learn(name);
       return cache.delete(name);
     },
+    // The entries from before the run take memory, although they are stored only at their first use.
+    count: () => Math.max(cache.count(), past?.count?.() ?? 0),
     forgetPast,
   };
   for (const use of past.replay?.uses ?? []) {

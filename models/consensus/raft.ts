@@ -15,7 +15,7 @@ import { electsLeader, type Model, type NodeId, type NodeView } from '../../src/
 import { withCapacity } from '../kit/capacity.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
-import { entriesOf, OPERATIONS } from '../kit/key-value.js';
+import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { majorityOf } from '../kit/majority.js';
 import { applyCommitted, isWrite } from '../kit/raft/apply.js';
@@ -72,6 +72,7 @@ const store: Model<Raft> = {
   on: handlers,
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),
+  entries: machineEntries,
   contents: ({ machine }) => entriesOf(machine),
   replicas,
   quorum: (_, voters) => majorityOf(voters),

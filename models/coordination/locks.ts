@@ -22,6 +22,7 @@ import { recordEnd } from './locks/usage.js';
 export const locks: Model<Locks> = {
   name: 'coordination/locks',
   kind: 'store',
+  entries: 'none',
   about:
     'A lock service with sessions, leases and fencing tokens, on one node, on Raft, or on independent nodes (Redlock). Services use it with the steps `with lock` and `if leader`.',
   source:

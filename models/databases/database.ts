@@ -26,6 +26,7 @@ import { CAPACITY_APPLIES, capacityResources, servesItemsAt } from '../kit/capac
 import { ignoredContention, isContended, paceOf } from '../kit/contention.js';
 import { withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
+import { keyInData } from '../kit/key-value.js';
 import { lagView, monitor as protocolMonitor } from '../kit/leader-follower/monitor.js';
 import { type LeaderFollower, RULES } from '../kit/leader-follower/types.js';
 import { majorityOf } from '../kit/majority.js';
@@ -240,6 +241,14 @@ const store: Model<Database> = {
     replica: (nodes) => nodes.flatMap(({ id, state }) => (state && state.leader === undefined ? [id] : [])),
   },
   contents: ({ contents }) => rowsOf(contents),
+  entries: {
+    // A node that replays its log passes through old values, but serves no reads.
+    get: ({ contents, leader, log }, key) =>
+      leader !== undefined || (log instanceof StreamingLog && log.hasRecovered)
+        ? contents.data.rows.get(keyInData(key))
+        : undefined,
+    count: ({ contents }) => contents.data.rows.size,
+  },
   monitor,
 };
 

@@ -29,6 +29,8 @@ export interface Cache<V> {
   get(key: Json): Entry<V> | undefined;
   /** Looks up a key without counting this as a use of the entry. */
   peek(key: Json): Entry<V> | undefined;
+  /** Like `peek`, but runs no background work, so that observing the cache cannot change it. */
+  inspect(key: Json): { readonly value: V; readonly expiresIn: number } | undefined;
   /**
    * Stores a value and returns whether it was admitted. Any older value of the key is removed in either case. `size` is
    * in bytes and defaults to `valueSize`. `ttl` is in ns before jitter and defaults to the cache’s time to live.
@@ -96,6 +98,11 @@ export function createCache<V = Json>(
     peek(key) {
       const id = idOf(key);
       return current().has(id) ? entryOf(id, key) : undefined;
+    },
+    inspect(key) {
+      const entry = keys.has(idOf(key)) ? entryOf(idOf(key), key) : undefined;
+      const expiresIn = (entry?.expiresAt ?? -Infinity) - host.monotonicClock();
+      return expiresIn > 0 ? { value: entry!.value, expiresIn } : undefined;
     },
     set(key, value, { size = valueSize, ttl } = {}) {
       const id = idOf(key);

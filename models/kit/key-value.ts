@@ -5,7 +5,7 @@
  * operation is applied once and returns its first result again: Ongaro & Ousterhout, "In Search of an Understandable
  * Consensus Algorithm", USENIX ATC 2014, §8; C. Lee et al., "RIFL", SOSP 2015.
  */
-import type { Context, Json, ModelTypes, Request } from '../../src/model/index.js';
+import type { Context, Entries, Json, ModelTypes, Request } from '../../src/model/index.js';
 import { admitToken, type Fences, type FencingToken, fencingToken, rejectStale } from './fencing.js';
 
 /** A client's operation; `client` is the number of its session. */
@@ -70,6 +70,12 @@ export const lookUp = ({ data }: Machine, key: Json): Json => data.get(keyInData
 /** Keys and values, in the same order on every replica. */
 export const entriesOf = ({ data }: Machine): readonly (readonly [Json, Json])[] =>
   [...data].sort(([a], [b]) => compare(JSON.stringify(a), JSON.stringify(b)));
+
+/** The `entries` of a model whose nodes have one machine. */
+export const machineEntries: Entries<{ readonly machine: Machine }> = {
+  get: ({ machine }, key) => ({ value: lookUp(machine, key) }),
+  count: ({ machine }) => machine.data.size,
+};
 
 /** The operations of this store. */
 export const OPERATIONS = {

@@ -89,6 +89,7 @@ const model: Model<ReadModel> = {
   },
   resources: () => ({ projector: { servers: 1, queueLimit: Infinity, isHeld: false } }),
   sometimes: ['a read finds the copy behind', 'an old message is ignored'],
+  entries: { get: (_state, key, { disk }) => disk.read(rowName({ key })) as Change | undefined },
   demand: {
     request(p, load) {
       if (load.isRead) return connected(load, executed(load));
@@ -181,7 +182,7 @@ function advance(state: State, version: number): void {
   while (state.ahead.delete(state.upTo + 1)) state.upTo++;
 }
 
-const rowName = ({ key = null }: Request): string => `row ${JSON.stringify(key)}`;
+const rowName = ({ key = null }: Pick<Request, 'key'>): string => `row ${JSON.stringify(key)}`;
 
 const rowOf = (request: Request, { disk }: Ctx): Change =>
   (disk.read(rowName(request)) ?? { version: 0, value: null }) as Change;

@@ -32,7 +32,7 @@ import {
 import { withCapacityParams } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
 import { noWrites, startSync } from '../kit/group-commit.js';
-import { OPERATIONS } from '../kit/key-value.js';
+import { lookUp, OPERATIONS } from '../kit/key-value.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
 import { connected, copied, executed, replayed, written } from '../kit/store-demand.js';
@@ -68,6 +68,10 @@ const withoutEngine = withCapacityParams<ShardedStore>({
     'time on requests and serves reads, and applying a write does not occupy a core. Slots have equal weight and never split or merge. A node copies ' +
     'one slot at a time. Logs are never compacted.',
   operations: OPERATIONS,
+  entries: {
+    get: ({ slots }, key) => ({ value: Array.from(slots.values(), ({ machine }) => lookUp(machine, key)) }),
+    count: ({ slots }) => [...slots.values()].reduce((sum, { machine }) => sum + machine.data.size, 0),
+  },
   countMax: 1000,
   params,
   callees: [],

@@ -61,6 +61,7 @@ interface Resolver {
 export const resolver: Model<Resolver> = {
   name: 'regions/resolver',
   kind: 'cache',
+  entries: 'none',
   about:
     'A shared DNS cache in front of a DNS record or another resolver. Each node is a separate cache for some of the callers.',
   source: 'RFC 2308 and RFC 8767; measurements of unbound 1.17.1 and dnsmasq 2.90',

@@ -14,7 +14,7 @@ import { spendServiceTime, withCapacityParams } from '../kit/capacity.js';
 import { logSynced, syncLog } from '../kit/durable-log.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
-import { entriesOf, OPERATIONS } from '../kit/key-value.js';
+import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { replayResources } from '../kit/replay.js';
 import { reportReplication } from '../kit/replication-meter.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
@@ -107,6 +107,10 @@ const withoutEngine = withCapacityParams<Chain>({
     master: (nodes) => nodes.slice(0, 1).map(({ id }) => id),
     head: (nodes) => latest(nodes)?.chain.slice(0, 1) ?? [],
     tail: (nodes) => latest(nodes)?.chain.slice(-1) ?? [],
+  },
+  entries: {
+    ...machineEntries,
+    get: (state, key, ctx) => (isMember(state) ? machineEntries.get(state, key, ctx) : undefined),
   },
   contents: (state) => (isMember(state) ? entriesOf(state.machine) : undefined),
   assumes,

@@ -11,7 +11,7 @@ import { withCapacity } from '../kit/capacity.js';
 import { lastIndexOf, syncLog } from '../kit/durable-log.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
-import { entriesOf, OPERATIONS } from '../kit/key-value.js';
+import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { applyCommitted } from '../kit/leader-follower/apply.js';
 import { executes } from '../kit/leader-follower/client.js';
 import { bytes, handlers, start } from '../kit/leader-follower/handlers.js';
@@ -75,6 +75,7 @@ const store: Model<LeaderFollower> = {
   on: handlers,
   bytes,
   selectors: leaderSelectors(({ epoch }: State) => epoch),
+  entries: machineEntries,
   contents: ({ machine }) => entriesOf(machine),
   assumes,
   sometimes,

@@ -18,7 +18,7 @@ import { startSync } from '../kit/group-commit.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
-import { contents } from './leaderless/contents.js';
+import { contents, entries } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
 import { leaderlessDemand } from './leaderless/demand.js';
 import { armHandoff, onHanded, onHandoff } from './leaderless/hints.js';
@@ -118,6 +118,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   },
   bytes,
   contents,
+  entries,
   quorum: ({ r, w }) => Math.max(r, w),
   assumes,
   traits: [

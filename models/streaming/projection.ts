@@ -49,6 +49,7 @@ const params = withChanges(definitions, {
 /** The rows together with the offsets that they reflect, which is what a snapshot holds. */
 interface View {
   readonly rows: Record<string, Change>;
+  size: number;
   readonly offsets: Record<PartitionName, number>;
 }
 
@@ -90,6 +91,10 @@ export const projection: Model<Projection> = {
     replayed: count('events replayed in a rebuild'),
   },
   resources: () => ({ projector: { servers: 1, queueLimit: Infinity, isHeld: false } }),
+  entries: {
+    get: ({ view, rebuild }, key) => (rebuild === undefined ? view.rows[JSON.stringify(key)] : undefined),
+    count: ({ view }) => view.size,
+  },
   // A rebuild can span several crashes, and can outlast the run.
   monitor(group) {
     const rebuilds = new Map<NodeId, { readonly since: Instant; readonly state: State }>();
@@ -111,7 +116,7 @@ export const projection: Model<Projection> = {
   init(snapshot, ctx) {
     ctx.after(0, { kind: 'load' });
     return {
-      view: (snapshot as View | undefined) ?? { rows: {}, offsets: {} },
+      view: (snapshot as View | undefined) ?? { rows: {}, size: 0, offsets: {} },
       sinceSnapshot: 0,
       lacksEvents: false,
       rebuild: ctx.controlPlane().now() === 0 ? undefined : { replayed: 0, behind: new Set() },
@@ -181,6 +186,7 @@ function apply(state: State, records: readonly LogRecord[], ctx: Ctx): void {
   for (const { key, value } of records) {
     const name = JSON.stringify(key);
     const change = changeIn(value);
+    if (rows[name] === undefined) state.view.size++;
     if (change.version >= (rows[name]?.version ?? 0)) rows[name] = change;
   }
   if (state.rebuild !== undefined) state.rebuild.replayed += records.length;

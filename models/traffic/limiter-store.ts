@@ -8,6 +8,7 @@ import { type Rule, timeFor } from './gateway/rule.js';
 export const limiterStore = defineModel({
   name: 'traffic/limiter-store',
   kind: 'store',
+  entries: 'none',
   about:
     'A store that holds the counters for all nodes of a traffic/gateway. If the store has several nodes, the counters are sharded by key.',
   source: 'the command CL.THROTTLE of redis-cell',

@@ -16,6 +16,7 @@ import {
   SECOND,
 } from '../../src/model/index.js';
 import { CAPACITY_APPLIES, capacityResources, servesItemsAt, takeConnection } from '../kit/capacity.js';
+import { keyInData } from '../kit/key-value.js';
 import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
 import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
@@ -49,6 +50,7 @@ export const store: Model<Store> = {
     'optimisations of two-phase commit, cooperative termination between participants in doubt, validation of a ' +
     'transaction that its own condition rolls back',
   operations: OPERATIONS,
+  entries: { get: ({ data }, key) => data.rows.get(keyInData(key)), count: ({ data }) => data.rows.size },
   countMax: 1000,
   params,
   callees: [],

@@ -7,14 +7,30 @@ type Leak = NonNullable<NonNullable<PodUse['memory']>['leak']>;
 
 export const secondsText = (seconds: number): string => trimZeros(formatDuration(seconds * SECOND));
 
-export function killText({ cause, requests, held_bytes, leaked_bytes, connections, runtime }: Kill): string {
+export function killText({
+  cause,
+  requests,
+  held_bytes,
+  leaked_bytes,
+  entries,
+  connections,
+  runtime,
+}: Kill): string {
   if (cause === 'defect') return 'crashes because of a defect of its version';
   const held = `holds ${formatCount(requests, 'request')} (${formatBytes(held_bytes)})`;
   const leaked = `has leaked ${formatBytes(leaked_bytes)}`;
   const open = connections
     ? [`has ${formatCount(connections.count, 'connection')} (${formatBytes(connections.bytes)})`]
     : [];
-  const parts = [...open, ...(held_bytes > 0 ? [held] : []), ...(leaked_bytes > 0 ? [leaked] : [])];
+  const stored = entries
+    ? [`stores ${formatCount(entries.count, 'key')} (${formatBytes(entries.bytes)})`]
+    : [];
+  const parts = [
+    ...stored,
+    ...open,
+    ...(held_bytes > 0 ? [held] : []),
+    ...(leaked_bytes > 0 ? [leaked] : []),
+  ];
   const what = cause === 'heap' ? 'crashes with a full heap' : 'is killed';
   const facts = [
     runtime &&

@@ -69,6 +69,8 @@ export interface RunRecord extends Observed {
   readonly conditions: readonly ConditionRecord[];
   /** The liveness conditions that expectations refer to, if there are any. */
   readonly unmet?: readonly UnmetRecord[];
+  /** The deletes of the client groups whose `erasure` is bounded, if there are any. */
+  readonly erasures?: readonly ErasureRecord[];
   /** The order of versions, for groups with expectations about staleness. */
   readonly orders: readonly OrderRecord[];
   /** Contents of replicas, for groups with expectations about them. */
@@ -370,3 +372,26 @@ export const DISK_EVENTS = [
   'a crash tears unsynced writes',
   'a record is lost from the disk',
 ] as const;
+
+/** The deletes of one client group that removed a stored value. */
+export interface ErasureRecord {
+  readonly client: string;
+  readonly deletes: readonly DeleteRecord[];
+  /** The node groups that may hold copies. `hasHeld` is set if a value that was to be deleted was found there. */
+  readonly copies: readonly {
+    readonly group: string;
+    readonly model: string;
+    readonly isReadable: boolean;
+    readonly hasHeld: boolean;
+  }[];
+}
+
+export interface DeleteRecord {
+  readonly key: Json;
+  /** When the client received the acknowledgement. */
+  readonly at: Instant;
+  /** The last period after `at` in which a node held a deleted value. It is open if it lasted until the run ended. */
+  readonly last:
+    | { readonly node: string; readonly from: Instant; readonly to: Instant; readonly isOpen: boolean }
+    | undefined;
+}

@@ -81,6 +81,7 @@ export type {
   AdminRequest,
   AnyModel,
   Assumptions,
+  Entries,
   Gauge,
   Handled,
   Handler,
@@ -92,6 +93,7 @@ export type {
   ParamsCheck,
   Resource,
   Router,
+  StoredEntry,
 } from './model.js';
 export { defineModel, OWN_QUEUE } from './model.js';
 export type { Monitor, MonitoredGroup, RecordMeasure, Violation } from './monitor.js';

@@ -226,6 +226,22 @@ export interface Gauge<T extends ModelTypes, P extends ParamsSpec = T['params']>
   exists?(params: SettingsOf<P>): boolean;
 }
 
+/** The value of a key at one node. `expiresIn` is the time in ns for which the node will serve it, if that is limited. */
+export interface StoredEntry {
+  readonly value: Json;
+  readonly expiresIn?: number;
+}
+
+/** Access by key to the records of clients that a node holds. */
+export interface Entries<State, Params = unknown> {
+  /** Returns the node's own copy, for the expectation `erasure`. Siblings are returned as a list. It must change nothing. */
+  get(state: State, key: Json, ctx: Pick<Context<ModelTypes>, 'disk'>): StoredEntry | undefined;
+  /** Whether `get` is meaningful with these parameters. By default it always is. */
+  isReadable?(params: Params): boolean;
+  /** The number of entries in memory. Each uses `runtime.memory.perEntry`, or else the parameter `valueSize`. */
+  count?(state: State): number;
+}
+
 /** One handler for each kind of message. */
 export type Handlers<T extends ModelTypes> = {
   readonly [K in MessagesOf<T>['kind']]: Handler<T, Extract<MessagesOf<T>, { readonly kind: K }>>;
@@ -360,6 +376,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly admin?: readonly AdminRequest[];
   /** Returns the data that clients could read at this node, as JSON. Replicas with equal contents have converged. */
   readonly contents?: (state: T['state']) => unknown;
+  /** Like `contents`, but for one key at a time. `none` declares that a store or cache holds no records of clients. */
+  readonly entries?: Entries<T['state'], SettingsOf<P>> | 'none';
   /** Returns the nodes that currently hold a replica, by default all. Spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
   /** The number of replicas that must reach each other for all operations to succeed. Reports say when fewer did. */

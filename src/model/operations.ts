@@ -6,6 +6,9 @@ export type DeclaredOperations = Readonly<Record<string, 'read' | 'write'>>;
 /** The standard names of operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 
+/** The operation with which clients delete a record. A store without it receives a write, whose value is the tombstone. */
+export const DELETE = 'delete';
+
 /** The meaning of operation names in one scenario. */
 export class OperationKinds {
   /** All operations without side effects: the standard names, followed by the declared ones. */

@@ -12,7 +12,7 @@ import type { Read } from '../language/problem.js';
 export type AmountKind = 'cpu' | 'memory';
 
 const IN_RESOURCES = /^nodes\.[^.]+\.resources\b.*\b(cpu|memory)\W*$/;
-const IN_RUNTIME = /^nodes\.[^.]+\.runtime\b.*\b(base|perRequest|perWaiting|heap|allocation)\W*$/;
+const IN_RUNTIME = /^nodes\.[^.]+\.runtime\b.*\b(base|perRequest|perWaiting|perEntry|heap|allocation)\W*$/;
 
 /** @param before the text in front of the number, if the value is a mapping such as `{ cpu: 500m }` */
 export function amountKindAt(path: string, before = ''): AmountKind | undefined {

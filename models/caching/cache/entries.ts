@@ -43,6 +43,7 @@ function put(
 ): void {
   const isNegative = !result.ok || result.value === null;
   const ttl = isNegative ? Math.min(maxTtl, ctx.params.negativeTtl) : maxTtl;
-  if (ttl > 0) entries.set(name, { result, took, storedAt: ctx.monotonicClock() }, { ttl });
-  else entries.delete(name);
+  if (ttl <= 0) entries.delete(name);
+  else if (!entries.set(name, { result, took, storedAt: ctx.monotonicClock() }, { ttl }))
+    ctx.count('refused');
 }

@@ -8,7 +8,7 @@ import type {
   Request,
   RequestSpec,
 } from '../../../src/model/index.js';
-import { cacheTraits } from '../plain-ratio.js';
+import { cacheTraits, hasPlainRatio } from '../plain-ratio.js';
 import { applyChange, fill } from './entries.js';
 import { measures } from './params.js';
 import { fetch, readThrough, shared } from './read.js';
@@ -50,13 +50,25 @@ export const handlers: Handlers = {
 
 export const commonCacheFields: Pick<
   Model<Caching>,
-  'source' | 'measures' | 'sometimes' | 'monitor' | 'traits'
+  'source' | 'measures' | 'sometimes' | 'monitor' | 'traits' | 'entries'
 > = {
   source:
     'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, §2 to §4; Vattani, Chierichetti and Lowenstein, ' +
     'Optimal Probabilistic Cache Stampede Prevention, VLDB 2015',
   measures,
   traits: cacheTraits(),
+  entries: {
+    get({ entries, unflushed }, key) {
+      const name = entryNameOf(key);
+      const buffered = unflushed?.get(name);
+      if (buffered !== undefined) return { value: buffered.request.value ?? null };
+      const entry = entries.inspect(name);
+      return entry?.value.result.ok ? { ...entry, value: entry.value.result.value } : undefined;
+    },
+    // With versioned keys, another group knows which entry is current.
+    isReadable: (params) => !hasPlainRatio(params) && params.invalidation !== 'versioned-keys',
+    count: ({ entries }) => entries.count(),
+  },
   sometimes: ({ leases }) => ['a read hits', leases && 'a fill has lost its lease'],
   monitor(group) {
     const buffers = new Map<NodeId, State['unflushed']>();

@@ -12,7 +12,7 @@ import {
 } from '../../../src/model/index.js';
 import { withCapacity } from '../../kit/capacity.js';
 import { fencedBy } from '../../kit/fencing.js';
-import { entriesOf, isSameOperation, OPERATIONS } from '../../kit/key-value.js';
+import { entriesOf, isSameOperation, machineEntries, OPERATIONS } from '../../kit/key-value.js';
 import { leaderSelectors } from '../../kit/leaders.js';
 import { majorityOf } from '../../kit/majority.js';
 import { measureElections } from '../../kit/raft/monitor/measures.js';
@@ -48,6 +48,7 @@ export function replicatedStore<T extends Monitored>(
     traits: [fencedBy('fencing'), electsLeader(true)],
     rules: ['agreement'],
     selectors: leaderSelectors(term),
+    entries: machineEntries,
     contents: ({ machine }: Replica) => entriesOf(machine),
     quorum: (_, replicas) => majorityOf(replicas),
     monitor,

@@ -3,7 +3,8 @@
  *
  * The result is `undefined` unless every node stores every key, because contents otherwise differ by design.
  */
-import type { Json } from '../../../src/model/index.js';
+import type { Entries, Json } from '../../../src/model/index.js';
+import { lookUp } from './store.js';
 import type { State } from './types.js';
 import { liveValues } from './versions.js';
 
@@ -15,3 +16,9 @@ export function contents(state: State): readonly (readonly [Json, readonly Json[
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([slot, values]) => [JSON.parse(slot) as Json, values]);
 }
+
+/** A node also serves the hints that it keeps for others. */
+export const entries: Entries<State> = {
+  get: (state, key) => ({ value: liveValues(lookUp(state, JSON.stringify(key))) }),
+  count: (state) => state.entries.size + state.hints.size,
+};

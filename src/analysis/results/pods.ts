@@ -12,6 +12,10 @@ const kill = record('The end of a process.', {
   requests: count('The requests, records and jobs that it held. They are counted only if they use memory.'),
   held_bytes: number('The memory of these.'),
   leaked_bytes: number('The memory that it had leaked.'),
+  entries: record('Present if the entries of a cache or store used memory.', {
+    count: count('Their number.'),
+    bytes: number('Their memory.'),
+  }).exactOptional(),
   connections: record('Present if it held connections.', {
     count: count('Their number, including sessions.'),
     bytes: number('Their memory.'),

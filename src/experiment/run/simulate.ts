@@ -57,6 +57,7 @@ import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
+import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
 import { missCounters } from './simulate/hopeless.js';
 import { momentsOf } from './simulate/moments.js';
 import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
@@ -136,7 +137,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
   const control = deploy(world, scenario, models);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
-  const recording = { needs, sliced, faultySince };
+  const recording = { needs, sliced, faultySince, deletes: watchDeletes(world, scenario) };
   const { clients, live, byClass } = addClientGroups(world, scenario, options, recording);
   const endSampling = sampleMeasures(world, scenario, needs);
   sliced?.measures(world.measures);
@@ -152,7 +153,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   endSampling?.();
   const { audits, counters, pods, resources, pauses, sessions, moving } = endMeasuring(world, options.seed);
   awaitResponses(scenario, { driver, clients, stations, sessions });
-  const sampled = driver.finish();
+  const sampled = { ...awaitErasure(recording.deletes, scenario, driver), ...driver.finish() };
   const schedules = endWork(world, scheduledRuns);
   const deployments = control.records();
 
@@ -275,6 +276,7 @@ interface Recording {
   readonly needs: ReturnType<typeof needsOf>;
   readonly sliced: ReturnType<typeof createSliceRecorder>;
   readonly faultySince: FaultPlan['activeSince'] | undefined;
+  readonly deletes: readonly WatchedDeletes[];
 }
 
 /** Adds the client groups. Operations that no history keeps are counted in `live`, and by class of key in `byClass`. */
@@ -282,7 +284,7 @@ function addClientGroups(
   world: World,
   scenario: Scenario,
   options: SimulateOptions,
-  { needs, sliced, faultySince }: Recording,
+  { needs, sliced, faultySince, deletes }: Recording,
 ) {
   const positions = { next: 0 };
   let sessions = 0;
@@ -316,7 +318,7 @@ function addClientGroups(
     return addClients(
       world,
       active,
-      recorder,
+      withDeletes(recorder, name, deletes),
       () => sessions++,
       keyspaces.get(group.target),
       needs.measures.get(name),

@@ -118,7 +118,8 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
   const expect = requirementsOf(scenario).filter(
     (each) =>
       !['recovers', 'rto', 'rpo'].includes(each.kind) &&
-      !hasEnded(groupOf(each)) &&
+      // A deleted value can return after its clients have ended.
+      (each.kind === 'erasure' || !hasEnded(groupOf(each))) &&
       !(each.kind === 'cost' && isBilledInCycles),
   );
   const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario)), duration: end };

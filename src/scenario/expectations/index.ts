@@ -28,6 +28,7 @@ import { type Bound, evaluateBound } from './bound.js';
 import { noCollapse, stable } from './collapse.js';
 import { converges } from './converges.js';
 import { cost } from './cost.js';
+import { erasure } from './erasure.js';
 import { eventually } from './eventually.js';
 import { GROUP_METRICS, readGroupMetric } from './group-metrics.js';
 import { HISTORY_EXPECTATIONS, linearizable } from './history-keywords.js';
@@ -59,6 +60,7 @@ const BUILT_IN = [
   ...ISOLATION_EXPECTATIONS,
   ...SCRIPT_EXPECTATIONS,
   staleness,
+  erasure,
   progress,
   converges,
   eventually,

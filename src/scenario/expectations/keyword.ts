@@ -42,6 +42,7 @@ export type EvidenceRecord = Pick<
   | 'violations'
   | 'rules'
   | 'unmet'
+  | 'erasures'
   | 'measures'
   | 'counters'
   | 'endedAt'

@@ -5,7 +5,7 @@ import { join, readFields, received, type Section } from '../../language/section
 import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Group } from '../../sim/declared-groups.js';
-import { type Leak, type MemoryUse, memoryUseFields } from '../../sim/pods/memory-use.js';
+import { entryCounterOf, type Leak, type MemoryUse, memoryUseFields } from '../../sim/pods/memory-use.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import { reportNoEffect } from './no-effect.js';
 
@@ -27,7 +27,7 @@ export function readMemoryUse(
   }: { readonly model: AnyModel; readonly hasThreads: boolean; readonly limit: number | undefined },
 ): MemoryUse {
   const read = readFields(context, node, path, memoryUseFields, node.offset);
-  const { base = 0, perRequest = 0, perWaiting, leak } = read.values;
+  const { base = 0, perRequest = 0, perWaiting, perEntry, leak } = read.values;
   const report = (key: 'base' | 'perWaiting', expected: string, hint: string) =>
     context.report(read.node(key)!, join(path, key), { expected, received: received(read.node(key)!), hint });
   if (hostsNodes.of(model) !== undefined)
@@ -50,6 +50,12 @@ export function readMemoryUse(
     report('base', 'at least 1Mi', 'a number without a unit is in bytes; write it as in 128Mi');
   if (model.program !== undefined)
     reportNoEffect(context, read.node('perRequest'), join(path, 'perRequest'), NOT_COUNTED);
+  if (entryCounterOf(model) === undefined)
+    reportNoEffect(context, read.node('perEntry'), join(path, 'perEntry'), {
+      needs: 'a cache or store that counts its entries, such as caching/cache or database',
+      hint: `${model.name} counts none; include its data in base`,
+      causes: [],
+    });
   if (!hasThreads)
     reportNoEffect(context, read.node('perWaiting'), join(path, 'perWaiting'), {
       needs: 'a model with threads, such as service',
@@ -59,7 +65,13 @@ export function readMemoryUse(
   else if (perWaiting !== undefined && perWaiting > perRequest)
     report('perWaiting', 'at most perRequest', 'perRequest is the whole memory of a running request');
   checkLeak(context, read.node('leak'), join(path, 'leak'), leak, model);
-  return { base, perRequest, ...(perWaiting !== undefined && { perWaiting }), leak };
+  return {
+    base,
+    perRequest,
+    ...(perWaiting !== undefined && { perWaiting }),
+    ...(perEntry !== undefined && { perEntry }),
+    leak,
+  };
 }
 
 const BASE_MIN = 1024 * 1024;

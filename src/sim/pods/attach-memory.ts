@@ -7,12 +7,14 @@ import { SECOND } from '../../kernel/time.js';
 import { scalable } from '../../model/control-plane.js';
 import type { Defects } from '../deployments/defects.js';
 import type { Group, Node } from '../world/node.js';
+import { watchSteps } from '../world/step-watch.js';
 import type { World } from '../world/world.js';
 import type { GroupHeaps } from './group-heaps.js';
 import { Headroom } from './headroom.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
 import { MemoryUsage } from './memory-usage.js';
+import { bytesPerEntry, entryCounterOf, type MemoryUse } from './memory-use.js';
 import { type PodSpec, THREADS } from './resources.js';
 import { Restarts } from './restarts.js';
 
@@ -63,6 +65,7 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
     node.memory = memory;
     return { node, memory };
   });
+  countEntries(world, group, use);
   world.podRecorders.push((seed) => {
     for (const { memory } of all) memory.advance();
     for (const { node } of all) node.gc?.reportPause();
@@ -89,6 +92,16 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
       ...(heaps && { pauses: heaps.pauses }),
       ...(limit < Infinity && { resource: usage.resource(group.name, limit) }),
     };
+  });
+}
+
+function countEntries({ nodes }: World, group: Group, use: MemoryUse): void {
+  const bytes = bytesPerEntry(use, group.model!, nodes[group.members[0]!]!.ctx.params);
+  if (bytes === 0) return;
+  const countOf = entryCounterOf(group.model!)!;
+  watchSteps(group, (id) => {
+    const { state, memory } = nodes[id]!;
+    if (state !== undefined) (memory as Memory).setEntries(countOf(state), bytes);
   });
 }
 

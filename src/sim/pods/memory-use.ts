@@ -4,6 +4,7 @@ import { fail, ok } from '../../language/expression.js';
 import { field } from '../../language/field.js';
 import { printMemory, readMemory } from '../../language/pod-quantity.js';
 import type { Read } from '../../language/problem.js';
+import type { AnyModel } from '../../model/model.js';
 
 /** Memory that the process never frees. */
 export interface Leak {
@@ -18,8 +19,21 @@ export interface MemoryUse {
   readonly perRequest: number;
   /** Replaces `perRequest` for work that holds no thread. It is at most `perRequest`. */
   readonly perWaiting?: number;
+  /** For each entry of a cache or store; see {@link bytesPerEntry}. */
+  readonly perEntry?: number;
   readonly leak: Leak | undefined;
 }
+
+/** The function with which a model counts the entries of a node, if it has one. */
+export const entryCounterOf = ({ entries }: AnyModel) => (entries === 'none' ? undefined : entries?.count);
+
+/** The memory of one entry. It is 0 for a model that counts no entries. */
+export const bytesPerEntry = (
+  { perEntry }: MemoryUse,
+  model: AnyModel,
+  { valueSize }: Readonly<Record<string, unknown>>,
+): number =>
+  entryCounterOf(model) === undefined ? 0 : (perEntry ?? (typeof valueSize === 'number' ? valueSize : 0));
 
 /** The share of `perRequest` that waiting work uses. */
 export const waitingShareOf = ({ perRequest, perWaiting = perRequest }: MemoryUse): number =>
@@ -62,14 +76,18 @@ export const memoryUseFields = {
   perWaiting: memoryField(
     'The memory for each request, record or scheduled job that waits for one of the `threads`, in place of `perRequest`. With 0, only running work uses memory, so a concurrency limit or semaphore bounds it. The default is `perRequest`.',
   ).optional(),
+  perEntry: memoryField(
+    'The memory for each distinct key that a cache or store holds, such as a time series of a metric with high cardinality. The default is the parameter `valueSize`, or 0 for a model without it.',
+  ).optional(),
   leak: leakField('Memory that is freed only when the process ends.'),
 };
 
 export const printLeak = (leak: Leak | undefined) => leak && `${printMemory(leak.bytes)}/${leak.per}`;
 
-export const printMemoryUse = ({ base, perRequest, perWaiting, leak }: MemoryUse) => ({
+export const printMemoryUse = ({ base, perRequest, perWaiting, perEntry, leak }: MemoryUse) => ({
   base: printMemory(base),
   perRequest: perRequest === 0 ? undefined : printMemory(perRequest),
   perWaiting: perWaiting === undefined ? undefined : printMemory(perWaiting),
+  perEntry: perEntry === undefined ? undefined : printMemory(perEntry),
   leak: printLeak(leak),
 });

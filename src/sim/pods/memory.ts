@@ -55,6 +55,7 @@ export class Memory implements NodeMemory {
   /** What lies outside the heap: the sum of the runtime's own memory and that of the connections. */
   private overhead = 0;
   private connections = { count: 0, bytes: 0 };
+  private entries = { count: 0, bytes: 0 };
   private residentHeap = 0;
   private leakPerNs = 0;
   private leakPerRequest = 0;
@@ -83,7 +84,7 @@ export class Memory implements NodeMemory {
   live(): number {
     if (!this.isRunning) return 0;
     const since = this.port.kernel.now - this.at;
-    return this.settings.base + this.heldBytes() + this.leaked + this.leakPerNs * since;
+    return this.settings.base + this.entries.bytes + this.heldBytes() + this.leaked + this.leakPerNs * since;
   }
 
   private waiting(): number {
@@ -118,6 +119,7 @@ export class Memory implements NodeMemory {
     this.isRunning = false;
     this.open = this.buffered = this.leaked = this.overhead = this.residentHeap = this.received = 0;
     this.connections = { count: 0, bytes: 0 };
+    this.entries = { count: 0, bytes: 0 };
     this.end = undefined;
     this.wakeAt(Infinity);
     this.updateHost();
@@ -159,6 +161,13 @@ export class Memory implements NodeMemory {
     this.advance();
     this.overhead += bytes - this.connections.bytes;
     this.connections = { count, bytes };
+    this.check();
+  }
+
+  setEntries(count: number, bytesEach: number): void {
+    if (!this.isRunning || count === this.entries.count) return;
+    this.advance();
+    this.entries = { count, bytes: count * bytesEach };
     this.check();
   }
 
@@ -214,6 +223,7 @@ export class Memory implements NodeMemory {
       requests: held_bytes > 0 ? requests : 0,
       held_bytes,
       leaked_bytes: Math.round(this.leaked),
+      ...(this.entries.bytes > 0 && { entries: this.entries }),
       ...(this.connections.bytes > 0 && { connections: this.connections }),
       ...(cause === 'limit' &&
         this.settings.heapLimit < Infinity && {
@@ -231,7 +241,7 @@ export class Memory implements NodeMemory {
     const { at, node, settings } = this;
     const rate = this.leakPerNs + (this.leakPerRequest * this.received) / Math.max(1, at - node.startedAt);
     if (!this.isRunning || rate === 0) return undefined;
-    const limit = Math.min(settings.limit - this.overhead, settings.heapLimit);
+    const limit = Math.min(settings.limit - this.overhead, settings.heapLimit) - this.entries.bytes;
     return { version: node.version, rate, exhaustedAt: at + (limit - settings.base - this.leaked) / rate };
   }
 

@@ -11,7 +11,7 @@ import type { Stream } from '../../kernel/random.js';
 import { keyPicker } from '../../language/keys/index.js';
 import { ownKey, unownedKey } from '../../language/keys/own.js';
 import type { RequestSpec } from '../../model/message.js';
-import type { OperationKinds } from '../../model/operations.js';
+import { DELETE, type OperationKinds } from '../../model/operations.js';
 import type { ClientGroup } from './client-group.js';
 
 /** Operations without a value; all others carry a unique one. */
@@ -20,7 +20,7 @@ const WITHOUT_VALUE = ['read', 'get', 'request', 'dequeue', 'generate', 'pop', '
 interface Kind {
   readonly f: string;
   readonly weight: number;
-  readonly value: 'none' | 'new' | 'seen and new';
+  readonly value: 'none' | 'new' | 'tombstone' | 'seen and new';
 }
 
 export class Mix {
@@ -42,7 +42,14 @@ export class Mix {
     this.kinds = mapped(group.operations, ({ f, weight }) => ({
       f,
       weight,
-      value: f === 'cas' ? 'seen and new' : WITHOUT_VALUE.includes(kinds.kindOf(f)) ? 'none' : 'new',
+      value:
+        f === 'cas'
+          ? 'seen and new'
+          : WITHOUT_VALUE.includes(kinds.kindOf(f))
+            ? 'none'
+            : f === DELETE
+              ? 'tombstone'
+              : 'new',
     }));
     this.compares = this.kinds.some(({ f }) => f === 'cas');
     this.draw = stream('operations');
@@ -56,6 +63,8 @@ export class Mix {
     const key = own ?? this.key();
     if (value === 'none') return { f, key, value: null };
     this.written++;
+    // A tombstone must differ from the values that other client groups write.
+    if (value === 'tombstone') return { f, key, value: -this.written };
     return { f, key, value: value === 'new' ? this.written : [this.lastSeen.get(key) ?? null, this.written] };
   }
 

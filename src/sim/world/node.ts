@@ -40,7 +40,7 @@ export interface Group {
   /** Whether its resources measure each operation separately. */
   readonly hasClasses: boolean;
   // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's state
-  readonly monitor: Monitor<any> | undefined;
+  monitor: Monitor<any> | undefined;
   /** How often each rule of the model was checked. */
   readonly checked: Readonly<Record<string, number>>;
   /** Effect of a crash on unsynced writes, unless the fault overrides it. */
@@ -88,7 +88,7 @@ export interface GroupRestarts {
   kill(
     node: Node,
     cause: Kill['cause'],
-    memory?: Pick<Kill, 'requests' | 'held_bytes' | 'leaked_bytes' | 'connections' | 'runtime'>,
+    memory?: Pick<Kill, 'requests' | 'held_bytes' | 'leaked_bytes' | 'entries' | 'connections' | 'runtime'>,
   ): void;
   /** Counts a process that has ended itself. `kill` includes this. */
   count(node: Node): void;
@@ -239,7 +239,7 @@ export interface NodeCpu {
 
 /** The memory of a node's process, in bytes. Implemented in `sim/pods/memory.ts`. */
 export interface NodeMemory {
-  /** The base, the memory of the work that the node holds, and what has leaked. It is 0 while the node is down. */
+  /** The base, the memory of the work and the entries that the node holds, and what has leaked. It is 0 while the node is down. */
   live(): number;
   /** The live bytes and the overhead, which together count against the limit. */
   used(): number;

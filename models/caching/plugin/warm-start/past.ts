@@ -26,6 +26,7 @@ export function pastOf(
   const uses = pastUses(usage, behaviour, steady, states.ends, span, createStreams(seed).named(name));
   return {
     ...(span > 0 && { replay: { from: -span, uses } }),
+    count: steady.count,
     recall({ space, key }, now, count, onEvicted) {
       const load = steady.loads.get(space)?.[firstAbove(states.ends, key)];
       if (load === undefined) return undefined;

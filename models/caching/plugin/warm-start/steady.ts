@@ -20,6 +20,8 @@ export interface Steady {
   lifetime(space: string): Lifetime;
   /** The idle time at which an entry is evicted for lack of space, or `Infinity` if the node never becomes full. */
   readonly characteristic: number;
+  /** The mean number of entries. */
+  count(): number;
   /** The number of entries that were used within `time`. */
   occupancy(time: number): number;
 }
@@ -152,11 +154,13 @@ function steadyOf(
     });
   const characteristic = solve(occupancy, entriesMax(settings));
   const rows: number[] = [];
+  let count: number | undefined;
   const rowAt = (row: number) => (rows[row] ??= occupancy(characteristic * (row / ROWS) * (row / ROWS)));
   return {
     loads,
     lifetime: (space) => lifetimeAt(space, characteristic),
     characteristic,
+    count: () => (count ??= Math.round(occupancy(Math.min(characteristic, TIME_MAX)))),
     occupancy(time) {
       const at = ROWS * Math.sqrt(time / characteristic);
       const row = Math.floor(at);

@@ -4,7 +4,7 @@ import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
 import type { Policy } from '../../../model/policy.js';
-import { waitingShareOf } from '../../../sim/pods/memory-use.js';
+import { bytesPerEntry, waitingShareOf } from '../../../sim/pods/memory-use.js';
 import { CORES, CPU_LIMIT, MEMORY, THREADS } from '../../../sim/pods/resources.js';
 import { atLeast, type Fetched, meanFetched, mixed, type Progress } from './fetched.js';
 import type { Member } from './groups.js';
@@ -198,6 +198,8 @@ export function useLimits(at: DemandPosition, time: number): void {
     use({ ...at, awaited: [] }, usage);
   if (gc !== undefined && memory.perRequest > 0)
     system.ignore('the growth of the heap under load', name, { resources: [MEMORY] });
+  if (bytesPerEntry(memory, visit.group.model!, stated!.params) > 0)
+    system.ignore('the memory of the entries', name, { resources: gc ? [MEMORY, HEAP] : [MEMORY] });
   if (memory.leak !== undefined)
     system.ignore('the leak', name, { resources: gc ? [MEMORY, HEAP] : [MEMORY] });
 }

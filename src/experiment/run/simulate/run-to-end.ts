@@ -32,7 +32,7 @@ const LISTENED_STEPS = 2000;
 const STEP_WITH_PROGRAMS = 10 * SECOND;
 
 /** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
-const WAIT_MAX = 10;
+export const WAIT_MAX = 10;
 /** After all operations have ended, the run waits for stations and for sessions that reconnect until this multiple of the duration. */
 const WAIT_MAX_WITH_STATIONS = 2;
 

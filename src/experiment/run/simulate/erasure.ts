@@ -1,0 +1,89 @@
+/** Finds the groups that may hold copies of deleted records, and continues a run until its deletes are decided. */
+import type { RunRecord } from '../../../analysis/run-record.js';
+import { cached } from '../../../kernel/cached.js';
+import { groupedBy } from '../../../kernel/collect.js';
+import { type Duration, END_OF_TIME } from '../../../kernel/time.js';
+import { forwards } from '../../../model/extensions.js';
+import type { AnyModel } from '../../../model/model.js';
+import { upstreamOf } from '../../../scenario/called-groups.js';
+import { visible } from '../../../scenario/read/params.js';
+import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { DeleteWatch } from '../../../sim/workload/deletes.js';
+import type { Recorder } from '../../../sim/workload/recorder.js';
+import type { World } from '../../../sim/world/world.js';
+import { type RunDriver, WAIT_MAX } from './run-to-end.js';
+
+export interface WatchedDeletes {
+  readonly watch: DeleteWatch;
+  /** The client groups that use the same data as the group that deletes, including that group. */
+  readonly sharing: readonly string[];
+  /** The longest bound on the erasure. */
+  readonly deadline: Duration;
+}
+
+export function watchDeletes(world: World, scenario: Scenario): readonly WatchedDeletes[] {
+  const { nodes, clients, expect, observe, duration } = scenario;
+  return boundsByClient(expect, observe).map(([client, bounds]) => {
+    const stores = nodes
+      .filter((group) => mayHoldCopies(group, world.groups.get(group.name)!.model!))
+      .map(({ name }) => {
+        const upstream = upstreamOf(scenario, name);
+        return { name, users: clients.flatMap((each) => (upstream.has(each.target) ? each.name : [])) };
+      });
+    const sharing = stores.flatMap(({ users }) => (users.includes(client) ? users : []));
+    // A group that no client reaches may still fetch data by itself.
+    const copies = stores
+      .filter(({ name, users }) =>
+        users.length > 0
+          ? users.some((each) => sharing.includes(each))
+          : world.groups.get(name)!.model!.kind !== undefined,
+      )
+      .map(({ name }) => world.groups.get(name)!);
+    const deadline = Math.max(...bounds.map(({ bound }) => bound));
+    return { watch: new DeleteWatch(world, client, copies, duration), sharing, deadline };
+  });
+}
+
+/** Returns a recorder that also reports the operations of a client group to the watches that need them. */
+export const withDeletes = (recorder: Recorder, client: string, all: readonly WatchedDeletes[]): Recorder =>
+  all.reduce(
+    (inner, { watch, sharing }) => (sharing.includes(client) ? watch.recording(client, inner) : inner),
+    recorder,
+  );
+
+/** Ends the watches when their deletes are decided, and returns what they have found. */
+export function awaitErasure(
+  all: readonly WatchedDeletes[],
+  scenario: Scenario,
+  driver: RunDriver,
+): Pick<RunRecord, 'erasures'> {
+  for (const each of all) awaitDeadline(each, scenario, driver);
+  return all.length === 0 ? {} : { erasures: all.map(({ watch }) => watch.record()) };
+}
+
+/**
+ * Continues the run to the deadline of its last delete, but at most for its duration, to see whether a value returns.
+ * It then goes on while a node holds a value that can still be erased in time.
+ */
+function awaitDeadline({ watch, deadline }: WatchedDeletes, { duration }: Scenario, driver: RunDriver): void {
+  const last = Math.min(watch.lastAt + deadline + 1, WAIT_MAX * duration, END_OF_TIME);
+  for (let until = watch.lastAt; until < last; ) {
+    until = Math.min(until + duration, last);
+    driver.runTo(until);
+    if (!watch.isAnyHeld()) return;
+  }
+}
+
+const boundsByClient = cached((expect: Scenario['expect'], observe: Scenario['observe']) => [
+  ...groupedBy(
+    [...expect, ...observe].flatMap((each) => (each.kind === 'erasure' ? each : [])),
+    ({ client }) => client,
+  ),
+]);
+
+/** A model that does not say what it is may store anything, unless it only passes requests on. */
+function mayHoldCopies({ params }: NodeGroup, model: AnyModel): boolean {
+  if (model.entries !== undefined) return model.entries !== 'none';
+  const kind = typeof model.kind === 'function' ? model.kind(visible(params)) : model.kind;
+  return kind === undefined ? forwards.of(model) === undefined : kind === 'store' || kind === 'cache';
+}

@@ -1,0 +1,19 @@
+/** Follows the state of a group's nodes through its monitor, so that groups which nobody watches pay nothing. */
+import type { NodeId } from '../../model/message.js';
+import type { Group } from './node.js';
+
+/** Calls `onStep` after a member has started, has run a handler or a step of a process, or has crashed. */
+export function watchSteps(group: Group, onStep: (node: NodeId) => void): void {
+  group.monitor ??= { after: () => undefined };
+  const { monitor } = group;
+  const after = monitor.after?.bind(monitor);
+  const crashed = monitor.crashed?.bind(monitor);
+  monitor.after = (node, state, now) => {
+    onStep(node);
+    return after?.(node, state, now);
+  };
+  monitor.crashed = (node, now) => {
+    onStep(node);
+    crashed?.(node, now);
+  };
+}
