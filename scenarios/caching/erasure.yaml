@@ -12,7 +12,7 @@
 #     foretell hunt scenarios/caching/erasure.yaml --set "tombstones=only in the cache"
 name: Erasure of a deleted record
 question: Is a deleted record gone from every copy within the deadline, and does it stay gone?
-duration: 4s
+duration: 1s
 operations: { delete: write } # The database overwrites the record with a tombstone.
 nodes:
   api:
@@ -23,19 +23,16 @@ nodes:
         write: [ call db, call cache.invalidate ]
   cache: { model: caching/cache, params: { start: cold, holdOff: 100ms } }
   db: { model: database, params: { outbox: poll, pollEvery: 200ms, upstream: changes } }
-  changes: { model: messaging/queue, params: { consumers: index, prefetch: 10, visibilityTimeout: 500ms } }
+  changes: { model: messaging/queue, params: { consumers: index, prefetch: 10, backoff: 500ms } }
   index: { model: messaging/read-model, params: { upstream: db } }
 network: { latency: 1ms }
-clients:
-  users:
-    target: api
-    until: 2s # Later writes would overwrite a record that has come back.
-    arrivals: poisson(50/s)
-    operations: { read: 50%, write: 25%, delete: 25% }
-    keys: uniform(10)
-    timeout: 1s
+clients: # The authors stop first, because later writes would overwrite a record that has come back.
+  authors: { target: api, until: 300ms, arrivals: poisson(100/s), operations: { write: 100% }, timeout: 1s }
+  users: { target: api, from: 300ms, until: 600ms, arrivals: poisson(100/s), operations: { read: 60%, delete: 40% }, timeout: 1s }
 expect:
-  - erasure(users) < 30s
+  - erasure(users) < 5s
+hunt: # Crashes are left out, because they empty the cache and so hide the problem.
+  { workload: as-is, network: as-is, targets: [ cache, index ], kinds: [ delay, degrade, fail ] }
 sweep:
   tombstones:
     in both: {}

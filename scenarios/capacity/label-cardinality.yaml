@@ -2,7 +2,7 @@
 #
 # A metrics server keeps every active time series in memory. Here a key stands for one value of a label, with the 100 series of
 # its histograms. Prometheus was measured at 2.6 kB of resident memory per series, so a key takes 260 kB. A series is dropped a
-# minute after its last sample. (Prometheus keeps it for hours, so a lower rate of new users has the same effect there.)
+# minute after its last sample. Prometheus keeps it longer, so there a lower rate of new users has the same effect.
 #
 # The 200 routes need 52 MB. At 30 s, a release adds a label with the user id. Of 20,000 users, 20,000 × (1 − e^−0.3) = 5,184 are
 # active within a minute, which needs another 1.35 GB. The server is killed at 3,324 keys. A budget of 2,500 keys keeps it

@@ -1,4 +1,5 @@
 /** Finds the model of a node group among the families of a scenario. */
+import { cached } from '../kernel/cached.js';
 import type { AnyModel } from '../model/model.js';
 import type { NodeGroup, Scenario } from './scenario.js';
 
@@ -6,4 +7,6 @@ import type { NodeGroup, Scenario } from './scenario.js';
 export const modelOf = (
   { families }: Pick<Scenario, 'families'>,
   group: NodeGroup | undefined,
-): AnyModel | undefined => families.flatMap(({ models }) => models).find(({ name }) => name === group?.model);
+): AnyModel | undefined => modelsIn(families).find(({ name }) => name === group?.model);
+
+const modelsIn = cached((families: Scenario['families']) => families.flatMap(({ models }) => models));

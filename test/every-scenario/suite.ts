@@ -108,6 +108,8 @@ const BEGIN_BADLY = [
   'releases/new-store.yaml',
   'caching/cold-restart.yaml',
   'capacity/live-heap.yaml',
+  'capacity/label-cardinality.yaml',
+  'capacity/tail-sampler.yaml',
   'coordination/lease-length.yaml',
   'messaging/search-freshness.yaml',
   'messaging/search-refresh.yaml',

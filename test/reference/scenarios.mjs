@@ -14,7 +14,7 @@ const TOPICS = {
   scaling: ['Autoscaling and cost', 'autoscaling', 'serverless', 'cost'],
   releases: ['Releases and alerts', 'rollouts', 'alerts'],
   regions: ['Zones and regions', 'zones-and-regions', 'global-routing', 'disaster-recovery'],
-  caching: ['Caches', 'caches', 'size-a-cache'],
+  caching: ['Caches', 'caches', 'size-a-cache', 'erasure'],
   cdn: ['HTTP proxies and CDNs', 'http-proxies'],
   databases: ['Databases', 'databases'],
   storage: ['Storage engines', 'storage-engines'],
@@ -44,6 +44,7 @@ const SYSTEMS = {
   'Rate limiter': ['overload/rate-limits', 'overload/ten-nodes', 'overload/store-gone'],
   'Distributed cache': ['caching/cold-restart', 'caching/stampede', 'caching/normal-day'],
   Payments: ['services/charged-twice', 'transactions/idempotency-keys', 'messaging/outbox'],
+  Telemetry: ['capacity/label-cardinality', 'capacity/tail-sampler'],
   'Ad serving': ['capacity/ad-serving'],
 };
 

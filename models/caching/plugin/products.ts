@@ -126,4 +126,37 @@ origin:
 issuer:
   model: database`,
   },
+  {
+    names: ['telemetry', 'cardinality', 'tsdb'],
+    model: 'caching/cache',
+    about:
+      'The memory of a metrics server such as Prometheus, with one key for each active time series. Let clients send `write`, with as many `keys` as there are combinations of labels, and expect `restarts(metrics) <= 0`. See scenarios/capacity/label-cardinality.yaml.',
+    approximation:
+      'Only the resident memory per series was measured. Queries and the storage of samples are left out.',
+    snippet: `metrics:
+  model: caching/cache
+  resources: { limits: { memory: 1Gi } }
+  runtime: { memory: { base: 200Mi, perEntry: 2600 } }
+  # A limited capacity is a budget that drops new series.
+  params: { start: cold, ttl: 2h, capacity: unlimited, eviction: redis-noeviction }`,
+  },
+  {
+    names: ['erasure', 'gdpr', 'delete', 'tombstone'],
+    model: 'caching/cache',
+    about:
+      'Deletes that must reach a database and a cache. Let clients send `read`, `write` and `delete`, and expect `erasure(users) < 5s`. See docs/how-to/erasure.md and scenarios/caching/erasure.yaml.',
+    approximation: 'Logs, queues and backups are not searched for the deleted value.',
+    snippet: `api:
+  model: service
+  params:
+    operations:
+      read: [ call cache, if missing: [ call db, call cache.fill ] ]
+      write: [ call db, call cache.invalidate ]
+      delete: [ call db.write, call cache.invalidate ]
+cache:
+  model: caching/cache
+  params: { holdOff: 1s } # a tombstone that refuses late fills
+db:
+  model: database`,
+  },
 ];

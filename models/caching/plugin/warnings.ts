@@ -25,8 +25,9 @@ export const cacheWarnings: WarningCheck = (scenario, { runs }) =>
         ({ kind, nodes }) =>
           (kind === 'crash' || kind === 'outage') && nodes.some((node) => node.split('/')[0] === name),
       );
+    const hasOtherUse = carriesPushes(scenario, group) || group.runtime?.memory?.perEntry !== undefined;
     if (windows.every(({ count }) => count === 0))
-      return 'cachedOperations' in params && !hasCrashed && !carriesPushes(scenario, group)
+      return 'cachedOperations' in params && !hasCrashed && !hasOtherUse
         ? { kind: 'unused cache', group: name }
         : [];
     if (isPlain(group)) return hasCrashed ? { kind: 'fixed hit ratio', group: name } : [];

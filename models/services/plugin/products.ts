@@ -57,4 +57,35 @@ db:
   model: database
   params: { cores: 4, service: 1ms, servicePerItem: 50us }`,
   },
+  {
+    names: ['telemetry', 'opentelemetry', 'tail-sampling'],
+    model: 'service',
+    about:
+      'A tail sampler that holds each trace until its decision. `threads` is the size of its buffer, and a rejected request is a lost trace. See scenarios/capacity/tail-sampler.yaml.',
+    approximation:
+      'No collector was measured. A full buffer drops the newest trace, whereas a collector may drop the oldest.',
+    snippet: `sampler:
+  model: service
+  runtime: { memory: { base: 100Mi, perRequest: 100Ki } }
+  params: { threads: 2000, queueLimit: 0, operations: [ wait 10s ] }`,
+  },
+  {
+    names: ['vector', 'vector-search', 'hybrid-search', 'rag'],
+    model: 'service',
+    about:
+      'A vector search with batched embedding, shards and a deadline. `degraded(users) < 1%` bounds the share of partial results. scenarios/designs/hybrid-search.yaml adds a keyword index and a reranker.',
+    approximation:
+      'No index was measured, and recall is not simulated. A core stands for one replica of a shard.',
+    snippet: `api:
+  model: service
+  params: { operations: [ call embedder, call every vectors ] }
+  calls: { vectors: { timeout: 80ms, fallback: value(null) } }
+embedder:
+  model: service
+  params: { operations: [ batch(size=16): [ wait 8ms + 0.5ms per item ] ] }
+vectors:
+  model: service
+  count: 8
+  params: { cores: 3, operations: [ compute exponential(10ms) ] }`,
+  },
 ];

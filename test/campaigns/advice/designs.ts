@@ -30,6 +30,11 @@ export const FAILURES: Readonly<Record<string, Readonly<Record<string, Overrides
     'small pool': { 'nodes.sync.calls.blocks.limit': 'pool(4)' },
     'last write wins': { 'nodes.sync.params.operations.cas': '[call blocks.put, call metadata.write]' },
   },
+  'hybrid-search': {
+    'two replicas': { 'nodes.vectors.params.cores': '2' },
+    'short deadline': { 'nodes.api.calls.vectors.timeout': '40ms' },
+    'no batches': { 'nodes.embedder.params.operations': '[batch(size=1): [wait 8ms + 0.5ms per item]]' },
+  },
   'job-scheduler': {
     'low prefetch': { 'nodes.jobs.params.prefetch': '4' },
     'longer jobs': { 'nodes.workers.params.operations': '["wait lognormal(mean=2s, sd=1s)"]' },

@@ -21,7 +21,12 @@ const beside = (name: string, own: object, missRatio: number): Part => ({
           params: { operations },
           calls: { ...patient(cache), ...patient(next.group) },
         },
-        [cache]: { model: 'caching/cache', params, calls: patient(store) },
+        [cache]: {
+          model: 'caching/cache',
+          params,
+          calls: patient(store),
+          runtime: { memory: { base: '100Mi', perEntry: '1Ki' } },
+        },
         [store]: serviceOf(FETCH),
       },
       latency: site.roundTrip + work + missRatio * (site.roundTrip + FETCH) + next.latency,

@@ -64,8 +64,9 @@ function plausibleKill(uses: Uses, scenario: Scenario): ExpectationReason | unde
       ? []
       : { of, limit_bytes, peaks: courses.map((each) => each!.peaks.slice(first)) };
   });
-  // A cap on the work bounds neither garbage nor the memory of connections.
-  const hasOtherUse = memory.heap !== undefined || own.connections !== undefined;
+  const hasEntries = (own.runtime?.memory?.perEntry ?? own.params.valueSize ?? 0) !== 0;
+  // A cap on the work bounds neither garbage nor the memory of connections and entries.
+  const hasOtherUse = memory.heap !== undefined || own.connections !== undefined || hasEntries;
   const bySpread = limits.find(
     ({ of, peaks, limit_bytes }) =>
       (!hasCap || (of === 'memory' && hasOtherUse)) && mayExceed(peaks, limit_bytes),

@@ -1,0 +1,168 @@
+/** The expectation `erasure`, against times that follow from the schedule of each case. */
+import { describe, expect, test } from 'vitest';
+import { decided } from '../../support/decided.js';
+import { evaluated, parsed } from '../../support/evaluated.js';
+import { hunted } from '../../support/hunted.js';
+import { S } from '../../support/scenario.js';
+import type { Settings } from '../../support/small-scenario.js';
+
+/** The key is written at 1 s, cached at 2 s and deleted at 2.1 s. Messages and work take almost no time. */
+const ONE_KEY = `
+duration: 4s
+nodes:
+  api:
+    model: service
+    params:
+      operations:
+        read: [ call cache, if missing: [ call db, call cache.fill ] ]
+        write: [ call db ]
+        delete: [ call db.write, call cache.invalidate ]
+  cache: { model: caching/cache, params: { start: cold } }
+  db: { model: database }
+network: { latency: 10us }
+clients:
+  author: { target: api, arrivals: 'trace([1s])', operations: { write: 100% }, keys: uniform(1) }
+  reader: { target: api, arrivals: 'trace([2s])', operations: { read: 100% }, keys: uniform(1) }
+  users: { target: api, arrivals: 'trace([2.1s])', operations: { delete: 100% }, keys: uniform(1) }
+expect: [ erasure(users) < 10s ]
+`;
+const TTL = 'nodes.cache.params.ttl';
+const FORGOTTEN = { 'nodes.api.params.operations.delete': '[call db.write]' };
+const LATE_FILL = { faults: '[{ at: 2s, for: 300ms, hold-next: cache, message: fill }]' };
+
+const erasureOf = (settings: Settings = {}) => evaluated(ONE_KEY, settings).evaluations[0]!;
+
+describe('the time of erasure', () => {
+  test('is zero if every copy is removed before the acknowledgement', () => {
+    expect(erasureOf()).toMatchObject({ verdict: 'pass', value: 0, checked: 1, untested: [] });
+  });
+
+  test.each(['2.2s', '4s', '60s'])('is the rest of the time to live, in a run of %s', (duration) => {
+    const { verdict, value } = erasureOf({ ...FORGOTTEN, [TTL]: '7s', duration });
+    expect([verdict, value! / S]).toEqual(['pass', expect.closeTo(2 + 7 - 2.1, 2)]);
+    expect(erasureOf({ ...FORGOTTEN, [TTL]: '10.2s', duration }).verdict).toBe('fail');
+  });
+
+  test('includes the return of a value, which a tombstone prevents', () => {
+    expect(erasureOf({ ...LATE_FILL, [TTL]: '1s' }).value! / S).toBeCloseTo(2.3 + 1 - 2.1, 2);
+    expect(erasureOf(LATE_FILL)).toMatchObject({ verdict: 'fail', isLowerBound: true });
+    expect(erasureOf({ ...LATE_FILL, 'nodes.cache.params.holdOff': '1s' })).toMatchObject({
+      verdict: 'pass',
+      value: 0,
+    });
+  });
+
+  test('ends when a crash empties the cache', () => {
+    expect(erasureOf({ ...FORGOTTEN, faults: '[{ at: 3s, crash: cache }]' }).value! / S).toBeCloseTo(0.9, 2);
+  });
+
+  test('is close to the time to live with more keys than one step looks up', () => {
+    const busy = ['author', 'reader', 'users'].flatMap((name) => [
+      [`clients.${name}.arrivals`, 'poisson(80/s)'],
+      [`clients.${name}.keys`, 'uniform(80)'],
+    ]);
+    const { value, checked } = erasureOf({
+      ...FORGOTTEN,
+      ...Object.fromEntries(busy),
+      [TTL]: '1s',
+      duration: '2s',
+    });
+    expect(checked).toBeGreaterThan(45);
+    expect(value! / S).toBeCloseTo(1, 1);
+  });
+
+  test.each([
+    ['database', '{ replication: async }'],
+    ['consensus/raft', '{}'],
+    ['replication/leader-follower', '{}'],
+    ['replication/leaderless', '{}'],
+    ['replication/multi-leader', '{}'],
+  ])('lasts while a replica of %s is cut off', (model, params) => {
+    const { verdict, checked } = erasureOf({
+      'nodes.db': `{ model: ${model}, count: 3, params: ${params} }`,
+      'nodes.api.calls.db': '{ timeout: 300ms, attempts: 10, backoff: constant(100ms) }',
+      'clients.users.timeout': '5s',
+      faults: '[{ at: 2.05s, partition: isolate(db/3) }]',
+      expect: '[erasure(users) < 2s]',
+    });
+    expect([verdict, checked]).toEqual(['fail', 1]);
+  });
+
+  test.each(['replication/chain', 'partitioning/sharded-store', 'consensus/vr', 'transactions/store'])(
+    'is measured in %s',
+    (model) => {
+      const db = { 'nodes.db': `{ model: ${model}, count: 4 }` };
+      expect(erasureOf(db)).toMatchObject({ verdict: 'pass', untested: [] });
+      expect(
+        erasureOf({ ...db, 'nodes.api.params.operations.delete': '[call cache.invalidate]' }).verdict,
+      ).toBe('fail');
+    },
+  );
+
+  test('is the delay of a projection', () => {
+    const { value } = erasureOf({
+      'nodes.events': '{ model: streaming/log }',
+      'nodes.view': '{ model: streaming/projection, params: { upstream: events, apply: 500ms } }',
+      'nodes.db.params': '{ outbox: cdc, upstream: events }',
+    });
+    expect(value! / S).toBeCloseTo(0.5, 1);
+  });
+});
+
+describe('erasure does not pass', () => {
+  test('if no delete removed a stored value', () => {
+    expect(erasureOf({ 'clients.author.arrivals': 'trace([3s])' })).toMatchObject({
+      verdict: 'fail',
+      checked: 0,
+    });
+  });
+
+  test.each([
+    { 'nodes.cache.params': '{ hitRatio: 50% }' },
+    {
+      'nodes.cdn': '{ model: caching/http-proxy, params: { upstream: api } }',
+      'clients.reader.target': 'cdn',
+    },
+  ] as Settings[])('if a copy cannot be read: %j', (settings) => {
+    expect(erasureOf(settings).verdict).toBe('inconclusive');
+  });
+
+  test('if a copy remains and the deadline is far beyond the run, which is then lengthened', () => {
+    const { scenario, verdicts } = evaluated(ONE_KEY, { ...FORGOTTEN, expect: '[erasure(users) < 2min]' });
+    expect(verdicts).toEqual(['inconclusive']);
+    expect(decided(scenario).verdict).toBe('fail');
+  });
+
+  test('for clients that delete nothing', () => {
+    expect(parsed(ONE_KEY, { expect: '[erasure(reader) < 1s]' }).ok).toBe(false);
+  });
+});
+
+test('a later write of an equal value is not a return', () => {
+  const again = "{ target: api, arrivals: 'trace([3s])', operations: { write: 100% }, keys: uniform(1) }";
+  expect(erasureOf({ 'clients.other': again })).toMatchObject({ verdict: 'pass', value: 0 });
+});
+
+describe('a hunt', () => {
+  const FILE = 'caching/erasure.yaml';
+  const until = 'erasure(users) < 5s';
+  const SEEDS = 60;
+
+  test.each([
+    ['a late cache fill', { 'nodes.cache.params.holdOff': 'none' }],
+    [
+      'a replayed event',
+      {
+        'nodes.db.params': '{}',
+        'nodes.api.params.operations.write': '[call db, call cache.invalidate, publish changes]',
+      },
+    ],
+  ])('finds the record that %s brings back', (_, settings) => {
+    expect(hunted(FILE, settings, SEEDS, { until }).failures).toEqual({ [until]: 1 });
+  });
+
+  test('finds none with tombstones', () => {
+    const { failures, unknown, checked } = hunted(FILE, {}, SEEDS);
+    expect([failures, unknown, [...checked]]).toEqual([{}, [], [until]]);
+  });
+});
