@@ -2,7 +2,7 @@
 #
 # A delete must reach the database, a cache, and a search index behind a queue. Without tombstones, a record can come
 # back in two ways. A read that missed before the delete fills the cache after it. Or the queue delivers the event of an
-# earlier write again, after that of the delete. Both need a fault at the right moment, which a hunt finds.
+# earlier write again, after that of the delete. Both need unlucky timing, which a hunt finds.
 #
 # With tombstones, the cache remembers the delete and refuses older fills (holdOff). The events come from the database's outbox
 # and have versions, so the index keeps the version of the delete and ignores older events.
@@ -19,7 +19,7 @@ nodes:
     model: service
     params:
       operations:
-        read: [ call cache, if missing: [ call db, call cache.fill ] ]
+        read: [ call cache, if missing: [ call db, compute 3ms, call cache.fill ] ]
         write: [ call db, call cache.invalidate ]
   cache: { model: caching/cache, params: { start: cold, holdOff: 100ms } }
   db: { model: database, params: { outbox: poll, pollEvery: 200ms, upstream: changes } }
@@ -27,12 +27,12 @@ nodes:
   index: { model: messaging/read-model, params: { upstream: db } }
 network: { latency: 1ms }
 clients: # The authors stop first, because later writes would overwrite a record that has come back.
-  authors: { target: api, until: 300ms, arrivals: poisson(100/s), operations: { write: 100% }, timeout: 1s }
-  users: { target: api, from: 300ms, until: 600ms, arrivals: poisson(100/s), operations: { read: 60%, delete: 40% }, timeout: 1s }
+  authors: { target: api, until: 300ms, arrivals: poisson(100/s), operations: { write: 100% }, keys: uniform(10) }
+  users: { target: api, from: 300ms, until: 600ms, arrivals: poisson(100/s), operations: { read: 60%, delete: 40% }, keys: uniform(10) }
 expect:
   - erasure(users) < 5s
 hunt: # Crashes are left out, because they empty the cache and so hide the problem.
-  { workload: as-is, network: as-is, targets: [ cache, index ], kinds: [ delay, degrade, fail ] }
+  { workload: as-is, network: as-is, targets: [ cache, index ], kinds: [ delay, degrade, hold-next, fail ] }
 sweep:
   tombstones:
     in both: {}

@@ -24,6 +24,8 @@ interface Options {
   /** Conditions that need not be reached. */
   readonly rare?: readonly string[];
   readonly models?: Models;
+  /** Replaces the default settings of a hunt. */
+  readonly hunting?: ReturnType<typeof huntingOf>;
   /** As `hunt.progress`, in ns. */
   readonly progress?: number;
 }
@@ -33,10 +35,10 @@ export function hunted(
   file: string,
   settings: Settings,
   seeds: number,
-  { until, seedsMin = seeds, rare = [], models = builtin, progress }: Options = {},
+  { until, seedsMin = seeds, rare = [], models = builtin, progress, hunting: given }: Options = {},
 ): Hunted {
   const scenario = scenarioOf(file, settings);
-  const hunting = { ...huntingOf(scenario), progress };
+  const hunting = { ...(given ?? huntingOf(scenario)), progress };
   const failures: Record<string, number> = {};
   const unknown: string[] = [];
   const evaluated = new Set<string>();

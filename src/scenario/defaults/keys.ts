@@ -98,7 +98,11 @@ function needsSharedKeys(expectation: Expectation, client: ClientGroup, scenario
   const kinds = new OperationKinds(scenario.operations);
   const isOneSided = new Set(subject.operations.map(({ f }) => kinds.isRead(f))).size === 1;
   const reached = [...reachedFrom(scenario.nodes, subject.target)];
-  return isOneSided && reached.some((group) => upstreamOf(scenario, group).has(client.target));
+  // Any clients may have written the records that are deleted.
+  return (
+    (isOneSided || expectation.kind === 'erasure') &&
+    reached.some((group) => upstreamOf(scenario, group).has(client.target))
+  );
 }
 
 function needOf(

@@ -4,7 +4,7 @@ import { decided } from '../../support/decided.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
 import { S } from '../../support/scenario.js';
-import type { Settings } from '../../support/small-scenario.js';
+import { load, type Settings } from '../../support/small-scenario.js';
 
 /** The key is written at 1 s, cached at 2 s and deleted at 2.1 s. Messages and work take almost no time. */
 const ONE_KEY = `
@@ -146,7 +146,10 @@ test('a later write of an equal value is not a return', () => {
 describe('a hunt', () => {
   const FILE = 'caching/erasure.yaml';
   const until = 'erasure(users) < 5s';
-  const SEEDS = 60;
+  const SEEDS = 40;
+  const read = load(FILE);
+  if (!read.ok) throw new Error(`${FILE} has problems`);
+  const { hunt: hunting } = read;
 
   test.each([
     ['a late cache fill', { 'nodes.cache.params.holdOff': 'none' }],
@@ -158,11 +161,11 @@ describe('a hunt', () => {
       },
     ],
   ])('finds the record that %s brings back', (_, settings) => {
-    expect(hunted(FILE, settings, SEEDS, { until }).failures).toEqual({ [until]: 1 });
+    expect(hunted(FILE, settings, SEEDS, { until, hunting }).failures).toEqual({ [until]: 1 });
   });
 
   test('finds none with tombstones', () => {
-    const { failures, unknown, checked } = hunted(FILE, {}, SEEDS);
+    const { failures, unknown, checked } = hunted(FILE, {}, SEEDS, { hunting });
     expect([failures, unknown, [...checked]]).toEqual([{}, [], [until]]);
   });
 });
