@@ -8,12 +8,14 @@ export function watchSteps(group: Group, onStep: (node: NodeId) => void): void {
   const { monitor } = group;
   const after = monitor.after?.bind(monitor);
   const crashed = monitor.crashed?.bind(monitor);
-  monitor.after = (node, state, now) => {
+  const afterStep: typeof after = (node, state, now) => {
     onStep(node);
     return after?.(node, state, now);
   };
-  monitor.crashed = (node, now) => {
+  const afterCrash: typeof crashed = (node, now) => {
     onStep(node);
     crashed?.(node, now);
   };
+  monitor.after = afterStep;
+  monitor.crashed = afterCrash;
 }

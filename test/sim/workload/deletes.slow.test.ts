@@ -146,7 +146,7 @@ test('a later write of an equal value is not a return', () => {
 describe('a hunt', () => {
   const FILE = 'caching/erasure.yaml';
   const until = 'erasure(users) < 5s';
-  const SEEDS = 40;
+  const SEEDS = 60;
   const read = load(FILE);
   if (!read.ok) throw new Error(`${FILE} has problems`);
   const { hunt: hunting } = read;
