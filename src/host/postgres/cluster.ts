@@ -5,7 +5,7 @@
  * closes that pipe however this process ends, so nothing is left after Ctrl-C or SIGKILL either.
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { chownSync, mkdtempSync, statSync } from 'node:fs';
+import { accessSync, chownSync, constants, mkdtempSync, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -23,6 +23,7 @@ const SETTINGS = {
   full_page_writes: 'off',
   wal_level: 'minimal',
   max_wal_senders: 0,
+  max_wal_size: '1GB',
   shared_buffers: '32MB',
   // Two are Foretell's own, which leaves the default of 100.
   max_connections: 102,
@@ -42,7 +43,7 @@ const SETTINGS = {
 
 /** A signal that arrives before the server has installed its handler is ignored, so it is repeated. */
 const SUPERVISOR = `bin=$1 folder=$2; shift 2
-if "$bin/initdb" -D "$folder/data" -U ${SUPERUSER} -A trust -E UTF8 --no-locale --no-sync >/dev/null; then
+if "$bin/initdb" -D "$folder/data" -U ${SUPERUSER} -A trust -E UTF8 --no-locale --no-sync --wal-segsize=1 >/dev/null; then
   mkdir "$folder/data/${CLOCKS}"
   "$bin/postgres" -D "$folder/data" -k "$folder" "$@" 2>"$folder/log" & server=$!
   until [ -S "$folder/.s.PGSQL.5432" ] || ! kill -0 $server 2>/dev/null; do sleep 0.01; done
@@ -54,6 +55,8 @@ rm -rf "$folder"`;
 
 /** The path of a Unix domain socket may have about 100 bytes. */
 const TEMPORARY_PATH_MAX = 60;
+/** Each run copies and deletes hundreds of files, which is several times faster in memory. Containers often have only 64 MB there. */
+const MEMORY = { folder: '/dev/shm', freeBytesMin: 2 ** 31 };
 const LOGIN_TRIES = 2000;
 
 export class Cluster {
@@ -127,8 +130,24 @@ export class Cluster {
 
 /** The path of the socket must be short. For root, the server's account must be able to remove the cluster's folder. */
 function temporaryFolder(): string {
-  const isShared = process.getuid?.() !== 0 || (statSync(tmpdir()).mode & 0o003) === 0o003;
-  return isShared && tmpdir().length <= TEMPORARY_PATH_MAX ? tmpdir() : '/tmp';
+  const { folder, freeBytesMin } = MEMORY;
+  if (!process.env.TMPDIR && isShared(folder) && freeBytesIn(folder) >= freeBytesMin) return folder;
+  const isUsable = process.getuid?.() !== 0 || isShared(tmpdir());
+  return isUsable && tmpdir().length <= TEMPORARY_PATH_MAX ? tmpdir() : '/tmp';
+}
+
+const isShared = (folder: string): boolean =>
+  ((statSync(folder, { throwIfNoEntry: false })?.mode ?? 0) & 0o003) === 0o003;
+
+/** Returns 0 if the folder is read-only. */
+function freeBytesIn(folder: string): number {
+  try {
+    accessSync(folder, constants.W_OK);
+    const { bavail, bsize } = statfsSync(folder);
+    return bavail * bsize;
+  } catch {
+    return 0;
+  }
 }
 
 /** PostgreSQL refuses to run as root, so its own account runs it, or else `nobody`. */

@@ -58,15 +58,21 @@ class Bridge {
     this.thread.unref();
   }
 
-  call(method: Call['method'], args: readonly unknown[]): unknown {
+  /** Begins a call without waiting for it. If it fails, the next `call` throws its error. */
+  begin(method: Call['method'], args: readonly unknown[]): number {
     const number = ++this.calls;
     this.port.postMessage({ number, method, args } satisfies Call);
+    return number;
+  }
+
+  call(method: Call['method'], args: readonly unknown[]): unknown {
+    const number = this.begin(method, args);
     for (let last = Atomics.load(this.answered, 0); last < number; last = Atomics.load(this.answered, 0))
       if (Atomics.wait(this.answered, 0, last, ANSWER_MS_MAX) === 'timed-out')
         throw new UsageError(`PostgreSQL has not answered for ${ANSWER_MS_MAX / 1000} s`);
     let answer: Answer;
     do answer = receiveMessageOnPort(this.port)!.message;
-    while (answer.number !== number);
+    while (answer.number !== number && 'value' in answer);
     if ('value' in answer) return answer.value;
     // A failure of the real server says nothing about the program, so it must not become a verdict.
     throw new UsageError(answer.isMistake ? answer.error : `PostgreSQL has failed: ${answer.error}`);
@@ -90,7 +96,8 @@ export const openServer: OpenServer = (group, schema) => {
     bridge.end();
   }
   running.set(key, own);
-  own.bridge.call('reset', []);
+  // The programs start in the meantime.
+  own.bridge.begin('reset', []);
   return own.server;
 };
 

@@ -95,16 +95,17 @@ export class Server implements Later<PostgresServer> {
     await client.query(AFTER_SCHEMA);
     const { rows } = await client.query<Catalogue>(CATALOGUE);
     await client.end();
+    // A login stores the cache of the catalogue that the schema has invalidated, so that no copy has to build it.
+    await (await cluster.connect(TEMPLATE)).end();
     return rows[0]!;
   }
 
   /** Replaces the database by a copy of the template. Deleting rows would leave other pages, and so other row orders. */
   async reset(): Promise<void> {
     if (this.isFresh) return;
-    await Promise.all([...this.backends.values()].map((backend) => backend.close()));
-    this.backends.clear();
     this.reader?.clock.remove();
-    await this.reader?.client.end();
+    await Promise.all([this.reader?.client.end(), ...[...this.backends.values()].map((each) => each.close())]);
+    this.backends.clear();
     this.reader = undefined;
     await this.monitor.query(`DROP DATABASE IF EXISTS ${DATABASE} WITH (FORCE)`);
     await this.monitor.query(`CREATE DATABASE ${DATABASE} TEMPLATE ${TEMPLATE} STRATEGY file_copy`);
