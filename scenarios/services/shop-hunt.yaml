@@ -2,8 +2,8 @@
 #
 # With the values in this file, the shop recovers. Payments are slow for a second, the shop retries each payment once,
 # and the system soon returns to normal. The hunt varies the load, timeouts and faults, and finds a retry storm within a
-# few seeds. The minimal case keeps only one of the five services: payments, which can serve 200 requests per second.
-# With 120 orders per second, each retried after 200 ms, it never recovers from a pause of 300 ms. If the shop does not
+# few seeds. The minimal case keeps three of the five services: the gateway, the shop and payments, which can serve 200
+# requests per second. With each order retried, payments never recovers from a short fault. If the shop does not
 # retry, a hundred seeds find no failure:
 #
 #     foretell hunt scenarios/services/shop-hunt.yaml

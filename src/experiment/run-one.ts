@@ -43,12 +43,18 @@ export function runJob(
 
 /**
  * Removes expectations from an outcome, because they may contain functions, which cannot be sent between threads.
- * Shrinking recovers them by running the case again.
+ * Shrinking finds them by their signature. Those of invariants are plain data, and need not be in the scenario.
  */
 const portable = (outcome: CaseOutcome): CaseOutcome =>
   outcome.failures.length === 0
     ? outcome
-    : { ...outcome, failures: outcome.failures.map((failure) => ({ ...failure, expect: [] })) };
+    : {
+        ...outcome,
+        failures: outcome.failures.map((failure) => ({
+          ...failure,
+          expect: failure.expect.filter(({ kind }) => kind === 'invariant'),
+        })),
+      };
 
 /** Runs the scenario once, and evaluates it. */
 export function runOne(

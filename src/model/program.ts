@@ -17,6 +17,8 @@ export type ProgramFiles = Readonly<Record<string, string | { readonly base64: s
 export interface Program {
   /** Identifies the bundled code and the Node.js version. It is recorded with a failure. */
   readonly build: string;
+  /** The length of the bundled code. Hunts estimate the work of a start from it. */
+  readonly size: number;
   /** Starts the program on a node that has just started, or as the driver of a client. */
   start(machine: Machine, files?: ProgramFiles): RunningProgram;
   /** Calls `work`, which runs a limited number of events. Returns `undefined` if it had to be aborted. */

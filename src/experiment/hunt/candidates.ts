@@ -9,17 +9,18 @@
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { batchProblems } from '../../scenario/batches.js';
+import { groupsCalledBy, reachedFrom } from '../../scenario/called-groups.js';
 import { contradictionsIn } from '../../scenario/never.js';
 import { defaultSettings } from '../../scenario/read/params.js';
 import { unknownDelayKeys, unsentOperations } from '../../scenario/read/unsent.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import type { Scope } from '../../sim/faults/shrink/selectors.js';
-import { hasPrograms } from '../run/simulate/programs.js';
 import {
   fewerAttempts,
   fewerClients,
   fewerOperations,
+  firstOperations,
   laterClients,
   simplerPolicies,
 } from './candidates/clients.js';
@@ -39,7 +40,7 @@ import {
   shrink,
 } from './candidates/plans.js';
 import { withText } from './candidates/refer.js';
-import { fewerServices, shrinkServices } from './candidates/services.js';
+import { shrinkServices } from './candidates/services.js';
 import type { ShrinkCandidate, ShrinkContext } from './candidates/step.js';
 import { earlier, shorterRuns, singleRun } from './candidates/times.js';
 
@@ -53,6 +54,8 @@ export interface Pass {
    * passes whose candidates change independent parts.
    */
   readonly resumes: boolean;
+  /** Whether the pass takes part only in the first round. */
+  readonly isOnce?: true;
 }
 
 const NO_MODELS: ReadonlyMap<string, AnyModel> = new Map();
@@ -88,11 +91,28 @@ function onlySmaller(propose: Propose): Propose {
     for (const candidate of propose(scenario, context))
       if (
         isSmaller(metricsOf(candidate.scenario, defaults), measure) &&
+        keepsConnections(scenario, candidate.scenario) &&
         problems(candidate.scenario) <= problems(scenario) &&
         contradictionsIn(candidate.scenario) <= contradictionsIn(scenario)
       )
         yield candidate;
   };
+}
+
+/**
+ * Whether the remaining groups call and reach each other as they did. A counterexample with other paths between them would
+ * say nothing about the design.
+ */
+function keepsConnections(before: Scenario, { nodes }: Scenario): boolean {
+  if (nodes === before.nodes) return true;
+  const remains = (name: string) => nodes.some((group) => group.name === name);
+  const connectionsIn = (groups: readonly NodeGroup[]) =>
+    groups
+      .filter(({ name }) => remains(name))
+      .flatMap((group) => [groupsCalledBy(group), [...reachedFrom(groups, group.name)]])
+      .map((names) => names.filter(remains).sort())
+      .join(';');
+  return connectionsIn(nodes) === connectionsIn(before.nodes);
 }
 
 /** This pass is tried only on plans with at most this many faults. */
@@ -172,15 +192,20 @@ export const PASSES: readonly Pass[] = [
   anew,
 ];
 
+const once = (pass: Pass): Pass => ({ ...pass, isOnce: true });
+
+/** A case with a real server begins with this pass, because each of its operations costs milliseconds. */
+export const TO_FIRST_OPERATIONS: Pass = once(restarting(firstOperations));
+
 /**
- * The passes for a case with a real server, in which each operation costs milliseconds. They remove operations before they
- * simplify faults, and never return to the whole workload.
+ * The further passes for such a case. They remove operations before they simplify faults, and never return to the whole
+ * workload. Only those that remove something are repeated.
  */
 export const REAL_SERVER_PASSES: readonly Pass[] = [
   toFailure,
   toFewerFaults,
   toFewerOperations,
-  ...PASSES.filter((pass) => pass !== anew),
+  ...PASSES.filter((pass) => ![anew, toFewerFaults, toFewerOperations].includes(pass)).map(once),
 ];
 
 /** The passes for an explicit case (see `explicit.ts`). None of them changes the time of an event. */
@@ -198,10 +223,6 @@ export const SCHEDULED_PASSES: readonly Pass[] = [
 
 /** The passes that simplify the design (see `design.ts`). None of them removes a fault. */
 export const DESIGN_PASSES: readonly Pass[] = [
-  // Skip this pass for programs: a driver that bypassed its program would fail for a different reason.
-  restarting(
-    withModels((scenario, models) => (hasPrograms(scenario) ? [] : fewerServices(scenario, models))),
-  ),
   restarting(withModels(fewerNodes)),
   continuing(simplerPolicies),
   continuing(withModels(shrinkServices)),

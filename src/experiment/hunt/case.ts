@@ -39,7 +39,7 @@ export interface Failure {
   readonly at: Instant;
   /**
    * The expectations that a scenario needs in order to detect this failure. The list is empty if every run detects it
-   * anyway. It is also empty in outcomes sent between threads, because expectations may contain functions.
+   * anyway. Outcomes sent between threads list only invariants, because other expectations may contain functions.
    */
   readonly expect: readonly Expectation[];
 }

@@ -47,15 +47,9 @@ export function changedSettings(before: Scenario, after: Scenario, models: Model
       const from = named(before.nodes, name)!.count;
       return from === count ? [] : changeText(`${name}.count`, from, count);
     }),
-    ...after.clients.flatMap((group) => {
-      const original = named(before.clients, group.name)!;
-      return [
-        ...(original.target === group.target
-          ? []
-          : [changeText(`${group.name}.target`, original.target, group.target)]),
-        ...policyTexts(group.name, policyOf(original), policyOf(group)),
-      ];
-    }),
+    ...after.clients.flatMap((group) =>
+      policyTexts(group.name, policyOf(named(before.clients, group.name)!), policyOf(group)),
+    ),
     ...changedParamTexts(before, after, models),
     ...after.nodes.flatMap(({ name, calls }) =>
       Object.entries(named(before.nodes, name)?.calls ?? {})

@@ -14,7 +14,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { plainClients } from '../../sim/calls/longest.js';
 import { measuresOfSteps } from '../../sim/steps/measures.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
-import { reliable } from '../run/network-conditions.js';
+import { reliable, unreliabilityOf } from '../run/network-conditions.js';
+import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { reparsed } from './candidates/parts.js';
 import { runCase } from './case.js';
@@ -43,9 +44,15 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
     structuresOf(first).length > 0 ||
     first.nodes.some((group) => measuresOfSteps(stepsOf(group)) !== undefined);
   const wanted = controls.slice(0, isEntangled ? 2 : hasReferences ? 1 : 0);
-  const held = wanted.filter((control) => control(first));
-  const all = [...held, sizeControl(first, passes), ...livenessControls(first, passes)];
-  return (candidate) => all.every((control) => control(candidate));
+  let all: readonly Control[] | undefined;
+  return (candidate) => {
+    all ??= [
+      ...wanted.filter((control) => control(first)),
+      sizeControl(first, passes),
+      ...livenessControls(first, passes),
+    ];
+    return all.every((control) => control(candidate));
+  };
 }
 
 /**
@@ -56,6 +63,8 @@ function sizeControl(first: Scenario, passes: Control): Control {
   const sizesOf = ({ nodes }: Scenario) => keyOf(nodes.map(({ name, count }) => [name, count]));
   const known = new Map([[sizesOf(first), true]]);
   const plain: Scenario = { ...first, faults: [], network: { ...reliable(first.network), links: [] } };
+  /** The last candidate with the original groups and no faults. If it fails, that answers for the whole workload too. */
+  let faultless: Scenario | undefined;
   return (candidate) => {
     // Only the last stage removes groups, and it has controls of its own.
     if (candidate.nodes.length < first.nodes.length) return true;
@@ -64,15 +73,23 @@ function sizeControl(first: Scenario, passes: Control): Control {
       count: candidate.nodes[i]!.count,
     }));
     const key = sizesOf(candidate);
+    const { faults, network } = candidate;
+    if (
+      key === sizesOf(first) &&
+      faults.length + network.links.length + unreliabilityOf(network).length === 0
+    )
+      faultless = candidate;
+    if (known.has(key)) return known.get(key)!;
+    const needsFaults = faultless === undefined || passes(faultless);
     // The schedule of a client may address the nodes that are gone.
-    const runs = [...(first.clients.some(({ schedule }) => schedule) ? [] : [plain]), calmed(first)];
-    return (
-      known.get(key) ??
-      put(
-        known,
-        key,
-        runs.every((run) => passes({ ...run, nodes }) || !passes(run)),
-      )
+    const runs = [
+      ...(!needsFaults || first.clients.some(({ schedule }) => schedule) ? [] : [plain]),
+      calmed(first),
+    ];
+    return put(
+      known,
+      key,
+      runs.every((run) => passes({ ...run, nodes }) || !passes(run)),
     );
   };
 }
@@ -113,8 +130,8 @@ const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
   });
 
 const DURATION = 2 * SECOND;
-/** The number of operations that a sequential client sends, if responses take no time. */
-const OPERATIONS = 100;
+/** The number of operations that a sequential client sends, if responses take no time. Those of programs cost far more. */
+const operationsOf = (scenario: Scenario): number => (hasPrograms(scenario) ? 20 : 100);
 
 /**
  * Removes concurrency and message loss: each client group gets one sequential client, and the network loses nothing.
@@ -142,8 +159,8 @@ export const calmed = (scenario: Scenario, length: number = DURATION): Scenario 
       schedule: undefined,
       // Sessions have no closed loop.
       arrivals: group.sessions
-        ? { kind: 'constant', rate: (OPERATIONS * SECOND) / length }
-        : { kind: 'closed', think: { kind: 'constant', value: Math.round(length / OPERATIONS) } },
+        ? { kind: 'constant', rate: (operationsOf(scenario) * SECOND) / length }
+        : { kind: 'closed', think: { kind: 'constant', value: Math.round(length / operationsOf(scenario)) } },
     }),
   ),
 });

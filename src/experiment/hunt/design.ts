@@ -63,7 +63,7 @@ export function simplerDesign(
     if (isAboutSafety(frozen) && resetsParams(best.scenario, candidate) && evidence.digest !== best.digest)
       return false;
     if (needed.some((remove) => fails(remove(candidate))) || !isSame(candidate)) return false;
-    // Faults move to other nodes if theirs are removed.
+    // Faults move to other nodes of their group if theirs are removed.
     const { faults } = candidate;
     if (keyOf(faults) !== keyOf(best.scenario.faults) && !fails({ ...frozen, faults })) return false;
     best = { scenario: candidate, digest: evidence.digest };

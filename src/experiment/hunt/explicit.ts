@@ -32,8 +32,6 @@ const OPERATIONS_SIMPLE = 10;
 /** An explicit case with more faults or operations is harder to read than the random one. */
 const FAULTS_MAX = 25;
 const OPERATIONS_MAX = 50;
-/** If nothing smaller is found, a case with few operations is kept despite many faults, because its causal chain is clearer. */
-const LAST_RESORT_FAULTS_MAX = 300;
 /**
  * The searches with pinned timers. If no seed reproduces one search's result, the next usually finds a different case.
  */
@@ -60,7 +58,6 @@ export function explicit(shrunk: Shrunk, models: Models, signature: string, opti
     faultsIn(best) <= FAULTS_MAX &&
     operationsIn(best) <= OPERATIONS_MAX &&
     faultsIn(best) + operationsIn(best) < scenario.faults.length + operations;
-  let lastResort: Failing | undefined;
   for (const start of recorded(scenario, models, common)) {
     if (!trials.mayRun(1)) break;
     const first = trials.run(start, 'order') ?? trials.run(start, 'time');
@@ -69,13 +66,8 @@ export function explicit(shrunk: Shrunk, models: Models, signature: string, opti
       const written = isBetter(best) ? asScenario(best, trials) : undefined;
       if (written !== undefined)
         return { scenario: written, tried: trials.tried, finished: !trials.isCutShort };
-      if (operationsIn(best) <= OPERATIONS_SIMPLE && faultsIn(best) <= LAST_RESORT_FAULTS_MAX)
-        lastResort = best;
     }
   }
-  const hasMany = () => runCase(scenario, models, common).operations > OPERATIONS_SIMPLE;
-  const written = lastResort && hasMany() ? asScenario(lastResort, trials) : undefined;
-  if (written !== undefined) return { scenario: written, tried: trials.tried, finished: false };
   return { scenario, tried: trials.tried, finished: shrunk.finished && !trials.isCutShort };
 }
 

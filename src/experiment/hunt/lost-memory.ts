@@ -5,6 +5,7 @@
 
 import type { Minimal } from '../../analysis/results/hunt.js';
 import type { AnyModel } from '../../model/model.js';
+import { tcpServer } from '../../model/tcp-server.js';
 import { contradictionOf, contradictionsIn } from '../../scenario/never.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
@@ -33,6 +34,9 @@ export function lostMemoryIn(
     // A model with a recovery protocol claims to survive the loss of its memory.
     if (crashes.length === 0 || model.isRecovering !== undefined) return false;
     if (contradictionsIn(withoutCrashesOf(own, name)) > 0) return false;
+    const callees = cases.probeResults?.groups.find((each) => each.group === name)?.sendsTo ?? [];
+    // These are known to store their data, which saves the runs below.
+    if (model.program ? callees.some((callee) => callee !== name) : tcpServer.of(model)?.isReal) return false;
     const spared = runCase(
       { ...scenario, faults: withoutFaults(scenario.faults, new Set(crashes)) },
       models,

@@ -6,6 +6,7 @@
 
 import { formatCount } from '../../analysis/format.js';
 import type { CaseSize, Minimal } from '../../analysis/results/hunt.js';
+import { cached } from '../../kernel/cached.js';
 import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { withShortArguments } from '../../kernel/text.js';
@@ -20,7 +21,8 @@ import { simplerDesign } from './design.js';
 import { explicit } from './explicit.js';
 import { type Cases, generateScenario } from './generate.js';
 import { printElsewhere } from './print-elsewhere.js';
-import { type ShrinkOptions, type Shrunk, shrink } from './shrink.js';
+import { keyOf, noLargerThan, type ShrinkOptions, type Shrunk } from './shrink.js';
+import { inTwoStages } from './stages.js';
 import type { Found } from './tracker.js';
 
 export interface Minimised {
@@ -36,14 +38,15 @@ const NS_PER_S = 1e9;
 export function minimise(
   cases: Cases,
   models: Models,
-  { signature, seeds }: Pick<Found, 'signature' | 'seeds'>,
+  { signature, seeds, outcome }: Pick<Found, 'signature' | 'seeds'> & Partial<Pick<Found, 'outcome'>>,
   { goOn, ...options }: MinimiseOptions = {},
 ): Minimised {
   const seed = seeds[0]!;
   const drawn = generateScenario(cases, models, seed);
-  const before = runCase(drawn, models, options);
-  const expect = before.failures.find((each) => each.signature === signature)?.expect ?? drawn.expect;
+  const before = outcome ?? runCase(drawn, models, options);
   const failureIn = ({ failures }: CaseOutcome) => failures.find((each) => each.signature === signature);
+  const stated = drawn.expect.find(({ text }) => text === signature);
+  const expect = stated ? [stated] : (failureIn(before)?.expect ?? drawn.expect);
   const failing = withoutWarmUp({ ...drawn, expect, runs: 1, report: [] }, models, signature, options);
   const isSame = controlsOf(failing, models, signature);
   const fails = (candidate: Scenario) => {
@@ -51,12 +54,25 @@ export function minimise(
     return failure !== undefined && isSame(candidate) ? failure : false;
   };
   const common = { ...options, goOn, isSame };
-  const smaller = () => shrink(failing, fails, { models, failedAt: failureIn(before)?.at, goOn });
-  const shrunk: Shrunk =
-    goOn === undefined || goOn(0)
-      ? simplerDesign(explicit(smaller(), models, signature, common), failing, models, signature, common)
-      : { scenario: failing, tried: 0, finished: false };
-  const after = runCase(shrunk.scenario, models, options);
+  const isUnchanged = (each: Scenario) => keyOf(each) === keyOf({ ...drawn, runs: 1, report: [] });
+  const outcomeOf = cached((each: Scenario) => (isUnchanged(each) ? before : runCase(each, models, options)));
+  const smaller = (): Shrunk => {
+    const toExplicit = (each: Shrunk) => explicit(each, models, signature, common);
+    const [random, second] = inTwoStages(failing, fails, toExplicit, {
+      models,
+      failedAt: failureIn(before)?.at,
+      goOn,
+    });
+    const last = simplerDesign(second, failing, models, signature, common);
+    return noLargerThan(
+      failing,
+      random,
+      last,
+      (each) => (each === failing ? before : outcomeOf(each)).operations,
+    );
+  };
+  const shrunk = goOn === undefined || goOn(0) ? smaller() : { scenario: failing, tried: 0, finished: false };
+  const after = outcomeOf(shrunk.scenario);
   const failure = failureIn(after);
   if (failure === undefined) throw unrepeatable(shrunk.scenario, models, seed);
   const clients = shrunk.scenario.clients.map((group) =>

@@ -5,16 +5,18 @@
  * The hunt then skips faults that could have no effect, such as a partition between nodes that never communicate.
  */
 
-import { put } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Context } from '../../model/context.js';
 import type { Message } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
+import { tcpServer } from '../../model/tcp-server.js';
 import { groupsInSteps } from '../../scenario/called-groups.js';
 import { stepsOf } from '../../scenario/node-group.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SentKind } from '../../sim/faults/generate/cluster.js';
 import type { World } from '../../sim/world/world.js';
+import { hasRealServer } from '../run/determinism/unrepeatable.js';
 import type { Models, SimulateOptions } from '../run/simulate.js';
 import { ownTimes } from './own-times.js';
 import { sentKindsOf } from './probe-messages.js';
@@ -42,6 +44,9 @@ export interface ProbeResults {
   readonly idleShare: number;
   /** The number of events in a whole run without generated faults, extrapolated from its beginning. */
   readonly events: number;
+  /** The same for the operations of clients, and for the messages that real servers send. */
+  readonly operations: number;
+  readonly responses: number;
 }
 
 /** Maximum number of variants to observe. */
@@ -60,16 +65,18 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
   const watched = spied(timers);
   // Some groups sync or send only after a fault. Timers are not taken from those runs, in which back-offs stretch them.
   const sent = sentKindsOf(variants, spied(new Map()));
-  let busy = 0;
+  const rates: Rates[] = [];
   let idle = 0;
   for (const variant of variants.slice(0, VARIANTS_MAX)) {
     // Steps make their calls without the context, so their callees are read from the scenario.
     for (const { name, params } of variant.nodes)
       for (const callee of Object.values(params).flatMap(groupsInSteps)) seen.get(name)?.add(`to ${callee}`);
     let world: World | undefined;
-    busy += eventsPerNs(variant, watched, (own) => {
-      world = own;
-    });
+    rates.push(
+      ratesOf(variant, watched, (own) => {
+        world = own;
+      }),
+    );
     for (const { group, clock } of world!.nodes)
       if (clock.isWallRead) seen.get(group.name)?.add('wall clock');
     for (const [name, used] of world!.programs?.usage ?? []) {
@@ -77,8 +84,11 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
       for (const callee of used.sendsTo) acts.add(`to ${callee}`);
       timers.set(name, new Map([...used.timers].map((length) => [String(length), length])));
     }
-    idle += eventsPerNs({ ...variant, clients: [], faults: [], expect: [] }, models);
+    idle += ratesOf({ ...variant, clients: [], faults: [], expect: [] }, models).events;
   }
+  const busy = sumOf(rates, ({ events }) => events);
+  const inWholeRun = (name: keyof Rates) =>
+    Math.round((sumOf(rates, (each) => each[name]) * (variants[0]?.duration ?? 0)) / rates.length);
   return {
     groups: [...seen].map(([group, acts]) => ({
       group,
@@ -89,7 +99,9 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
       timers: [...timers.get(group)!.values()],
       ...reactionOf(variants[0]!, models, group),
     })),
-    events: Math.round((busy * (variants[0]?.duration ?? 0)) / Math.min(variants.length, VARIANTS_MAX)),
+    events: inWholeRun('events'),
+    operations: inWholeRun('operations'),
+    responses: inWholeRun('responses'),
     idleShare: busy === 0 ? 1 : Math.min(1, idle / busy),
   };
 }
@@ -103,9 +115,21 @@ function reactionOf(scenario: Scenario, models: Models, name: string): Pick<Prob
   return reaction === undefined ? {} : { reaction };
 }
 
-function eventsPerNs(scenario: Scenario, models: Models, steer: SimulateOptions['steer'] = () => {}): number {
-  const { events, endedAt } = probeRun(scenario, models, { steer });
-  return events / Math.max(1, endedAt);
+/** Counts per nanosecond. */
+type Rates = Pick<ProbeResults, 'events' | 'operations' | 'responses'>;
+
+function ratesOf(scenario: Scenario, models: Models, steer: SimulateOptions['steer'] = () => {}): Rates {
+  let responses = 0;
+  const onSend: SimulateOptions['onSend'] = ({ group }) => {
+    if (tcpServer.of(group.model)?.isReal) responses++;
+  };
+  const { events, clients, endedAt } = probeRun(scenario, models, {
+    steer,
+    ...(hasRealServer(scenario, models) && { onSend }),
+  });
+  const length = Math.max(1, endedAt);
+  const operations = sumOf(clients, (each) => each.operations.length);
+  return { events: events / length, operations: operations / length, responses: responses / length };
 }
 
 /** Wraps a model so that its contexts record which context functions it calls. */

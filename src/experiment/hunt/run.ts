@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../analysis/format.js';
 import type { HuntResult, Minimal } from '../../analysis/results/hunt.js';
-import { quoted } from '../../kernel/text.js';
+import { quoted, withShortArguments } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
@@ -10,12 +10,13 @@ import type { LoadedScenario, Models, ScenarioFile } from '../../scenario/source
 import type { Point, RunOptions } from '../run/job.js';
 import { type Job, type Runner, runAll } from '../run/runs.js';
 import { flagsText, settingText, shardOf } from '../run/seeds.js';
+import { hasPrograms } from '../run/simulate/programs.js';
 import { runCase } from './case.js';
 import { defaultSeedsOf } from './default-seeds.js';
 import { readableOf } from './generate/values.js';
 import { type Cases, createCases, generateScenario } from './generate.js';
 import { distinctTimes } from './own-times.js';
-import { type Checkpoint, createHunt, type Hunt } from './tracker.js';
+import { type Checkpoint, createHunt, type Found, type Hunt } from './tracker.js';
 import { partsToExercise } from './unexercised.js';
 
 export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
@@ -62,6 +63,11 @@ export interface Hunted {
 
 /** If only a time limit is given, the hunt runs as many seeds as fit. */
 const SEEDS_MAX = 1_000_000_000;
+/**
+ * With programs, these seeds run before any thread is started. A thread has to bundle the code and start its own servers,
+ * which takes about as long, and this thread has done so for the trial runs.
+ */
+const EARLY_SEEDS = 10;
 
 /**
  * @param loaded the scenario file with settings applied
@@ -88,7 +94,7 @@ export async function runHunt(
     toExercise: partsToExercise(cases, models),
   });
   const first = request.seed ?? scenario.seed;
-  const count = request.seeds ?? (request.for === undefined ? defaultSeedsOf(cases) : SEEDS_MAX);
+  const count = request.seeds ?? (request.for === undefined ? defaultSeedsOf(cases, models) : SEEDS_MAX);
   const seeds = shardOf(first, count, shard?.index, shard?.of);
   // Omit `ownFaults`: fault definitions are code, and are already identified by the version and the sources.
   const parts = [
@@ -105,14 +111,13 @@ export async function runHunt(
     throw new UsageError(`${before}; request more with --runs, or run the hunt without --resume`);
   if (request.resume) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
-  const jobs = function* (): Generator<Job, void, void> {
-    for (let i = search.done; i < seeds.length; i++) yield { point, seed: seeds.at(i)! };
-  };
-  const runs = count === SEEDS_MAX ? undefined : seeds.length - search.done;
-  const work = { label: file, jobs: jobs(), runs, atMost: !all, limitMs: request.for };
   const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'fail');
-  for await (const { outcome } of all || !hasFailed ? runAll('case', work, runner) : []) {
-    if (search.take(outcome)) break;
+  const outcomes = outcomesOf(point, seeds, search.done, { ...request, all }, runner);
+  for await (const { outcome } of all || !hasFailed ? outcomes : []) {
+    const isEnough = search.take(outcome);
+    const last = search.found.at(-1);
+    if (hasPrograms(scenario) && last?.outcome === outcome) announce(file, last, request, runner);
+    if (isEnough) break;
     save(search, false);
   }
   save(search, true);
@@ -143,6 +148,37 @@ export async function runHunt(
         ...(request.for !== undefined && { timeLimit_s: request.for / 1000 }),
       }),
   };
+}
+
+/** Runs the seeds from the index `from` on. */
+async function* outcomesOf(
+  point: Point,
+  seeds: ReturnType<typeof shardOf>,
+  from: number,
+  request: HuntRequest,
+  runner: Runner,
+) {
+  function* jobs(begin: number, end: number): Generator<Job, void, void> {
+    for (let i = begin; i < end; i++) yield { point, seed: seeds.at(i)! };
+  }
+  const limitMs = request.for;
+  const runs = limitMs !== undefined && request.seeds === undefined ? undefined : seeds.length - from;
+  const work = { label: point.name, runs, atMost: !request.all, limitMs };
+  const isSlow = hasPrograms(point.scenario) && limitMs === undefined;
+  const early = isSlow && !request.all ? Math.min(EARLY_SEEDS, seeds.length - from) : 0;
+  if (early > 0) yield* runAll('case', { ...work, jobs: jobs(from, from + early), isPart: true }, runner);
+  const rest = { ...work, runs: runs && runs - early, jobs: jobs(from + early, seeds.length) };
+  yield* runAll('case', { ...rest, announcesTime: isSlow }, runner);
+}
+
+/** Shrinking a case with programs takes long enough for the user or a CI server to end the command before its result. */
+function announce(file: string, found: Found, request: HuntRequest, runner: Runner): void {
+  const { seed } = found.outcome;
+  const { for: _, all: __, require: ___, ...ofCases } = request;
+  const replay = `${rerunOf(file, seed, 1, ofCases, undefined, runner.options)} --no-shrink`;
+  runner.report(
+    `${file}: seed ${seed} fails ${withShortArguments(found.signature)}. To repeat it: ${replay}`,
+  );
 }
 
 /** The input for generating scenarios: the file's `hunt` mapping, overridden by the command's options. */

@@ -80,7 +80,8 @@ export function shrink(
   };
 
   for (let round = best; ; round = best) {
-    for (const { propose, resumes } of passes) {
+    for (const { propose, resumes, isOnce } of passes) {
+      if (isOnce && round !== scenario) continue;
       for (let step = next(propose, 0); step !== undefined; step = next(propose, resumes ? step.at : 0)) {
         best = step.found.scenario;
         onStep(step.found.what, best, tried);
@@ -89,6 +90,24 @@ export function shrink(
     }
     if (best === round) return { scenario: best, tried, finished: true };
   }
+}
+
+/**
+ * Replaces an unfinished result that has more faults or more operations than the original. The second stage writes each delay
+ * as a fault of its own before it removes any, and clients that wait for responses send more once a fault is gone.
+ *
+ * @param random the result of the first stage
+ */
+export function noLargerThan(
+  original: Scenario,
+  random: Pick<Shrunk, 'scenario'>,
+  last: Shrunk,
+  operationsOf: (scenario: Scenario) => number,
+): Shrunk {
+  if (last.finished) return last;
+  const fits = (each: Scenario) =>
+    each.faults.length <= original.faults.length && operationsOf(each) <= operationsOf(original);
+  return { ...last, scenario: [last.scenario, random.scenario].find(fits) ?? original };
 }
 
 function isNew(known: Set<string>, scenario: Scenario): boolean {

@@ -28,8 +28,8 @@ export interface Found {
   readonly seeds: string[];
   /** The time by which the failure had occurred in the run with the first seed. */
   readonly at: Instant;
-  /** The digest of that run. */
-  readonly digest: string;
+  /** The outcome of that run. */
+  readonly outcome: CaseOutcome;
 }
 
 export interface HuntOptions {
@@ -104,7 +104,7 @@ export function createHunt(
       const [failure] = outcome.failures;
       const known = found.find(({ signature }) => signature === failure?.signature);
       if (known !== undefined) known.seeds.push(seed);
-      else if (failure !== undefined) found.push({ ...failure, seeds: [seed], digest: outcome.digest });
+      else if (failure !== undefined) found.push({ ...failure, seeds: [seed], outcome });
       return (found.length > 0 && !all) || outcome.isHung === true;
     },
     get done() {
@@ -212,5 +212,5 @@ function foundAgain(seeds: readonly string[], run: (seed: string) => CaseOutcome
   const [failure] = outcome.failures;
   if (failure === undefined)
     throw new UsageError(`seed ${seeds[0]} no longer fails as it did before; run the hunt without --resume`);
-  return { ...failure, seeds: [...seeds], digest: outcome.digest };
+  return { ...failure, seeds: [...seeds], outcome };
 }

@@ -63,7 +63,7 @@ export interface Runner {
   /** Executes a run on a core that would otherwise be idle. Absent if there is none. */
   readonly spare?: Executor['run'] | undefined;
   /** Shows progress until `end` is called. */
-  progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
+  progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs' | 'announcesTime'>): Progress;
   /** Prints a line on stderr. */
   report(line: string): void;
   /** Starts a time limit; the returned function is true until the limit expires. */
@@ -96,6 +96,8 @@ export interface Work<P extends Point = Point> {
   /** Expected or maximum number of runs, or `undefined` if unknown. */
   readonly runs: number | undefined;
   readonly atMost?: boolean;
+  /** Whether the expected time is printed once, also if there is no progress line. */
+  readonly announcesTime?: boolean;
   /** No run starts after this many milliseconds. */
   readonly limitMs?: number | undefined;
   /** Returns the text shown before the number of runs in the progress line. */

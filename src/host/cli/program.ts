@@ -168,7 +168,7 @@ common(program.command('hunt'))
   .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
   .option(
     '--runs <n>',
-    'number of runs, one per seed (default: 1000, or more if runs are cheap)',
+    'number of runs, one per seed (default: 1000, or 100 with programs, and more if runs are cheap)',
     wholeNumber('--runs', 1, SEEDS_MAX),
   )
   .option('--for <duration>', 'time limit, such as 5m', milliseconds('--for'))

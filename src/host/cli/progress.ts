@@ -109,6 +109,23 @@ export function createSpeedometer(): (ms: number, worked: number) => number | un
   };
 }
 
+/** Returns a function that takes the elapsed time and the runs done. Once the speed is known, it gives the time left, once. */
+export function createTimeNotice({
+  runs,
+  atMost,
+  announcesTime,
+}: Shown): (ms: number, done: number) => string | undefined {
+  const timeOfRun = createSpeedometer();
+  let isDue = announcesTime === true;
+  return (ms, done) => {
+    const runMs = isDue ? timeOfRun(ms, done) : undefined;
+    if (runMs === undefined || runs === undefined || done >= runs) return undefined;
+    isDue = false;
+    const time = timeText(((runs - done) * runMs) / 1000);
+    return `the remaining ${formatCount(runs - done, 'seed')} will take about ${time}${atMost ? ', unless one fails' : ''}. --runs or --for changes that.`;
+  };
+}
+
 const LONG_RUN_MS = 3_600_000;
 
 /** Says so if the first run would take more than an hour. That is more often a mistyped value than an intention. */

@@ -16,6 +16,7 @@ import { version } from '../files/version.js';
 import { EXIT, exitOf } from './exit.js';
 import {
   createSpeedometer,
+  createTimeNotice,
   longRunNotice,
   type ProgressLine,
   type ProgressOptions,
@@ -159,6 +160,7 @@ function progressOn(
       limitMs: Math.min(work.limitMs ?? Infinity, leftMs()),
     };
     const timeOfRun = createSpeedometer();
+    const timeNotice = createTimeNotice(work);
     return {
       update(done, before = '', clocks = [], estimate) {
         const ms = performance.now() - began;
@@ -176,6 +178,8 @@ function progressOn(
         };
         if (notice !== undefined) printLine(`${work.label}: ${notice}`);
         isWarned ||= notice !== undefined;
+        const expected = timeNotice(ms, done);
+        if (expected !== undefined) printLine(`${work.label}: ${expected}`);
         line.show(work.label, () => before + progressText(shown, done, steadyMs, workers(), clocks));
       },
       end: line.end,

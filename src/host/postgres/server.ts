@@ -61,7 +61,7 @@ export class Server implements Later<PostgresServer> {
   private readonly backends = new Map<number, Backend>();
   /** It is connected to another database, so that no command of a program ever waits for it. */
   private monitor!: pg.Client;
-  /** The connection for {@link query}, which is opened on first use. */
+  /** The connection for {@link query}, which is opened in advance once a run has used it. */
   private reader: { readonly client: pg.Client; readonly clock: ClockFile } | undefined;
   /** The queries are prepared, because planning one takes longer than running it. */
   private readonly queryNames = new Map<string, string>();
@@ -104,12 +104,16 @@ export class Server implements Later<PostgresServer> {
   async reset(): Promise<void> {
     if (this.isFresh) return;
     this.reader?.clock.remove();
-    await Promise.all([this.reader?.client.end(), ...[...this.backends.values()].map((each) => each.close())]);
+    await Promise.all([
+      this.reader?.client.end(),
+      ...[...this.backends.values()].map((each) => each.close()),
+    ]);
     this.backends.clear();
     this.reader = undefined;
     await this.monitor.query(`DROP DATABASE IF EXISTS ${DATABASE} WITH (FORCE)`);
     await this.monitor.query(`CREATE DATABASE ${DATABASE} TEMPLATE ${TEMPLATE} STRATEGY file_copy`);
     this.isFresh = true;
+    if (this.queryNames.size > 0) this.reader = await this.openReader();
   }
 
   async connect(id: number, startup: string, seed: number): Promise<Progress> {
@@ -192,6 +196,7 @@ export class Server implements Later<PostgresServer> {
   }
 
   async query(sql: string, now: number): Promise<Rows> {
+    this.isFresh = false;
     this.reader ??= await this.openReader();
     const { client, clock } = this.reader;
     clock.set({ transaction: now, statement: now, now });
@@ -213,7 +218,6 @@ export class Server implements Later<PostgresServer> {
     const options = `-c default_transaction_read_only=on -c lock_timeout=1 -c statement_timeout=${COMMAND_MS_MAX}`;
     const client = await this.cluster.connect(DATABASE, options);
     const { rows } = await client.query<{ pid: number }>('SELECT pg_backend_pid() AS pid, setseed(0)');
-    this.isFresh = false;
     return { client, clock: new ClockFile(this.cluster, rows[0]!.pid) };
   }
 

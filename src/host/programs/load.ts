@@ -49,6 +49,7 @@ const programOf = cached((bundle: Bundle): Program => {
   return {
     build: `bundle ${hash} on Node ${process.versions.node}`,
     start: (machine, files = {}) => new Process(machine, code, files),
+    size: bundle.code.length,
     watch: createWatch(),
     library: (name) => (name === POSTGRES_LIBRARY ? openServer : createRequire(import.meta.url)(name)),
   };

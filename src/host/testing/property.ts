@@ -20,7 +20,7 @@ import { simplerDesign } from '../../experiment/hunt/design.js';
 import { explicit } from '../../experiment/hunt/explicit.js';
 import { designTexts, sizeText, withoutWarmUp } from '../../experiment/hunt/minimal.js';
 import { repeatCase } from '../../experiment/hunt/repeat.js';
-import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
+import { noLargerThan, TRIES_MAX } from '../../experiment/hunt/shrink.js';
 import { neverSucceeded, sumOfSuccesses } from '../../experiment/hunt/successes.js';
 import { hasChecks } from '../../experiment/hunt/tracker.js';
 import { networkConditionsOf } from '../../experiment/run/network-conditions.js';
@@ -100,13 +100,16 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const goOn = (count: number) => !details.interrupted && count < (shrinkTries ?? Infinity);
   const common = { goOn, isSame: search.isSame };
   const smaller = { scenario: first, tried: search.tried, finished: !details.interrupted && !search.spent };
-  const { scenario, tried, finished } = simplerDesign(
+  const last = simplerDesign(
     explicit(smaller, models, signature, common),
     found.drawn.scenario,
     models,
     signature,
     common,
   );
+  const operationsOf = (each: Scenario) => runCase(each, models).operations;
+  const original = { ...found.drawn.scenario, expect: failed, runs: 1, report: [] };
+  const { scenario, tried, finished } = noLargerThan(original, smaller, last, operationsOf);
   const stated = statedDesign(cases, models, found.drawn.scenario.seed);
   const shrunk: Shrunk = { ...found, stated, smallest: scenario, tried, finished };
   const notRepeated = repeatCase(scenario, models, { signature });

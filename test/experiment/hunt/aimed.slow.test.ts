@@ -199,7 +199,7 @@ test.each([
 });
 
 test('a cheap model gets more seeds than an expensive one, and none gets fewer than 1,000', () => {
-  const seedsOf = (model: string) => defaultSeedsOf(load(model).cases());
+  const seedsOf = (model: string) => defaultSeedsOf(load(model).cases(), models);
   const chatty = '{ model: consensus/raft, count: 5, params: { heartbeat: 1ms } }';
   expect(seedsOf(OWN(false))).toBeGreaterThan(seedsOf(RAFT));
   expect(seedsOf(RAFT)).toBeGreaterThan(1000);

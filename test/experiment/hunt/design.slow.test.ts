@@ -18,6 +18,7 @@ const system = (ttl: string, faults: string) =>
 duration: 12s
 nodes:
   edge: { model: service, params: { operations: [ compute 1ms, call api ] } }
+  audit: { model: service }
   api: { model: service, params: { operations: { read: [ call cache ], write: [ publish log ] } } }
   log: { model: streaming/log }
   appliers: { model: streaming/consumer, params: { log: log, operations: [ call store.write ] } }
@@ -51,11 +52,11 @@ test('a design that needs a fault to fail keeps the fault and the path of its wr
   const scenario = smallest(PAUSED);
   expect(scenario.faults).toHaveLength(1);
   expect(fails({ ...scenario, faults: [] })).toBe(false);
-  expect(removedGroups(PAUSED, scenario)).toContain('edge');
+  expect(removedGroups(PAUSED, scenario)).toContain('audit');
   expect(removedGroups(PAUSED, scenario)).not.toContain('store');
   expect(fails({ ...PAUSED, faults: scenario.faults })).toBeTruthy();
   const changes = designChanges(PAUSED, scenario, models);
-  expect(settingsTexts(changes as Minimal)[0]).toMatch(/omits edge.*\..* app\.target from edge to api/);
+  expect(settingsTexts(changes as Minimal)[0]).toMatch(/omits audit/);
 });
 
 test('control: in a single stage, shrinking ends at a design that fails without a fault', () => {

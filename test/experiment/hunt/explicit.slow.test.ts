@@ -122,3 +122,26 @@ test('a case with a perfect network and few operations is kept without trying an
   const shrunk = { scenario: parsed(PAXOS, models, set), tried: 7, finished: true };
   expect(explicit(shrunk, models, AGREEMENT, { isSame: () => true })).toBe(shrunk);
 });
+
+test('shrinking that is stopped after any number of runs has no more faults or operations than the original', () => {
+  const models = modelsWith('accept keeps the promise');
+  const scenario = failing(parsed(PAXOS, models), models);
+  const nothing = { faults: { min: 0, max: 0 }, network: false, workload: false };
+  const cases = { variants: [scenario], hunting: { ...huntingOf(scenario), ...nothing } };
+  const stoppedAt = (limit: number) =>
+    minimise(
+      cases,
+      models,
+      { signature: AGREEMENT, seeds: [scenario.seed] },
+      { goOn: (tried) => tried < limit },
+    ).minimal;
+  const whole = stoppedAt(Infinity);
+  // Control: the explicit form of this case has more faults than the original.
+  expect(whole.after.faults).toBeGreaterThan(whole.before.faults);
+  for (let limit = whole.tried - 1; limit > 0; limit = Math.floor(effort(0.6, 0.98) * limit)) {
+    const { before, after, finished } = stoppedAt(limit);
+    expect(finished).toBe(false);
+    expect(after.faults).toBeLessThanOrEqual(before.faults);
+    expect(after.operations).toBeLessThanOrEqual(before.operations);
+  }
+});

@@ -38,7 +38,7 @@ const hasFailover = ({ faults }: Scenario) =>
 
 /** The scenarios of a default hunt that have a failover. */
 function* failoversOf(cases: ReturnType<typeof createCases>): Iterable<Scenario> {
-  for (let seed = 1; seed <= defaultSeedsOf(cases); seed++) {
+  for (let seed = 1; seed <= defaultSeedsOf(cases, models); seed++) {
     const scenario = generateScenario(cases, models, String(seed));
     if (hasFailover(scenario)) yield scenario;
   }

@@ -1,12 +1,14 @@
 /** Shrinking reduces a system to the services and steps that a failure needs. */
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSmaller, measureOf } from '../../../src/experiment/hunt/candidates/measure.js';
-import { fewerServices } from '../../../src/experiment/hunt/candidates/services.js';
+import { shrinkServices } from '../../../src/experiment/hunt/candidates/services.js';
 import { DESIGN_PASSES, PASSES } from '../../../src/experiment/hunt/candidates.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { controlsOf } from '../../../src/experiment/hunt/controls.js';
 import { minimise } from '../../../src/experiment/hunt/minimal.js';
 import { shrink } from '../../../src/experiment/hunt/shrink.js';
+import { groupsCalledBy } from '../../../src/scenario/called-groups.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../src/scenario/scenario.js';
@@ -63,26 +65,45 @@ const smallest = (fails: (scenario: Scenario) => boolean): Scenario => {
   return scenario;
 };
 
-test('one service remains if one is enough, and the clients call it directly', () => {
+test('the services on the path to a required one remain, and no others', () => {
   const scenario = smallest((each) => group(each, 'payments') !== undefined);
-  expect(namesOf(scenario)).toEqual(['payments']);
-  expect(scenario.clients).toMatchObject([{ target: 'payments' }]);
+  expect(namesOf(scenario)).toEqual(['edge', 'shop', 'payments']);
+  expect(scenario.clients).toMatchObject([{ target: 'edge' }]);
   expect(scenario.faults).toEqual([]);
 });
 
-test('a fault on a removed service moves to the remaining one', () => {
-  const scenario = smallest((each) => group(each, 'payments') !== undefined && each.faults.length > 0);
-  expect(namesOf(scenario)).toEqual(['payments']);
-  expect(scenario.faults.map(({ text }) => text)).toEqual([expect.stringMatching(/^pause payments/)]);
+/** The calls of a scenario between the groups that `kept` has. */
+function callsOf({ nodes, clients }: Scenario, kept: Scenario): readonly string[] {
+  const names = [...kept.nodes, ...kept.clients].map(({ name }) => name);
+  const calls = [
+    ...clients.map(({ name, target }) => [name, target]),
+    ...nodes.flatMap((each) => groupsCalledBy(each).map((callee) => [each.name, callee])),
+  ];
+  return calls.flatMap((ends) => (ends.every((name) => names.includes(name)) ? ends.join() : [])).sort();
+}
+
+test.each([
+  ['a shop', START],
+  ['a pipeline', scenarioOf('designs/metrics-pipeline.yaml')],
+])('whichever candidates of %s fail, the remaining groups call each other as before', (_, first) => {
+  const keepsCalls = (answers: readonly boolean[]) => {
+    let count = 0;
+    const fails = (candidate: Scenario) => {
+      expect(callsOf(candidate, candidate)).toEqual(callsOf(first, candidate));
+      return answers[count++]!;
+    };
+    shrink(first, fails, { models, passes: DESIGN_PASSES, goOn: (tried) => tried < answers.length });
+    expect(count).toBeGreaterThan(5);
+  };
+  fc.assert(fc.property(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), keepsCalls), {
+    seed: 1,
+    numRuns: 10,
+  });
 });
 
-test('a service that only forwards is removed from between two required ones', () => {
-  const scenario = smallest(
-    (each) => stepsOf(each, 'shop').includes('call') && group(each, 'bank') !== undefined,
-  );
-  expect(namesOf(scenario)).toEqual(['shop', 'bank']);
-  expect(stepsOf(scenario, 'shop')).toMatch(/^\[\["call bank(.charge)?"\]\]$/);
-  expect(group(scenario, 'shop')!.calls).toEqual({});
+test('control: removing steps freely would disconnect groups', () => {
+  const all = [...shrinkServices(START, models)].map(({ scenario }) => callsOf(scenario, START).length);
+  expect(Math.min(...all)).toBeLessThan(callsOf(START, START).length);
 });
 
 test.each([
@@ -123,17 +144,6 @@ test('every candidate is smaller and prints as a file that reads back', () => {
     expect(effective(read(printScenario(scenario, models)).scenario, scenario)).toEqual(effective(scenario));
 });
 
-test.each([
-  ['an autoscaler does not resize a database', 'scaling/connections-run-out.yaml'],
-  ['clients do not balance by key without a router', 'designs/metrics-pipeline.yaml'],
-])('%s', (_, file) => {
-  const scenario = { ...scenarioOf(file), expect: [], observe: [], report: [], maxEvents: 100 };
-  const candidates = [...fewerServices(scenario, models)];
-  for (const candidate of candidates)
-    expect(() => runCase(candidate.scenario, models), candidate.what).not.toThrow();
-  expect(candidates.length).toBeGreaterThan(0);
-});
-
 test('a smaller system that fails an expectation without any fault counts as a different failure', () => {
   const file = textOf('services/charged-hunt.yaml');
   const settings = [{ path: 'nodes.payments.calls.accounts.idempotencyKeys', value: 'false' }];
@@ -145,8 +155,6 @@ test('a smaller system that fails an expectation without any fault counts as a d
   const { scenario, minimal } = minimise(cases, models, { ...failure!, seeds: [found.seed] });
   // Without the accounts service, every read would be wrong even without a fault.
   expect(namesOf(scenario)).toContain('accounts');
-  // The fault that the original design needs may lie between two of the services, which then both remain.
-  expect(scenario.nodes.length).toBeLessThanOrEqual(3);
   expect(minimal.explanation).toContain('the changes attempted by then');
   expect(minimal.after.faults).toBeLessThanOrEqual(1);
   // Control: the shrinker alone treats it as the same failure.

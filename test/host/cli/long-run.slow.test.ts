@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { type RunClock, withClockListener } from '../../../src/experiment/run/simulate/clock-listener.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
-import { createSpeedometer, longRunNotice } from '../../../src/host/cli/progress.js';
+import { createSpeedometer, createTimeNotice, longRunNotice } from '../../../src/host/cli/progress.js';
 import { loadScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
 import { foretellIn } from '../../support/foretell.js';
@@ -45,4 +45,10 @@ clients: { users: { target: api, arrivals: poisson(8000/s) } }`),
   const { p99, errors } = clocks.at(-1)!.soFar!;
   expect(p99! / 1e6).toBeCloseTo(10, 0);
   expect(errors).toBeCloseTo(0.1, 1);
+});
+
+test.each([true, false])('the expected time is announced once, and only on request: %s', (announcesTime) => {
+  const notice = createTimeNotice({ label: '', runs: 187, announcesTime });
+  const lines = Array.from({ length: 20 }, (_, done) => notice(1000 * done, done) ?? []).flat();
+  expect(lines).toEqual(announcesTime ? [expect.stringMatching(/180 seeds .* 3 min/)] : []);
 });

@@ -58,6 +58,29 @@ export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> 
   }
 }
 
+/** Beyond this number of operations, a run is too expensive for a guess. */
+const GUESSED_MAX = 16;
+
+/**
+ * Keeps only the first 2, 4, 8, … operations, first without faults and on one key, where races are likeliest. A bisection
+ * needs fewer runs, but begins with the longest ones.
+ */
+export function* firstOperations(scenario: Scenario): Iterable<ShrinkCandidate> {
+  for (const group of isAboutLoad(scenario) ? [] : unscheduled(scenario)) {
+    const [keys = group.keys] = shrinkKeys(group.keys);
+    for (let count = 2; count < group.maxOperations && group.maxOperations < Infinity; count *= 2) {
+      const few = { ...group, maxOperations: count };
+      const what = `${group.name}: ${formatCount(count, 'operation')}`;
+      if (count <= GUESSED_MAX && keepsClasses(scenario, { ...few, keys }))
+        yield {
+          scenario: withClients({ ...scenario, faults: [] }, { ...few, keys }),
+          what: `${what} on 1 key, without faults`,
+        };
+      yield { scenario: withClients(scenario, few), what };
+    }
+  }
+}
+
 /** Generates candidates in which clients start later, because operations long before the failure may not matter. */
 export function* laterClients(scenario: Scenario): Iterable<ShrinkCandidate> {
   for (const group of unscheduled(scenario)) {

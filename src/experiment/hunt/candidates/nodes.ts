@@ -7,6 +7,7 @@ import { formatCount } from '../../../analysis/format.js';
 import { groupsOf } from '../../../language/selectors/selector.js';
 import type { AnyModel } from '../../../model/model.js';
 import { tcpServer } from '../../../model/tcp-server.js';
+import { reachedFrom } from '../../../scenario/called-groups.js';
 import { defaultSettings, fittedValues, settingProblems } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../sim/faults/index.js';
@@ -21,8 +22,12 @@ type Models = ReadonlyMap<string, AnyModel>;
 
 export function* fewerNodes(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
   for (const { name } of scenario.nodes) {
-    const rest = withoutGroups(scenario, name);
-    if (rest !== undefined && isSound(rest, models)) yield { scenario: rest, what: `without ${name}` };
+    const withCallees = [...reachedFrom(scenario.nodes, name)];
+    for (const gone of withCallees.length > 1 ? [withCallees, [name]] : [[name]]) {
+      const rest = withoutGroups(scenario, ...gone);
+      if (rest !== undefined && isSound(rest, models))
+        yield { scenario: rest, what: `without ${gone.join(', ')}` };
+    }
   }
   for (const group of scenario.nodes)
     for (const count of new Set([1, 2, 3, Math.ceil(group.count / 2), group.count - 1])) {

@@ -64,19 +64,6 @@ function withFallback<P extends Partial<Policy>>(policy: P, other: (name: string
   return { ...policy, fallback: group === undefined ? { kind: 'none' } : { kind: 'call', group } };
 }
 
-/** Redirects the faults and links that refer to a group in `gone` to the given group. */
-export const retargetFaults = (
-  scenario: Scenario,
-  gone: ReadonlySet<string>,
-  { name, count }: NodeGroup,
-): Scenario =>
-  withOtherSelectors(scenario, (selector) => {
-    if (!('group' in selector) || !gone.has(selector.group)) return selector;
-    return selector.kind === 'node'
-      ? { kind: 'node', group: name, index: Math.min(selector.index, count) }
-      : { kind: 'group', group: name };
-  });
-
 const selectorsOf = ({ faults, network }: Pick<Scenario, 'faults' | 'network'>): readonly Selector[] => [
   ...faults.flatMap(({ action }) => selectorsOfFault(action)),
   ...network.links.flatMap(({ from, to }) => [from, to]),

@@ -5,6 +5,7 @@ import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.j
 import type { ClientGroup, ScheduledOperation } from '../../../sim/workload/client-group.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
 import { nodeName } from '../../../sim/world/node.js';
+import { hasRealServer } from '../../run/determinism/unrepeatable.js';
 import { hasPrograms } from '../../run/simulate/programs.js';
 import { withClients, withoutGroups } from '../candidates/parts.js';
 import { numbersNamed, renumbered } from '../candidates/refer.js';
@@ -12,6 +13,7 @@ import { SCHEDULED_PASSES } from '../candidates.js';
 import { groupOf, numberOf } from './faults.js';
 import { channelOf, type Matching } from './match.js';
 import { fewerFates, longerPartitions, lostInsteadOfLate, mergedFates } from './messages.js';
+import { WRITE } from './programs.js';
 import { retimed } from './retime.js';
 import { faultsIn, operationsIn, removeChunks, type Search } from './search.js';
 import { isAltered, LOST, type Steered } from './steered.js';
@@ -92,6 +94,7 @@ export function smallest(
     usualLatency,
     lessIdleTime,
   ];
+  if (hasRealServer(first.scenario, models)) singleReset(search);
   while (!isOver()) {
     const before = best;
     for (const pass of passes) pass(search);
@@ -179,6 +182,28 @@ function fewerOperations(search: Search): void {
   const few = operationsOf(search.best);
   if (few.length <= Math.min(PAIRED_MAX, search.parts / 2))
     few.some((first, i) => few.slice(i + 1).some((second) => remove([first, second])));
+}
+
+/** The most writes that may precede the reset of a single operation. */
+const WRITES_MAX = 6;
+
+/**
+ * Keeps one operation whose connection was reset, and tries the reset at each of its writes. Its recorded position would be
+ * wrong, because an operation that found a connection in a pool has to log in when it is alone.
+ */
+function singleReset({ best, smaller }: Search): void {
+  const resets = best.messages.filter(
+    ({ message, until, operation }) => message === WRITE && until === LOST && operation,
+  );
+  const byLink = groupedBy(resets, ({ from, to }) => `${groupOf(from)} ${groupOf(to)}`);
+  for (const [reset] of [...byLink.values()].sort((a, b) => b.length - a.length)) {
+    const alone = without(best, new Set(operationsOf(best).filter((each) => each !== reset!.operation)));
+    for (let count = 0; alone !== undefined && count <= WRITES_MAX; count++) {
+      const earlier = Array.from({ length: count }, () => ({ ...reset!, until: undefined }));
+      if (smaller({ ...alone, scenario: { ...alone.scenario, faults: [] }, messages: [...earlier, reset!] }))
+        return;
+    }
+  }
 }
 
 function without(steered: Steered, gone: ReadonlySet<ScheduledOperation | undefined>): Steered | undefined {

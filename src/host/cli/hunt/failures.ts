@@ -10,7 +10,7 @@ import { type Minimised, minimalText, minimise } from '../../../experiment/hunt/
 import { repeatCase } from '../../../experiment/hunt/repeat.js';
 import type { Hunted } from '../../../experiment/hunt/run.js';
 import type { Found } from '../../../experiment/hunt/tracker.js';
-import { RealServerDiffers } from '../../../experiment/run/determinism/unrepeatable.js';
+import { hasRealServer, RealServerDiffers } from '../../../experiment/run/determinism/unrepeatable.js';
 import { networkConditionsOf } from '../../../experiment/run/network-conditions.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runOne } from '../../../experiment/run-one.js';
@@ -65,10 +65,15 @@ export async function reportFailures(
     const { signature } = search.found[i]!;
     const name = i === 0 ? 'minimal.yaml' : `minimal-${i + 1}.yaml`;
     const scenario = relative('', join(folder, name));
+    const replayed = await replayOf(minimised, models, scenario, runner);
+    const difference = differenceOf(minimised, replayed, models);
+    if (difference !== undefined) {
+      notRepeated.set(signature, difference);
+      continue;
+    }
     const modelPath = (model: string) => modelPathFrom(folder, file, model);
     contents.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
     const report = `failure-${i + 1}`;
-    const replayed = await replayOf(minimised, models, scenario, runner);
     for (const [part, content] of await contentsOf(
       { scenario: minimised.scenario, models },
       replayed,
@@ -99,7 +104,10 @@ export async function reportFailures(
   return { name: wanted + suffix, minimals, notRepeated, contents };
 }
 
-/** Shrinks a failure if both its case and the shrunk case replay. */
+/**
+ * Shrinks a failure. If its run used something that the seed does not determine, both its case and the shrunk case must
+ * replay several times. For other failures, the runs for the report are confirmation enough.
+ */
 function confirmedMinimum(
   hunted: Hunted,
   found: Found,
@@ -107,17 +115,34 @@ function confirmedMinimum(
   runner: Runner,
 ): Minimised | NotRepeated {
   const { cases, models } = hunted;
-  const ofCase = repeatCase(generateScenario(cases, models, found.seeds[0]!), models, found, runner.options);
+  const { signature, outcome } = found;
+  const drawn = generateScenario(cases, models, outcome.seed);
+  const ofCase =
+    outcome.uncontrolled && repeatCase(drawn, models, { ...found, digest: outcome.digest }, runner.options);
   if (ofCase !== undefined) return ofCase;
   try {
     const minimised = shrinkFailure(hunted, found, options, runner);
     const { scenario, minimal } = minimised;
-    const shrunk = { signature: found.signature, explanation: minimal.explanation };
-    return repeatCase(scenario, models, shrunk, runner.options) ?? minimised;
+    if (outcome.uncontrolled === undefined || minimal.tried === 0) return minimised;
+    return (
+      repeatCase(scenario, models, { signature, explanation: minimal.explanation }, runner.options) ??
+      minimised
+    );
   } catch (error) {
     if (error instanceof RealServerDiffers) return 'passes';
     throw error;
   }
+}
+
+/** Compares the runs for the report with the run that failed. Only a real server may make them differ. */
+function differenceOf(
+  { scenario, minimal }: Minimised,
+  { result }: Experiment,
+  models: Models,
+): NotRepeated | undefined {
+  if (!hasRealServer(scenario, models)) return undefined;
+  if (result.verdict !== 'fail') return 'passes';
+  return result.notRepeated ?? (result.digest === minimal.digest ? undefined : 'differs');
 }
 
 function shrinkFailure(
