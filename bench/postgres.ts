@@ -9,6 +9,7 @@ import { simulate } from '../src/experiment/run/simulate.js';
 import { Cluster, SUPERUSER } from '../src/host/postgres/cluster.js';
 import { findPostgres } from '../src/host/postgres/find.js';
 import { loadScenario } from '../src/host/testing/load.js';
+import { connectTo } from './postgres/connect.js';
 
 const FOLDER = 'bench/postgres';
 const ROUNDS = 21;
@@ -16,8 +17,8 @@ const ROUNDS = 21;
 const { transfer } = await import(resolve(FOLDER, 'transfers.mjs'));
 const { scenario, models } = loadScenario(`${FOLDER}/transfers.yaml`);
 const cluster = new Cluster(findPostgres());
-await cluster.start();
-const admin = await cluster.connect('postgres');
+cluster.start();
+const admin = await connectTo(cluster, 'postgres');
 await admin.query('CREATE DATABASE template');
 cluster.runScript('template', readFileSync(`${FOLDER}/schema.sql`, 'utf8'));
 

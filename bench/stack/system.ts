@@ -4,6 +4,7 @@ import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, SUPERUSER } from '../../src/host/postgres/cluster.js';
+import { connectTo } from '../postgres/connect.js';
 import type { Fault } from './experiments.js';
 import { generate, type Load } from './load.js';
 import {
@@ -45,8 +46,7 @@ export class System {
     const programs = findPrograms();
     installPackages();
     const cluster = new Cluster(programs.postgres);
-    await cluster.start();
-    await (await cluster.connect('postgres')).end();
+    cluster.start();
     const error = cluster.runScript('postgres', readFileSync(join(SERVICES, 'schema.sql'), 'utf8'));
     if (error !== undefined) throw new Error(error);
     return new System(programs, cluster);
@@ -183,7 +183,7 @@ export class System {
   }
 
   private async stall(fault: Extract<Fault, { kind: 'stall' }>): Promise<Action> {
-    const admin = await this.cluster.connect('postgres');
+    const admin = await connectTo(this.cluster, 'postgres');
     const postmaster = Number.parseInt(
       readFileSync(join(this.cluster.folder, 'data/postmaster.pid'), 'utf8'),
       10,
@@ -204,9 +204,9 @@ export class System {
 
   private async migration(fault: Extract<Fault, { kind: 'migration' }>): Promise<Action> {
     const { lockTimeoutMs, alterRetryMs } = this.configuration;
-    const analyst = await this.cluster.connect('postgres');
+    const analyst = await connectTo(this.cluster, 'postgres');
     await analyst.query('ALTER TABLE stock DROP COLUMN IF EXISTS note');
-    const tool = await this.cluster.connect('postgres', `-c lock_timeout=${Math.round(lockTimeoutMs)}`);
+    const tool = await connectTo(this.cluster, 'postgres', `-c lock_timeout=${Math.round(lockTimeoutMs)}`);
     const alter = async (): Promise<unknown> =>
       tool.query('ALTER TABLE stock ADD COLUMN note text').catch((error) => {
         if (error.code !== LOCK_NOT_AVAILABLE) throw error;

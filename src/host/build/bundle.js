@@ -28,7 +28,6 @@ const EXTERNAL = [
   'esbuild',
   'fast-check',
   'ioredis',
-  'pg',
   'vitest',
 ];
 
@@ -72,7 +71,6 @@ function entryOf({ name, fileName, exports }) {
   const start = `${loader}\nuseCache('${name}');`;
   if (name === 'cli')
     return `#!/usr/bin/env node\n${YOUNG_OBJECTS}\n${start}\nawait evaluate('${fileName}').finished;\n`;
-  if (name === 'postgres') return `${loader}\nevaluate('${fileName}');\n`;
   if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
   const [imports, packages] =
     name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];
@@ -87,7 +85,6 @@ const bundle = await rolldown({
     index: 'src/index.ts',
     kit: 'models/kit/index.ts',
     model: 'src/model/index.ts',
-    postgres: 'src/host/postgres/thread.ts',
     testing: 'src/host/testing/index.ts',
     theory: 'src/analysis/stats/theory.ts',
     plugin: 'src/plugin.ts',

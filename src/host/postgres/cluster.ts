@@ -4,15 +4,27 @@
  * A shell creates the cluster, runs the server, and removes both when its standard input is closed. The operating system
  * closes that pipe however this process ends, so nothing is left after Ctrl-C or SIGKILL either.
  */
-import { spawn, spawnSync } from 'node:child_process';
-import { accessSync, chownSync, constants, mkdtempSync, statfsSync, statSync } from 'node:fs';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import {
+  accessSync,
+  chownSync,
+  closeSync,
+  constants,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  readSync,
+  statfsSync,
+  statSync,
+} from 'node:fs';
+import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import pg from 'pg';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Installation } from './find.js';
 import { CLOCKS } from './functions.js';
+import { sleep } from './wire.js';
 
 export const SUPERUSER = 'postgres';
 
@@ -47,7 +59,7 @@ if "$bin/initdb" -D "$folder/data" -U ${SUPERUSER} -A trust -E UTF8 --no-locale 
   mkdir "$folder/data/${CLOCKS}"
   "$bin/postgres" -D "$folder/data" -k "$folder" "$@" 2>"$folder/log" & server=$!
   until [ -S "$folder/.s.PGSQL.5432" ] || ! kill -0 $server 2>/dev/null; do sleep 0.01; done
-  if kill -0 $server 2>/dev/null; then echo started; read -r _; else cat "$folder/log" >&2; fi
+  if kill -0 $server 2>/dev/null; then read -r _; else cat "$folder/log" >&2; fi
   for pid in $(ls "$folder/data/${CLOCKS}"); do kill -CONT "$pid" 2>/dev/null; done
   while kill -QUIT $server 2>/dev/null; do sleep 0.02; done
 fi
@@ -57,7 +69,7 @@ rm -rf "$folder"`;
 const TEMPORARY_PATH_MAX = 60;
 /** Each run copies and deletes hundreds of files, which is several times faster in memory. Containers often have only 64 MB there. */
 const MEMORY = { folder: '/dev/shm', freeBytesMin: 2 ** 31 };
-const LOGIN_TRIES = 2000;
+const START_MS_MAX = 120_000;
 
 export class Cluster {
   /** The environment of the server's programs. It has no `PG…` variable that could name another server. */
@@ -65,49 +77,46 @@ export class Cluster {
   readonly folder = mkdtempSync(join(temporaryFolder(), 'foretell-pg-'));
   readonly socket = join(this.folder, '.s.PGSQL.5432');
   readonly clocks = join(this.folder, 'data', CLOCKS);
+  private shell: ChildProcess | undefined;
 
   constructor(private readonly installation: Installation) {}
 
   /** Creates the cluster and starts its server. Throws {@link UsageError} with the server's message if that fails. */
-  async start(): Promise<void> {
+  start(): void {
     const owner = ownerForRoot();
     if (owner !== undefined) chownSync(this.folder, owner.uid, owner.gid);
     const settings = Object.entries(SETTINGS).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
-    // The shell must survive a write to this process after it has ended.
-    const args = [
-      '-c',
-      `trap '' PIPE; ${SUPERVISOR}`,
-      'sh',
-      this.installation.folder,
-      this.folder,
-      ...settings,
-    ];
-    const shell = spawn('/bin/sh', args, { ...owner, cwd: '/', env: this.env, detached: true });
-    let errors = '';
-    shell.stderr.on('data', (text) => {
-      errors += text;
+    const args = ['-c', SUPERVISOR, 'sh', this.installation.folder, this.folder, ...settings];
+    // The open file can still be read after the shell has given up and removed the folder.
+    const errors = openSync(join(this.folder, 'errors'), 'w+');
+    const shell = spawn('/bin/sh', args, {
+      ...owner,
+      cwd: '/',
+      env: this.env,
+      detached: true,
+      stdio: ['pipe', 'ignore', errors],
     });
-    await new Promise((resolve, reject) => {
-      shell.stdout.once('data', resolve);
-      shell.on('error', reject);
-      shell.on('close', () => reject(new UsageError(`PostgreSQL did not start: ${errors.trim()}`)));
-    });
+    this.shell = shell.on('error', () => {});
+    shell.unref();
+    (shell.stdin as Socket | null)?.unref();
+    const deadline = shell.pid === undefined ? 0 : performance.now() + START_MS_MAX;
+    while (!this.isReady() && existsSync(this.folder) && performance.now() < deadline) sleep(10);
+    const buffer = Buffer.alloc(10_000);
+    const message = buffer.toString('utf8', 0, readSync(errors, buffer, { position: 0 })).trim();
+    closeSync(errors);
+    if (!this.isReady()) throw new UsageError(`PostgreSQL did not start: ${message}`);
   }
 
-  /** Opens one of Foretell's own connections. It waits while the server is starting. */
-  async connect(database: string, options = ''): Promise<pg.Client> {
-    // Every setting is explicit, because the client would take a missing one from the environment.
-    const config = { host: this.folder, port: 5432, user: SUPERUSER, database, ssl: false };
-    for (let tries = 1; ; tries++) {
-      const client = new pg.Client({ ...config, options: `-c application_name=foretell ${options}` });
-      client.on('error', () => {});
-      try {
-        await client.connect();
-        return client;
-      } catch (error) {
-        if (tries === LOGIN_TRIES) throw error;
-        await sleep(5);
-      }
+  stop(): void {
+    this.shell?.stdin?.destroy();
+  }
+
+  /** Reads the status of the server as pg_ctl does. */
+  private isReady(): boolean {
+    try {
+      return /^ready/m.test(readFileSync(join(this.folder, 'data/postmaster.pid'), 'utf8'));
+    } catch {
+      return false;
     }
   }
 
