@@ -62,23 +62,26 @@ export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> 
 const GUESSED_MAX = 16;
 
 /**
- * Keeps only the first 2, 4, 8, … operations, first without faults and on one key, where races are likeliest. A bisection
- * needs fewer runs, but begins with the longest ones.
+ * Keeps only the first 2, 4, 8, … operations. A bisection needs fewer runs, but begins with the longest ones. Few operations
+ * may need a fault that many do not, so the faults are removed first. On one or two keys, a race is likeliest without them.
  */
 export function* firstOperations(scenario: Scenario): Iterable<ShrinkCandidate> {
-  for (const group of isAboutLoad(scenario) ? [] : unscheduled(scenario)) {
-    const [keys = group.keys] = shrinkKeys(group.keys);
-    for (let count = 2; count < group.maxOperations && group.maxOperations < Infinity; count *= 2) {
-      const few = { ...group, maxOperations: count };
-      const what = `${group.name}: ${formatCount(count, 'operation')}`;
-      if (count <= GUESSED_MAX && keepsClasses(scenario, { ...few, keys }))
-        yield {
-          scenario: withClients({ ...scenario, faults: [] }, { ...few, keys }),
-          what: `${what} on 1 key, without faults`,
-        };
-      yield { scenario: withClients(scenario, few), what };
+  const prefixes: ClientGroup[] = [];
+  for (const group of isAboutLoad(scenario) ? [] : unscheduled(scenario))
+    for (let count = 2; count < group.maxOperations && group.maxOperations < Infinity; count *= 2)
+      prefixes.push({ ...group, maxOperations: count });
+  const sending = (base: Scenario, group: ClientGroup) => ({
+    scenario: withClients(base, group),
+    what: `${group.name}: ${formatCount(group.maxOperations, 'operation')} on ${formatCount(group.keys.count, 'key')}`,
+  });
+  const faultless = { ...scenario, faults: [] };
+  for (const few of prefixes.filter(({ maxOperations }) => maxOperations <= GUESSED_MAX))
+    for (const count of [...shrinkKeys(few.keys)].length === 0 ? [] : [1, 2]) {
+      const contended: ClientGroup = { ...few, keys: { kind: 'uniform', count } };
+      if (count <= few.keys.count && keepsClasses(scenario, contended)) yield sending(faultless, contended);
     }
-  }
+  yield { scenario: faultless, what: 'without faults' };
+  for (const few of prefixes) yield sending(scenario, few);
 }
 
 /** Generates candidates in which clients start later, because operations long before the failure may not matter. */
