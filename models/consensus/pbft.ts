@@ -6,7 +6,7 @@
  * all nodes, and status messages recover from loss.
  */
 import { demand, electsLeader, type Model, needsEqualReplies } from '../../src/model/index.js';
-import { emptyMachine, entriesOf, OPERATIONS } from '../kit/key-value.js';
+import { emptyMachine, entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { measures } from '../kit/raft/types.js';
 import { withMessageCount } from './message-count.js';
@@ -45,6 +45,7 @@ const protocol: Model<Pbft> = {
   // Twins may use up the f faulty nodes, so no other node may fail for good.
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'], goneMax: 0 }),
   selectors: leaderSelectors(({ view }: State) => view),
+  entries: machineEntries,
   contents: ({ machine }) => entriesOf(machine),
   quorum: (_, nodes) => quorumOf(nodes),
   monitor: agreementMonitor,

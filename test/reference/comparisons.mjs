@@ -34,10 +34,6 @@ const COMPARISONS = {
     'models/consensus/raft-published.slow',
   ),
   'consensus/paxos': PROTOCOL,
-  'consensus/pbft': theory(
-    'latency and messages per request, by arithmetic',
-    'models/consensus/byzantine.slow',
-  ),
   'consensus/vr': PROTOCOL,
   'consensus/zab': PROTOCOL,
   'consensus/pbft': theory('latency and messages, by arithmetic', 'models/consensus/byzantine.slow'),
