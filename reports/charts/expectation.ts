@@ -12,7 +12,7 @@ const failedBound = (data: ReportData): Bounded | undefined =>
 export function isViolation(data: ReportData): boolean {
   const { operations = [], steps, context = '', chain } = data.detail.failure ?? {};
   const { metric } = failedBound(data) ?? {};
-  if (chain?.some(({ column }) => column !== undefined)) return true;
+  if (chain !== undefined) return true;
   // If a message was only late, its steps merely illustrate the metric, so they do not count as a violation.
   return operations.length > 0 || (steps === undefined ? context !== '' && !metric : metric?.unit !== 'ms');
 }

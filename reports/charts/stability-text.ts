@@ -32,7 +32,7 @@ export function stabilityFinding(result: LimitResult): string | undefined {
   const survived = stability.trials.filter((each) => !open.includes(each));
   const undecided = `recovery from ${triggersText(open, 'or')} is not shown`;
   if (survived.length === 0) return `${at}, ${undecided}`;
-  return `${at} it survives ${triggersText(survived, 'and')}${slowRecoveryText(survived)}${open.length > 0 ? `; ${undecided}` : ''}`;
+  return `${at} it recovers from ${triggersText(survived, 'and')}${slowRecoveryText(survived)}${open.length > 0 ? `; ${undecided}` : ''}`;
 }
 
 /** A recovery that takes more than this many times as long as its trigger is an outage of its own. */

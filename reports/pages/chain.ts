@@ -15,7 +15,7 @@ const marksOf = ({ isWitness, difference }: ChainStep) => (difference ? '≠' : 
 
 function legendOf(chain: Chain): string {
   const parts = [
-    ...(chain.some(({ isWitness }) => isWitness) ? ['* violation'] : []),
+    ...(chain.some(({ isWitness }) => isWitness) ? ['* part of it'] : []),
     ...(chain.some(({ difference }) => difference) ? ['≠ differs in a passing run'] : []),
   ];
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
@@ -25,7 +25,7 @@ function omissionTexts(chain: Chain): string[] {
   const count = sumOf(chain, ({ omittedBefore = 0 }) => omittedBefore);
   if (count === 0) return [];
   return [
-    `This list omits ${formatCount(count, 'step')}: work on other keys first, then idle work, then the steps farthest from the marked ones. "foretell replay FILE --seed SEED --trace" prints all steps.`,
+    `This list omits ${formatCount(count, 'step')}: operations on other keys first, then idle work, then the steps farthest from the marked ones. "foretell replay FILE --seed SEED --trace" prints all steps.`,
   ];
 }
 
@@ -84,7 +84,7 @@ export function chainLines(
       : [];
   if (isBrief)
     return [
-      ...heading(`Marked steps${legendOf(chain)}`),
+      ...heading(`Marked steps of the violation${legendOf(chain)}`),
       ...marked,
       ...wrap(
         `--verbose lists ${formatCount(chain.length, 'step')}. "foretell hunt" finds a minimal case.`,
@@ -94,7 +94,7 @@ export function chainLines(
   const titles = titlesOf(chain);
   return [
     ...(marked.length > 0
-      ? [...heading(`Marked steps${legendOf(chain)}`), ...marked, '', ...heading(TITLE)]
+      ? [...heading(`Marked steps of the violation${legendOf(chain)}`), ...marked, '', ...heading(TITLE)]
       : heading(TITLE + legendOf(chain))),
     ...labelled('', titleLines(titles, room)).map((line) => bold(line)),
     ...chain.flatMap((step, i) => [

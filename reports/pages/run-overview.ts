@@ -34,7 +34,12 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const context = (isViolated && failure?.context) || '';
   // Add the explanation of a lost update, because neither the answer nor the context describes it.
   const lost = failure?.anomaly === 'lost update' ? failure.explanation : '';
-  const evidence = isWitnessed && `${lost} ${context}`.trim();
+  // The answer to a bound has only its value.
+  const ofBound =
+    verdict === 'fail' && failure?.steps && explanation + rest + (failure.chain ? '' : context) === ''
+      ? failure.explanation
+      : '';
+  const evidence = isWitnessed ? `${lost} ${context}`.trim() : ofBound;
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const replay = verdict === 'fail' && failure?.replay ? [command('Replay', failure.replay)] : [];
   const shown = result.expectations.flatMap(({ metric }) => (metric?.value == null ? [] : metric.name));

@@ -62,4 +62,4 @@ export function oneOf(words: Iterable<string>, most = 50, where = 'see the input
 }
 
 /** Joins the first words of a list that a command or a page shows in full. */
-export const someOf = (words: Iterable<string>, where: string): string => oneOf(words, 18, where);
+export const someOf = (words: Iterable<string>, where: string): string => oneOf(words, 19, where);

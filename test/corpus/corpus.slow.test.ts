@@ -16,10 +16,10 @@ const foretell = foretellIn(CORPUS);
 afterAll(() => rmSync(out, { recursive: true }));
 
 /** These questions simulate hours, days or a very high load, so only `npm run campaign -- full` runs them. */
-const LONG = /^trial-(6\/(0[2347]|09|1[012])|9\/|10\/0[1356]|11\/0[247])/;
+const LONG = /^trial-(6\/(0[2347]|09|1[012])|9\/|10\/0[1356]|11\/0[247]|12\/0[4-8])/;
 
 const questions = readdirSync(CORPUS, { recursive: true, encoding: 'utf8' }).filter(
-  (path) => path.endsWith('.yaml') && !path.includes('/drafts/') && effort(!LONG.test(path), true),
+  (path) => path.endsWith('.yaml') && !/\/drafts\/|^planted\//.test(path) && effort(!LONG.test(path), true),
 );
 
 const headerOf = (path: string, key: string): string =>

@@ -46,7 +46,7 @@ test('the answer of limit states a recovery that takes much longer than its trig
     ];
     return stabilityFinding({ stability: { load: 100, trials } } as never);
   };
-  expect(finding(50)).toMatch(/survives .*, but recovery from a stall of db takes about 50 s$/);
+  expect(finding(50)).toMatch(/recovers from .*, but recovery from a stall of db takes about 50 s$/);
   expect(finding(20)).not.toContain('recovery');
 });
 

@@ -18,6 +18,16 @@ export const products: readonly Product[] = [
     reads: read-index`,
   },
   {
+    names: ['byzantine', 'bft', 'twin'],
+    model: 'consensus/pbft',
+    about:
+      'A key-value store that tolerates f Byzantine nodes among 3f + 1. The fault `twin` makes a node Byzantine. See docs/how-to/byzantine-faults.md.',
+    approximation: 'Cryptography takes no time, and no message is forged.',
+    snippet: `db:
+  model: consensus/pbft
+  count: 4`,
+  },
+  {
     names: ['zookeeper'],
     model: 'consensus/zab',
     about: 'A coordination service whose writes are ordered by ZAB.',

@@ -58,7 +58,7 @@ db:
   params: { cores: 4, service: 1ms, servicePerItem: 50us }`,
   },
   {
-    names: ['telemetry', 'opentelemetry', 'tail-sampling'],
+    names: ['telemetry', 'opentelemetry', 'tail-sampling', 'trace'],
     model: 'service',
     about:
       'A tail sampler that holds each trace until its decision. `threads` is the size of its buffer, and a rejected request is a lost trace. See scenarios/capacity/tail-sampler.yaml.',
@@ -70,7 +70,7 @@ db:
   params: { threads: 2000, queueLimit: 0, operations: [ wait 10s ] }`,
   },
   {
-    names: ['vector', 'vector-search', 'hybrid-search', 'rag'],
+    names: ['vector', 'vector-search', 'hybrid', 'hybrid-search', 'rag'],
     model: 'service',
     about:
       'A vector search with batched embedding, shards and a deadline. `degraded(users) < 1%` bounds the share of partial results. scenarios/designs/hybrid-search.yaml adds a keyword index and a reranker.',

@@ -43,7 +43,7 @@ export interface Evaluation {
   readonly stale?: { readonly finding: string; readonly culprit: string };
   /** Time of the violation, if it is a single instant. */
   readonly at: Instant | undefined;
-  /** For a condition that stayed false for too long, the step that made it false. `at` is then the end of the time limit. */
+  /** For a condition that stayed false for too long, the step that made it false, such as storing a value. `at` is then the end of the time limit. */
   readonly onset?: { readonly at: Instant; readonly node: string };
   /** Set if nothing was checked, because the faults left too little time before the end of the run. */
   readonly lacksTime?: true;

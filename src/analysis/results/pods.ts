@@ -99,7 +99,7 @@ const memory = record('Present if the scenario states how much memory the nodes 
 const podUse = record('One node group in one run.', {
   group: text('The node group.'),
   seed: text('The seed of the run.'),
-  restarts: count('The number of processes that ended by themselves after the warm-up.'),
+  restarts: count('The number of processes that ended by themselves, including the warm-up.'),
   kills: list('The first processes that were killed or crashed, including those in the warm-up.', kill),
   killCount: count('The number of all such processes.'),
   crashLoop: record(

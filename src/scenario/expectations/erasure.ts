@@ -75,6 +75,7 @@ function evaluate(expectation: Erasure, { record }: Evidence): Evaluation {
       ...(open.length > 0 && { isLowerBound: true }),
       reason: explain(slowest!),
       at: Math.max(slowest!.last!.from, slowest!.at + bound),
+      ...eventsOf(slowest!),
     });
   const unreadable = copies.filter(({ isReadable }) => !isReadable);
   if (unreadable.length > 0) {
@@ -101,6 +102,16 @@ function evaluate(expectation: Erasure, { record }: Evidence): Evaluation {
 }
 
 const timeOf = ({ at, last }: DeleteRecord): number => (last?.to ?? at) - at;
+
+/** A value that comes back does so in one step, which a counterexample marks. */
+function eventsOf({ key, at, last }: DeleteRecord): Pick<Evaluation, 'steps' | 'onset'> {
+  const { node, from, to } = last!;
+  const steps = [
+    { at, text: `the delete of key ${JSON.stringify(key)} is acknowledged` },
+    { at: to, text: `the deleted value is last seen at ${node}` },
+  ];
+  return { steps, ...(from > at && { onset: { at: from, node } }) };
+}
 
 function explain({ key, at, last }: DeleteRecord): string {
   const { node, from, to, isOpen } = last!;

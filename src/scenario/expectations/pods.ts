@@ -78,7 +78,7 @@ export const restarts: ExpectationKeyword<PodBound<'restarts'>> = {
   ...COMMON,
   name: 'restarts',
   about:
-    'How often the processes of the group run out of memory or crash by themselves after the warm-up. Crashes that faults inject do not count. A bound above 0 applies to the mean of the runs. Hunts ignore this expectation.',
+    'How often the processes of the group run out of memory or crash by themselves, including the warm-up. Crashes that faults inject do not count. A bound above 0 applies to the mean of the runs. Hunts ignore this expectation.',
   example: 'restarts(api) <= 0',
   groupOf: ({ group }) => group,
   read: (subject) =>

@@ -78,9 +78,10 @@ export class Restarts implements GroupRestarts {
   }
 
   count({ id }: Node): void {
-    const { clock, warmUp, duration } = this.world.measures.timing!;
+    const { clock, duration } = this.world.measures.timing!;
     this.counts.set(id, this.countOf(id) + 1);
-    if (clock.now >= warmUp && clock.now < duration) this.measured++;
+    // A kill in the warm-up counts too, because its back-off can outlast the run.
+    if (clock.now < duration) this.measured++;
   }
 
   countOf(node: NodeId): number {

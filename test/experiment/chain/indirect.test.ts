@@ -156,3 +156,9 @@ test('control: a fault without which the run fails too marks nothing', async () 
   expect(chain).not.toEqual([]);
   expect(chain.filter(({ difference }) => difference)).toEqual([]);
 });
+
+test('equal replies to different operations are not folded', async () => {
+  const reads = ['150ms', '160ms'].map((at) => read('db/1').replace('800ms', at));
+  const texts = await stepTexts(replaying, [write('100ms', 8), ...reads, write('200ms', 9), read('db/1')]);
+  expect(texts.filter((text) => text.endsWith('read key 0 returns 8'))).toHaveLength(3);
+});

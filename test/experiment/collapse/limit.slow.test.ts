@@ -35,7 +35,7 @@ describe('limit', () => {
 
   test('without retries, names the triggers that were survived, and estimates no time to a collapse', () => {
     const { output, shed, meanTimes } = limit('--set', 'clients.c.attempts=1', '--mean-time', '--no-advice');
-    expect(output).toMatch(/it survives a spike to twice the load/);
+    expect(output).toMatch(/it recovers from a spike to twice the load/);
     expect(output).not.toContain('vulnerable');
     expect(output).toContain('is not estimated');
     expect([shed, meanTimes![0]!.mean_s]).toEqual([undefined, null]);

@@ -106,7 +106,8 @@ test('the steps of a stale read show the late lease and the takeover', async () 
   });
   const texts = chain.map(({ text }) => text);
   expect(texts).toContainEqual(expect.stringMatching(/^store\/1 receives view .*delayed by .*leaseUntil/));
-  expect(texts).toContainEqual(expect.stringMatching(/^store\/2 receives view .*isPrimary false → true/));});
+  expect(texts).toContainEqual(expect.stringMatching(/^store\/2 receives view .*isPrimary false → true/));
+});
 
 test('a hunt says that it duplicates no message of the protocol, unless the network does', () => {
   const spared = (network: string) =>

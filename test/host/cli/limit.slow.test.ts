@@ -61,7 +61,7 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
   expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
   expectFluidRecovery(found, 100, 0.2);
-  expect(found.output).toMatch(/it survives a spike to twice the load/);
+  expect(found.output).toMatch(/it recovers from a spike to twice the load/);
   const { files } = await renderLimit(found);
   expect(files.get('charts/limit.svg')).toMatch(/(recovers within|drains in).*Utilisation.*at the limit/s);
   expect(files.get('report.md')).toContain('**Busiest:**');

@@ -20,16 +20,16 @@ test('a hunt shows the connections side by side, and its minimal file replays', 
   const { status, stdout } = foretell('hunt', FILE, '--runs', '5', ...QUICK);
   expect(status).toBe(1);
   expect(stdout).toContain(`✗ no-rows(db, "SELECT id, balance AS … (c' <> '[x] > y';")\n`);
-  expect(stdout).toMatch(/^ +web\/1, connection 1 +│ web\/1, connection 2$/m);
+  expect(stdout).toMatch(/^ +│ web\/1, connection 1 +│ web\/1, connection 2$/m);
   expect(stdout).toMatch(
-    /│ → waits for connection 1\n +7\. COMMIT +│\n +8\. +│ \(continues\) → 1 row\n +\*9\. +│ COMMIT/,
+    /waits for connection 1\n.*│ COMMIT +│\n.*│ \(continues\) → 1 row\n.*\*\d+\. [\d.]+ s │ +│ COMMIT/s,
   );
   expect(stdout).not.toContain('Warning');
   const path = join(folder, /foretell replay (\S+)/.exec(stdout)![1]!);
   expect(readFileSync(path, 'utf8')).toContain('CREATE TABLE accounts');
   const replayed = foretell('replay', path, '--jobs', '1', '--no-report');
   expect(replayed.stderr).toContain('reproduced the recorded run');
-  expect(replayed.stdout).toMatch(/{"id":0,"Left":-1}[\s\S]+\*9\. +│ COMMIT/);
+  expect(replayed.stdout).toMatch(/{"id":0,"Left":-1}[\s\S]+\*\d+\. [\d.]+ s │ +│ COMMIT/);
 });
 
 test('shrinking narrows random resets down to the one that loses the reply to a commit', () => {
@@ -41,7 +41,7 @@ test('shrinking narrows random resets down to the one that loses the reply to a 
   ].flatMap((each) => ['--set', each]);
   const { stdout } = foretell('hunt', FILE, '--as-is', '--seed', '29', ...QUICK, ...settings);
   expect(stdout).toMatch(/Cause: reset web\/1 \(only: \d+\)/);
-  expect(stdout).toContain('→ committed, but the reply is lost');
+  expect(flat(stdout.replaceAll('│', ''))).toContain('→ committed, but the reply is lost');
 });
 
 test.each(['run', 'hunt'])('%s keeps a failure that does not repeat, and offers no replay', (command) => {

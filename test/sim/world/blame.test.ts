@@ -68,9 +68,16 @@ describe('limits and model errors', () => {
     ],
   ])(
     'an exception in %s is attributed to the model, ends the run, and is reported with file and line',
-    (_where, model) => {
+    (where, model) => {
+      const caller = where.startsWith('a process') ? ', called from blame.test.ts:\\d+' : '';
       expect(blamed(model)).toEqual({
-        violations: [['db/1', 'no-exception', `db/1 threw RangeError: boom at blame.test.ts:${line}`]],
+        violations: [
+          [
+            'db/1',
+            'no-exception',
+            expect.stringMatching(`^db/1 threw RangeError: boom at blame.test.ts:${line}${caller}$`),
+          ],
+        ],
         stopped: 'a model threw an exception',
       });
     },

@@ -1,6 +1,6 @@
 /** Folds the steps that repeat an earlier step into its line. */
 import { groupedBy } from '../../../kernel/collect.js';
-import type { NodeId } from '../../../model/message.js';
+import type { NodeId, Request } from '../../../model/message.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
 import { type Facts, isLate } from './facts.js';
 import { isClock, leavesOf, shapeOf } from './leaves.js';
@@ -13,7 +13,7 @@ export type Fold = readonly Merged[];
  * Returns the folds in the order of their first steps. A step is a repetition in three cases:
  *
  * - It is idle, and its node has had the same idle step, apart from running numbers.
- * - It is quiet, and its node has had the same step since its last change.
+ * - It is quiet, and its node has had the same step for the same operation since its last change.
  * - It is a timer with the same form as the node's last change, such as a further election.
  *
  * @param alone the steps that are never folded
@@ -35,9 +35,10 @@ export function folded(
   const open = new Map<string, Merged[]>();
   const changedIn = new Map<NodeId, number>();
   const idle = idleKeys(steps.filter(facts.isIdle), facts);
+  const operations = operationsOf(steps);
   const keyOf = (step: Merged) =>
     idle.get(step) ??
-    `${step.node} ${changedIn.get(step.node)} ${facts.isQuiet(step) ? textOf(step) : formOf(step, facts)}`;
+    `${step.node} ${changedIn.get(step.node)} ${facts.isQuiet(step) ? operations.get(step) + textOf(step) : formOf(step, facts)}`;
   for (const step of steps) {
     const mayRepeat =
       !alone.has(step) && !senders.has(step) && (facts.isQuiet(step) || step.event.kind === 'timer');
@@ -47,6 +48,16 @@ export function folded(
     if (!alone.has(step)) open.set(keyOf(step), fold);
   }
   return withCopiesJoined(folds, alone, facts, textOf);
+}
+
+/** The operation that each step serves: that of the step that caused it, or else that of its request. */
+function operationsOf(steps: readonly Merged[]): ReadonlyMap<Merged, number | undefined> {
+  const operations = new Map<Merged, number | undefined>();
+  for (const step of steps) {
+    const message = (messageOf(step) ?? step.sent[0]?.message) as Partial<Request> | undefined;
+    operations.set(step, operations.get(step.source!) ?? message?.operationSeed);
+  }
+  return operations;
 }
 
 /** Equal idle steps have equal keys. A field is a running number if it changes in most steps of a form, as a sequence number does. */

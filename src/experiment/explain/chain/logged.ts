@@ -177,20 +177,17 @@ function witnessesOf(subject: Subject, lines: readonly Line[], nodes: Nodes) {
   return { involved: new Set([...groups.flat(), ...writes]), witnesses: new Set(marked) };
 }
 
-/** For each line that receives a message, finds the sender's last line for the same operation. */
+/** For each line that receives a message, finds the sender's last message for the same operation that has not arrived yet. */
 function sourcesOf(lines: readonly Line[]): ReadonlyMap<Line, Line> {
-  const latest = new Map<Origin, Map<string, Line>>();
+  const underWay = new Map<Origin, Line[]>();
   const sources = new Map<Line, Line>();
   for (const line of lines) {
     // A command that a store executes has no line for its sending.
     if (line.origin === undefined || line.level === 'effect') continue;
-    const byNode = latest.get(line.origin) ?? put(latest, line.origin, new Map());
-    const route = `${line.from} ${line.node}`;
-    const source = byNode.get(route) ?? byNode.get(`${line.from}`);
-    if (source !== undefined) sources.set(line, source);
-    // A model's line sends a single message to a named receiver, so it can be matched only once.
-    byNode.delete(route);
-    if (line.isMessage) byNode.set(line.to === undefined ? `${line.node}` : `${line.node} ${line.to}`, line);
+    const sent = underWay.get(line.origin) ?? put(underWay, line.origin, []);
+    const i = sent.findLastIndex(({ node, to = line.node }) => node === line.from && to === line.node);
+    if (i >= 0) sources.set(line, sent.splice(i, 1)[0]!);
+    if (line.isMessage) sent.push(line);
   }
   return sources;
 }

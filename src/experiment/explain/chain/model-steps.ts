@@ -66,7 +66,9 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
           isShown: (flight) => numberOf(entryOf.get(flight)) > 0,
         }),
     };
-    for (const step of fold) entryOf.set(step, entry);
+    // A repetition has another time than its line, so nothing refers to it.
+    for (const step of fold)
+      if (step === fold.find(({ node }) => node === step.node)) entryOf.set(step, entry);
     if (first.event.kind === 'receive') entryOf.set(first.event.flight, entry);
     return entry;
   });

@@ -41,7 +41,7 @@ export function differencesOf(
     return new Map(
       found.map(({ entry, other }, i) => {
         const outcome = other?.outcome ? `has this outcome: ${other.outcome}` : 'has no effect';
-        const there = `In the passing run, this step ${other ? outcome : 'does not occur'}.`;
+        const there = `In the passing run, this step ${other ? outcome : 'does not occur in this form'}.`;
         return [entry, i === 0 ? `${change}, the run passes. ${there}` : there];
       }),
     );
@@ -92,7 +92,7 @@ export function neighboursOf(
     const until = Math.max(...running.map(({ completedAt }) => completedAt!)) + MILLISECOND;
     const [early, late] = [start, until].map((at) => formatStepTime(at / 1e9));
     return {
-      change: `If the operation at ${early} starts at ${late}, after the concurrent ones`,
+      change: `If one operation at ${early} starts at ${late}, after the concurrent ones`,
       scenario: postponed(scenario, start, until - start),
     };
   });

@@ -37,8 +37,10 @@ export function subjectOf(
         expectation: expectation.text,
       };
     }
-    if (onset !== undefined && expectation.kind === 'eventually' && thrown === undefined) {
-      const { group, condition: rule, text } = expectation;
+    if (onset !== undefined && thrown === undefined) {
+      const { text } = expectation;
+      const group = onset.node.split('/')[0]!;
+      const rule = expectation.kind === 'eventually' ? expectation.condition : '';
       const violation = { group, rule, ...onset, explanation: reason };
       const aftermathTo = Math.min(at ?? onset.at, onset.at + Math.floor(lengthOf(EVENTS.max, record)));
       return { ...ofViolation(violation, record), aftermathTo, expectation: text };
