@@ -11,7 +11,7 @@ nodes:
   db:
     model: consensus/pbft
     count: 4
-    params: { electionTimeout: 80ms, heartbeat: 30ms, checkpointEvery: 4 }
+    params: { electionTimeout: 80ms, heartbeat: 30ms, checkpointPeriod: 4 }
 network:
   latency: lognormal(p50=1ms, p99=4ms)
 clients:

@@ -17,7 +17,7 @@ export function execute(state: State, command: Command, ctx: Ctx): void {
   const slot = state.decided.push(command);
   state.digest = digestAfter(state.digest, command);
   if (command.kind === 'operation') applyOnce(state, command, ctx);
-  if (slot % ctx.params.checkpointEvery !== 0 || slot <= state.stable.slot) return;
+  if (slot % ctx.params.checkpointPeriod !== 0 || slot <= state.stable.slot) return;
   const checkpoint = { slot, digest: state.digest };
   ctx.broadcast({ kind: 'checkpoint', ...checkpoint });
   countCheckpoint(state, ctx.self, checkpoint, ctx);
@@ -56,7 +56,7 @@ export function stopTimer(state: State, ctx: Ctx): void {
 
 /** Whether the slot lies between the low-water mark and the high-water mark. */
 export const isInWindow = ({ stable }: State, slot: number, ctx: Ctx): boolean =>
-  slot > stable.slot && slot <= stable.slot + 2 * ctx.params.checkpointEvery;
+  slot > stable.slot && slot <= stable.slot + 2 * ctx.params.checkpointPeriod;
 
 /** A checkpoint is stable when a quorum has reported the digest that this node has computed. */
 export function countCheckpoint(state: State, from: NodeId, { slot, digest }: Checkpoint, ctx: Ctx): void {

@@ -26,7 +26,7 @@ export const params = withChanges(
       '50ms',
       'Only a node that has executed nothing for this time sends one. The others then repeat the messages that it lacks',
     ),
-    checkpointEvery: count(
+    checkpointPeriod: count(
       100,
       'Number of log entries between checkpoints. At most twice as many entries can follow the last stable checkpoint',
       { min: 1 },

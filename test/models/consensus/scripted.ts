@@ -17,7 +17,7 @@ export function scripted<State>(model: AnyModel, flaw = 'none', count = 3) {
     flaw,
     electionTimeout: () => 200,
     heartbeat: 0,
-    checkpointEvery: 2,
+    checkpointPeriod: 2,
     maxConnections: Infinity,
     service: NO_TIME,
     servicePerItem: NO_TIME,
