@@ -5,12 +5,17 @@
  * The place of its promise or emitter has. Capturing stacks is slow, so only a run with a log does it.
  */
 import { promiseHooks } from 'node:v8';
+import vm from 'node:vm';
 
 type Sites = readonly NodeJS.CallSite[];
 
-const SITES_MAX = 24;
+/** It runs in a context of its own, so that an aborted program cannot leave the host's `Error` changed. */
+const CAPTURE = `Error.stackTraceLimit = 24;
+Error.prepareStackTrace = (_, sites) => sites;
+() => new Error().stack`;
+let capture: (() => Sites) | undefined;
 
-/** Stops the hook of the current callback. A callback that is aborted leaves that to the next one. */
+/** Stops the hook of the current callback. */
 let stopHook: ReturnType<typeof promiseHooks.onInit> | undefined;
 
 export function stopWatchingPromises(): void {
@@ -27,13 +32,8 @@ export class Creations {
   }
 
   created(carrier: object): void {
-    const { prepareStackTrace, stackTraceLimit } = Error;
-    Object.assign(Error, {
-      prepareStackTrace: (_: Error, sites: Sites) => sites,
-      stackTraceLimit: SITES_MAX,
-    });
-    this.sites.set(carrier, new Error().stack as unknown as Sites);
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+    capture ??= vm.runInNewContext(CAPTURE) as () => Sites;
+    this.sites.set(carrier, capture());
   }
 
   /** Notes that a promise was rejected with the error, or that an emitter emits it. */

@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs';
 import vm from 'node:vm';
 import type { Program } from '../../model/program.js';
 import { inPackage } from '../files/version.js';
+import { stopWatchingPromises } from './creations.js';
 import type { Guest, Host } from './runtime/host.js';
 import { stores } from './stores.js';
 
@@ -103,6 +104,7 @@ export function createWatch(timeout = TIME_LIMIT_MS.usual): Program['watch'] {
       if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
       if (process.emit === intercept) process.emit = emit;
       unwindTo(asyncId);
+      stopWatchingPromises();
       stores.current = undefined;
       timeout = TIME_LIMIT_MS.afterAbort;
       return undefined;

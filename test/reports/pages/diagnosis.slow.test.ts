@@ -21,7 +21,7 @@ test('a missed bound on lag shows the saturated consumers, and no operations', a
     expect: ['lag(w) < 1s'],
   });
   expect(valuesOf(result, 'w threads busiest')!.map((share) => share! > 0.95)).toEqual([false, true, true]);
-  expect(lines).not.toHaveProperty('Evidence');
+  expect(lines).toHaveProperty('Evidence', expect.stringContaining('longest lag'));
   // The crash ends one job, and no operation of a client.
   expect(result.phases!.failures).toMatchObject([{ of: 'w', name: 'jobs', failed: 1 }]);
 
