@@ -7,6 +7,17 @@ export type Fault =
   /** The process is killed, and a new one listens after `for`. */
   | { readonly kind: 'restart-redis'; readonly at: number; readonly for: number }
   | { readonly kind: 'restart-web'; readonly at: number; readonly for: number; readonly node: number }
+  | { readonly kind: 'restart-pricing'; readonly at: number; readonly for: number }
+  /** The quotes or the queries that begin in this period take `by` times as long. */
+  | {
+      readonly kind: 'slow';
+      readonly of: 'pricing' | 'postgresql';
+      readonly by: number;
+      readonly at: number;
+      readonly for: number;
+    }
+  /** The process of Redis is stopped. */
+  | { readonly kind: 'stall-redis'; readonly at: number; readonly for: number }
   /** All processes of PostgreSQL are stopped. */
   | { readonly kind: 'stall'; readonly at: number; readonly for: number }
   /** A transaction reads the table `stock` and stays open. `ALTER TABLE` begins at `alterAt`. */
@@ -51,6 +62,37 @@ export const CAPACITY = {
   rangePerS: [150, 330],
   bisections: 4,
 } as const;
+
+/** The six lightest loads of the capacity curve of the service that computes. Its capacity is searched in `range` times the recorded load. */
+export const CURVE = {
+  names: [1, 2, 3, 4, 5, 6].map((i) => `load-${i}`),
+  recordedUtilisation: 0.25,
+  duration: 15,
+  repetitions: 4,
+  range: [2.5, 7],
+} as const;
+
+/** 37 % of the connections. */
+export const FAILURE = { ratePerS: 75, repetitions: 3 } as const;
+const OUTAGE = { at: 5, for: 30 } as const;
+
+/** Rows of the table of failure modes, by their text. The load continues for `aftermath` after the fault. */
+export const FAILURE_MODES = [
+  {
+    name: 'the only node of pricing slow',
+    fault: { kind: 'slow', of: 'pricing', by: 10, ...OUTAGE },
+    aftermath: 15,
+  },
+  {
+    name: 'the only node of postgresql slow',
+    fault: { kind: 'slow', of: 'postgresql', by: 10, ...OUTAGE },
+    aftermath: 45,
+  },
+  { name: 'redis unreachable', fault: { kind: 'stall-redis', ...OUTAGE }, aftermath: 35 },
+  { name: 'postgresql unreachable', fault: { kind: 'stall', ...OUTAGE }, aftermath: 45 },
+  { name: 'the only node of pricing lost', fault: { kind: 'restart-pricing', ...OUTAGE }, aftermath: 12 },
+  { name: 'one node of web lost', fault: { kind: 'restart-web', node: 1, ...OUTAGE }, aftermath: 12 },
+] as const satisfies readonly { name: string; fault: Fault; aftermath: number }[];
 
 const HALVED_POOL = { 'nodes.web.calls.postgresql.limit': 'pool(2)' };
 const MIGRATION = {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 
 export interface Strain {
-  /** The mean number of busy cores: of the benchmark with all its processes, and of everything else. */
+  /** The mean number of busy cores: of the benchmark with all its processes except a pinned service, and of everything else. */
   readonly ownCores: number;
   readonly otherCores: number;
   /** How late the load generator sent its requests. */

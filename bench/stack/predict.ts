@@ -24,10 +24,7 @@ const COLLAPSE_RUNS = 3;
 
 export function predict(results: Results, names: readonly string[], because: string | undefined): void {
   const measured = names.filter((name) => results.isMeasured(name));
-  if (measured.length > 0 && because === undefined)
-    throw new UsageError(
-      `A new prediction of ${measured.join(', ')} comes after the measurement. Name the mechanism that you have corrected with --because TEXT.`,
-    );
+  requireReason(measured, because);
   const foretell: Foretell = (...args) => run([...args, '--out', join(results.folder, 'out')]);
   if (existsSync(results.traces))
     console.log(run(['import', results.traces, ...IMPORT, '--out', results.imported, '--force']));
@@ -47,7 +44,27 @@ export function predict(results: Results, names: readonly string[], because: str
   }
 }
 
-function run(args: readonly string[]): string {
+/** Stores all predictions of a study. After any of its measurements, they are corrections, and need a reason. */
+export function storePredictions(
+  results: Results,
+  because: string | undefined,
+  make: () => readonly (readonly [string, Answer])[],
+): void {
+  const measured = Object.keys(results.read('measured'));
+  requireReason(measured, because);
+  const reason = measured.length > 0 && { because: because! };
+  const all = make().map(([name, answer]) => [name, { at: new Date().toISOString(), ...answer, ...reason }]);
+  results.write(reason ? 'corrected' : 'first', Object.fromEntries(all));
+}
+
+function requireReason(measured: readonly string[], because: string | undefined): void {
+  if (measured.length > 0 && because === undefined)
+    throw new UsageError(
+      `A new prediction of ${measured.join(', ')} comes after the measurement. Name the mechanism that you have corrected with --because TEXT.`,
+    );
+}
+
+export function run(args: readonly string[]): string {
   const env = { ...process.env, FORETELL_NO_ADVICE: undefined };
   const { stdout, stderr } = spawnSync(process.execPath, [CLI, ...args], {
     encoding: 'utf8',
@@ -63,11 +80,14 @@ function json<T>(foretell: Foretell, command: string, args: readonly string[]): 
   return JSON.parse(foretell(command, ...args, '--json', '--no-report'));
 }
 
-/** The highest load that `limit` confirms. The interval ends at the lowest load that it has seen fail. */
 function capacityOf(imported: string, foretell: Foretell): Answer {
   const design = { ratePerS: CAPACITY.rangePerS[0], duration: CAPACITY.duration };
   const args = [...argumentsOf(imported, design), '--no-advice', '--runs', String(LIMIT_RUNS)];
-  const { load, steps } = json<LimitResult>(foretell, 'limit', args);
+  return capacityIn(json(foretell, 'limit', args));
+}
+
+/** The highest load that `limit` confirms. The interval ends at the lowest load that it has seen fail. */
+export function capacityIn({ load, steps }: LimitResult): Answer {
   if (load?.held == null) return {};
   const failing = steps.flatMap(({ verdict, number }) => (verdict === 'fail' ? (number ?? []) : []));
   return { capacityPerS: { value: load.held, low: load.held, high: Math.min(...failing) } };
@@ -77,19 +97,26 @@ export function answerTo(design: Design, imported: string, foretell: Foretell, r
   const count = runs ?? (design.asksCollapse ? COLLAPSE_RUNS : RUNS);
   const args = [...argumentsOf(imported, design), '--no-advice', '--runs', String(count)];
   const { rows, expectations } = json<Result>(foretell, 'run', args);
-  const estimateOf = (metric: string, quantile?: number): Estimate | undefined => {
-    const isWanted = (row: Row) => row.of === 'users' && row.operation === 'all' && row.metric === metric;
-    const row = rows.find((each) => isWanted(each) && each.quantile === quantile);
-    if (row?.value == null) return undefined;
-    return { value: row.value, low: row.ciLow ?? undefined, high: row.ciHigh ?? undefined };
-  };
   const slo = expectations[0]!.verdict;
   return {
-    meanMs: estimateOf('latency mean'),
-    p99Ms: estimateOf('latency', 0.99),
-    failedShare: estimateOf('errors')?.value,
+    meanMs: estimateIn(rows, 'latency mean'),
+    p99Ms: estimateIn(rows, 'latency', 0.99),
+    failedShare: estimateIn(rows, 'errors')?.value,
     slo,
   };
+}
+
+export const estimateFrom = ({
+  value,
+  ciLow,
+  ciHigh,
+}: Pick<Row, 'value' | 'ciLow' | 'ciHigh'>): Estimate | undefined =>
+  value === null ? undefined : { value, low: ciLow ?? undefined, high: ciHigh ?? undefined };
+
+export function estimateIn(rows: readonly Row[], metric: string, quantile?: number): Estimate | undefined {
+  const isWanted = (row: Row) => row.of === 'users' && row.operation === 'all' && row.metric === metric;
+  const row = rows.find((each) => isWanted(each) && each.quantile === quantile);
+  return row && estimateFrom(row);
 }
 
 function remedyFor(experiment: Experiment, imported: string, foretell: Foretell): Remedy | null {

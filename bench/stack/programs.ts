@@ -60,6 +60,12 @@ export function installPackages(): void {
     throw new UsageError(`npm ci failed in ${SERVICES}.`);
 }
 
+/** Restricts all threads of a process, and its later children, to one core. */
+export function pin(pid: number, core: number): void {
+  if (spawnSync('taskset', ['--all-tasks', '--cpu-list', '--pid', String(core), String(pid)]).status !== 0)
+    throw new UsageError('This benchmark needs taskset, and the cores 0 and 1.');
+}
+
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -99,20 +105,21 @@ const isListening = (port: number) =>
   });
 
 export interface Service extends Running {
-  /** Runs a command of the service. The previous one must have ended. */
-  ask(
-    command: 'configure' | 'listen' | 'backlog' | 'pauseMs' | 'exportTo',
+  /** Runs a command of the service. The previous one must have ended. */ ask<T = number>(
+    command: 'configure' | 'listen' | 'backlog' | 'pauseMs' | 'exportTo' | 'slow' | 'use',
     argument?: unknown,
-  ): Promise<number>;
+  ): Promise<T>;
+  readonly pid: number;
 }
 
 /** Loads a Node.js service. It accepts requests only after the command `listen`. */
 export async function loadService(name: string, env: Readonly<Record<string, string>>): Promise<Service> {
-  const child = fork(join(SERVICES, `${name}.cjs`), { env: { ...env, SERVICE: name }, execArgv: [] });
+  const child = fork(join(SERVICES, `${name}.cjs`), { env: { SERVICE: name, ...env }, execArgv: [] });
   const answer = async () =>
     (await once(child, 'message', { signal: AbortSignal.timeout(START_MS_MAX) }))[0].value;
   await answer();
   return {
+    pid: child.pid!,
     ask(command, argument) {
       child.send({ command, argument });
       return answer();

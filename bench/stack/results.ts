@@ -21,6 +21,14 @@ export interface Answer {
   readonly meanMs?: Estimate | undefined;
   readonly p99Ms?: Estimate | undefined;
   readonly failedShare?: number | undefined;
+  /** The load of a point of the capacity curve. */
+  readonly ratePerS?: number;
+  /** The CPU time of the pinned service for each request. */
+  readonly cpuMs?: number | undefined;
+  /** The share of the requests during a fault that failed. */
+  readonly errors?: Estimate | undefined;
+  /** The time from the start of a fault until the SLO holds again: 0 if it always holds, and absent if it never does. */
+  readonly recoveryS?: Estimate | undefined;
   /** The verdict on the p99 or, if the experiment asks for a collapse, on `no-collapse`. */
   readonly slo?: 'pass' | 'fail' | 'inconclusive';
 }
@@ -53,7 +61,7 @@ export interface Measurement extends Answer, Conditions {
   readonly levels?: readonly { readonly ratePerS: number; readonly p99Ms: Estimate | undefined }[];
 }
 
-export interface Recording extends Conditions {
+export interface Recording extends Conditions, Answer {
   readonly requests: number;
   readonly cores: number;
   readonly versions: Readonly<Record<string, string | undefined>>;
@@ -74,6 +82,11 @@ export class Results {
   constructor(readonly folder: string) {
     this.traces = join(folder, 'out', 'traces');
     this.imported = join(folder, 'imported.yaml');
+  }
+
+  /** The results of a further study, which are in a folder of their own. */
+  of(study: 'cpu' | 'failure-modes'): Results {
+    return new Results(join(this.folder, study));
   }
 
   read<Name extends keyof Files>(name: Name): Files[Name] {

@@ -6,12 +6,15 @@ import { type Changes, OVERLAY } from './settings.js';
 
 export type Design = Pick<Experiment, 'ratePerS' | 'duration' | 'changes' | 'faults' | 'asksCollapse'>;
 
-/** The imported file, and a `--set` for each change to it. */
-export function argumentsOf(imported: string, design: Design): readonly string[] {
+/** The imported file, and a `--set` for each change to it. Without a duration, Foretell chooses the times. */
+export function argumentsOf(
+  imported: string,
+  design: Omit<Design, 'duration'> & Partial<Design>,
+): readonly string[] {
   const { ratePerS, duration, changes, faults = [], asksCollapse } = design;
   const experiment = {
-    duration: `${duration}s`,
-    warmUp: `${WARM_UP}s`,
+    duration: duration === undefined ? null : `${duration}s`,
+    warmUp: duration === undefined ? null : `${WARM_UP}s`,
     'clients.users.arrivals': `poisson(${ratePerS}/s)`,
     faults: faults.map(faultOf),
     expect: [asksCollapse ? 'no-collapse' : `p99(users) < ${P99_MS_MAX}ms`],
@@ -42,6 +45,12 @@ function faultOf(fault: Fault): Changes {
       return { ...period, crash: 'redis' };
     case 'restart-web':
       return { ...period, crash: `web/${fault.node}` };
+    case 'restart-pricing':
+      return { ...period, crash: 'pricing' };
+    case 'slow':
+      return { ...period, slow: fault.of, by: fault.by };
+    case 'stall-redis':
+      return { ...period, pause: 'redis' };
     case 'stall':
       return { ...period, pause: 'postgresql' };
     case 'migration':

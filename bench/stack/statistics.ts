@@ -9,6 +9,8 @@ export const FINAL_PERIOD = 3;
 const COLLAPSED_SHARE = 0.1;
 /** A backlog that falls below this share of itself in the final period is draining. */
 const DRAINING = 0.9;
+const RECOVERY_STEP = 0.25;
+const RECOVERY_WINDOW = 10;
 
 export interface Repetition {
   readonly samples: readonly Sample[];
@@ -20,8 +22,8 @@ export function p99Of(values: readonly number[]): number {
   return Float64Array.from(values).sort()[Math.ceil(0.99 * values.length) - 1] ?? Number.NaN;
 }
 
-const latenciesOf = ({ samples }: Repetition, from = WARM_UP) =>
-  samples.filter(({ at }) => at >= from).map(({ latencyMs }) => latencyMs);
+const latenciesOf = ({ samples }: Repetition, from = WARM_UP, to = Infinity) =>
+  samples.filter(({ at }) => at >= from && at < to).map(({ latencyMs }) => latencyMs);
 
 const failedShareOf = (latencies: readonly number[]) =>
   mean(latencies.map((each) => Number(each === Infinity)));
@@ -54,6 +56,30 @@ function collapseVerdict(repetitions: readonly Repetition[], duration: number): 
   );
   if (failing.length === 0) return 'pass';
   return failing.some(({ backlog: [before, after] }) => after >= DRAINING * before) ? 'fail' : 'inconclusive';
+}
+
+/** The effect of a fault that begins at `at` and lasts `for` seconds. */
+export function outageOf(repetitions: readonly Repetition[], fault: { at: number; for: number }): Answer {
+  const during = repetitions.map((each) => latenciesOf(each, fault.at, fault.at + fault.for));
+  const holds = p99Of(during.flat()) < P99_MS_MAX;
+  const recoveries = repetitions.map((each) => recoveryOf(each, fault.at));
+  return {
+    slo: holds ? 'pass' : 'fail',
+    p99Ms: estimateOf(p99Of(during.flat()), during.map(p99Of)),
+    errors: estimateOf(failedShareOf(during.flat()), during.map(failedShareOf)),
+    recoveryS: holds ? { value: 0 } : estimateOf(mean(recoveries), recoveries),
+  };
+}
+
+/** The time from `start` until the SLO holds in the next step, in the next window, and over the rest of the repetition. */
+function recoveryOf(repetition: Repetition, start: number): number {
+  const holdsFrom = (at: number) =>
+    [RECOVERY_STEP, RECOVERY_WINDOW, Infinity].every(
+      (length) => p99Of(latenciesOf(repetition, at, at + length)) < P99_MS_MAX,
+    );
+  for (let at = start; latenciesOf(repetition, at).length > 0; at += RECOVERY_STEP)
+    if (holdsFrom(at)) return at - start;
+  return Infinity;
 }
 
 export interface Level {

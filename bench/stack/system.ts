@@ -12,6 +12,7 @@ import {
   freePort,
   installPackages,
   loadService,
+  pin,
   type Running,
   SERVICES,
   type Service,
@@ -21,10 +22,11 @@ import { type Settings, settingsOf } from './settings.js';
 
 /** A new service needs thousands of requests until V8 has compiled it, and meanwhile uses up to twice the CPU time. */
 const COMPILING: Load = { ratePerS: 250, duration: 15 };
+const COMPILING_SLOWLY: Load = { ratePerS: 100, duration: 40 };
 const LOCK_NOT_AVAILABLE = '55P03';
 
 /** A fault that is ready to happen. It takes a function that waits until a time of the repetition. */
-type Action = (until: (seconds: number) => Promise<void>) => Promise<void>;
+export type Action = (until: (seconds: number) => Promise<void>) => Promise<void>;
 
 export class System {
   private webs: Service[] = [];
@@ -39,17 +41,20 @@ export class System {
   private constructor(
     private readonly programs: ReturnType<typeof findPrograms>,
     private readonly cluster: Cluster,
-  ) {}
-
-  /** Starts PostgreSQL. It runs until this process ends, and then removes its folder, which the other programs share. */
-  static async create(): Promise<System> {
+    private readonly computes: boolean,
+  ) {} /**
+   * Starts PostgreSQL. It runs until this process ends, and then removes its folder, which the other programs share.
+   * With `computes`, `web` runs `catalogue.cjs` on one core, and everything else runs on another.
+   */
+  static async create(computes = false): Promise<System> {
+    if (computes) pin(process.pid, 0);
     const programs = findPrograms();
     installPackages();
     const cluster = new Cluster(programs.postgres);
     cluster.start();
     const error = cluster.runScript('postgres', readFileSync(join(SERVICES, 'schema.sql'), 'utf8'));
     if (error !== undefined) throw new Error(error);
-    return new System(programs, cluster);
+    return new System(programs, cluster, computes);
   }
 
   /** Applies the settings, and empties the queues and the cache. */
@@ -60,7 +65,7 @@ export class System {
     // Each repetition of a restart would be cold again, so only other experiments pay for the compilation.
     if (this.isCold || (this.wasRestarted && !faults.some(({ kind }) => kind === 'restart-web'))) {
       await this.configure(settingsOf(), []);
-      await this.load(COMPILING);
+      await this.load(this.computes ? COMPILING_SLOWLY : COMPILING);
       this.isCold = this.wasRestarted = false;
     }
     // Queries that are still running would fill the new cache, so the pools are emptied first.
@@ -79,9 +84,15 @@ export class System {
     return (await Promise.all(this.webs.map((web) => web.ask('backlog')))).reduce((a, b) => a + b);
   }
 
-  /** The longest pause of a service since the previous call. */
+  /** The longest pause of a service since the previous call. A service that computes blocks its own event loop, so it does not count. */
   async pauseMs(): Promise<number> {
-    return Math.max(...(await Promise.all([this.pricing!, ...this.webs].map((each) => each.ask('pauseMs')))));
+    const services = [this.pricing!, ...(this.computes ? [] : this.webs)];
+    return Math.max(...(await Promise.all(services.map((each) => each.ask('pauseMs')))));
+  }
+
+  /** The CPU use of the service that computes, since the previous call. */
+  async pinnedUse() {
+    return this.computes ? this.webs[0]!.ask<{ cores: number; cpuMs: number }>('use') : undefined;
   }
 
   /** Writes the spans of all services to files in the folder. Without a folder, ends the recording. */
@@ -95,25 +106,41 @@ export class System {
     switch (fault.kind) {
       case 'slow-pricing':
         return async () => {};
+      case 'slow': {
+        const services = fault.of === 'pricing' ? [this.pricing!] : this.webs;
+        const slow = (by: number) => () => Promise.all(services.map((each) => each.ask('slow', by)));
+        return during(fault, slow(fault.by), slow(1));
+      }
       case 'restart-redis':
-        return async (until) => {
-          await until(fault.at);
-          await this.redis!.kill();
-          await until(fault.at + fault.for);
-          await this.startRedis();
-        };
+        return during(
+          fault,
+          () => this.redis!.kill(),
+          () => this.startRedis(),
+        );
+      case 'restart-pricing': {
+        const successor = await this.loadService('pricing', this.ports.pricing);
+        return during(fault, this.pricing!.kill, async () => {
+          await successor.ask('listen');
+          this.pricing = successor;
+        });
+      }
       case 'restart-web': {
         const index = fault.node - 1;
         const successor = await this.loadService('web', this.ports.webs[index]!);
         await successor.ask('configure', this.configuration);
-        return async (until) => {
-          await until(fault.at);
-          await this.webs[index]!.kill();
-          await until(fault.at + fault.for);
+        return during(fault, this.webs[index]!.kill, async () => {
           await successor.ask('listen');
           this.webs[index] = successor;
           this.wasRestarted = true;
-        };
+        });
+      }
+      case 'stall-redis': {
+        const pid = Number(readFileSync(join(this.cluster.folder, 'redis.pid'), 'utf8'));
+        return during(
+          fault,
+          () => signal(pid, 'SIGSTOP'),
+          () => signal(pid, 'SIGCONT'),
+        );
       }
       case 'stall':
         return this.stall(fault);
@@ -138,6 +165,7 @@ export class System {
       ...webs.map((port) => this.loadService('web', port)),
     ]);
     for (const service of [this.pricing, ...this.webs]) await service.ask('listen');
+    if (this.computes) pin(this.webs[0]!.pid, 1);
     this.isCold = true;
   }
 
@@ -148,7 +176,8 @@ export class System {
   }
 
   private loadService(name: string, port: number): Promise<Service> {
-    return loadService(name, {
+    return loadService(this.computes && name === 'web' ? 'catalogue' : name, {
+      SERVICE: name,
       PORT: String(port),
       PRICING_PORT: String(this.ports.pricing),
       REDIS_PORT: String(this.ports.redis),
@@ -165,6 +194,8 @@ export class System {
       '127.0.0.1',
       '--save',
       '',
+      '--pidfile',
+      'redis.pid',
       '--dir',
       this.cluster.folder,
     ];
@@ -222,6 +253,15 @@ export class System {
     };
   }
 }
+
+const during =
+  (fault: { at: number; for: number }, begin: () => unknown, end: () => unknown): Action =>
+  async (until) => {
+    await until(fault.at);
+    await begin();
+    await until(fault.at + fault.for);
+    await end();
+  };
 
 function signal(pid: number, name: NodeJS.Signals): void {
   try {

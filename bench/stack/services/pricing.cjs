@@ -5,8 +5,10 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const QUOTE_MS = 40;
 let slowdown = 1;
 
-function configure(settings) {
-  slowdown = settings.pricingSlowdown;
+function slow(by) {
+  slowdown = by;
 }
 
-serve({ 'GET /quotes/:id': (id) => sleep(varied(QUOTE_MS * slowdown), String(id)) }, { configure });
+const configure = (settings) => slow(settings.pricingSlowdown);
+
+serve({ 'GET /quotes/:id': (id) => sleep(varied(QUOTE_MS * slowdown), String(id)) }, { configure, slow });

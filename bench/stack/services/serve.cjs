@@ -16,7 +16,10 @@ exports.varied = (mean) => {
  * `ownCommands` must include `configure`, which applies settings without losing the code that V8 has compiled.
  */
 exports.serve = (routes, ownCommands) => {
+  let requests = 0;
+  let used = { at: 0, cpu: process.cpuUsage() };
   const server = createServer(async (request, response) => {
+    requests++;
     const [, collection, id] = request.url.split('/');
     const route = `/${collection}/:id`;
     trace.getActiveSpan()?.setAttribute('http.route', route);
@@ -37,6 +40,15 @@ exports.serve = (routes, ownCommands) => {
       const longest = delays.max / 1e6;
       delays.reset();
       return longest;
+    },
+    /** The busy cores and the CPU time of a request, with all threads, since this was last asked. */
+    use() {
+      const { user, system } = process.cpuUsage(used.cpu);
+      const ms = (user + system) / 1000;
+      const result = { cores: ms / (performance.now() - used.at), cpuMs: ms / requests };
+      used = { at: performance.now(), cpu: process.cpuUsage() };
+      requests = 0;
+      return result;
     },
     exportTo,
     ...ownCommands,

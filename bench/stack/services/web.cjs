@@ -16,6 +16,7 @@ const redis = new Redis(Number(process.env.REDIS_PORT), '127.0.0.1', {
   retryStrategy: () => 20,
 }).on('error', ignore);
 let settings, pool, agent;
+let slowdown = 1;
 
 /** Waits for Redis, and replaces the pools, which drops their queues. */
 async function configure(given) {
@@ -31,6 +32,13 @@ async function configure(given) {
   }).on('error', ignore);
 }
 
+function slow(by) {
+  slowdown = by;
+}
+
+/** pg converts this value when it sends the query, so a query that has waited for a connection gets the current slowdown. */
+const sleepOf = (mean) => ({ toPostgres: () => varied(mean * slowdown) });
+
 async function query(sql, values) {
   if (pool.idleCount === 0 && pool.totalCount === settings.pool.size)
     if (pool.waitingCount >= (settings.pool.queueLimit ?? Infinity)) throw new Error('the pool is full');
@@ -42,7 +50,7 @@ async function product(id) {
   if (cached !== null) return cached;
   const { name } = await query('SELECT name, pg_sleep($2) FROM products WHERE id = $1', [
     id,
-    varied(SELECT_S),
+    sleepOf(SELECT_S),
   ]);
   await redis.set(`product:${id}`, name, 'PX', settings.ttlMs).catch(ignore);
   return name;
@@ -54,10 +62,10 @@ async function order(id) {
   // RETURNING is evaluated after the row has been locked.
   await query('UPDATE stock SET sold = sold + 1 WHERE id = $1 RETURNING pg_sleep($2)', [
     id,
-    varied(UPDATE_S),
+    sleepOf(UPDATE_S),
   ]);
   return price;
 }
 
 const routes = { 'GET /products/:id': product, 'POST /orders/:id': order };
-redis.once('ready', () => serve(routes, { configure, backlog: () => pool.waitingCount }));
+redis.once('ready', () => serve(routes, { configure, slow, backlog: () => pool.waitingCount }));
