@@ -25,6 +25,7 @@ nodes.postgresql:
   model: database
   disk: { sync: 0s } # The traced times include the commit.
   params:
+    cores: unlimited # The queries sleep.
     service:
       pg-query-select-postgres: "{{nodes.postgresql.params.operations.pg-query-select-postgres.0}}"
       pg-query-update-postgres: "{{nodes.postgresql.params.operations.pg-query-update-postgres.0}}"
