@@ -7,7 +7,7 @@
  *     npm run bench -- stack measure [NAME…]   measures the experiments and their remedies
  *     npm run bench -- stack report            prints the tables, draws the chart and updates the documentation
  *
- *     --study NAME       changes (the default), failure-modes (9 minutes) or cpu (13 minutes); only changes takes names
+ *     --study NAME       changes (the default), failure-modes (25 minutes) or cpu (15 minutes); only changes takes names
  *     --results FOLDER   keeps the results there instead of in bench/stack/results
  *     --because TEXT     the mechanism that was corrected; a prediction after its measurement needs it
  *     --brief            only shows that the stages work: it repeats nothing, and accepts a busy machine

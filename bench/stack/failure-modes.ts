@@ -1,17 +1,13 @@
 /** Compares six rows of the table of `foretell report` with processes that are really killed, stopped and slowed. */
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
 import { FAILURE, FAILURE_MODES } from './experiments.js';
-import { conditionsOf, prepared, storeIn } from './measure.js';
+import { conditionsOf, repeatAll, storeIn } from './measure.js';
 import { estimateFrom, run, storePredictions } from './predict.js';
 import type { Answer, Results } from './results.js';
 import { argumentsOf } from './scenario.js';
 import { outageOf } from './statistics.js';
 import { System } from './system.js';
-
-/** The repetitions run side by side in separate systems. This delay keeps their bursts of CPU use apart. */
-const STAGGER_MS = 3000;
 
 export const answerOfRow = ({ verdict, errors, recovery_s }: FailureMode): Answer => ({
   slo: verdict,
@@ -33,8 +29,7 @@ export function predictFailureModes(results: Results, imported: string, because:
 }
 
 export async function measureFailureModes(results: Results, isBrief: boolean): Promise<void> {
-  const systems: System[] = [];
-  while (systems.length < (isBrief ? 1 : FAILURE.repetitions)) systems.push(await System.create());
+  const system = await System.create();
   for (const { name, fault, aftermath } of FAILURE_MODES)
     await storeIn(results, name, async () => {
       const design = {
@@ -42,8 +37,7 @@ export async function measureFailureModes(results: Results, isBrief: boolean): P
         duration: fault.at + fault.for + aftermath,
         faults: [fault],
       };
-      const starts = await Promise.all(systems.map((system) => prepared(system, design)));
-      const all = await Promise.all(starts.map((start, i) => sleep(i * STAGGER_MS).then(start)));
+      const all = await repeatAll(system, design, isBrief ? 1 : FAILURE.repetitions);
       return {
         ...conditionsOf(all),
         ...outageOf(all, fault),
@@ -51,5 +45,5 @@ export async function measureFailureModes(results: Results, isBrief: boolean): P
         repetitions: all.map((each) => outageOf([each], fault)),
       };
     });
-  await Promise.all(systems.map((system) => system.stop()));
+  await system.stop();
 }

@@ -129,7 +129,7 @@ export async function measureCapacity(
   };
 }
 
-async function repeatAll(system: System, design: Design, count: number): Promise<readonly Observed[]> {
+export async function repeatAll(system: System, design: Design, count: number): Promise<readonly Observed[]> {
   const all: Observed[] = [];
   while (all.length < count) all.push(await repeat(system, design));
   return all;
@@ -139,7 +139,7 @@ export const repeat = async (system: System, design: Design): Promise<Observed> 
   (await prepared(system, design))();
 
 /** Resets the system, and returns the function that starts the load. */
-export async function prepared(system: System, design: Design): Promise<() => Promise<Observed>> {
+async function prepared(system: System, design: Design): Promise<() => Promise<Observed>> {
   const { changes, faults = [] } = design;
   await system.reset(settingsOf(changes), faults);
   const actions = await Promise.all(faults.map((fault) => system.prepare(fault)));

@@ -23,6 +23,7 @@ import { type Settings, settingsOf } from './settings.js';
 /** A new service needs thousands of requests until V8 has compiled it, and meanwhile uses up to twice the CPU time. */
 const COMPILING: Load = { ratePerS: 250, duration: 15 };
 const COMPILING_SLOWLY: Load = { ratePerS: 100, duration: 40 };
+const IDLE_CORES = 0.2;
 const LOCK_NOT_AVAILABLE = '55P03';
 
 /** A fault that is ready to happen. It takes a function that waits until a time of the repetition. */
@@ -68,6 +69,8 @@ export class System {
       await this.load(this.computes ? COMPILING_SLOWLY : COMPILING);
       this.isCold = this.wasRestarted = false;
     }
+    // After an overload, the service still works on the requests of clients that have left.
+    while (((await this.pinnedUse())?.cores ?? 0) > IDLE_CORES) await sleep(250);
     // Queries that are still running would fill the new cache, so the pools are emptied first.
     await this.configure(settings, faults);
     await this.redis!.kill();

@@ -10,9 +10,10 @@ import {
   repairsIn,
   TARGETS,
 } from './comparison.js';
-import type { Experiment } from './experiments.js';
+import { CURVE, type Experiment } from './experiments.js';
 import type { Answer, Estimate, Results } from './results.js';
 import { NoMapping, settingsOf } from './settings.js';
+import { type Check, curveChecksOf, FAILURE_CHECKS, rowOf, scoreOf } from './studies.js';
 
 const NOT_MEASURED = 'no valid measurement';
 
@@ -22,10 +23,40 @@ export const QUANTITIES = { capacityPerS: 'capacity', meanMs: 'mean', p99Ms: 'p9
 export function claimOf(results: Results): string {
   const all = comparisonsIn(results).filter(({ experiment }) => !experiment?.isReplication);
   const met = all.filter(({ quantity, first, measured }) => meetsTarget(quantity, first, measured));
+  const cpu = results.of('cpu');
   return (
-    `On a real stack of nginx, Node.js, Redis and PostgreSQL, ${met.length} of ${all.length} first predictions ` +
-    '[met their accuracy targets](docs/explanation/accuracy.md).'
+    `On real programs, first predictions [met their accuracy targets](docs/explanation/accuracy.md) in ${met.length} of ${all.length} cases ` +
+    `for a stack that is limited by pools and locks, in ${scoreOf(FAILURE_CHECKS, results.of('failure-modes'))} for its failure modes, ` +
+    `and in ${scoreOf(curveChecksOf(cpu), cpu)} for a service that is limited by its CPU.`
   );
+}
+
+function studyText(heading: string, checks: readonly Check[], results: Results): string {
+  const [{ because } = { because: undefined }] = Object.values(results.read('corrected'));
+  const later = because ? `, and ${scoreOf(checks, results, 'corrected')} did after a correction` : '';
+  return [
+    `Of the first predictions, ${scoreOf(checks, results)} met their targets${later}.`,
+    table(
+      [heading, 'Quantity', 'Measured', 'Repetitions', 'First prediction', 'Corrected prediction'],
+      checks.map((each) => rowOf(each, results)),
+    ),
+    ...(because ? [`Correction: ${because}`] : []),
+  ].join('\n\n');
+}
+
+export const failureModesText = (results: Results): string =>
+  studyText('Failure', FAILURE_CHECKS, results.of('failure-modes'));
+
+export function cpuText(all: Results): string {
+  const results = all.of('cpu');
+  const { cpuMs, ratePerS } = results.read('recording');
+  if (cpuMs === undefined) return 'The service that computes has not been recorded.';
+  const costs = CURVE.names
+    .flatMap((name) => results.measurement(name) ?? [])
+    .map((each) => `${formatNumber(each.cpuMs!, 2)} ms at ${each.ratePerS}/s`);
+  return `${studyText('Load (share of the capacity)', curveChecksOf(results), results)}
+
+A request took ${formatNumber(cpuMs, 2)} ms of CPU time in the recording at ${ratePerS}/s. In the measurements, it took ${costs.join(', ')}.`;
 }
 
 /** One sentence, which counts the first predictions apart from the corrected ones. */
