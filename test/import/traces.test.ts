@@ -122,6 +122,11 @@ test('work that overlaps on one core without slowing down is waiting', () => {
   ]);
 });
 
+test('work that overlaps only with the calls of other requests is CPU time, as in an event loop', () => {
+  const traces = asOtlp(times(60, () => request(120, [query(80, 40)])));
+  expect(imported(traces, { cores: ['api=1'] }).stepsOf('api')).toEqual(['compute 80ms', 'call mysql']);
+});
+
 test('lost spans change neither the calls nor the services, and cause a warning', () => {
   const traces = times(40, (i) =>
     request(13, [call('pay', 1, 10, { isLost: i % 10 === 1 })], { isLost: i === 7 }),

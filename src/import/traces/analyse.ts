@@ -6,7 +6,16 @@ import { endOf, type Interval, linked } from './link.js';
 import type { Site, Span, SpanStore } from './spans.js';
 import { type Edge, MISCELLANEOUS, type Operation, type Slot, System } from './system.js';
 import { Topics } from './topics.js';
-import { type Attempt, coveredBy, type Delivery, slackOf, spansIn, type Visit, Visits } from './visits.js';
+import {
+  type Attempt,
+  coveredBy,
+  type Delivery,
+  longestGapOf,
+  slackOf,
+  spansIn,
+  type Visit,
+  Visits,
+} from './visits.js';
 
 /** The number of traces used to learn which servers the client spans call, and where requests enter the system. */
 const SURVEYED = 5000;
@@ -315,6 +324,7 @@ class Analysis {
     if (timing === 'inferred') operation.inferred.push(selfTime);
     if (timing === 'measured') {
       operation.selfTimes.push(selfTime);
+      operation.stretches.push(longestGapOf(visit, [...awaited, ...waits]));
       operation.starts.push(visit.start);
       operation.durations.push(visit.duration);
       operation.instances.push(span.instance);

@@ -1,8 +1,10 @@
 /** What the traces show about a system: its services, their operations, and the calls between them. */
+
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { toScenarioName } from '../draft.js';
 import { SizeCounts } from '../sizes.js';
+import type { Interval } from './link.js';
 
 /**
  * The name under which the rare operations of a service are merged if it has many. Their own names usually contain ids.
@@ -42,6 +44,8 @@ export class Operation {
   readonly starts: Instant[] = [];
   readonly durations: Duration[] = [];
   readonly instances: number[] = [];
+  /** For each of these visits, its longest period without a call or a wait. */
+  readonly stretches: Interval[] = [];
   /** The self times of visits whose spans had no duration. They follow from the spans around them. */
   readonly inferred: Duration[] = [];
   /** The times of visits whose spans ended when the caller gave up. */

@@ -257,6 +257,17 @@ export function coveredBy(intervals: Interval[]): Duration {
   return covered;
 }
 
+/** The longest part of `whole` that none of the intervals covers. */
+export function longestGapOf(whole: Interval, intervals: readonly Interval[]): Interval {
+  let { start } = whole;
+  let longest = { start, duration: 0 };
+  for (const each of [...intervals.toSorted(byStart), { start: endOf(whole), duration: 0 }]) {
+    if (each.start - start > longest.duration) longest = { start, duration: each.start - start };
+    start = Math.max(start, endOf(each));
+  }
+  return longest;
+}
+
 /** The number of spans of a visit and of its callees. */
 export const spansIn = ({ spans, attempts }: Visit): number =>
   spans + sumOf(attempts, ({ callee }) => (callee === undefined ? 0 : spansIn(callee)));

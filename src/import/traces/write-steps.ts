@@ -168,17 +168,19 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
 
 /**
  * Whether the operation's time is waiting rather than CPU work, because it does not slow down when all cores are busy.
+ * A request that waits for a call needs no core, so only the periods of own work count as overlapping.
  */
-function isWaiting({ selfTimes, starts, durations, instances }: Operation, cores: number): boolean {
+function isWaiting({ selfTimes, stretches, durations, instances }: Operation, cores: number): boolean {
   if (!(cores > 0) || selfTimes.length === 0 || 2 * mean(selfTimes) < mean(durations)) return false;
   const crowded: number[] = [];
   const alone: number[] = [];
-  for (const visits of groupedBy(numbersFrom(0, starts.length), (i) => instances[i]).values()) {
+  for (const visits of groupedBy(numbersFrom(0, stretches.length), (i) => instances[i]).values()) {
     let ends: number[] = [];
-    for (const i of visits.sort((a, b) => starts[a]! - starts[b]!)) {
-      ends = ends.filter((end) => end > starts[i]! + 1.05 * MILLISECOND);
+    for (const i of visits.sort((a, b) => stretches[a]!.start - stretches[b]!.start)) {
+      const { start, duration } = stretches[i]!;
+      ends = ends.filter((end) => end > start + 1.05 * MILLISECOND);
       (ends.length >= cores ? crowded : alone).push(selfTimes[i]!);
-      ends.push(starts[i]! + durations[i]!);
+      ends.push(start + duration);
     }
   }
   return crowded.length >= 20 && mean(crowded) < 1.25 * mean(alone);
