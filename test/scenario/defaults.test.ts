@@ -189,7 +189,7 @@ describe('hunts', () => {
 
 describe('assumed values', () => {
   const HEAVY = { [STEPS]: '[ compute 300ms ]', warmUp: '1s' };
-  const HANGING = { faults: '[ { at: 1s, for: 1s, partition: isolate(db) } ]' };
+  const HANGING = { faults: '[ { at: 1s, for: 1s, degrade: db, loss: 100% } ]' };
   const BURST = {
     'clients.users.arrivals': 'trace([1s])',
     'clients.cron': '{ target: db, arrivals: "every(3s, batch=150)", maxOperations: 150 }',

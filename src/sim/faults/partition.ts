@@ -79,7 +79,7 @@ export const partition = cuts<Partition>({
   name: 'partition',
   about: 'Messages between some nodes are lost.',
   example: 'partition: isolate(leader(db))',
-  cuts: 'The shape of the partition. Messages between the separated nodes are lost.',
+  cuts: 'The shape of the partition. Messages between the separated nodes are lost. As with TCP, a request or a response is sent again after 1, 3, 7, 15 s and so on, while its caller waits.',
   does: 'drop',
   base: 0,
   weight: 3,

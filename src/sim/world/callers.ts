@@ -9,6 +9,7 @@ import type { FailedCalls } from '../../analysis/run-record.js';
 import { put, withField } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
+import type { Instant } from '../../kernel/time.js';
 import { needsEqualReplies } from '../../model/extensions.js';
 import type {
   Failure,
@@ -412,6 +413,13 @@ export class Callers {
       code,
     };
     this.world.send(node.id, from, refusal);
+  }
+
+  /** The time at which a caller stops waiting for this message, or 0 if none waits. */
+  awaitedUntil(from: NodeId, to: NodeId, message: Message): Instant {
+    const { kind, id } = message as Request | Reply;
+    if (kind !== 'request' && kind !== 'reply') return this.handshakes.awaitedUntil(message);
+    return this.calls.attemptOf(kind === 'request' ? from : to, id)?.endsAt ?? 0;
   }
 
   /** Registers how to stop the work for a request, in case it is cancelled. */

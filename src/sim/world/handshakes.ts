@@ -6,7 +6,7 @@
  * a message, and resets a request that crosses it. A caller frees the server's slot without a message, unless the
  * network is blocked.
  */
-import { SECOND } from '../../kernel/time.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
 import { type CallerConnection, type ConnectionEnded, connectionLimit } from '../../model/connections.js';
 import type { Failure, Message, NodeId, Request } from '../../model/message.js';
 import type { Meter, MeterSpec } from '../../model/meter.js';
@@ -110,6 +110,16 @@ export class Handshakes implements Servers {
   test({ id, pool, to }: Connection): void {
     const from = pool.edge.caller;
     this.world.send(from, to, { kind: TEST, from, connection: id } as Segment);
+  }
+
+  /** The time at which the caller gives up the handshake of this message, or 0 if there is none. */
+  awaitedUntil(message: Message): Instant {
+    const connection = isSegment(message) ? this.known.get((message as Segment).connection) : undefined;
+    if (connection?.state !== 'opening' || connection.pool.spec.keepTrying) return 0;
+    const { attempts, pool } = connection;
+    // The first message is sent before its call has joined the connection.
+    const wait = pool.connectTimeout < Infinity ? pool.connectTimeout : pool.edge.shared.timeout;
+    return attempts[0]?.endsAt ?? this.world.kernel.now + wait;
   }
 
   private hello(connection: Connection, trip: number, count = 1): void {

@@ -6,6 +6,7 @@ import { handlerOf } from './handlers.js';
 import { Network, type NetworkPort } from './network.js';
 import type { Node } from './node.js';
 import type { WorldOptions } from './options.js';
+import { type RetransmissionPort, Retransmissions } from './retransmissions.js';
 import { payloadOf } from './wire/payloads.js';
 import { MESSAGE_BYTES } from './wire/sizes.js';
 import { Transfers } from './wire/transfers.js';
@@ -18,11 +19,12 @@ type NetworkHost = Pick<
 
 /** Creates the network. `deliver` is the number of the event handler that delivers a message. */
 export function networkOf(
-  world: NetworkHost,
+  world: NetworkHost & RetransmissionPort,
   deliver: number,
   { link, linkRules = [], bandwidths }: Pick<WorldOptions, 'link' | 'linkRules' | 'bandwidths'>,
 ): Network {
   const { kernel, trace, nodes } = world;
+  let retransmissions: Retransmissions | undefined;
   const port: NetworkPort = {
     kernel,
     deliver,
@@ -31,6 +33,10 @@ export function networkOf(
     bytes: (from: number, to: number, message: Message) => bytesOf(world, nodes[from]!, nodes[to]!, message),
     hasSharedLimits: bandwidths !== undefined,
     createTransfers: () => new Transfers(world, bandwidths),
+    cutOff(from, to, message) {
+      retransmissions ??= new Retransmissions(world);
+      retransmissions.dropped(from, to, message);
+    },
     giveUp: (reason: string) => world.giveUp(reason),
     trace: trace && ((from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate)),
   };

@@ -68,6 +68,8 @@ export interface NetworkPort {
   /** Whether nodes, zones or regions have a bandwidth. */
   readonly hasSharedLimits: boolean;
   readonly createTransfers: () => Transfers;
+  /** Receives each message that is dropped because its link is cut, in order to retransmit it. */
+  readonly cutOff?: (from: NodeId, to: NodeId, message: Message) => void;
   /** Ends the run because a maximum was exceeded. */
   readonly giveUp: (reason: string) => void;
   /** Called for every message while a trace is recorded. */
@@ -278,6 +280,7 @@ export class Network {
     rule.affected++;
     if (rule.action === 'drop') {
       this.lose(from, to, message, 'partition');
+      if (rule.blocks(this.identityOf(from), this.identityOf(to))) this.port.cutOff?.(from, to, message);
       return;
     }
     rule.held.push({ from, to, message });
