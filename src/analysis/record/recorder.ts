@@ -139,6 +139,7 @@ export class FlowRecorder {
   private to: Instant = Number.NEGATIVE_INFINITY;
   /** Most work begins and succeeds within the latest cell. For speed, it is counted here until {@link flush}. */
   private started = 0;
+  private sentCount = 0;
   private readonly latencies = [Number.NaN];
   private size = 0;
 
@@ -171,20 +172,25 @@ export class FlowRecorder {
     if (cell === undefined) return;
     cell.due += started;
     cell.attempts += started;
-    cell.attempted += started;
+    cell.sent += this.sentCount;
     cell.completed += size;
     if (size > 0) addBatch(cell, this.latencies, size);
     this.started = 0;
+    this.sentCount = 0;
     this.size = 0;
   }
 
   began(due: Instant, count = 1): void {
     this.at(due).due += count;
   }
-
-  attempted(due: Instant, count = 1, at = this.clock.now): void {
+  attempted(due: Instant, count = 1): void {
     this.at(due).attempts += count;
-    this.at(at).attempted += count;
+  }
+
+  /** An attempt leaves its caller now. One that a breaker or a limit refuses never does. */
+  sent(): void {
+    if (this.clock.now >= this.to) this.find(this.clock.now);
+    this.sentCount++;
   }
 
   count(due: Instant, what: 'hedges' | 'fallbacks' | 'repeated'): void {
@@ -193,6 +199,7 @@ export class FlowRecorder {
 
   sentOneWay(): void {
     this.start();
+    this.sent();
     this.cell!.oneWay++;
   }
 
@@ -253,7 +260,7 @@ export class FlowRecorder {
       repeated: 0,
       oneWay: 0,
       reasons: undefined,
-      attempted: 0,
+      sent: 0,
       completed: 0,
     };
     if (instant >= this.to) {

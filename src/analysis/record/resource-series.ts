@@ -134,7 +134,13 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
       return { value: Math.min(1, area / capacity / lengthOf(record, period)), population: 1 };
     };
     return [
-      series('busiest', `${capacity === 1 ? name : label} used, busiest key`, 'ratio', byKey, 'utilisation'),
+      series(
+        'busiest',
+        `${capacity === 1 ? name : label} used, busiest at each time`,
+        'ratio',
+        byKey,
+        'utilisation',
+      ),
     ];
   }
   // Memory runs out at its peak, whatever its mean is.

@@ -113,9 +113,9 @@ function flowSeries(record: TimeSeries, population: Population, quantiles: reado
       ...common,
     ];
   if (awaited({ from: 0, to: record.end }) === 0)
-    return [series('rate', 'one-way requests', '1/s', rate('attempted'))];
+    return [series('rate', 'one-way requests', '1/s', rate('sent'))];
   return [
-    series('rate', 'attempts', '1/s', rate('attempted')),
+    series('rate', 'attempts sent', '1/s', rate('sent')),
     series('call-rate', 'calls', '1/s', rate('due')),
     series('attempts', 'attempts per call', 'count', share('attempts', 'due'), 'retries'),
     series('failed-attempts', 'failed attempts', 'ratio', share('failedAttempts', 'attempts'), errors),

@@ -60,8 +60,8 @@ export interface FlowCell extends Durations {
   oneWay: number;
   /** The failures by reason. An edge counts attempts here. */
   reasons: Map<string, number> | undefined;
-  /** The attempts that began, and the work that succeeded, in this cell, whenever the work was due. */
-  attempted: number;
+  /** The attempts that were sent, and the work that succeeded, in this cell, whenever the work was due. */
+  sent: number;
   completed: number;
 }
 

@@ -60,7 +60,7 @@ export const SERIES_SHORT_FORMS: readonly Keyword[] = [
   {
     name: 'rate',
     about:
-      'The attempts per second on an edge, which leads from a calling group to a called group. `rate(db)` counts what arrives from all other groups, even if a fault rejects it. An edge also has percentiles, `mean`, `max`, `error-rate`, `degraded`, `throughput`, `call-rate` and `failed-attempts`, as in `p99(app -> db) < 50ms`. A call that needs the caller’s fallback counts as an error of the edge. One-way requests, such as the deliveries of a queue, have only a rate; their outcomes are in `series(CONSUMER, jobs, errors)`. All are short forms of `series`.',
+      'The attempts per second that are sent on an edge, which leads from a calling group to a called group. Those that a breaker or a limit refuses do not count. `rate(db)` counts what arrives from all other groups, even if a fault rejects it. An edge also has percentiles, `mean`, `max`, `error-rate`, `degraded`, `throughput`, `call-rate` and `failed-attempts`, as in `p99(app -> db) < 50ms`. A call that needs the caller’s fallback counts as an error of the edge. One-way requests, such as the deliveries of a queue, have only a rate; their outcomes are in `series(CONSUMER, jobs, errors)`. All are short forms of `series`.',
     example: 'rate(app -> db) < 500/s',
   },
   {

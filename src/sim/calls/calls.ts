@@ -14,7 +14,7 @@ import { CONNECT } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import type { Release } from './connection/transport.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
-import { type Engine, noReply, REFUSED, RESET, type Step, TIMEOUT, UNREACHABLE } from './engine.js';
+import { type Engine, noReply, REFUSED, RESET, reasonOf, type Step, TIMEOUT, UNREACHABLE } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
 import { moveTo, RepeatedCalls } from './flows.js';
 import { joinTokens } from './identity.js';
@@ -201,7 +201,8 @@ export class Calls implements Engine {
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
     const target = edge.transport?.choose(operation) ?? choose(operation);
     const flow = edge.flows?.get(target) ?? edge.flow;
-    if (flow !== operation.flow) moveTo(flow, attempt, now);
+    if (flow !== operation.flow) moveTo(flow, attempt);
+    operation.flow?.sent();
     this.transmit(attempt, target);
     const { hedge } = edge;
     const delay = hedge !== undefined && hedges < hedge.max ? hedge.delay() : undefined;
@@ -398,7 +399,7 @@ export class Calls implements Engine {
 
   ended(operation: Operation, response: Response, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
-    operation.flow?.attemptFailed(operation.dueAt, String(response.error ?? cause));
+    operation.flow?.attemptFailed(operation.dueAt, reasonOf(response, cause));
     operation.tokens = joinTokens(operation.tokens, response.tokens);
     if (response.status === 'unknown') operation.unknownOutcome = response;
     if (!retryOrHedge(this, operation, response, cause)) this.giveUp(operation, response);

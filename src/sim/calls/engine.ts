@@ -67,3 +67,7 @@ export const UNREACHABLE = {
   ...noReply('fail', 'timeout while connecting', 'timeout'),
   failure: { kind: 'refused' },
 } as const;
+
+/** The reason under which a failure is counted. A callee may pass on a timeout, which is then not that of this call. */
+export const reasonOf = ({ error, from }: Response, otherwise: string): string =>
+  error === TIMEOUT && from !== undefined ? 'timeout further downstream' : String(error ?? otherwise);

@@ -1,6 +1,5 @@
 /** Records the calls that change their edge, and those that a model repeats. */
 import type { FlowRecorder } from '../../analysis/record/recorder.js';
-import type { Instant } from '../../kernel/time.js';
 import type { Attempt, Operation } from './edge.js';
 
 /** When this many failed calls are remembered, all are forgotten. */
@@ -10,16 +9,15 @@ const FAILED_MAX = 4096;
  * Moves an attempt to the edge of the group that receives it. A call counts on every edge that it tries, and fails on
  * one that it leaves for a retry.
  */
-export function moveTo(flow: FlowRecorder, { operation, before }: Attempt, now: Instant): void {
+export function moveTo(flow: FlowRecorder, { operation, before }: Attempt): void {
   const { flow: old, dueAt, tries, hedges } = operation;
   if (old === undefined) return;
   const isFirst = tries + hedges === 1;
-  const at = isFirst ? dueAt : now;
-  old.attempted(dueAt, -1, at);
+  old.attempted(dueAt, -1);
   if (isFirst) old.began(dueAt, -1);
   else if (before === undefined) old.failed(dueAt);
   flow.began(dueAt);
-  flow.attempted(dueAt, 1, at);
+  flow.attempted(dueAt);
   operation.flow = flow;
 }
 

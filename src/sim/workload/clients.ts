@@ -21,6 +21,7 @@ import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge, Operation } from '../calls/edge.js';
+import { reasonOf } from '../calls/engine.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { type Placement, regionsOf } from '../places/placement.js';
@@ -353,7 +354,7 @@ class Driver {
     }
     this.inFlight--;
     if (outcome === 'fail' || outcome === 'info')
-      for (const each of [flow, classFlow]) each?.failed(intendedAt, String(error ?? 'error'));
+      for (const each of [flow, classFlow]) each?.failed(intendedAt, reasonOf(response, 'error'));
     else {
       flow.end(outgoing as PendingOperation, degraded === true);
       classFlow?.end(outgoing as PendingOperation, degraded === true);
