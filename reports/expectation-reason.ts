@@ -130,7 +130,7 @@ export const caveatText = (result: ExpectationResult): string =>
 
 const outageText = (period: MetricResult['period']): string =>
   period
-    ? `, from the fault at ${timeText(period.from_s)} to the ${period.isRecovered ? 'recovery' : 'end'} at ${timeText(period.to_s)}`
+    ? `, from the disturbance at ${timeText(period.from_s)} to the ${period.isRecovered ? 'recovery' : 'end'} at ${timeText(period.to_s)}`
     : '';
 
 function doubtText({ verdict, reason, metric, isUnconfirmed, undetectedShare }: ExpectationResult): string {

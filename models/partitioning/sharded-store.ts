@@ -22,6 +22,7 @@
 import {
   type Demand,
   type Duration,
+  defaultRules,
   demand,
   type Load,
   type MeansOf,
@@ -55,6 +56,8 @@ import { admin, assumes, sometimes } from './sharded-store/testing.js';
 import { type Ctx, measures, RULES, type ShardedStore } from './sharded-store/types.js';
 import { onConfig, report } from './sharded-store/views.js';
 
+const EXCESS_SLOTS = 'slots of the fullest node beyond an even share';
+
 const withoutEngine = withCapacityParams<ShardedStore>({
   name: 'partitioning/sharded-store',
   kind: 'store',
@@ -72,6 +75,7 @@ const withoutEngine = withCapacityParams<ShardedStore>({
     get: ({ slots }, key) => ({ value: Array.from(slots.values(), ({ machine }) => lookUp(machine, key)) }),
     count: ({ slots }) => [...slots.values()].reduce((sum, { machine }) => sum + machine.data.size, 0),
   },
+  traits: [defaultRules({ events: () => ({ slots: EXCESS_SLOTS }) })],
   countMax: 1000,
   params,
   callees: [],
@@ -233,7 +237,16 @@ function createState(durable: Durable | undefined, ctx: Ctx): State {
     if (holders.includes(ctx.self)) state.slots.set(slot, emptySlot(number));
   replay(state, ctx.disk.log('log') as readonly Record[]);
   noteStart(state, ctx);
+  if (ctx.self === coordinator && durable === undefined) countExcess(first, ctx);
   return state;
+}
+
+/** Slots are placed by their hashes, so a few slots load the nodes unevenly. */
+function countExcess({ config: { views }, wanted }: Durable, ctx: Ctx): void {
+  const owned = new Map<number, number>();
+  for (const { owner } of views) owned.set(owner, (owned.get(owner) ?? 0) + 1);
+  const excess = Math.max(...owned.values()) - Math.ceil(views.length / wanted.length);
+  if (excess > 0) ctx.count(EXCESS_SLOTS, excess);
 }
 
 /** Reports the coverage conditions that describe the state in which a node restarts. */

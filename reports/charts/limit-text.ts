@@ -58,7 +58,7 @@ export function limitFinding(
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}${reason}`;
   }
   const { daily } = result;
-  const failure = distantFailureOf(result);
+  const failure = interrupted ? failureAbove(result) : distantFailureOf(result);
   const isKnown = nextCheaper?.verdict === 'fail' || (isBracketed(result) && failure === undefined);
   const load = daily
     ? `a daily mean of ${loadText(result, daily.mean)} (${loadText(result, daily.peak)} at the peak)`

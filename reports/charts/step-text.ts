@@ -60,6 +60,7 @@ export function briefReason(
   if (isOverBudget(step)) return 'over budget';
   if (isOfSafety(main)) return reasonText(main);
   if (main.kind === 'expectation' && shown?.verdict !== step.verdict) return main.expectation.text;
+  if (shown?.verdict === 'fail' && shown.checked === 0) return 'nothing to check';
   if (shown?.reason?.kind === 'near limit') return 'memory is close to its limit';
   if (shown?.reason?.kind === 'rare pause') return 'runs too short for garbage collection';
   const metric = main.kind === 'expectation' ? shown?.metric : undefined;

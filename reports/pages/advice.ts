@@ -63,7 +63,7 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   });
   if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete
-    ? `No remedy was found in ${formatCount(runs, 'run')}.`
+    ? `No remedy ${closest?.explanation === undefined ? '' : 'that also withstands random faults '}was found in ${formatCount(runs, 'run')}.`
     : 'The search for a remedy was interrupted.';
   if (tried.length === 0) return complete ? [] : [remark('Next', ended)];
   return [remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`), ...partial];

@@ -1,6 +1,6 @@
 /** The breakdown of cost by group, for `run` and `compare`. */
 import { costName, currencyOf, formatMoney, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
-import type { Row } from '../../src/analysis/results/result.js';
+import type { Result, Row } from '../../src/analysis/results/result.js';
 import type { ComparedRow } from '../../src/analysis/results/sweep.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { measuredCell } from './metric-cells.js';
@@ -33,9 +33,13 @@ function breakdown(rows: readonly Cost[]): string | undefined {
   return `${money(total)}/month${only}${parts.length === 0 ? '' : ` (${firstFew(parts, PARTS_MAX)})`}`;
 }
 
-export function costRemarks(rows: readonly Row[]): Remark[] {
+export function costRemarks({ rows, followUp }: Pick<Result, 'rows' | 'followUp'>): Remark[] {
   const text = breakdown(rows);
-  return text === undefined ? [] : [remark('Cost', `${text}, ${EXTRAPOLATED}`)];
+  if (text === undefined) return [];
+  const later = followUp?.laterCost && formatMoney(followUp.laterCost, currencyOf(rows.find(isCost)!.unit)!);
+  return [
+    remark('Cost', `${text}, ${EXTRAPOLATED}${later ? `. At the final load, it is ${later}/month` : ''}`),
+  ];
 }
 
 export function comparedCostRemarks(rows: readonly ComparedRow[]): Remark[] {

@@ -154,7 +154,7 @@ const summaryOf = (design: DesignResult): Remark[] => [
   remark('Headroom', headroomText(design)),
   remark('Bottleneck', bottleneckText(design)),
   remark('Worst failure', worstFailureText(design)),
-  costRemarks(design.run.rows)[0] ?? remark('Cost', 'Unknown, because the design states no prices'),
+  costRemarks(design.run)[0] ?? remark('Cost', 'Unknown, because the design states no prices'),
 ];
 
 function verdictText(design: DesignResult): string {

@@ -29,7 +29,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const causes = [...(isCauseShown ? [remark('Cause', cause.text)] : []), ...causeRemarks(result)];
   const others = [
     ...(uncertainty ? [remark('Inputs', `${uncertainty.text} ${uncertainty.advice ?? ''}`.trim())] : []),
-    ...costRemarks(result.rows),
+    ...costRemarks(result),
     ...(yearly ? [remark('Per year', yearlyText(yearly))] : []),
   ];
   const ranked = [

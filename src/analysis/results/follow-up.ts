@@ -12,6 +12,9 @@ export const followUp = record('What was tried beyond the measured period of the
     'The duration that was too short to decide an expectation, if the runs were lengthened.',
   ).exactOptional(),
   continuedTo_s: number('The time to which one seed was continued.').exactOptional(),
+  laterCost: number(
+    'The monthly cost in the last period of the continued seed, if the load had changed.',
+  ).exactOptional(),
   heldUntil_s: number(
     'Present if an expectation is missed later. It is the time until which the continued seed met all.',
   ).exactOptional(),

@@ -5,6 +5,7 @@ import { sumOf } from '../../kernel/collect.js';
 import { roundedDown, roundedUp } from '../../kernel/samples.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import { mean } from '../../language/distributions/index.js';
+import { defaultRules } from '../../model/defaults.js';
 import type { ParamSpec } from '../../model/params.js';
 import type { Policy } from '../../model/policy.js';
 import { pullersOf, reachedFrom } from '../../scenario/called-groups.js';
@@ -42,6 +43,11 @@ export function triggersOf(
     nodes.filter((each) => each.name === name && reached.has(name)),
   );
   const isCache = ({ model }: NodeGroup) => models.get(model)?.kind === 'cache';
+  // A cache whose hits do not depend on the keys has no entries to lose.
+  const hasEntries = ({ model, params }: NodeGroup) => {
+    const { needsKeys } = defaultRules.of(models.get(model)) ?? {};
+    return needsKeys === undefined || needsKeys(params, 'read') !== undefined;
+  };
   // The sessions of a node that crashes move to the others, and stay there.
   const holdsSessions = ({ name, count }: NodeGroup) =>
     count > 1 &&
@@ -50,7 +56,10 @@ export function triggersOf(
     );
   return [
     ...(loadOf(scenario) ? [{ kind: 'spike' } as const] : []),
-    ...groups.filter(isCache).map(({ name }) => ({ kind: 'empty', group: name }) as const),
+    ...groups
+      .filter(isCache)
+      .filter(hasEntries)
+      .map(({ name }) => ({ kind: 'empty', group: name }) as const),
     ...groups.filter(holdsSessions).map(({ name }) => ({ kind: 'crash', group: name }) as const),
     ...groups.flatMap((each) =>
       (isCache(each) ? (['stall'] as const) : (['stall', 'restart'] as const)).map((kind) => ({
@@ -116,7 +125,7 @@ const startOf = ({ lifecycle }: NodeGroup): Duration =>
 const TIMER_MAX = 5 * MINUTE;
 
 /** The longest time after which some mechanism may still end an outage, such as an open breaker or an autoscaler. */
-export function slowestTimerOf({ scenario, models }: Design): Duration {
+export function slowestTimerOf({ scenario, models }: Omit<Design, 'rate'>): Duration {
   const { nodes } = scenario;
   const ofParams = nodes.flatMap(({ model, params }) =>
     Object.entries<ParamSpec>(models.get(model)!.params).flatMap(([name, { kind }]) =>

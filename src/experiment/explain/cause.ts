@@ -14,7 +14,7 @@ import type { RunRecord } from '../../analysis/run-record.js';
 import { greatest } from '../../kernel/collect.js';
 import { firstFew, listed } from '../../kernel/text.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
-import { withoutWindow } from '../../scenario/expectations/index.js';
+import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import { createEvaluator } from '../evaluate/evaluator.js';
@@ -199,7 +199,12 @@ async function trialOf(
   { seed, runner, isOverloaded, ...original }: Setup,
   changes: Partial<Scenario>,
 ): Promise<Trial | undefined> {
-  const scenario = { ...original.scenario, ...changes };
+  const { expect } = original.scenario;
+  const scenario = {
+    ...original.scenario,
+    ...changes,
+    expect: changes.faults?.length === 0 ? expect.map(overWholeRun) : expect,
+  };
   const collect = () =>
     collectFinished(({ summary }): Trial => {
       const trial = {
@@ -211,6 +216,12 @@ async function trialOf(
     });
   const plan = { label: `${original.name}: testing a cause`, seeds: [seed], isPart: true, collect };
   return (await runVariant({ ...original, scenario }, plan, runner))?.values[0];
+}
+
+/** Without faults, a bound that applies during them would check nothing, and so could never fail. */
+function overWholeRun<E extends Expectation>(each: E): E {
+  if (each.kind === 'in every') return { ...each, inner: overWholeRun(each.inner) };
+  return 'during' in each && each.during === 'during faults' ? { ...each, during: 'always' } : each;
 }
 
 const ranToEnd = (trial: Trial | undefined): trial is Trial =>

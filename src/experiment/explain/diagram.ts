@@ -94,9 +94,9 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   };
 }
 
-/** The fault or burst, or else the worst window of a failure, or else the whole run. */
+/** The fault, burst or change, or else the worst window of a failure, or else the whole run. */
 function phaseOf({ columns, record }: Run, hasFailed: boolean): Phase {
-  const kinds = ['fault', 'burst', ...(hasFailed ? ['worst window'] : []), 'whole run'];
+  const kinds = ['fault', 'burst', 'change', ...(hasFailed ? ['worst window'] : []), 'whole run'];
   const [phase] = kinds.flatMap((kind) => columns.filter((column) => column.kind === kind));
   return phase ?? { kind: 'whole run', from_s: 0, to_s: record.timeSeries.end / SECOND };
 }

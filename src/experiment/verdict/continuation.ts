@@ -4,6 +4,7 @@
  * A run is deterministic, so a longer run of the same seed is its continuation.
  */
 
+import { WHOLE_SYSTEM } from '../../analysis/cost.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { FollowUp } from '../../analysis/results/follow-up.js';
@@ -14,6 +15,7 @@ import { greatest } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
+import { costsIn } from '../../scenario/expectations/cost.js';
 import { groupOf, isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
@@ -42,7 +44,8 @@ import {
   trialOf,
 } from './trials.js';
 
-export interface Continuation extends Pick<FollowUp, 'continuedTo_s' | 'notReached' | 'heldUntil_s'> {
+export interface Continuation
+  extends Pick<FollowUp, 'continuedTo_s' | 'laterCost' | 'notReached' | 'heldUntil_s'> {
   /** The fresh runs of a later period that misses an expectation. */
   readonly missed?: Trial;
   /** What has not settled. */
@@ -114,13 +117,12 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
   const { clients } = scenario;
   const hasEnded = (name: string) =>
     clients.some((group) => group.name === name && endOf(group, scenario) < end);
-  const isBilledInCycles = schedulesOf(scenario).length + dailyIn(clients).length > 0;
   const expect = requirementsOf(scenario).filter(
     (each) =>
       !['recovers', 'rto', 'rpo'].includes(each.kind) &&
       // A deleted value can return after its clients have ended.
       (each.kind === 'erasure' || !hasEnded(groupOf(each))) &&
-      !(each.kind === 'cost' && isBilledInCycles),
+      !(each.kind === 'cost' && isBilledInCycles(scenario)),
   );
   const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario)), duration: end };
   return checking(
@@ -128,6 +130,9 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
     expect,
   );
 }
+
+const isBilledInCycles = (scenario: Scenario): boolean =>
+  schedulesOf(scenario).length + dailyIn(scenario.clients).length > 0;
 
 const repeatingIn = (scenario: Scenario) =>
   schedulesOf(scenario).filter(({ period }) => period <= scenario.duration - scenario.warmUp);
@@ -347,6 +352,7 @@ function conclusionOf(
   const near = drifts.filter((each) => !isFar(each)).slice(0, 1);
   return {
     ...(last !== measured && { continuedTo_s: duration / SECOND }),
+    ...(last !== measured && laterCostOf(last)),
     ...(notReached.length > 0 && { notReached }),
     unsettled: isOverloaded
       ? backlogReasons(steadiness)
@@ -354,6 +360,13 @@ function conclusionOf(
         ? pending
         : near.map((each) => driftReason(each, duration)),
   };
+}
+
+/** After a ramp, the measured period costs less than every later one. */
+function laterCostOf({ scenario, evaluator }: Trial): Pick<Continuation, 'laterCost'> {
+  const [laterCost] = costsIn([evaluator.runs[0]!.costs], WHOLE_SYSTEM);
+  const hasChanged = changesOf({ ...scenario, warmUp: 0, faults: [] }).length > 0;
+  return laterCost && hasChanged && !isBilledInCycles(scenario) ? { laterCost } : {};
 }
 
 const driftReason = (

@@ -24,6 +24,7 @@ import {
   withTimes,
 } from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
+import { slowestTimerOf } from '../collapse/triggers.js';
 import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
 import { roundUp } from '../evaluate/steadiness.js';
@@ -203,6 +204,7 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
       recoveredAt === Infinity &&
       unfinishedPlans(stated, trial.evaluator.runs).length === 0 &&
       (end - last > RECOVERY_MAX ||
+        staysFailed(earlier, trial, end - last, models) ||
         (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
       return withOutage(
@@ -224,6 +226,24 @@ const hasCollapsed = (trial: Trial): boolean =>
     .some(({ kind, levels }) => kind === 'queue' && !isDraining(levels)) &&
   pendingIn(trial).length === 0 &&
   missesOf(trial).verdict === 'fail';
+
+/** Whether the faults and the load last, and two successive pilot runs fail although every timer has had time to act. */
+function staysFailed(earlier: Trial | undefined, trial: Trial, waited: Duration, models: Models): boolean {
+  const { scenario, evaluator } = trial;
+  return (
+    scenario.faults.every(({ duration }) => duration === undefined) &&
+    [earlier, trial].every((each) => each && missesOf(each).verdict === 'fail') &&
+    waited >
+      2 *
+        Math.max(
+          slowestTimerOf({ scenario, models }),
+          ...scenario.timing!.timers.map(({ length }) => length),
+        ) &&
+    !evaluator.steadiness.stocks.all().some(({ kind, levels }) => kind === 'queue' && isDraining(levels)) &&
+    pendingIn(trial).length === 0 &&
+    !lacksTime(trial)
+  );
+}
 
 /** Whether a job, the work of a load that ends, or a check have not finished. */
 function lacksTime(trial: Trial): boolean {

@@ -154,7 +154,7 @@ export function probe(
   );
   const operations = record.clients
     .flatMap((group) => group.operations)
-    .filter(({ input }) => input !== null);
+    .filter(({ f, input }) => input !== null && mayBeChecked(f, scenario));
   for (const keys of [...visits.values()].flatMap((spaces) => [...spaces.values()]))
     for (const { key, input } of operations) {
       const visit = keys.get(key as number);
@@ -162,6 +162,10 @@ export function probe(
     }
   return { visits, behaviours, sent };
 }
+
+/** Whether the operation is declared, or is one that a model defines. The values of other operations mean nothing to a checker. */
+const mayBeChecked = (f: string, { operations, families }: Scenario): boolean =>
+  f in operations || families.some(({ models }) => models.some((model) => f in (model.operations ?? {})));
 
 /** Whether a value, or any part of it, has this JSON text. */
 const contains = (value: unknown, text: string): boolean =>

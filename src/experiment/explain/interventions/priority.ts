@@ -160,7 +160,13 @@ function kindsOf(
     ),
     overload: 1,
     imbalance: 2,
-    retries: 2 * Math.max(0, ...pressures.map(({ value }) => value)),
+    // An exceeded bound on a rate is a limit too, even if no resource has one.
+    retries:
+      2 *
+      Math.max(
+        Number(metrics.some(({ unit, value, bound }) => unit === '1/s' && value! > bound)),
+        ...pressures.map(({ value }) => value),
+      ),
     collapse: failed.some((i) => isOfCollapse(scenario.expect[i]!)) ? 2 : 0,
     // A rerun has shown that the failure needs its faults, whereas a release is only a suspect.
     faults: faulted ? 1 : replacedIn(scenario).length > 0 ? DEFAULT : UNLIKELY,

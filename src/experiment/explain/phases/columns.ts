@@ -1,7 +1,7 @@
 /**
  * Divides a run into the columns of the table of phases.
  *
- * They are the times before, during and after a disturbance, which is a fault, a burst or several that overlap. Of
+ * They are the times before, during and after a disturbance, which is a fault, a burst, a planned change, or several that overlap. Of
  * several disturbances, the table takes the last one that begins before a violation, or else before the end of the
  * worst window. If that leaves fewer than three columns, the worst window is added.
  */
@@ -42,7 +42,10 @@ export function columnsOf(
   const faults = within(
     events.flatMap(({ at, until }) => (until === undefined ? [] : { from: at, to: until })),
   );
-  const all = joined([...faults, ...within(risesOf(scenario))].sort((a, b) => a.from - b.from));
+  const rises = within(risesOf(scenario));
+  const { outage } = scenario.timing ?? {};
+  const changes = within(outage && scenario.faults.length + rises.length === 0 ? [outage] : []);
+  const all = joined([...faults, ...rises, ...changes].sort((a, b) => a.from - b.from));
   const worst = worstWindow(record, whole, subjects);
   const index = Math.max(
     0,
@@ -63,7 +66,11 @@ export function columnsOf(
       : [
           { kind: 'before', from: all[index - 1]?.to ?? whole.from, to: during.from },
           {
-            kind: faults.some(({ from }) => from >= during.from && from < during.to) ? 'fault' : 'burst',
+            kind: faults.some(({ from }) => from >= during.from && from < during.to)
+              ? 'fault'
+              : changes.length > 0
+                ? 'change'
+                : 'burst',
             ...during,
           },
           { kind: 'after', from: during.to, to: all[index + 1]?.from ?? end },

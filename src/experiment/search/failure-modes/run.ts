@@ -129,7 +129,7 @@ async function lengthOf(
 ): Promise<Duration> {
   if (!mode.mayFailOver) return LENGTH;
   const load = loadOf(base.scenario);
-  const longest = LENGTH + 2 * Math.ceil(slowestTimerOf({ ...base, rate: LIGHT_LOAD }));
+  const longest = LENGTH + 2 * Math.ceil(slowestTimerOf(base));
   const point = pointOf(study, mode, [
     ...settingsFor(mode, longest, base.scenario),
     ...(load?.settingsAt(Math.min(load.stated, LIGHT_LOAD)) ?? []),

@@ -99,7 +99,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     kind: 'limit',
     rerun: found.rerun + flagsOf(search.request),
     notes: [
-      ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
+      ...(wasSpent && !sized.interrupted && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),
       ...(ofLoad ? loadNotes(base, found) : sessionNotes(scenario, axis.parameter.path)),
     ],

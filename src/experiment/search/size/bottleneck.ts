@@ -39,6 +39,13 @@ export async function bottleneckOf(
   const bench = createBench({ source, settings }, 'confirming the bottleneck', runner);
   const { scenario } = bench.load([]) ?? {};
   if (scenario === undefined) return {};
+  // A budget is no resource, and the price of a node does not grow with its hardware.
+  if (
+    hasPass &&
+    texts.length > 0 &&
+    scenario.expect.every(({ kind, text }) => kind === 'cost' || !texts.includes(text))
+  )
+    return {};
   const clues = {
     scenario,
     failed: scenario.expect.flatMap(({ text }, i) => (texts.includes(text) ? i : [])),

@@ -37,9 +37,15 @@ const backlogsIn = ({ reasons }: SizeEvaluation): string[] =>
 const areDisjoint = (a: readonly string[], b: readonly string[]): boolean =>
   a.length > 0 && b.length > 0 && !a.some((each) => b.includes(each));
 
-/** Whether two values miss different expectations, or overload different groups. */
+/** Whether a bound fails only because no work reaches its subject, as behind a cache that holds every key. */
+const isUnused = ({ bounds }: SizeEvaluation): boolean =>
+  bounds.some(({ verdict, checked }) => verdict === 'fail' && checked === 0);
+
+/** Whether two values miss different expectations or overload different groups, or only one leaves a subject unused. */
 export const areOpposed = (a: SizeEvaluation, b: SizeEvaluation): boolean =>
-  areDisjoint(unmetIn(a), unmetIn(b)) || areDisjoint(backlogsIn(a), backlogsIn(b));
+  isUnused(a) !== isUnused(b) ||
+  areDisjoint(unmetIn(a), unmetIn(b)) ||
+  areDisjoint(backlogsIn(a), backlogsIn(b));
 
 /** Finds an expectation that the small values fail and another that the large values fail, if these ranges meet. */
 export function conflictIn(

@@ -89,11 +89,11 @@ const HOPELESS = 1.5;
 const START = { utilisation: 0.9, stride: 1.06 };
 
 /**
- * If `foretell estimate` shows that the first value of an open range is hopeless, returns a start at which it shows
+ * If `foretell estimate` shows that the first value of a range is hopeless, returns a start at which it shows
  * that all resources suffice.
  */
 export async function estimatedStart(
-  { from, to, whole, open, near }: Range,
+  { from, to, whole, near }: Range,
   goal: Goal,
   scenarioAt: (number: number) => Scenario,
   models: Models,
@@ -104,7 +104,7 @@ export async function estimatedStart(
   const isBurst =
     changeOf({ ...scenario, faults: [] }) ||
     scenario.clients.some((each) => each.maxOperations < Infinity && !isListener(each));
-  if (!open || isBurst) return undefined;
+  if (isBurst) return undefined;
   const { estimate } = await import('../../predict/estimate/estimate.js');
   const utilisationAt = (number: number) =>
     Math.max(

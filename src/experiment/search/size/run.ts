@@ -24,6 +24,7 @@ import { hasOpenTimes } from '../../verdict/length.js';
 import { collectFinished } from '../../verdict/variants.js';
 import { withPeriod, withVariedFaultsPinned } from '../variant-verdict.js';
 import type { Axis } from './axis.js';
+import { isProvisional } from './decide.js';
 import { type EffortLimits, findSize, type SizingOptions } from './find.js';
 import { estimatedStart, saturationOf } from './guide.js';
 import type { SizingOutcome, TestedValue } from './outcome.js';
@@ -84,6 +85,7 @@ export interface Sizing extends EffortLimits {
 export const RUNS_MAX = 100;
 export const TOLERANCE = 0.05;
 const PRECISION = 0.01;
+const UNCONFIRMED = 'The answer has passed only its measured period, and may fail in a longer run';
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
@@ -130,6 +132,7 @@ export async function runSizing(
   const cautions = [
     ...(same === undefined ? [] : adviceOnMinimum(scenarioAt(chosen!.number), scenarioAt(same), base.models)),
     ...(interrupted ? [`${after}, before the search finished`] : []),
+    ...(interrupted && chosen && isProvisional(chosen) ? [UNCONFIRMED] : []),
     ...notes!,
     ...(axis.notes ?? []),
     ...(surviving === undefined || interrupted ? [] : survivalNotes(tried, scenarioAt)),
