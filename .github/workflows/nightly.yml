@@ -38,6 +38,7 @@ jobs:
           - raft --for 1h
           - redis
           - settings
+          - tutorials
           - verdicts
           - zoo --quick
     env:

@@ -65,6 +65,7 @@ test('a wrong model misses the targets', () => {
   expect(meetsTarget('meanMs', answer, results.measurement(experiment.name))).toBe(false);
 });
 
-test.each(Object.entries(quotationsOf(results)))('%s quotes the stored results', (path, quotation) => {
-  expect(readFileSync(join(FOLDER, '../..', path), 'utf8')).toContain(quotation);
+test.each(Object.entries(quotationsOf(results)))('%s quotes the stored results', (path, quotations) => {
+  for (const quotation of quotations)
+    expect(readFileSync(join(FOLDER, '../..', path), 'utf8')).toContain(quotation);
 });

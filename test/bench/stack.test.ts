@@ -10,7 +10,8 @@ import { predict } from '../../bench/stack/predict.js';
 import { findPrograms } from '../../bench/stack/programs.js';
 import { type Answer, type Measurement, Results } from '../../bench/stack/results.js';
 import { NoMapping, settingsOf } from '../../bench/stack/settings.js';
-import { answerOf, capacityOf, type Repetition } from '../../bench/stack/statistics.js';
+import { answerOf, capacityOf, outageOf, type Repetition } from '../../bench/stack/statistics.js';
+import { QUANTITY } from '../../bench/stack/studies.js';
 import { summaryOf, tablesOf } from '../../bench/stack/tables.js';
 
 const POOL = 'nodes.web.calls.postgresql.limit';
@@ -99,6 +100,25 @@ test('a collapse needs failures at the end, and a backlog that does not drain', 
 test('the capacity is interpolated between the last load that passes and the first that fails', () => {
   const level = (ratePerS: number, ms: number) => ({ ratePerS, repetitions: [repetition(() => ms)] });
   expect(capacityOf([level(270, 3000), level(200, 250), level(220, 1000)]).all.value).toBeCloseTo(210);
+});
+
+test('an outage lasts until the SLO holds for good, and its errors are those during the fault', () => {
+  const slowUntil = (end: number) =>
+    outageOf([repetition((at) => (at >= 4 && at < 5 ? Infinity : at >= 6 && at < end ? 900 : 50))], {
+      at: 4,
+      for: 4,
+    });
+  expect(slowUntil(10)).toMatchObject({ slo: 'fail', errors: { value: 0.25 }, recoveryS: { value: 6 } });
+  expect(slowUntil(13).recoveryS).toBeUndefined();
+});
+
+test.each([
+  [0.009, 0, true],
+  [0.011, 0, false],
+  [0.59, 0.5, true],
+  [0.61, 0.5, false],
+])('whether errors of %d are within a fifth or one point of %d is %s', (ours, real, isMet) => {
+  expect(QUANTITY.errors.meets({ errors: { value: ours } }, { errors: { value: real } })).toBe(isMet);
 });
 
 test('a missing value or an undecided outcome meets no target', () => {

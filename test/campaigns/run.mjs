@@ -55,6 +55,7 @@ const CAMPAIGNS = {
   ],
   settings: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/settings`],
   'test-cpu': ['node test/campaigns/cpu.mjs'],
+  tutorials: [BUILD, `${VITEST} test/campaigns/tutorials`],
   verdicts: [BUILD, `${VITEST} test/campaigns/verdicts`],
   zoo: [BUILD, ZOO],
 };

@@ -17,7 +17,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { runTypeScriptModel } from './typescript-model.mjs';
 
-const MAJORS = [20, 22, 24];
+const MAJORS = [20, 22, 24, 26];
 const OTHERS = MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
 const INSTALL_MS = 240_000;
 const script = fileURLToPath(new URL('golden-digests.mjs', import.meta.url));
