@@ -15,7 +15,7 @@ const changes = { 'nodes.web.count': 1 };
 const PROBE = { ratePerS: 40, duration: 10, changes };
 
 /** The imported file with what traces do not show: nginx, and the settings of the load test. Foretell chooses the times. */
-export function argumentsAt(imported: string, ratePerS: number): readonly string[] {
+function argumentsAt(imported: string, ratePerS: number): readonly string[] {
   const copied = ['nodes.nginx', 'clients.users.target', 'clients.users.operations', 'clients.users.timeout'];
   const settings: Changes = {
     ...Object.fromEntries(copied.map((path) => [path, OVERLAY[path]])),

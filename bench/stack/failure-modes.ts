@@ -9,7 +9,7 @@ import { argumentsOf } from './scenario.js';
 import { outageOf } from './statistics.js';
 import { System } from './system.js';
 
-export const answerOfRow = ({ verdict, errors, recovery_s }: FailureMode): Answer => ({
+const answerOfRow = ({ verdict, errors, recovery_s }: FailureMode): Answer => ({
   slo: verdict,
   errors: estimateFrom(errors),
   recoveryS: recovery_s === undefined ? { value: 0 } : estimateFrom(recovery_s),

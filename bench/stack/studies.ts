@@ -4,7 +4,7 @@ import { meetsTarget, TARGETS } from './comparison.js';
 import { CAPACITY, CURVE, FAILURE_MODES } from './experiments.js';
 import type { Answer, Results } from './results.js';
 
-export interface Quantity {
+interface Quantity {
   readonly name: string;
   valueIn(answer: Answer): number | undefined;
   format(value: number | undefined): string;

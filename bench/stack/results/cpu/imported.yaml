@@ -4,7 +4,7 @@
 # At the root spans of web, 0 of 3,044 requests failed. The others had a mean latency of 7.94 ms, a median of 6.25 ms
 # and a p99 of 31.4 ms.
 #
-# Warning: The imported scenario gives web.get-products-id a mean latency of 7.01 ms, but 6.43 ms was measured. The
+# Warning: The imported scenario gives web.get-products-id a mean latency of 7.65 ms, but 6.43 ms was measured. The
 # cause is not known.
 
 name: imported
@@ -18,7 +18,7 @@ unknown:
   - nodes.web.calls.postgresql.limit # the pool of each node of web for postgresql
   - setting: nodes.web.params.operations.get-products-id.0
     guess: compute measured(lognormal(p50=4.73ms, p99=16.8ms), n=2122)
-    reason: The time of web outside its calls is assumed to be CPU time. The imported scenario gives web.get-products-id a mean latency of 7.01 ms, but 6.43 ms was measured. The cause is not known.
+    reason: The time of web outside its calls is assumed to be CPU time. The imported scenario gives web.get-products-id a mean latency of 7.65 ms, but 6.43 ms was measured. The cause is not known.
   - setting: expect
     guess: [ p99(users) < 63ms ]
     reason: Each bound is twice the traced latency, and not your SLO.
@@ -47,7 +47,7 @@ nodes:
           - compute measured(lognormal(p50=4.73ms, p99=16.8ms), n=2122) # mean 5.50 ms, self time; assumed to be CPU time
           - call redis
         post-orders-id:
-          - wait measured(lognormal(p50=7.24ms, p99=24.3ms), n=922) # mean 8.29 ms, self time; it does not slow down when all cores are taken
+          - compute measured(lognormal(p50=7.24ms, p99=24.3ms), n=922) # mean 8.29 ms, self time; assumed to be CPU time
           - call postgresql
     calls: { redis: { timeout: unlimited }, postgresql: { timeout: unlimited } }
   # Only the callers of redis have spans.

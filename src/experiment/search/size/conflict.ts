@@ -38,7 +38,7 @@ const areDisjoint = (a: readonly string[], b: readonly string[]): boolean =>
   a.length > 0 && b.length > 0 && !a.some((each) => b.includes(each));
 
 /** Whether a bound fails only because no work reaches its subject, as behind a cache that holds every key. */
-const isUnused = ({ bounds }: SizeEvaluation): boolean =>
+export const isUnused = ({ bounds }: SizeEvaluation): boolean =>
   bounds.some(({ verdict, checked }) => verdict === 'fail' && checked === 0);
 
 /** Whether two values miss different expectations or overload different groups, or only one leaves a subject unused. */

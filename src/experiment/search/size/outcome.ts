@@ -13,7 +13,7 @@ import type { Setting } from '../../../scenario/settings.js';
 import { periodOf } from '../../explain/aggregate.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { contradiction } from './bracket.js';
-import { conflictIn } from './conflict.js';
+import { conflictIn, isUnused } from './conflict.js';
 import type { BoundResult, SizeEvaluation } from './evaluate.js';
 import { bestSoFar, type Found, type Goal, type Range } from './search.js';
 
@@ -246,7 +246,7 @@ const shownMetric = (
 
 function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe): readonly string[] {
   const notes: string[] = [];
-  const clash = contradiction(goal, verdictsOf(tried));
+  const clash = contradiction(goal, verdictsOf(tried.filter(({ evaluation }) => !isUnused(evaluation))));
   if (clash !== undefined) {
     const meets = describe(clash.meets).text;
     const fails = describe(clash.fails).text;
