@@ -79,7 +79,7 @@ export const FAILURE_CHECKS: readonly Check[] = FAILURE_MODES.flatMap(({ name })
 );
 
 export function curveChecksOf(results: Results): readonly Check[] {
-  const capacity = results.measurement(CAPACITY.name)?.capacityPerS?.value;
+  const capacity = results.read('measured')[CAPACITY.name]?.capacityPerS?.value;
   if (capacity === undefined) return [];
   const ofLoads = CURVE.names.flatMap((name) => {
     const rate = results.read('first')[name]!.ratePerS!;
@@ -101,21 +101,22 @@ type Stage = 'first' | 'corrected';
 
 function isMet({ name, quantity }: Check, results: Results, stage: Stage): boolean {
   const predicted = results.read(stage)[name];
-  const measured = results.measurement(name);
+  const measured = results.read('measured')[name];
   return predicted !== undefined && measured !== undefined && quantity.meets(predicted, measured);
 }
 
-/** How many predictions met their targets, such as `5 of 7`. */
+/** How many predictions met their targets, such as `5 of 7`. A count that rests on an invalid measurement says so. */
 export function scoreOf(checks: readonly Check[], results: Results, stage: Stage = 'first'): string {
   const all = checks.filter(({ hasTarget }) => hasTarget);
-  return `${all.filter((each) => isMet(each, results, stage)).length} of ${all.length}`;
+  const isProvisional = all.some(({ name }) => results.measurement(name) === undefined);
+  return `${all.filter((each) => isMet(each, results, stage)).length} of ${all.length}${isProvisional ? ' (provisional)' : ''}`;
 }
 
 /** The cells for the title, the quantity, the measurement, the range of its repetitions, and both predictions. */
 export function rowOf(check: Check, results: Results): readonly string[] {
   const { name, title, quantity, hasTarget } = check;
   const { valueIn, format } = quantity;
-  const measured = results.measurement(name);
+  const measured = results.read('measured')[name];
   const values = measured?.repetitions.map(valueIn).sort((a, b) => a! - b!) ?? [];
   const predictions = (['first', 'corrected'] as const).map((stage) => {
     const predicted = results.read(stage)[name];
@@ -125,7 +126,7 @@ export function rowOf(check: Check, results: Results): readonly string[] {
   return [
     title,
     hasTarget ? quantity.name : `${quantity.name} (no target)`,
-    measured ? format(valueIn(measured)) : 'no valid measurement',
+    measured ? format(valueIn(measured)) + (measured.invalid ? ' (invalid)' : '') : 'not measured',
     [...new Set([values[0], values.at(-1)].map(format))].join(' to '),
     ...predictions,
   ];

@@ -40,6 +40,9 @@ function studyText(heading: string, checks: readonly Check[], results: Results):
       [heading, 'Quantity', 'Measured', 'Repetitions', 'First prediction', 'Corrected prediction'],
       checks.map((each) => rowOf(each, results)),
     ),
+    ...Object.entries(results.read('measured')).flatMap(([name, { invalid }]) =>
+      invalid ? `The measurement \`${name}\` is invalid, and must be repeated: ${invalid}.` : [],
+    ),
     ...(because ? [`Correction: ${because}`] : []),
   ].join('\n\n');
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { comparisonsIn, meetsTarget, repairsIn, TARGETS } from '../../bench/stack/comparison.js';
-import { CAPACITY, EXPERIMENTS, P99_MS_MAX } from '../../bench/stack/experiments.js';
+import { CAPACITY, EXPERIMENTS, FAILURE, FAILURE_MODES, P99_MS_MAX } from '../../bench/stack/experiments.js';
 import { answerTo } from '../../bench/stack/predict.js';
 import { quotationsOf } from '../../bench/stack/report.js';
 import { PUBLISHED, Results } from '../../bench/stack/results.js';
@@ -58,6 +58,16 @@ test.each(repairsIn(results))(
     );
   },
 );
+
+test('after a pause of Redis, the mean latency falls below the SLO within 3 s of the measured recovery', () => {
+  const { name, fault } = FAILURE_MODES.find(({ fault }) => fault.kind === 'stall-redis')!;
+  const recoveredAt = fault.at + results.of('failure-modes').read('measured')[name]!.recoveryS!.value;
+  const [before, after] = [recoveredAt - 3, recoveredAt + 2].map((from) => {
+    const design = { ratePerS: FAILURE.ratePerS, duration: Math.round(from) + 1, faults: [fault] };
+    return replayed({ ...design, changes: { warmUp: `${Math.round(from)}s` } }, 10).meanMs!.value;
+  });
+  expect([before! > P99_MS_MAX, after! < P99_MS_MAX]).toEqual([true, true]);
+});
 
 test('a wrong model misses the targets', () => {
   const experiment = EXPERIMENTS.find(({ name }) => name === 'halved-pool')!;

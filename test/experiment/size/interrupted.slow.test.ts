@@ -43,18 +43,18 @@ async function size(vary: string, { atOnce = 1, stopAt = '' }) {
 }
 
 test('an interrupted search reports the best value so far and the nearest failure', async () => {
-  const result = await size('nodes.api.params.threads=1..16', { stopAt: '4' });
+  const result = await size('nodes.api.params.threads=2..8', { stopAt: '4' });
   expect(result).toMatchObject({
     interrupted: true,
-    answer: { number: 16 },
-    nextCheaper: { number: 1, verdict: 'fail' },
+    answer: { number: 8 },
+    nextCheaper: { number: 2, verdict: 'fail' },
   });
   expect(sizingFinding(result)).toContain('so far');
 });
 
 test('a search that is stopped without an answer says so first', async () => {
-  const result = await size('nodes.api.params.threads=1..16', { stopAt: '16' });
-  expect(result).toMatchObject({ interrupted: true, answer: null, steps: [{ number: 1 }] });
+  const result = await size('nodes.api.params.threads=2..8', { stopAt: '8' });
+  expect(result).toMatchObject({ interrupted: true, answer: null, steps: [{ number: 2 }] });
   expect(sizingFinding(result)).toMatch(/^The time limit .* 1 value,/);
 });
 
@@ -68,6 +68,11 @@ test('the estimate leads to the answer, with the same steps for any number of th
   expect(one.runs).toBe(answer + cheaper);
   expect(many.steps).toEqual(one.steps);
   expect(many.runs).toBe(one.runs);
+});
+
+test('the estimate also skips the hopeless start of a stated range', async () => {
+  const { steps } = await size('nodes.api.params.threads=1..16', {});
+  expect(steps.map(({ number }) => number)).toEqual([3, 2]);
 });
 
 test('the default range ends at the largest valid value', async () => {

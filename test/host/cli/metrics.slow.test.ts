@@ -98,7 +98,12 @@ test.each([
 });
 
 test('size: the offered load includes the backlog of a queue in front of the bottleneck', () => {
-  const { steps, output } = size(queue(45, 'lag(worker) < 500ms'), ...WORKERS);
+  const { steps, output } = size(
+    queue(45, 'lag(worker) < 500ms'),
+    '--vary',
+    'nodes.worker.count=1..5',
+    ...FEW,
+  );
   expect(steps.find(({ number }) => number === 1)!.load).toBeCloseTo(4.5, 0);
   expect(output).toContain('Offered');
 });

@@ -42,7 +42,7 @@ test('the late timeouts of abandoned attempts are not presented as the end of th
     ['1'],
     { a: service(['call db'], { calls: { db: { timeout: '8s' } } }), db: service(['wait 5ms']) },
     { arrivals: 'constant(50/s)', timeout: '200ms' },
-    { duration: '30s', faults: [{ at: '10s', for: '3s', partition: 'isolate(db)' }] },
+    { duration: '30s', faults: [{ at: '10s', for: '3s', degrade: 'db', loss: '100%' }] },
   );
   expect(periodsOf(result)[2]).toBe('after 13-30');
   expect(valuesOf(result, 'users operations errors')).toEqual([0, 1, 0]);

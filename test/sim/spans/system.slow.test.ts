@@ -92,7 +92,7 @@ test.each(['unlimited', '2s'])('lost operations with the timeout %s count when t
   const seen = followed(
     { a: service(['call b'], { calls: { b: { timeout: 'unlimited' } } }), b: service(['wait 1ms']) },
     { timeout },
-    { faults: [{ at: '3s', for: '2s', partition: 'isolate(b/1)' }] },
+    { faults: [{ at: '3s', for: '2s', degrade: 'b/1', loss: '100%' }] },
   );
   expect([1, 3, 5].map((from) => recorded(seen, ERRORS, from, from + 2))).toEqual([0, 1, 0]);
 });
