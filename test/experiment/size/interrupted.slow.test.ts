@@ -43,7 +43,7 @@ async function size(vary: string, { atOnce = 1, stopAt = '' }) {
 }
 
 test('an interrupted search reports the best value so far and the nearest failure', async () => {
-  const result = await size('nodes.api.params.threads=2..8', { stopAt: '4' });
+  const result = await size('nodes.api.params.threads=2..8', { stopAt: '5' });
   expect(result).toMatchObject({
     interrupted: true,
     answer: { number: 8 },

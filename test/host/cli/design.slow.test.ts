@@ -60,7 +60,7 @@ test('a group with a fallback is no hard dependency, and its rows are folded', (
   expect(design.failureModes).toHaveLength(11);
   expect(design.failureModes[0]!.kind).toBe('group unreachable');
   // The last requests of the outage succeed after a retransmission.
-  expect(markdown).toMatch(/Hard dependencies:\*\* api \(\d+\s% errors\) and db \(\d+\s% errors\)\./);
+  expect(markdown).toMatch(/Hard dependencies:\*\* db \(100\s% errors\) and api \(9\d\s% errors\)\./);
   expect(markdown).toMatch(/\*\*Harmless:\*\*.*tips unreachable/);
   expect(markdown).toContain('p90 latency of users below 400 ms');
 });
