@@ -183,6 +183,7 @@ export class FlowRecorder {
   began(due: Instant, count = 1): void {
     this.at(due).due += count;
   }
+
   attempted(due: Instant, count = 1): void {
     this.at(due).attempts += count;
   }
