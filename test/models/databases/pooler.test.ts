@@ -135,7 +135,7 @@ test('a login to a silent database times out, and the pooler tries again', () =>
   const [first] = observed({
     pooler: { loginRetry: '1s' },
     clients: { app: burst(2, 1) },
-    faults: [{ at: '1s', partition: 'isolate(db)', for: '3s' }],
+    faults: [{ at: '1s', partition: 'isolate(db)', for: '16s' }],
   }).operations('app');
   expect(first!.isOk).toBe(true);
   expect(first!.end).toSatisfy((time: number) => isNearTime(time, 2 + 15 + 1));
