@@ -2,7 +2,7 @@
  * Loads models and plugins from modules. Every thread loads its own, because functions cannot be sent between threads.
  */
 
-import { register } from 'node:module';
+import nodeModule from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { KEYWORD_KINDS, type OwnKeyword } from '../../language/outside.js';
 import { didYouMean } from '../../language/suggest.js';
@@ -13,6 +13,7 @@ import { defineFamily, modelsOf } from '../../scenario/family.js';
 import type { Family } from '../../scenario/scenario.js';
 import type { ModelFiles, Models } from '../../scenario/source.js';
 import { checkRunnable } from './confinement.js';
+import { load, resolve } from './typescript-hooks.js';
 
 export interface LoadedModels {
   readonly models: Models;
@@ -52,10 +53,18 @@ async function importUserModule(url: string): Promise<object> {
   if (!loadsTypeScript && /\.m?ts$/.test(url)) {
     loadsTypeScript = true;
     process.setSourceMapsEnabled(true); // errors name the lines of the source
-    register(new URL('./typescript-hooks.js', import.meta.url));
+    registerTypeScript();
   }
   return import(url);
 }
+
+/** Node 26 deprecates `register` in favour of `registerHooks`, which Node 20 and its types lack. */
+function registerTypeScript(): void {
+  if (Number.parseInt(process.versions.node, 10) >= 26)
+    (nodeModule as unknown as { registerHooks(hooks: object): void }).registerHooks({ load, resolve });
+  else nodeModule.register(new URL('./typescript-hooks.js', import.meta.url));
+}
+
 /** Returns the family that a module exports, or an error message. A single keyword is wrapped in a family. */
 export function familyIn(module: object): Family | string {
   const all = [...new Set(Object.values(module))].filter((value): value is OwnKeyword =>

@@ -1,10 +1,10 @@
 /**
  * Module hooks that load users' TypeScript files as ES modules, in the same way on every version of Node.
  *
- * Node runs this file in a separate thread, so it is not bundled and imports nothing else from Foretell.
+ * Before version 26, Node runs this file in a separate thread, so it is not bundled and imports nothing else from Foretell.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import type { LoadHook, ResolveHook } from 'node:module';
+import { createRequire, type LoadHook, type ResolveHook } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const TYPESCRIPT = /^file:.*\.m?ts$/;
@@ -25,10 +25,10 @@ export const resolve: ResolveHook = (specifier, context, next) => {
   return next(found ?? specifier, context);
 };
 
-export const load: LoadHook = async (url, context, next) => {
+export const load: LoadHook = (url, context, next) => {
   if (!TYPESCRIPT.test(url)) return next(url, context);
-  const { transform } = await import('esbuild');
-  const { code } = await transform(readFileSync(new URL(url), 'utf8'), {
+  const { transformSync }: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
+  const { code } = transformSync(readFileSync(new URL(url), 'utf8'), {
     loader: 'ts',
     format: 'esm',
     target: `node${process.versions.node}`,
