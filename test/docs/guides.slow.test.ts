@@ -30,6 +30,8 @@ describe('the model tutorial', () => {
   afterAll(project.remove);
   const ran = runAll('docs/tutorials/write-a-model.md', project);
 
+  test('the commands print what is shown', () => expect(mismatches(ran)).toEqual([]));
+
   test('the model with the bug fails', () => {
     expect(ran[0]!.output).toMatch(/^FAIL/);
     expect(ran[0]!.code).toBe(1);
