@@ -93,7 +93,10 @@ export function readFields<F extends Fields>(
   const entries = entriesOf(context, node, path, `a mapping with ${someOf(Object.keys(fields), ALL_KEYS)}`);
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const unknown = entries.filter((entry) => !Object.hasOwn(fields, entry.key));
-  for (const entry of unknown) unknownKey(context, entry, path, Object.keys(fields), former[entry.key]);
+  for (const entry of unknown) {
+    const hint = Object.hasOwn(former, entry.key) ? former[entry.key] : undefined;
+    unknownKey(context, entry, path, Object.keys(fields), hint);
+  }
   // A misspelled key is not also reported as missing.
   const meant = new Set(unknown.map((entry) => nearest(entry.key, Object.keys(fields))));
   const values: Record<string, unknown> = {};

@@ -253,7 +253,7 @@ test('a link override inherits the other network settings', () => {
 test('built-in JavaScript property names are ordinary names', () => {
   for (const name of ['toString', 'constructor', 'hasOwnProperty', 'valueOf']) {
     const result = read(`${name}: 1\n${db}`);
-    expect(result.ok).toBe(false);
+    expect(result).toMatchObject({ ok: false, problems: [{ hint: undefined }] });
     expect(parsed(`nodes: { ${name}: { model: consensus/raft } }`).nodes[0]?.name).toBe(name);
   }
   expect(read(`__proto__: { x: 1 }\n${db}`).ok).toBe(false);
