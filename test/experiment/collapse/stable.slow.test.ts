@@ -1,6 +1,6 @@
 /**
  * `stable` and `no-collapse` find each kind of loop, and nothing in the same design without the loop.
- * `npm run campaign -- collapse` tests 50 generated systems.
+ * `npm run campaign -- collapse` tests 49 generated systems.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -221,13 +221,27 @@ describe.each([
 });
 
 /** The heartbeats of this system share a link with replication. After a stall, the backlog delays them and deposes each leader. */
+const SHARED_LINK = `
+duration: 20s
+warmUp: 4s
+nodes:
+  web:
+    model: service
+    params: { operations: [ wait 1ms, call api.write ] }
+    calls: { api: { timeout: 10s, limit: pool(3) } }
+  api: { model: service, params: { operations: [ wait 14ms, call db.write ] }, calls: { db: { timeout: 10s } } }
+  db: { model: replication/leader-follower, count: 2, params: { replication: async, heartbeat: 100ms }, disk: { sync: 0ms } }
+network: { latency: 0.5ms, links: [ { from: db/1, to: db/2, bandwidth: 6656B/s } ] }
+clients:
+  users: { target: web, arrivals: constant(37.6/s), operations: { write: 100% }, keys: scan(1000), timeout: 10s, history: false }
+`;
+
+/** This generated system has the same link, so it is vulnerable. The parts in front of it change when the generator gains a part. */
 const VULNERABLE = 5;
 
-test.runIf(effort(false, true))('a leader whose heartbeats wait behind its backlog is vulnerable', () => {
-  const text = JSON.stringify(systemOf(VULNERABLE, 0.8).scenario);
-  expect(stable(text).verdict).toBe('fail');
-  expect(stable(text, { 'nodes.part2.params.electionTimeout': '30s' }).verdict).toBe('pass');
-  expect(stable(text, { 'network.links': '[]' }).verdict).toBe('pass');
+test.runIf(effort(false, true))('a leader whose heartbeats wait behind its backlog is vulnerable', () => {  expect(stable(SHARED_LINK).verdict).toBe('fail');
+  expect(stable(SHARED_LINK, { 'nodes.db.params.electionTimeout': '30s' }).verdict).toBe('pass');
+  expect(stable(SHARED_LINK, { 'network.links': '[]' }).verdict).toBe('pass');
 });
 
 test.each(effort([], [...Array(50).keys()]).filter((number) => number !== VULNERABLE))(
