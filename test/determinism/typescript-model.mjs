@@ -36,7 +36,8 @@ export function runTypeScriptModel(node) {
     mkdirSync(join(cwd, 'node_modules'));
     symlinkSync(ROOT, join(cwd, 'node_modules/foretell'), 'junction');
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(cwd, name), text);
-    const run = [join(ROOT, 'dist/bundle/cli.js'), 'run', 'echo.yaml', '--json', '--no-report', '--jobs'];
+    const cli = join(ROOT, 'dist/bundle/cli.js');
+    const run = ['--throw-deprecation', cli, 'run', 'echo.yaml', '--json', '--no-report', '--jobs'];
     return ['1', '2'].map((jobs) =>
       JSON.parse(execFileSync(node, [...run, jobs], { cwd, encoding: 'utf8' })),
     );
