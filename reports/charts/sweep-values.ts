@@ -150,7 +150,8 @@ function extremesOf(values: readonly Named[], unit: string): readonly [verb: 'is
   if (least === most) return ['is', text(least)];
   const lowest = valueText(least);
   if (lowest === valueText(most)) return ['is', `${lowest} in ${counted(values.length, 'variant')}`];
-  if (least.name.length + most.name.length > NAMES_MAX) return ['ranges', `from ${lowest} to ${text(most)}`];
+  if (least.name.length + most.name.length > NAMES_MAX)
+    return ['ranges', `from ${lowest} to ${valueText(most)} (highest with ${most.name})`];
   if (values.length === 2) return ['is', `${text(least)} and ${text(most)}`];
   return ['ranges', `from ${text(least)} to ${text(most)}`];
 }

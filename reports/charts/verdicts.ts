@@ -72,7 +72,7 @@ export function verdictTitle(bounded: Bounded): string {
   const bound = brief(metric.bound, unit);
   const stated = `${subject} is ${briefValue(metric, unit)}`;
   if (value !== null && verdict === 'pass')
-    return `${stated}, ${better === 'lower' ? 'within the bound' : 'above the minimum'} of ${bound}`;
+    return `${stated}, ${better === 'lower' ? 'within the bound' : 'which meets the minimum'} of ${bound}`;
   if (value !== null && verdict === 'inconclusive')
     return `${stated}, which is inconclusive for the ${better === 'lower' ? 'bound' : 'minimum'} of ${bound}`;
   if (value !== null && verdict === 'fail' && violates(metric, value))

@@ -53,7 +53,7 @@ const PICTURES = [
   ['run', 'messaging/backlog', [], { dashboard: 'backlog' }],
   ['sweep', 'caching/cold-restart', [], { 'cache-by-variant': 'cache-cold-restart' }],
   ['sweep', 'caching/stampede', [], { stampedes: 'cache-stampede' }],
-  ['run', 'consensus/raft-stale-reads', ['--runs', '1'], { 'space-time': 'stale-read' }],
+  ['hunt', 'consensus/raft-stale-reads', [], { operations: 'stale-read', 'space-time': 'stale-read-steps' }],
   ['run', 'consensus/raft-leader-partition', [], { leadership: 'leader-partition-leadership' }],
   ['sweep', 'consensus/byzantine-cost', [], { expectation: 'byzantine-cost' }],
   ['sweep', 'replication/guarantees', [], { guarantees: 'guarantees' }],
@@ -86,7 +86,7 @@ for (const [command, scenario, args, charts] of wanted) {
   const name = scenario.split('/').at(-1);
   for (const [chart, picture] of Object.entries(charts)) {
     copyFileSync(
-      join(out, name, 'latest/charts', `${chart}.svg`),
+      join(out, name, 'latest', command === 'hunt' ? 'failure-1/charts' : 'charts', `${chart}.svg`),
       join(root, `reports/gallery/${picture}.svg`),
     );
     console.log(`reports/gallery/${picture}.svg`);

@@ -43,7 +43,12 @@ test.each([
   ],
   ['mean(users) < 1ms', false, 1, /^Mean latency of users is 4 ms, above the bound of 1 ms$/],
   ['availability(users) > 87.5%', true, 0.125, /^Availability of users is [\d.]+ %, .* minimum of 87.5 %$/],
-  ['throughput(users) > 100/s', false, 100, /^Throughput of users is .* above the minimum of 100 per s$/],
+  [
+    'throughput(users) > 100/s',
+    false,
+    100,
+    /^Throughput of users is .* which meets the minimum of 100 per s$/,
+  ],
   ['degraded(users) < 10%', false, 0.1, /^degraded.users. is 0 %, within the bound of 10 %$/],
 ])('the dashboard leads with %s', async (text, hasFault, value, title) => {
   const { report } = concluded(scenarioFor(text, hasFault));

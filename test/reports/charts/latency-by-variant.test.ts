@@ -13,7 +13,7 @@ import { subtitleOf, texts, titleOf } from './contract.js';
 test('variants that differ only in a non-numeric value have their own chart', () => {
   const spec = latencyByVariant.spec(variability());
   expect(titleOf(spec)).toMatch(
-    /^The p99 response time of server ranges from [\d.]+ ms .*to [\d.]+ ms with service.*hyper/,
+    /^The p99 response time of server ranges from [\d.]+ ms to [\d.]+ ms \(highest with service.*hyper/,
   );
   expect(subtitleOf(spec)).toContain('Diamonds show what theory predicts.');
   expect(texts(spec)).toContain('too few samples');
