@@ -1,6 +1,6 @@
 /**
  * `limit` must find the planted bottleneck of random systems, and `run` must find the planted harmful fault.
- * `npm run campaign -- generator` tests 100 systems.
+ * `npm run campaign -- generator` tests 100 systems. `FIRST_SYSTEM=44` skips the systems before that number.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,9 @@ import { bottleneckOf } from './estimated.js';
 import { bottlenecks, faultySystemOf, type System, systemOf, withOtherTiming } from './systems.js';
 
 /** Outside campaigns, the systems are a sample of one for each kind of bottleneck, and no miss is allowed. */
-const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
+const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number).slice(
+  Number(process.env.FIRST_SYSTEM ?? 0),
+);
 /** A search for the limit takes about ten seconds, so only campaigns search every system. */
 const searched = numbers.filter((number) => number % effort(bottlenecks.length, 1) === 0);
 const faulty = numbers.filter((number) => number % effort(9, 1) === 0);

@@ -247,7 +247,7 @@ function startsAfter(
   ];
 }
 
-/** Decides whether to try another size of the last move. */
+/** Decides whether to try another size of `last`. Of limits that were raised together, that is the first. */
 function otherSizes(
   found: Attempt,
   parent: Attempt,
@@ -255,7 +255,7 @@ function otherSizes(
   attempts: readonly Attempt[],
   clues: Clues,
 ): Start[] {
-  const { factor } = last.steps[found.moves.at(-1)!.step]!;
+  const { factor } = last.steps[found.moves.find(({ candidate }) => candidate === last)!.step]!;
   const resized = (by: number): Start => ({ ...startAt(parent, 1 / DECAY.useless, [last], clues), by });
   const halfway = () => resized(Math.sqrt(factor));
   if (last.factor.role === 'setting' && last.direction === 'more' && outlastsRun(found, clues))

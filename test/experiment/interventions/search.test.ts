@@ -1,0 +1,32 @@
+/** The search for remedies, with a screen that simulates nothing. */
+import { expect, test } from 'vitest';
+import type { Candidate } from '../../../src/experiment/explain/interventions/candidate.js';
+import type { Score } from '../../../src/experiment/explain/interventions/score.js';
+import { createSearch, settingsOf } from '../../../src/experiment/explain/interventions/search.js';
+import { scenarioOf } from '../collapse/designs.js';
+
+const limitOf = (resource: string, factors: readonly number[]): Candidate => ({
+  factor: { subject: resource, role: 'limit', group: 'api', resource },
+  steps: factors.map((factor) => ({
+    label: resource,
+    factor,
+    settings: [{ path: resource, value: `${factor}` }],
+  })),
+  against: ['overload'],
+  direction: 'more',
+  isStated: true,
+  weight: 1,
+});
+
+test('limits that are raised together may have different numbers of sizes', async () => {
+  const limits = [limitOf('streams', [2]), limitOf('threads', [2, 3, 4])];
+  const pressures = limits.map(({ factor }) => ({ ...factor, value: 1 }));
+  const base = { distance: 1, observation: { pressures, expectations: [], missed: 0 } } as unknown as Score;
+  const search = createSearch(
+    limits,
+    { scenario: scenarioOf('nodes: { api: { model: service } }'), failed: [], isOfSafety: false },
+    { base, accepts: () => true, score: async (variants) => variants.map(() => base) },
+  );
+  const [together] = (await search.advance({ priorityMin: 0 }))!;
+  expect(settingsOf(together!.moves).map(({ value }) => value)).toEqual(['2', '4']);
+});
