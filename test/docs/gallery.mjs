@@ -53,7 +53,7 @@ const PICTURES = [
   ['run', 'messaging/backlog', [], { dashboard: 'backlog' }],
   ['sweep', 'caching/cold-restart', [], { 'cache-by-variant': 'cache-cold-restart' }],
   ['sweep', 'caching/stampede', [], { stampedes: 'cache-stampede' }],
-  ['hunt', 'consensus/raft-stale-reads', [], { operations: 'stale-read', 'space-time': 'stale-read-steps' }],
+  ['hunt', 'consensus/raft-stale-reads', [], { operations: 'stale-read' }],
   ['run', 'consensus/raft-leader-partition', [], { leadership: 'leader-partition-leadership' }],
   ['sweep', 'consensus/byzantine-cost', [], { expectation: 'byzantine-cost' }],
   ['sweep', 'replication/guarantees', [], { guarantees: 'guarantees' }],
