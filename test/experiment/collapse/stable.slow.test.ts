@@ -236,10 +236,11 @@ clients:
   users: { target: web, arrivals: constant(37.6/s), operations: { write: 100% }, keys: scan(1000), timeout: 10s, history: false }
 `;
 
-/** This generated system has the same link, so it is vulnerable. The parts in front of it change when the generator gains a part. */
+/** This generated system has the same link, so it is left out. With the parts in front of that link, its verdict is inconclusive. */
 const VULNERABLE = 5;
 
-test.runIf(effort(false, true))('a leader whose heartbeats wait behind its backlog is vulnerable', () => {  expect(stable(SHARED_LINK).verdict).toBe('fail');
+test.runIf(effort(false, true))('a leader whose heartbeats wait behind its backlog is vulnerable', () => {
+  expect(stable(SHARED_LINK).verdict).toBe('fail');
   expect(stable(SHARED_LINK, { 'nodes.db.params.electionTimeout': '30s' }).verdict).toBe('pass');
   expect(stable(SHARED_LINK, { 'network.links': '[]' }).verdict).toBe('pass');
 });
