@@ -24,9 +24,14 @@ const STRIDE = 1_000_000;
 
 const cpu_s = () => Object.values(process.cpuUsage()).reduce((sum, us) => sum + us) / 1e6;
 
-for (const { protocol, flaw, budget_s, starts, needed } of ERRATA.filter((each) =>
-  each.flaw.includes(process.argv[2] ?? ''),
-)) {
+const [word = ''] = process.argv.slice(2);
+const selected = ERRATA.filter(({ flaw }) => flaw.includes(word));
+if (selected.length === 0) {
+  console.error(`No name contains "${word}". The errors are: ${ERRATA.map(({ flaw }) => flaw).join(', ')}.`);
+  process.exit(2);
+}
+
+for (const { protocol, flaw, budget_s, starts, needed } of selected) {
   const file = new URL(`../../scenarios/consensus/${protocol}-hunt.yaml`, import.meta.url).pathname;
   const { scenario, hunting, models } = await openScenario(file).load([
     { path: 'nodes.db.params.flaw', value: flaw },
