@@ -2,7 +2,7 @@
  * The bug zoo: hunts every mutant in the catalogue, checks that an expected checker finds it, and shrinks the failure.
  *
  *     npm run campaign -- zoo                      runs 20 campaigns per mutant and writes README.md (up to half a CPU hour each)
- *     npm run campaign -- zoo --quick              runs one campaign per mutant and skips the rarest bugs (a few minutes)
+ *     npm run campaign -- zoo --quick              runs one campaign per mutant and skips the rarest bugs (half a CPU hour)
  *     npm run campaign -- zoo --only lease reads   selects the mutants whose names contain all of these words
  *     npm run campaign -- zoo --clean 10000        runs this many seeds of each hunt on the unmodified models; none may fail
  *     npm run campaign -- zoo --jobs 2             sets the number of processes (default: one per core)
