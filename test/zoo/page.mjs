@@ -91,7 +91,7 @@ into the client protocol, and \`foretell hunt\` or a test must find it. If a rea
 
 - \`npm run campaign -- zoo\` hunts each mutant in 20 campaigns with different seeds, and writes this page. These tables used
   \`--campaigns ${campaigns}\`.
-- \`npm run campaign -- zoo --quick\` hunts each mutant once, which takes a few minutes on two cores.
+- \`npm run campaign -- zoo --quick\` hunts each mutant once, which takes about half a CPU hour.
 - The zoo fails if a mutant is not found within its seed budget, or if an unexpected checker finds it.
 - \`npm run campaign -- zoo --clean 10000\` checks for false positives. It runs the same hunts on the unmodified models.
 
