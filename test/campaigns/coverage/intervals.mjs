@@ -1,7 +1,7 @@
 /**
  * Measures how often the 95 % intervals of results cover the theoretical value, for each queue and metric.
  *
- *     npm run campaign -- coverage            100 experiments of 10 runs of each queue: about ten minutes
+ *     npm run campaign -- coverage            100 experiments of 10 runs of each queue: about 20 minutes
  *     npm run campaign -- coverage 400 20     400 experiments of 20 runs
  *     npm run campaign -- coverage chosen     the same for files without duration and warmUp; it takes the same numbers
  *     npm run campaign -- coverage one-run    coverage of single runs (see one-run.mjs)
