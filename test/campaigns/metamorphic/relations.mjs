@@ -81,16 +81,17 @@ export async function checkSearches(tools, { design }, twins) {
 async function* answersOf({ build, oracle }, design) {
   const set = (base, values) => build.withSettings(base, settingsOf(values));
   const threads = `nodes.${servicesOf(design)[0]}.params.threads`;
-  const sized = await build.search('size', design, { vary: [`${threads}=1..128`], goal: 'smallest' });
+  const { scenario } = await build.load(design);
+  const searched = set(design, unstatedHardwareOf(scenario));
+  const sized = await build.search('size', searched, { vary: [`${threads}=1..128`], goal: 'smallest' });
   if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
 
   // The range is narrow, because the cost of a run grows with the load.
-  const { scenario } = await build.load(design);
   const [{ name, arrivals }] = scenario.clients;
   const path = `clients.${name}.arrivals`;
   const rate = (factor) => `${Number((factor * arrivals.rate).toPrecision(2))}/s`;
   const vary = `${path}=${arrivals.kind}(${rate(0.5)}..${rate(3)})`;
-  const limited = await build.search('limit', design, { vary, goal: 'largest', precision: 0.2 });
+  const limited = await build.search('limit', searched, { vary, goal: 'largest', precision: 0.2 });
   if (limited.answer) yield ['limit', set(design, { [path]: limited.answer.text })];
 
   const busier = { [path]: `${arrivals.kind}(${rate(3)})` };
@@ -102,6 +103,14 @@ async function* answersOf({ build, oracle }, design) {
     return;
   }
 }
+
+/** A search refuses to rely on unlimited processors, unless the file states them. */
+const unstatedHardwareOf = ({ unstated = [] }) =>
+  Object.fromEntries(
+    unstated
+      .filter(({ watch }) => watch?.isHardware)
+      .map(({ section, group, path }) => [[section, group, ...path].join('.'), 'unlimited']),
+  );
 
 async function check(subject, design, result, twins) {
   const miss = result.verdict === 'pass' && (await subject.refute(design, result));

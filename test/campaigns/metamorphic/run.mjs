@@ -17,7 +17,7 @@ const SEARCH_EVERY = 10;
 
 const {
   values: options,
-  positionals: [set = 'held-out'],
+  positionals: [set = 'release-0.4'],
 } = parseArgs({
   allowPositionals: true,
   options: {
