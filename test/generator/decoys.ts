@@ -77,6 +77,7 @@ function busyResource(number: number, isControl: boolean): Planted {
       count: 6,
       arrivals: 'closed(think=1ms)',
       operations: { read: '100%' },
+      keys: 'uniform(1000)',
       timeout: '10s',
     },
   };
