@@ -153,7 +153,7 @@ function bottleneckDuringFault(number: number, isControl: boolean): Planted {
     shield: { model: 'caching/cache', params: { hitRatio: '80%' } },
   });
   return {
-    system: withFaults(shielded, [{ at: '4s', for: '5s', crash: 'shield' }]),
+    system: withFaults(shielded, [{ at: '4s', for: '6s', crash: 'shield' }]),
     causes: [capacityOf(system.sites.planted)],
     decoys: [capacityOf('front')],
     needsFault: true,
