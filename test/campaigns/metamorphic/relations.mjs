@@ -82,9 +82,12 @@ async function* answersOf({ build, oracle }, design) {
   const set = (base, values) => build.withSettings(base, settingsOf(values));
   const threads = `nodes.${servicesOf(design)[0]}.params.threads`;
   const { scenario } = await build.load(design);
-  const searched = set(design, unstatedHardwareOf(scenario));
-  const sized = await build.search('size', searched, { vary: [`${threads}=1..128`], goal: 'smallest' });
-  if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
+  const searched = set(design, unstatedHardwareOf(scenario)); // A service that collects batches is invalid with fewer threads than a batch has requests.
+  const canShrink = (await build.load(set(design, { [threads]: '1' }))) !== undefined;
+  if (canShrink) {
+    const sized = await build.search('size', searched, { vary: [`${threads}=1..128`], goal: 'smallest' });
+    if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
+  }
 
   // The range is narrow, because the cost of a run grows with the load.
   const [{ name, arrivals }] = scenario.clients;
@@ -95,7 +98,8 @@ async function* answersOf({ build, oracle }, design) {
   if (limited.answer) yield ['limit', set(design, { [path]: limited.answer.text })];
 
   const busier = { [path]: `${arrivals.kind}(${rate(3)})` };
-  for (const harm of [{ [threads]: '1' }, busier, { ...busier, [threads]: '1' }]) {
+  const harms = canShrink ? [{ [threads]: '1' }, busier, { ...busier, [threads]: '1' }] : [busier];
+  for (const harm of harms) {
     const failing = set(design, harm);
     if ((await oracle.measure(failing, 'scout')).every(({ used }) => used < BOUND_FACTOR)) continue;
     const { advice = [] } = await build.run(failing, true);
