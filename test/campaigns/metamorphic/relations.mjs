@@ -82,7 +82,8 @@ async function* answersOf({ build, oracle }, design) {
   const set = (base, values) => build.withSettings(base, settingsOf(values));
   const threads = `nodes.${servicesOf(design)[0]}.params.threads`;
   const { scenario } = await build.load(design);
-  const searched = set(design, unstatedHardwareOf(scenario)); // A service that collects batches is invalid with fewer threads than a batch has requests.
+  const searched = set(design, unstatedHardwareOf(scenario));
+  // A service that collects batches is invalid with fewer threads than a batch has requests.
   const canShrink = (await build.load(set(design, { [threads]: '1' }))) !== undefined;
   if (canShrink) {
     const sized = await build.search('size', searched, { vary: [`${threads}=1..128`], goal: 'smallest' });
