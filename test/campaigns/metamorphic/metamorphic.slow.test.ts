@@ -1,8 +1,8 @@
 /** A sample of the metamorphic campaign, and a negative control for each of its relations. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { openBuild, ROOT } from './build.mjs';
 import { createCache } from './cache.mjs';
@@ -79,6 +79,19 @@ test.each([
 
 test('the oracle confirms a FAIL in a later period', async () => {
   expect(await checked(LATE_EXPIRY)).toMatchObject({ verdict: 'fail', isConfirmed: true, breaks: [] });
+});
+
+describe('a design with rare episodes', () => {
+  const design = parse(readFileSync(new URL('rare-episodes.yaml', import.meta.url), 'utf8'));
+
+  test('fails in runs of an hour', async () => {
+    expect((await build.run({ ...design, duration: '1h' })).verdict).toBe('fail');
+  });
+
+  // A known wrong answer, which docs/explanation/limitations.md describes.
+  test.fails('does not pass with default options', async () => {
+    expect((await build.run(design)).verdict).not.toBe('pass');
+  });
 });
 
 test('the oracle moves no pinned fault, and does not confirm a wrong FAIL', async () => {

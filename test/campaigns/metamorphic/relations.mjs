@@ -4,6 +4,7 @@
  * A finding has a `relation`, an `expectation`, the `design` whose verdict is in doubt, and a `witness` that contradicts
  * it. A verdict may change by chance if its value is near the bound, so not every finding `isBreak`.
  */
+import { settingOf } from '../../../dist/src/scenario/defaults/unstated.js';
 import { withScaledBounds } from './bounds.mjs';
 import { settingsOf } from './build.mjs';
 import { servicesOf } from './mutations.mjs';
@@ -78,17 +79,19 @@ export async function checkSearches(tools, { design }, twins) {
   return { answers, findings };
 }
 
+const THREADS_MAX = 128;
+
 async function* answersOf({ build, oracle }, design) {
   const set = (base, values) => build.withSettings(base, settingsOf(values));
   const threads = `nodes.${servicesOf(design)[0]}.params.threads`;
   const { scenario } = await build.load(design);
   const searched = set(design, unstatedHardwareOf(scenario));
   // A service that collects batches is invalid with fewer threads than a batch has requests.
-  const canShrink = (await build.load(set(design, { [threads]: '1' }))) !== undefined;
-  if (canShrink) {
-    const sized = await build.search('size', searched, { vary: [`${threads}=1..128`], goal: 'smallest' });
-    if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
-  }
+  let fewest = 1;
+  while (fewest < THREADS_MAX && !(await build.load(set(design, { [threads]: `${fewest}` })))) fewest++;
+  const range = `${threads}=${fewest}..${THREADS_MAX}`;
+  const sized = await build.search('size', searched, { vary: [range], goal: 'smallest' });
+  if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
 
   // The range is narrow, because the cost of a run grows with the load.
   const [{ name, arrivals }] = scenario.clients;
@@ -99,8 +102,8 @@ async function* answersOf({ build, oracle }, design) {
   if (limited.answer) yield ['limit', set(design, { [path]: limited.answer.text })];
 
   const busier = { [path]: `${arrivals.kind}(${rate(3)})` };
-  const harms = canShrink ? [{ [threads]: '1' }, busier, { ...busier, [threads]: '1' }] : [busier];
-  for (const harm of harms) {
+  const smaller = { [threads]: `${fewest}` };
+  for (const harm of [smaller, busier, { ...busier, ...smaller }]) {
     const failing = set(design, harm);
     if ((await oracle.measure(failing, 'scout')).every(({ used }) => used < BOUND_FACTOR)) continue;
     const { advice = [] } = await build.run(failing, true);
@@ -112,9 +115,7 @@ async function* answersOf({ build, oracle }, design) {
 /** A search refuses to rely on unlimited processors, unless the file states them. */
 const unstatedHardwareOf = ({ unstated = [] }) =>
   Object.fromEntries(
-    unstated
-      .filter(({ watch }) => watch?.isHardware)
-      .map(({ section, group, path }) => [[section, group, ...path].join('.'), 'unlimited']),
+    unstated.filter(({ watch }) => watch?.isHardware).map((each) => [settingOf(each), 'unlimited']),
   );
 
 async function check(subject, design, result, twins) {
