@@ -79,7 +79,7 @@ export async function checkSearches(tools, { design }, twins) {
   return { answers, findings };
 }
 
-const THREADS_MAX = 128;
+const THREADS_MAX = 65_536;
 
 async function* answersOf({ build, oracle }, design) {
   const set = (base, values) => build.withSettings(base, settingsOf(values));
@@ -87,9 +87,9 @@ async function* answersOf({ build, oracle }, design) {
   const { scenario } = await build.load(design);
   const searched = set(design, unstatedHardwareOf(scenario));
   // A service that collects batches is invalid with fewer threads than a batch has requests.
-  let fewest = 1;
-  while (fewest < THREADS_MAX && !(await build.load(set(design, { [threads]: `${fewest}` })))) fewest++;
-  const range = `${threads}=${fewest}..${THREADS_MAX}`;
+  let lowest = 1;
+  while (lowest < THREADS_MAX && !(await build.load(set(design, { [threads]: `${lowest}` })))) lowest *= 2;
+  const range = `${threads}=${lowest}..${128 * lowest}`;
   const sized = await build.search('size', searched, { vary: [range], goal: 'smallest' });
   if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
 
@@ -102,7 +102,7 @@ async function* answersOf({ build, oracle }, design) {
   if (limited.answer) yield ['limit', set(design, { [path]: limited.answer.text })];
 
   const busier = { [path]: `${arrivals.kind}(${rate(3)})` };
-  const smaller = { [threads]: `${fewest}` };
+  const smaller = { [threads]: `${lowest}` };
   for (const harm of [smaller, busier, { ...busier, ...smaller }]) {
     const failing = set(design, harm);
     if ((await oracle.measure(failing, 'scout')).every(({ used }) => used < BOUND_FACTOR)) continue;
