@@ -1,5 +1,5 @@
 # Command: size --vary nodes.cache.params.ttl=1s..20s
-# Answer: 4.7..5.3
+# Answer: 4700..5300
 # Because: Without invalidation a copy filled just before a delete lives one TTL, so 5s at most.
 operations: { delete: write }
 nodes:
