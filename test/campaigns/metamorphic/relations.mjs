@@ -79,7 +79,7 @@ export async function checkSearches(tools, { design }, twins) {
   return { answers, findings };
 }
 
-const THREADS_MAX = 65_536;
+const RANGE_START_MAX = 65_536;
 
 async function* answersOf({ build, oracle }, design) {
   const set = (base, values) => build.withSettings(base, settingsOf(values));
@@ -88,7 +88,8 @@ async function* answersOf({ build, oracle }, design) {
   const searched = set(design, unstatedHardwareOf(scenario));
   // A service that collects batches is invalid with fewer threads than a batch has requests.
   let lowest = 1;
-  while (lowest < THREADS_MAX && !(await build.load(set(design, { [threads]: `${lowest}` })))) lowest *= 2;
+  while (lowest < RANGE_START_MAX && !(await build.load(set(design, { [threads]: `${lowest}` }))))
+    lowest *= 2;
   const range = `${threads}=${lowest}..${128 * lowest}`;
   const sized = await build.search('size', searched, { vary: [range], goal: 'smallest' });
   if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];

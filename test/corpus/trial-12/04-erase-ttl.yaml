@@ -1,6 +1,7 @@
 # Command: size --vary nodes.cache.params.ttl=1s..20s
 # Answer: 4700..5300
 # Because: Without invalidation a copy filled just before a delete lives one TTL, so 5s at most.
+# Corrected: the answer was written in seconds, and is now in milliseconds.
 operations: { delete: write }
 nodes:
   api:
