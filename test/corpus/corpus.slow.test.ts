@@ -16,7 +16,7 @@ const foretell = foretellIn(CORPUS);
 afterAll(() => rmSync(out, { recursive: true }));
 
 /** These questions simulate hours, days or a very high load, or are too many for the suite. Only `npm run campaign -- full` runs them. */
-const LONG = /^trial-(6\/(0[2347]|09|1[012])|9\/|10\/0[1356]|11\/0[247]|12\/0[4-8]|13\/(?!07))/;
+const LONG = /^trial-(6\/(0[2347]|09|1[012])|9\/|10\/0[1356]|11\/0[247]|12\/0[4-8]|13\/(?!07)|14\/)/;
 
 const questions = readdirSync(CORPUS, { recursive: true, encoding: 'utf8' }).filter(
   (path) => path.endsWith('.yaml') && !/\/drafts\/|^planted\//.test(path) && effort(!LONG.test(path), true),

@@ -1,0 +1,12 @@
+# Command: run
+# Answer: FAIL
+# Because: half of 55s of 60 lost
+duration: 60s
+faults: [ { at: 5s, crash: api/1, pinned: true } ]
+nodes:
+  lb: { model: load-balancer, params: { upstream: api, check: none } }
+  api: { model: service, count: 2, params: { operations: [ wait 10ms ] } }
+clients:
+  users: { target: lb, arrivals: constant(10/s) }
+expect:
+  - availability(users) > 80%

@@ -1,0 +1,13 @@
+# Command: run
+# Answer: PASS
+# Because: no payload: 2ms
+duration: 20s
+continue: false
+network: { bandwidth: 8Mbps }
+nodes:
+  api: { model: service, params: { operations: [ wait 10ms ] } }
+  cache: { model: redis, responseSize: 0, params: { upstream: api, capacity: 1000, valueSize: 200kB } }
+clients:
+  users: { target: cache, arrivals: constant(2/s), keys: uniform(1000), operations: { read: 100% } }
+expect:
+  - p50(users) < 100ms
