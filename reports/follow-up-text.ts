@@ -34,14 +34,14 @@ export const periodText = (
 export function lateFailureText({ heldUntil_s, moved }: FollowUp = {}): string | undefined {
   if (moved)
     return `the expectations hold with the fault at ${timeText(moved.from_s)}, but not at ${timeText(moved.to_s)}. If its time is certain, add pinned: true to the fault`;
-  if (heldUntil_s === undefined) return undefined;
+  if (!heldUntil_s) return undefined;
   return `the expectations hold for ${timeText(heldUntil_s)}, and fail later. If later times do not matter, state a duration and continue: false`;
 }
 
 /** The same in a few words, for one of several variants. */
 export function whenText({ heldUntil_s, moved }: FollowUp = {}): string | undefined {
   if (moved) return `with the fault at ${timeText(moved.to_s)}`;
-  return heldUntil_s === undefined ? undefined : `after ${timeText(heldUntil_s)} of load`;
+  return heldUntil_s ? `after ${timeText(heldUntil_s)} of load` : undefined;
 }
 
 /** Appends the periods of several variants to the seeds, if any period was chosen. */

@@ -41,6 +41,9 @@ export const expectationReason = z
       maximum: text(
         'For a percentile with too few values, the same bound on the maximum. It implies the bound on the percentile.',
       ).exactOptional(),
+      excess: number(
+        'For such a percentile, the share of values that miss the bound, less the allowed share. Present if it is positive.',
+      ).exactOptional(),
     }),
     worded('runs', 'Some of several runs do not pass.', {
       seeds: texts('The seeds of those runs.'),

@@ -16,7 +16,7 @@ export const followUp = record('What was tried beyond the measured period of the
     'The monthly cost in the last period of the continued seed, if the load had changed.',
   ).exactOptional(),
   heldUntil_s: number(
-    'Present if an expectation is missed later. It is the time until which the continued seed met all.',
+    'Present if an expectation is missed later. It is the time until which the continued seed met all, or 0 if it missed one in the measured period too.',
   ).exactOptional(),
   notReached: list(
     'What lies beyond the continuation.',

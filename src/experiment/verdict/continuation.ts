@@ -37,7 +37,7 @@ import {
   costOf,
   isComplete,
   isMissed,
-  missesOf,
+  isSuspected,
   type Procedure,
   requirementsOf,
   type Trial,
@@ -98,14 +98,15 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
-    const suspect =
-      missesOf(next).size > 0 ? next : ((yield* worstSkipped(scenario, duration, next, models)) ?? next);
-    const isSuspect = isMissed(suspect);
+    const suspect = isSuspected(next)
+      ? next
+      : ((yield* worstSkipped(scenario, duration, next, models)) ?? next);
     if (suspect !== next) spent += costOf(suspect);
-    if (isScouting && isSuspect) return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
-    const missed = isSuspect ? yield* confirm(suspect, models) : undefined;
+    if (isScouting && isMissed(suspect))
+      return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
+    const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : undefined;
     if (missed && isMissed(missed)) {
-      const heldUntil_s = (yield* heldUntil(scenario, duration, suspect, models)) / SECOND;
+      const heldUntil_s = (yield* heldUntil(measured, last, suspect, models)) / SECOND;
       return { missed, heldUntil_s, continuedTo_s: end / SECOND, unsettled: [] };
     }
     last = next;
@@ -317,7 +318,7 @@ function* missedInLongRun(
   if (expect.length === 0) return undefined;
   const long = checking(withTimes(later, { warmUp: Math.floor(later.duration / 2) }), expect);
   const suspect = yield* trialOf(long, models, [last.evaluator.runs[0]!.seed]);
-  const missed = isMissed(suspect) ? yield* confirm(suspect, models) : suspect;
+  const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : suspect;
   return isMissed(missed)
     ? {
         missed,
@@ -385,16 +386,24 @@ const driftReason = (
 
 const BISECTIONS_MAX = 5;
 
-/** The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell. */
-function* heldUntil(scenario: Scenario, held: Instant, failed: Trial, models: Models): Procedure<Instant> {
-  let low = held;
+/**
+ * The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell, or 0 if
+ * it misses one in the measured period. A growing backlog hides the values of bounds, so each period is evaluated without its future.
+ */
+function* heldUntil(measured: Trial, last: Trial, failed: Trial, models: Models): Procedure<Instant> {
+  const scenario = withTimes(measured.scenario, {}, { isContinued: false });
+  function* holdsAt(end: Instant): Procedure<boolean> {
+    const trial = yield* trialOf(laterPeriod(scenario, end), models, [failed.evaluator.runs[0]!.seed]);
+    return isComplete(trial) && !isSuspected(trial);
+  }
+  if ((hasBacklog(measured) || isSuspected(measured)) && !(yield* holdsAt(scenario.duration))) return 0;
+  let low = (hasBacklog(last) ? measured : last).scenario.duration;
   let high = failed.scenario.duration;
   const steps = Math.min(BISECTIONS_MAX, Math.floor((PRECAUTION_SHARE * BUDGET.events) / costOf(failed)));
   for (let i = 0; i < steps; i++) {
     const middle = roundUp(Math.ceil((low + high) / 2));
     if (middle >= high) break;
-    const trial = yield* trialOf(laterPeriod(scenario, middle), models, [failed.evaluator.runs[0]!.seed]);
-    if (isComplete(trial) && missesOf(trial).size === 0) low = middle;
+    if (yield* holdsAt(middle)) low = middle;
     else high = middle;
   }
   return low;

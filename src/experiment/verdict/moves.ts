@@ -20,9 +20,9 @@ import {
   costOf,
   isComplete,
   isMissed,
-  missesOf,
   type Procedure,
   requirementsOf,
+  suspicionsOf,
   type Trial,
   trialOf,
 } from './trials.js';
@@ -53,7 +53,7 @@ export function* moveFaults(stated: Scenario, measured: Trial, models: Models): 
     const trial = yield* trialOf(movedBy(scenario, shift), models, [evaluator.runs[0]!.seed]);
     if (!isComplete(trial) || trial.evaluator.runs[0]!.faults.some(isIdle)) continue;
     tried += 1;
-    const { size } = missesOf(trial);
+    const { size } = suspicionsOf(trial);
     if (size > 0) suspects.push({ trial, size });
     if (size === Infinity) break;
   }

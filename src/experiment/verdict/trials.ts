@@ -95,27 +95,39 @@ function missOf({ verdict, checked, metric, reason }: ExpectationResult): number
   return excess > 0 ? excess / scaleOf(metric) : Number(verdict === 'fail');
 }
 
+/** Like {@link missOf}, but it also counts a percentile with too few values, if too many of them miss the bound. */
+const suspicionOf = (result: ExpectationResult): number =>
+  missOf(result) || (result.reason?.kind === 'check' && result.reason.excess) || 0;
+
 /** The expectations and rules that a trial misses. All else that it finds may be due to its unusual times. */
-export function missesOf({ scenario, evaluator }: Trial): Outcome & { readonly size: number } {
+export function missesOf(
+  { scenario, evaluator }: Trial,
+  sizeOf = missOf,
+): Outcome & { readonly size: number } {
   const expectations = evaluator.expectations();
   const reasons = outcomeOf(scenario, expectations, evaluator.runs, []).reasons.filter(
-    (each) => each.kind === 'violation' || (each.kind === 'expectation' && missOf(each.expectation) > 0),
+    (each) => each.kind === 'violation' || (each.kind === 'expectation' && sizeOf(each.expectation) > 0),
   );
-  const sizes = reasons.map((each) => (each.kind === 'expectation' ? missOf(each.expectation) : Infinity));
+  const sizes = reasons.map((each) => (each.kind === 'expectation' ? sizeOf(each.expectation) : Infinity));
   return { verdict: worst(reasons.map(verdictOfReason)), reasons, size: Math.max(0, ...sizes) };
 }
 
 export const isMissed = (trial: Trial): boolean => isComplete(trial) && missesOf(trial).size > 0;
+
+/** What a single run may miss. More runs must {@link confirm} it. */
+export const suspicionsOf = (trial: Trial): ReturnType<typeof missesOf> => missesOf(trial, suspicionOf);
+
+export const isSuspected = (trial: Trial): boolean => isComplete(trial) && suspicionsOf(trial).size > 0;
 
 /** No experiment reaches this seed by its stopping rule. */
 const FRESH_FROM = 1000;
 
 /** Tests what one run has missed on fresh seeds, by the usual stopping rule. A violation of safety needs no second run. */
 export function* confirm(suspect: Trial, models: Models, variant = suspect.scenario): Procedure<Trial> {
-  const { reasons } = missesOf(suspect);
+  const { reasons } = suspicionsOf(suspect);
   const results = suspect.evaluator.expectations();
   const expect = variant.expect.filter((_, i) => results[i]!.checked > 0);
-  const deciding = variant.expect.filter((each, i) => isStatistical(each) && missOf(results[i]!) > 0);
+  const deciding = variant.expect.filter((each, i) => isStatistical(each) && suspicionOf(results[i]!) > 0);
   const { seed } = suspect.evaluator.runs[0]!;
   if (deciding.length < reasons.length) return yield* trialOf({ ...variant, expect }, models, [seed]);
   return yield* trialOf({ ...variant, expect }, models, seedsOf(seedAt(seed, FRESH_FROM), BUDGET.runsMax), {

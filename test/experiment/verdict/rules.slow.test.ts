@@ -38,6 +38,53 @@ function timesOf(settings: Settings) {
   };
 }
 
+// One seed has 4,000 reads, and a p99.9 needs 5,000. A report of 5 s in every 10 min delays over 0.8 % of them.
+test.each([
+  ['5s', 'fail'],
+  ['5ms', 'pass'],
+])('with a later report of %s, a percentile that needs several seeds must %s', (work, verdict) => {
+  const settings = {
+    duration: '20s',
+    [ARRIVALS]: 'poisson(200/s)',
+    [STEPS]: `{ read: [compute 1ms], report: [compute ${work}] }`,
+    'nodes.api.params.cores': '1',
+    'clients.users.operations': '{ read: 100% }',
+    'clients.job': '{ target: api, arrivals: constant(6/h), operations: { report: 100% } }',
+    'expect.0': 'p99.9(users) < 100ms',
+  };
+  expect(decided(parsed(SERVICE, settings)).verdict).toBe(verdict);
+});
+
+// One seed has 1,650 reads. If the slowdown meets the report, far more than two of them take over a second.
+test('a percentile that needs several seeds fails at another time of the fault', () => {
+  const { verdict, followUp } = decided(
+    parsed(caseOf('fault-meets-report'), { 'expect.0': 'p99.9(users) < 1s' }),
+  );
+  expect([verdict, followUp.moved?.from_s]).toEqual(['fail', 30]);
+});
+
+// Each second adds 0.5 s of waiting. The latency is 10 s at the end of the measured period, and 15 s at 30 s.
+test.each([
+  ['300ms', 0, 0],
+  ['15s', 27, 31],
+])('under a growing backlog, a p99 below %s holds for %i s to %i s', (bound, least, most) => {
+  const { verdict, followUp } = decided(
+    parsed(SERVICE, {
+      duration: '20s',
+      [ARRIVALS]: 'constant(10/s)',
+      [STEPS]: '[compute 150ms]',
+      'nodes.api.count': '2',
+      'nodes.api.params.cores': '1',
+      'clients.users.balance': 'sticky',
+      'clients.users.timeout': '20s',
+      'expect.0': `p99(users) < ${bound}`,
+    }),
+  );
+  expect(verdict).toBe('fail');
+  expect(followUp.heldUntil_s).toBeGreaterThanOrEqual(least);
+  expect(followUp.heldUntil_s).toBeLessThanOrEqual(most);
+});
+
 describe('a file without a duration', () => {
   test('measures seconds at a high rate, and hours at a low one', () => {
     expect(timesOf({ [ARRIVALS]: 'poisson(10000/s)', [STEPS]: '[wait 1ms]' }).length_s).toBe(3);

@@ -108,7 +108,7 @@ export function findPooled(
     sample,
     qualifiers: qualifiersOf(measured),
   };
-  if (measured.kind === 'too few') return withTooFew(bound, found, perRun.runs);
+  if (measured.kind === 'too few') return withTooFew(bound, found, exceedances);
   if (measured.kind === 'nothing' || measured.kind === 'no mean') return found;
 
   const own = { ...found, test: testOf(bound, found, perRun, intervalAt, exceedances) };
@@ -200,7 +200,11 @@ export function findMeasured(
   const { value, verdict, idle } = evaluation;
   if (value === undefined)
     return verdict === 'inconclusive' && !idle
-      ? withTooFew(bound, findingOf(evaluation), perRun.runs)
+      ? withTooFew(
+          bound,
+          findingOf(evaluation),
+          measures.map((run) => countsAbove(bound, metricsIn(bound, run))),
+        )
       : findingOf(evaluation);
   // Only longer runs show what becomes of overdue work.
   if (verdict === 'inconclusive') return findingOf(evaluation);
@@ -250,13 +254,27 @@ function tailIntervals(samples: readonly Sample[], quantile: number, value: numb
 }
 
 /** A percentile that has no value yet will have one after more runs. Twice its minimum sample can usually decide it. */
-function withTooFew({ metric, text, comparison }: Bound | Measured, found: Finding, runs: number): Finding {
+function withTooFew(
+  { metric, text, comparison }: Bound | Measured,
+  found: Finding,
+  counts: readonly Counts[],
+): Finding {
   invariant(metric.kind === 'quantile', 'only a percentile needs a minimum of values');
+  const runs = counts.length;
+  const above = sumOf(counts, ({ part }) => part) / sumOf(counts, ({ count }) => count);
+  const excess = (comparison.startsWith('<') ? 1 : -1) * (above - (1 - metric.quantile));
   const runsNeeded = roundUp(Math.ceil((2 * runs * valuesNeeded(metric.quantile)) / found.checked));
   const maximum = comparison.startsWith('<') && { maximum: `max${text.slice(text.indexOf('('))}` };
   return {
     ...found,
-    reason: { kind: 'check', explanation: found.observed, runs, runsNeeded, ...maximum },
+    reason: {
+      kind: 'check',
+      explanation: found.observed,
+      runs,
+      runsNeeded,
+      ...maximum,
+      ...(excess > 0 && { excess }),
+    },
     test: () => 'inconclusive',
   };
 }

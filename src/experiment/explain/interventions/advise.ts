@@ -124,7 +124,7 @@ function timesOfFailure(
     reasons.some(({ kind }) => kind === 'growing backlog')
   )
     return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
-  return shown.timing?.isChosen || heldUntil_s || extendedFrom_s || moved ? shown : undefined;
+  return shown.timing?.isChosen || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
 }
 
 /** Runs at other times may check fewer expectations than the result lists. */
@@ -335,7 +335,7 @@ function objectionTo(
   const open = reasons.flatMap((each) => (each.kind === 'expectation' ? each.expectation : []));
   const unmet = open.map(({ text }) => text);
   if (moved) return { shortfall: 'timing', remaining: { unmet, moved } };
-  if (heldUntil_s) return { shortfall: 'postpones', remaining: { unmet, heldUntil_s } };
+  if (heldUntil_s !== undefined) return { shortfall: 'postpones', remaining: { unmet, heldUntil_s } };
   const remains = result.expectations.some(
     (each) => unmet.includes(each.text) && (each.verdict === 'fail' || isAtRisk(each, result)),
   );
