@@ -150,6 +150,8 @@ function outcomeAt(file: string, end: 'first' | 'last') {
   if (end === 'last' && OVERLOADED.includes(file))
     return failure([expect.stringContaining('grows without bound')]);
   if (end === 'first' && BEGIN_BADLY.includes(file)) return failure([expect.any(String)]);
+  // At the full size, 40 writers finish a celebrity's 200 jobs in 0.26 s, so their order does not matter.
+  if (file === 'designs/news-feed.yaml') return { verdict: 'pass', reasons: [] };
   if (file.startsWith(end === 'first' ? 'outages/' : 'designs/')) return failure(expect.any(Array));
   return { verdict: 'pass', reasons: [] };
 }
