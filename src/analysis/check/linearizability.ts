@@ -28,7 +28,7 @@ import type { SearchOptions } from './search/walk.js';
 import { fitsInZones } from './zones.js';
 
 export interface LinearizabilityBudget {
-  /** The maximum number of calls to the specification's `step`, summed over all keys. */
+  /** The maximum number of calls to the specification's `step`, or of equivalent work, summed over all keys. */
   readonly steps: number;
   /** The maximum number of search states to keep in memory, summed over all keys. */
   readonly entries: number;

@@ -113,6 +113,42 @@ describe.each(SUBJECTS)('$name', ({ model, object }) => {
   });
 });
 
+describe('a last read that overlaps 30 concurrent appends', () => {
+  const elements = Array.from({ length: 30 }, (_, i) => i + 1);
+  const overlapping = (id: number, f: string, input: Json, output: Json) =>
+    ({ id, process: id, f, input, output, outcome: 'ok', start: id, end: 100 + id }) as Operation;
+  const historyWith = (seen: readonly number[]) => [
+    ...elements.map((each) => overlapping(each, 'append', each, null)),
+    overlapping(31, 'read', null, seen),
+  ];
+  const budget = { steps: 100_000 };
+
+  it.each([
+    ['pass', elements.toReversed()],
+    ['fail', [...elements.toReversed(), 1]],
+  ])('gets a %s without a search of all subsets of them', (verdict, seen) => {
+    expect(checkLinearizable(historyWith(seen), listAppend(), { budget }).verdict).toBe(verdict);
+  });
+
+  it('spends the budget also on comparing those subsets, if nothing prunes them', () => {
+    const list = listAppend();
+    let calls = 0;
+    const unpruned: typeof list = {
+      ...list,
+      lookAhead: (operations) => ({ ...list.lookAhead!(operations), isUnreadable: () => false }),
+      step(state, call) {
+        calls++;
+        return list.step(state, call);
+      },
+    };
+    const { verdict } = checkLinearizable(historyWith(elements.toReversed()), unpruned, {
+      budget: { steps: 1e6 },
+    });
+    expect(verdict).toBe('inconclusive');
+    expect(calls).toBeLessThan(0.5e6);
+  });
+});
+
 describe('negative controls', () => {
   it('a checker that ignores real time is caught', () => {
     const timeless: typeof checkLinearizable = (operations, model, options) =>

@@ -29,7 +29,10 @@ export function listAppend(): Specification<string> {
     isRead: (call) => call.f !== 'append',
     lookAhead: (operations) => {
       const reads = operations.filter((call) => call.f !== 'append' && call.outcome === 'ok');
-      return lookAheadForGrowth(reads, codes, responseOf, (seen, state) => seen.startsWith(state));
+      return {
+        ...lookAheadForGrowth(reads, codes, responseOf, (seen, state) => seen.startsWith(state)),
+        isUnreadable: (state) => state === LOST,
+      };
     },
   };
 }

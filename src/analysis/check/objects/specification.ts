@@ -119,6 +119,8 @@ export interface Lookahead<S = State> {
    * states are merged.
    */
   fade?(state: S, position: number): S;
+  /** Whether no read is legal in this state, or in any state that follows it. */
+  isUnreadable?(state: S): boolean;
   /**
    * Returns the indices of the in-progress calls that must take effect to make `read` legal, or `undefined` if that is
    * impossible. Implement this only if the object's changes commute and the set of calls is unique.

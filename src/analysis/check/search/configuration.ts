@@ -85,6 +85,8 @@ export interface Front {
   /** Adds a configuration unless it is redundant; removes those that it makes redundant. */
   add(configuration: Configuration): boolean;
   readonly size: number;
+  /** The number of configurations with this state, with each of which `add` compares a new one. */
+  sizeOf(state: number): number;
   /** Lists the configurations, sorted by the first appearance of their states. */
   list(): Configuration[];
 }
@@ -118,6 +120,7 @@ export function createFront(reads: Int32Array): Front {
     get size() {
       return size;
     },
+    sizeOf: (state) => byState.get(state)?.length ?? 0,
     list: () => [...byState.values()].flat(),
   };
 }

@@ -38,6 +38,8 @@ interface Node {
 }
 
 const DEAD_ENDS_MAX = 16;
+/** This many comparisons of configurations count as one step. */
+const COMPARISONS_PER_STEP = 64;
 
 /**
  * Starts a depth-first search at event `since`, from the configurations just before that event. The tables of `space`
@@ -63,6 +65,7 @@ export function createDepthFirstSearch(
 
   function isNew(at: number, configuration: Configuration): boolean {
     const known = memory.get(at) ?? put(memory, at, createFront(space.open.reads));
+    space.states.charge(Math.floor(known.sizeOf(configuration.state) / COMPARISONS_PER_STEP));
     remembered -= known.size;
     // Store the configuration without its path, to save memory.
     const fresh = known.add({ ...configuration, path: undefined });

@@ -117,8 +117,10 @@ interface States {
   after(id: number, operation: Operation): number;
   /** The equivalent state for operations after a position; see `Lookahead.fade`. */
   faded(id: number, position: number): number;
-  /** The number of calls to the specification's `step` so far. */
+  /** The number of calls to the specification's `step` so far, and the steps that were charged. */
   steps(): number;
+  /** Counts other work as steps, so that the budget limits it too. */
+  charge(count: number): void;
   /** The memory used, measured in multiples of the size of one configuration. */
   weight(): number;
   /** Discards all states except `ids`, and returns the new numbers of the kept states. */
@@ -157,6 +159,9 @@ function createStates(spec: Specification, lookahead: Lookahead, values: Values 
     },
     faded: (id, position) => (lookahead.fade === undefined ? id : idOf(lookahead.fade(states[id], position))),
     steps: () => steps,
+    charge(count) {
+      steps += count;
+    },
     weight: () => weight,
     keep(kept) {
       const known = kept.map((id) => states[id]);

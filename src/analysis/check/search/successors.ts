@@ -50,13 +50,15 @@ export function successorsOf(
 
 /** Returns the state after an operation, or -1 if the operation is illegal or a pruning rule skips it. */
 function stateBy(space: Space, from: Configuration, index: number, moment: Moment): number {
-  const { kinds, lookahead, states } = space;
+  const { kinds, lookahead, states, open } = space;
   const { candidates, position } = moment;
   if (kinds.isBlind[index] && from.idleBy !== -1 && kinds.isTotal[from.idleBy]) return -1;
   if (candidates.length > 1 && hasPreferredTwin(space, from, index, candidates)) return -1;
   if (destroysNeededValue(space, from, index, moment)) return -1;
   const state = stepAt(space, from.state, index, position);
   if (state === -1 || (from.idleBy !== -1 && isOutOfOrder(space, from, index, state, moment))) return -1;
+  if (lookahead.isUnreadable?.(states.at(state)) && pendingIn(open, open.reads, from.bits).length > 0)
+    return -1;
   return lookahead.viable?.(states.at(state), position) === false ? -1 : state;
 }
 
