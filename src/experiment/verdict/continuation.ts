@@ -98,10 +98,9 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
-    const suspect = isSuspected(next)
-      ? next
-      : ((yield* worstSkipped(scenario, duration, next, models)) ?? next);
-    if (suspect !== next) spent += costOf(suspect);
+    const skipped = isMissed(next) ? undefined : yield* worstSkipped(scenario, duration, next, models);
+    if (skipped) spent += costOf(skipped);
+    const suspect = skipped && isSuspected(skipped) ? skipped : next;
     if (isScouting && isMissed(suspect))
       return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
     const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : undefined;
