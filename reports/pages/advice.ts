@@ -56,10 +56,14 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
         },
       ]
     : [];
-  const remedies = advice.map((each, i) => {
+  const remedies = advice.map((each, i): Remark => {
     const open =
       each.verdict === 'pass' || each.uncertainty?.unmet ? '' : ' Another expectation stays inconclusive.';
-    return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each) + open), options: setOptions(each) };
+    return {
+      ...remark(i === 0 ? 'Next' : 'Or', remedyText(each) + open),
+      options: setOptions(each),
+      isRemedy: true,
+    };
   });
   if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete

@@ -32,6 +32,7 @@ import {
   type Block,
   type ChartBlock,
   capped,
+  type Drawn,
   note,
   type Page,
   paragraph,
@@ -59,7 +60,7 @@ const asBlock = (each: Remark): Block => ({
 const missingTexts = ({ missing }: DesignResult): string[] =>
   missing.length === 0
     ? []
-    : [`The command was stopped early. These parts are missing: ${missing.join('; ')}.`];
+    : [`The command had not finished when this was written. These parts are missing: ${missing.join('; ')}.`];
 
 export function designChapters(design: DesignResult, { charts, assumptions }: DesignParts): Chapter[] {
   const { run, limit, failureModes } = design;
@@ -128,8 +129,22 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
 }
 
 /** Terminal output. */
-export const designSummary = printed((design: DesignResult, drawn): Page => {
-  const [verdict, ...findings] = summaryOf(design);
+export const designSummary = printed((design: DesignResult, drawn) =>
+  summaryPage(design, drawn, summaryOf(design)),
+);
+
+/** Terminal output while the command goes on. It is silent about the parts that will follow. */
+export const designSummarySoFar = printed((design: DesignResult, drawn) => {
+  const [verdict, headroom, bottleneck] = summaryOf(design);
+  const known = [verdict, design.limit && headroom, design.limit?.bottleneck && bottleneck];
+  return summaryPage(
+    { ...design, failureModes: [], missing: [] },
+    drawn,
+    known.flatMap((each) => each ?? []),
+  );
+});
+
+function summaryPage(design: DesignResult, drawn: Drawn, [verdict, ...findings]: readonly Remark[]): Page {
   const harmful = harmfulOf(design);
   const overview = {
     ...design,
@@ -147,7 +162,7 @@ export const designSummary = printed((design: DesignResult, drawn): Page => {
   return resultPage(design.scenario, overview, drawn, {
     evidence: failureFindings(design).map(({ label, text }) => paragraph(`${label}: ${text}`)),
   });
-});
+}
 
 const summaryOf = (design: DesignResult): Remark[] => [
   remark('Verdict', verdictText(design)),

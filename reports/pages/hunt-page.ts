@@ -25,7 +25,7 @@ import {
   shrunkText,
   totalsText,
 } from './hunt-text.js';
-import { type ResultPage, resultPage } from './overview.js';
+import { command, type ResultPage, remark, resultPage } from './overview.js';
 import {
   type Block,
   capped,
@@ -77,6 +77,14 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
 
 /** Terminal output of `foretell hunt` and `merge`. */
 export const huntSummary = printed(composeHunt);
+
+/** Terminal output of a hunt whose failures have yet to be shrunk. `repeat` is the command that repeats the first one. */
+export const foundSummary = (repeat: string) =>
+  printed((result: HuntResult, drawn) => {
+    const findings = [remark('Found', result.failures[0]!.explanation)];
+    const steps = [command('Repeat', repeat)];
+    return resultPage(result.scenario, { ...huntOverview(result), findings, steps }, drawn, {});
+  });
 
 function failure(group: FailureGroup, ordinal: number, result: HuntResult): Block[] {
   const { signature, seeds, minimal, explanation } = group;

@@ -33,8 +33,6 @@ export interface Overview {
   readonly verdict?: Verdict;
   /** One sentence that says what was found, with the numbers. */
   readonly answer: string;
-  /** A second sentence, about tests that follow the answer. */
-  readonly sequel?: string | undefined;
   /** Set if the answer only restates checks: how many of them pass. */
   readonly briefAnswer?: string | undefined;
   /** Facts that limit trust in the answer. They are the last lines that a writer cuts. */
@@ -124,7 +122,6 @@ function textBlocks(overview: Overview): Block[] {
       kind: 'answer',
       verdict,
       text: answer,
-      ...(overview.sequel && { text: `${answer} ${overview.sequel}`, sequel: overview.sequel }),
       ...(overview.briefAnswer && { brief: overview.briefAnswer }),
     }),
     ...ranked(

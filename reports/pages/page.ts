@@ -49,8 +49,6 @@ type Content =
   /** One sentence that says what was found. A command such as `size` has no verdict. If the sentence only restates checks, a screen that has them shows `brief`, or nothing. */
   | {
       readonly kind: 'answer';
-      /** The end of `text`, if it is known later than the rest. A terminal starts it on a new line. */
-      readonly sequel?: string;
       readonly brief?: string;
       readonly verdict?: Verdict | undefined;
       readonly text: string;
@@ -107,7 +105,9 @@ export interface Remark {
   /** Set if the text is a command to copy, which is never wrapped. */
   readonly isCommand?: true;
   /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */
-  readonly options?: string;
+  readonly options?: string | undefined;
+  /** Set for each of the alternative remedies of a failure. They are listed best first. */
+  readonly isRemedy?: true;
   /** Set if the text explains a failure. A terminal takes more lines than usual rather than omit it. */
   readonly isEssential?: true;
 }

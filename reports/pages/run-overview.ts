@@ -22,11 +22,33 @@ import { answerOf, type Judged, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
 import { headroomRemarks } from './sensitivity.js';
 
+/** The part of the overview that needs no details of a run. */
+export function verdictOverview(data: Judged): Overview {
+  const { result } = data;
+  const { text, brief } = answerOf(data);
+  return {
+    topic: result.question || 'Does the design meet its expectations?',
+    question: questionText(result, result.settings),
+    verdict: result.verdict,
+    answer: text,
+    briefAnswer: brief,
+    warnings: [],
+    checks: checksOf(data),
+    findings: [],
+    steps: [],
+    basis: [basisOf(result), result.period && periodText(result.period, result.followUp)]
+      .filter(Boolean)
+      .join('; '),
+    rerun: '',
+    files: result.files,
+  };
+}
+
 export function runOverview(data: ReportData, { charts, system = [] }: Drawn): Overview {
   const { result, detail } = data;
-  const { verdict, files, phases } = result;
+  const { verdict, phases } = result;
   const isViolated = verdict === 'fail' && isViolation(data);
-  const { text: answer, brief, reason, explanation = '', rest = '' } = answerOf(data);
+  const { reason, explanation = '', rest = '' } = answerOf(data);
   const { failure } = detail;
   const late = lateFailureText(result.followUp);
   const isWitnessed = verdict === 'fail' && failure !== undefined && failure.operations.length > 0;
@@ -51,14 +73,9 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     .filter(({ name }) => name === 'critical-path')
     .map((chart) => ({ ...chart, isExplanation: isOfLatency }));
   return {
-    topic: result.question || 'Does the design meet its expectations?',
-    question: questionText(result, result.settings),
-    verdict,
-    answer,
-    briefAnswer: brief,
+    ...verdictOverview(data),
     warnings: warningsOf(data, reason),
     assumed: assumedTexts(result.assumed),
-    checks: checksOf(data),
     numbers: phases && phaseTable(phases, isViolated),
     findings: [
       ...(late ? [{ ...remark('When', late), rank: -1 }] : []),
@@ -68,11 +85,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     chain: isViolated ? failure?.chain : undefined,
     isOfLargeRun: detail.operations.length > STEPS_MAX,
     steps: [...next, ...replay, ...headroomRemarks(result.sensitivity, shown)],
-    basis: [basisOf(result), result.period && periodText(result.period, result.followUp)]
-      .filter(Boolean)
-      .join('; '),
     rerun: detail.rerun,
-    files,
     charts: charts.toSpliced(isOfLatency ? 1 : 2, 0, ...breakdown),
     diagram,
   };

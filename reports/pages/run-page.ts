@@ -7,7 +7,7 @@
 import { formatPlural } from '../../src/analysis/format.js';
 import type { DataTable } from '../../src/analysis/results/data-table.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
-import type { Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
+import type { Failure, OperationRow, ReportData, Result } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
@@ -34,7 +34,7 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
-import { runOverview } from './run-overview.js';
+import { runOverview, verdictOverview } from './run-overview.js';
 import { clientNames } from './stations.js';
 import { summaryTables } from './summary.js';
 import { systemInDetail } from './system-page.js';
@@ -81,6 +81,11 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
 
 /** Terminal output of `foretell run`. */
 export const summary = printed(composePage);
+
+/** The beginning of {@link summary}, for a result whose reported run has yet to be repeated. */
+export const verdictSummary = printed((result: Result, drawn) =>
+  resultPage(result.scenario, verdictOverview({ result, detail: {} }), drawn, {}),
+);
 
 /** The longest outage of each client group. */
 function outages({ result }: ReportData): Block[] {

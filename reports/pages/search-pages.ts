@@ -99,8 +99,7 @@ export function limitOverview(result: LimitResult): StudyOverview {
     ...(isUrgent && { numbers: onlyKeyRows(shared.numbers!) }),
     warnings: [...shared.warnings, ...(result.hasTimedFaults ? [TIMED_FAULTS] : [])],
     topic: result.parameter.path === 'load' ? 'How much load does the design sustain?' : topicOf(result),
-    answer: sentence(limitFinding(result)),
-    sequel: recovery && sentence(recovery),
+    answer: [limitFinding(result), recovery ?? []].flat().map(sentence).join(' '),
     findings: [
       ...(isUrgent ? stability : []),
       ...ifAny('Bottleneck', undecidedText(result)),

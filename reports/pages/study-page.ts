@@ -7,10 +7,7 @@ import { basisOf, type Overview, type ResultPage, remark, resultPage } from './o
 import { type Drawn, questionText, type Remark } from './page.js';
 import { reproduce } from './reproduce.js';
 
-export type StudyOverview = Pick<
-  Overview,
-  'topic' | 'answer' | 'sequel' | 'warnings' | 'findings' | 'steps'
-> &
+export type StudyOverview = Pick<Overview, 'topic' | 'answer' | 'warnings' | 'findings' | 'steps'> &
   Partial<Pick<Overview, 'question' | 'verdict' | 'checks' | 'numbers'>>;
 
 export function studyPage(

@@ -33,86 +33,100 @@ const LINES_OF_TEXT_MAX = 12;
 const OBSERVED_WIDTH_MIN = 20;
 const INDENT = '  ';
 
-interface Writing {
+export interface Writing {
   readonly width: number;
   readonly paint: Paint;
   /** Whether texts are written in full. */
   readonly isWhole?: boolean;
 }
 
-/** The default output of a command. */
-export function overviewLines({ title, blocks }: Page, writing: Writing): string[] {
-  const { width } = writing;
+export interface Paragraph {
+  readonly kind: 'head' | 'checks' | 'table' | 'remarks' | 'chain' | 'footer' | 'details';
+  readonly lines: readonly string[];
+}
+
+/** What surrounds the blocks that are written. */
+interface Frame {
+  /** Absent if the head has been written. */
+  readonly title: string | undefined;
+  readonly footer: readonly Remark[];
+  /** The column in which the texts of remarks begin. */
+  readonly margin: number;
+  /** All checks of the result, because their values share one column. */
+  readonly checks: readonly Check[];
+}
+
+/** The leading blocks for which the default output of a command has room. */
+export function oneScreen({ title, blocks }: Page, { width }: Writing): Block[] {
   const all = leadingBlocks(blocks);
-  const write = (shown: readonly Block[], paint: Paint) =>
-    leadLines(title, shown, { width, paint }, footerOf(all, shown));
-  // Commands are not wrapped here, but the terminal wraps long ones, so count their extra lines.
-  const heightOf = (shown: readonly Block[]) =>
-    sumOf(
-      write(
-        shown.filter((block) => block.kind !== 'chain' || block.isOfLargeRun),
-        painter(false),
-      ),
-      ({ length }) => Math.max(1, Math.ceil(length / width)),
-    );
+  const heightOf = (shown: readonly Block[]) => {
+    const footer = [...footerOf(all), ...moreRemarks(all, shown)];
+    const margin = marginOf([...blocksOf(shown, 'remark'), ...footer]);
+    const lines = paragraphsOf(
+      shown.filter((block) => block.kind !== 'chain' || block.isOfLargeRun),
+      { title, footer, margin, checks: blocksOf(all, 'check') },
+      { width, paint: painter(false) },
+    ).flatMap((each) => ['', ...each.lines]);
+    // Commands are not wrapped here, but the terminal wraps long ones, so count their extra lines.
+    return sumOf(lines.slice(1), ({ length }) => Math.max(1, Math.ceil(length / width)));
+  };
   const max = LINES_MAX[blocksOf(all, 'answer')[0]?.verdict ?? 'pass'];
   const essential = remarksOf(all, 'finding').findLastIndex(({ isEssential }) => isEssential);
   // At this level, only the explanation is left of the findings.
   const lastResort = essential < 0 ? -1 : priorityOf('findings', essential);
-  return write(
-    fitted(all, (shown, level) => heightOf(shown) <= (level > lastResort ? max : EXPLAINED_LINES_MAX)),
-    writing.paint,
-  );
+  return fitted(all, (shown, level) => heightOf(shown) <= (level > lastResort ? max : EXPLAINED_LINES_MAX));
 }
 
-export function leadLines(
-  title: string,
+export function paragraphsOf(
   blocks: readonly Block[],
+  { title, footer, margin, checks }: Frame,
   writing: Writing,
-  footer: readonly Remark[] = [],
-): string[] {
+): Paragraph[] {
+  const { width, paint, isWhole } = writing;
   const remarks = [...remarksOf(blocks, 'warning'), ...distinctLabels(remarksOf(blocks, 'finding', 'step'))];
-  const margin = Math.max(...[...remarks, ...footer].map(({ label }) => label.length)) + 2;
-  return [
-    head(title, blocks, writing),
-    checkLines(blocksOf(blocks, 'check'), writing),
-    blocksOf(blocks, 'table').flatMap((table) =>
-      tableLines(table, writing.width, writing.paint, 'the report'),
-    ),
-    remarks.flatMap((each) => remarkLines(each, margin, writing)),
-    blocksOf(blocks, 'chain').flatMap(({ steps, isOfLargeRun }) =>
-      chainLines(steps, writing.width, writing.paint.bold, isOfLargeRun && !writing.isWhole),
-    ),
-    footer.flatMap((each) => remarkLines(each, margin, writing, true)),
-  ]
-    .filter((lines) => lines.length > 0)
-    .flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
+  const tables = blocksOf(blocks, 'table').flatMap((table) => tableLines(table, width, paint, 'the report'));
+  const chains = blocksOf(blocks, 'chain').flatMap(({ steps, isOfLargeRun }) =>
+    chainLines(steps, width, paint.bold, isOfLargeRun && !isWhole),
+  );
+  const all: Paragraph[] = [
+    { kind: 'head', lines: title === undefined ? [] : head(title, blocks, writing) },
+    { kind: 'checks', lines: checkLines(blocksOf(blocks, 'check'), checks, writing) },
+    { kind: 'table', lines: tables },
+    { kind: 'remarks', lines: remarks.flatMap((each) => remarkLines(each, margin, writing)) },
+    { kind: 'chain', lines: chains },
+    { kind: 'footer', lines: footer.flatMap((each) => remarkLines(each, margin, writing, true)) },
+  ];
+  return all.filter(({ lines }) => lines.length > 0);
 }
 
-const footerOf = (all: readonly Block[], shown: readonly Block[]): Remark[] =>
+export const marginOf = (remarks: readonly Remark[]): number =>
+  Math.max(0, ...remarks.map(({ label }) => label.length)) + 2;
+
+/** The runs on which a result is based, and where it was written. */
+export const footerOf = (all: readonly Block[]): Remark[] =>
   blocksOf(all, 'basis').flatMap(({ text, files }) => {
     const path = files.report ?? files.result;
     return [
       { label: 'Runs', text },
       ...(path === undefined ? [] : [command(files.report === undefined ? 'Result' : 'Report', path)]),
-      { label: 'More', text: moreText(all, shown) },
     ];
   });
 
+/** The last line of a result that has a footer. */
+export const moreRemarks = (all: readonly Block[], shown: readonly Block[]): Remark[] =>
+  blocksOf(all, 'basis').map(() => ({ label: 'More', text: moreText(all, shown) }));
+
 function head(title: string, blocks: readonly Block[], writing: Writing): string[] {
   const { width, paint, isWhole } = writing;
-  const { verdict, text, brief, sequel = '' } = blocksOf(blocks, 'answer')[0] ?? {};
-  const answer = brief === undefined || isWhole ? text?.replace(sequel, '').trimEnd() : undefined;
+  const { verdict, text, brief } = blocksOf(blocks, 'answer')[0] ?? {};
+  const answer = brief === undefined || isWhole ? text : undefined;
   const label = verdict === undefined ? '' : `${verdictLabel(verdict)}  `;
   const margin = verdict === undefined ? INDENT.length : 'PASS  '.length;
   const lines = (text: string, max: number) => wrapped(text, width - margin, isWhole ? Infinity : max);
   const asked = blocksOf(blocks, 'question').flatMap(({ text }) => lines(text, TEXT_LINES_MAX.question));
-  const answered =
-    answer === undefined
-      ? []
-      : [verdict === undefined ? `Answer: ${answer}` : answer, sequel].flatMap((part) =>
-          part ? lines(part, TEXT_LINES_MAX.answer) : [],
-        );
+  const answered = !answer
+    ? []
+    : lines(verdict === undefined ? `Answer: ${answer}` : answer, TEXT_LINES_MAX.answer);
   const room = width - label.length;
   const [first = '', ...rest] = isWhole ? wrap(printable(title), room) : [clip(printable(title), room)];
   return [
@@ -123,17 +137,21 @@ function head(title: string, blocks: readonly Block[], writing: Writing): string
 }
 
 /** One line per expectation, with the observed values in a column. A value that does not fit goes below. */
-function checkLines(checks: readonly Check[], { width, paint, isWhole }: Writing): string[] {
+function checkLines(
+  checks: readonly Check[],
+  all: readonly Check[],
+  { width, paint, isWhole }: Writing,
+): string[] {
   const linesMax = isWhole ? Infinity : TEXT_LINES_MAX.check;
   const room = width - INDENT.length - 2;
-  const lengths = checks.map((check) => checkText(check).length + 2);
-  const column = Math.max(0, ...lengths.filter((length) => length <= room - OBSERVED_WIDTH_MIN));
-  return checks.flatMap((check, i) => {
+  const lengthOf = (check: Check) => checkText(check).length + 2;
+  const column = Math.max(0, ...all.map(lengthOf).filter((length) => length <= room - OBSERVED_WIDTH_MIN));
+  return checks.flatMap((check) => {
     const text = printable(checkText(check));
     const observed = isWhole ? check.observed : observedText(check);
     const beside = wrapped(observed, room - column, Infinity);
     const lines =
-      lengths[i]! <= column && beside.length <= 2
+      lengthOf(check) <= column && beside.length <= 2
         ? (beside.length === 0 ? [''] : beside).map((line, y) =>
             ((y === 0 ? text : '').padEnd(column) + line).trimEnd(),
           )

@@ -4,12 +4,11 @@
  *
  * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
-import type { Verdict } from '../../src/analysis/verdict.js';
 import { type Block, blocksOf, type Drawn, leadingBlocks, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
-import { leadLines, overviewLines } from './terminal-overview.js';
 import { tableLines } from './terminal-table.js';
 import { type Paint, painter, wrap } from './terminal-text.js';
+import { createTranscript, type Stage, type Transcript } from './transcript.js';
 
 export interface TerminalOptions {
   /** Number of columns, at least 40. */
@@ -17,6 +16,10 @@ export interface TerminalOptions {
   readonly color: boolean;
   /** Whether to print the complete result instead of one screen. */
   readonly verbose?: boolean;
+  /** What has been printed of earlier versions of the result. The text then has only what is new. */
+  readonly transcript?: Transcript;
+  /** The default is `complete`. */
+  readonly stage?: Stage;
   /** Receives the leading blocks from which the text is written. */
   readonly onLeading?: (blocks: readonly Block[]) => void;
 }
@@ -33,19 +36,23 @@ export const printed =
   (data: Data, options: TerminalOptions & Pick<Drawn, 'families'>): string => {
     const page = compose(data, { charts: [], missing: [], families: options.families });
     options.onLeading?.(leadingBlocks(page.blocks));
-    if (options.verbose) return writeTerminal(page, options);
-    const width = Math.max(WIDTH_MIN, options.width);
-    return `${overviewLines(page, { width, paint: painter(options.color) }).join('\n')}\n`;
+    return options.verbose ? writeTerminal(page, options) : textOf(page, options);
   };
 
-/** The first line of the output of a result with a verdict. */
-export function verdictLine(
-  title: string,
-  verdict: Verdict,
-  { width, color, verbose = false }: TerminalOptions,
+/** Without `details`, the text is limited to one screen. */
+function textOf(
+  page: Page,
+  { width, color, transcript = createTranscript(), stage = 'complete' }: TerminalOptions,
+  details?: readonly (readonly string[])[],
 ): string {
-  const writing = { width: Math.max(WIDTH_MIN, width), paint: painter(color), isWhole: verbose };
-  return `${leadLines(title, [{ kind: 'answer', verdict, text: '' }], writing)[0]}\n`;
+  const writing = {
+    width: Math.max(WIDTH_MIN, width),
+    paint: painter(color),
+    isWhole: details !== undefined,
+  };
+  return transcript(page, stage, writing, details)
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 /** Lines of at most `width` columns (except paths and commands), ending in a newline. */
@@ -57,7 +64,7 @@ export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): str
   const leading = leadingBlocks(page.blocks).filter(
     (block) => block.kind !== 'table' || block.isWhole || !hasTables,
   );
-  const sections: string[][] = [leadLines(page.title, leading, { width, paint, isWhole: true })];
+  const sections: string[][] = [];
   const rest = hasReport(page) ? 'the report' : 'result.json';
   let heading = '';
   let section: Block['section'];
@@ -72,12 +79,12 @@ export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): str
       block.section !== section || heading !== '' || OWN_SECTION.has(block.kind) || (isTable && hasTable);
     // A table needs no heading, because its column titles describe it.
     const title = isTable || OWN_SECTION.has(block.kind) ? '' : heading;
-    if (isNew) sections.push(wrap(title, width).map(paint.bold));
+    if (isNew || sections.length === 0) sections.push(wrap(title, width).map(paint.bold));
     sections.at(-1)!.push(...lines);
     hasTable = isTable || OWN_SECTION.has(block.kind) || (hasTable && !isNew);
     [heading, section] = ['', block.section];
   }
-  return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+  return textOf({ ...page, blocks: leading }, options, sections);
 }
 
 /** Options for writing blocks. `rest` tells the reader where to find omitted content. */

@@ -94,8 +94,14 @@ export interface Collector {
    * @param runner executes the reruns; by default they take place in this thread
    * @param requested the number of runs that were planned, if the experiment was stopped before they were done
    * @param inputs the effects of input uncertainty, which the intervals then include
+   * @param onFailure receives a failure before its cause is tested
    */
-  concludeWithCause(runner?: Runner, requested?: number, inputs?: Inputs): Promise<Experiment>;
+  concludeWithCause(
+    runner?: Runner,
+    requested?: number,
+    inputs?: Inputs,
+    onFailure?: (failed: Experiment) => void,
+  ): Promise<Experiment>;
 }
 
 type Inputs = Parameters<Aggregate['result']>[0];
@@ -125,16 +131,16 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   const explain = createCauseFinder();
   const uncontrolled = new Set<string>();
   let sqlErrors: string[] = [];
+  const resultOf = (inputs?: Inputs): Result => ({
+    ...decided(aggregate.result(inputs), decision),
+    ...(options.settings?.length ? { settings: options.settings } : {}),
+    ...(uncontrolled.size > 0 && { uncontrolled: [...uncontrolled].sort() }),
+    ...(sqlErrors.length > 0 && { sqlErrors }),
+  });
   /** Aggregates the runs so far, and repeats the run to show. */
   const replay = (requested?: number, inputs?: Inputs): Replayed => {
-    const { settings = [] } = options;
     const { seed, why } = shown.choose(aggregate.runToShow(), Boolean(requested));
-    const all = {
-      ...decided(aggregate.result(inputs), decision),
-      ...(settings.length > 0 && { settings }),
-      ...(uncontrolled.size > 0 && { uncontrolled: [...uncontrolled].sort() }),
-      ...(sqlErrors.length > 0 && { sqlErrors }),
-    };
+    const all = resultOf(inputs);
     const aggregated = requested ? cutShort(all, done, requested) : all;
     if (!requested && aggregated.verdict === 'fail') shown.followSystem();
     return { ...shown.replay(seed), aggregated, why };
@@ -169,12 +175,13 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       shown.keep(outcome);
       aggregate.add(outcome.summary);
     },
-    result: () => decided(aggregate.result(), decision),
+    result: () => withAllExpectations(resultOf(), decision),
     conclude: () => present(replay()),
     async concludeWithCause(
       runner = createLocalRunner(version, { queue, shuffleTies }),
       requested = undefined,
       inputs = undefined,
+      onFailure = undefined,
     ) {
       const progress = runner.progress({ label: `${file}: replaying the reported run`, runs: 1 });
       const replayed = withClockListener(
@@ -185,6 +192,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const { again, summary, aggregated } = replayed;
       const setup = { name: file, scenario, models, modelFiles, seed: again.record.seed, runner };
       if (runner.stopped || replayed.notRepeated) return present(replayed);
+      if (aggregated.verdict === 'fail') onFailure?.(present(replayed));
       const explained = await explain(setup, { ...again, evaluations: summary.evaluations }, aggregated);
       return runner.stopped ? present(replayed) : present(replayed, explained, true);
     },
@@ -361,9 +369,7 @@ function experimentOf(
     causes: result.cause?.faults,
     isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
   });
-  // Runs at other times may check fewer expectations than the file has.
-  const whole =
-    decision && isElsewhere(decision) ? { ...result, expectations: decision.expectations } : result;
+  const whole = withAllExpectations(result, decision);
   return {
     result: whole,
     report: {
@@ -377,6 +383,10 @@ function experimentOf(
     traces: again.traced?.exported,
   };
 }
+
+/** Runs at other times may check fewer expectations than the file has. */
+const withAllExpectations = (result: Result, decision: Decision | undefined): Result =>
+  decision && isElsewhere(decision) ? { ...result, expectations: decision.expectations } : result;
 
 /** If only a trial failed, the scenario's own run is healthy, so the table and the dashboard show the trial. */
 function viewsOf(

@@ -1,6 +1,6 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
 
-import type { Remedy } from '../analysis/results/advice.js';
+import type { Advised, Remedy } from '../analysis/results/advice.js';
 import type { ReportData, Result } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
@@ -41,16 +41,20 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly onRun?: (experiment: Runs['experiment']) => void;
   /** Receives the final verdict, if it is known before the report is prepared. */
   readonly onDecision?: (result: Result) => Promise<void>;
-  /** Receives the report before the search for remedies begins. */
-  readonly onVerdict?: (report: ReportData) => void;
-  /** Receives each remedy of a long search when it is confirmed. The result may have better ones. */
-  readonly onRemedy?: Failing['onRemedy'];
+  /** Receives a failure before reruns test which faults cause it. */
+  readonly onFailure?: (outcome: Concluded) => void;
+  /** Receives the outcome before each study that adds to it. The study waits for the listener. */
+  readonly onStudy?: (outcome: Concluded, study: 'yearly loss' | 'sensitivity' | 'remedies') => unknown;
+  /** Receives the outcome with the remedies so far, whenever one is confirmed. */
+  readonly onRemedy?: (outcome: Concluded) => void;
 }
 
 export type Source = Pick<ScenarioFile, 'file' | 'load' | 'loadAgain' | 'values' | 'copies'>;
 
+export type Concluded = Experiment & { readonly scenario: Scenario };
+
 /** The finished experiment, or `undefined` if it was interrupted too early for any result. */
-export type ScenarioOutcome = (Experiment & { readonly scenario: Scenario }) | undefined;
+export type ScenarioOutcome = Concluded | undefined;
 
 /** Maximum number of times that the duration is increased. Each new duration is estimated from the latest runs. */
 const LONGER_MAX = 4;
@@ -101,31 +105,15 @@ export async function runScenario(
       nominal.length === 0 || isCutShort
         ? undefined
         : ((await inputEffects(point, nominal, runner)) ?? 'incomplete');
-    if (decision && !inputs && shown === ran) await request.onDecision?.(experiment.result());
+    if (decision && !inputs) await request.onDecision?.(shown.experiment.result());
     // A pass is not final before its continuation, which counts as one more run.
     const requested = isCutShort ? seeds : decision ? undefined : done + 1;
-    const concluded = await shown.experiment.concludeWithCause(runner, requested, inputs);
-    let { result, detail } = concluded.report;
-    if (scenario.faults.some(({ every }) => every !== undefined)) {
-      const { lossPerYear } = await import('./explain/yearly.js');
-      const yearly = await lossPerYear({ ...point, scenario: ran.scenario }, result.seeds, runner);
-      result = { ...result, ...(yearly && { yearly }) };
-    }
-    if (request.sensitivity) {
-      const { sensitivityOfRun } = await import('./search/sensitivity/run.js');
-      result = {
-        ...result,
-        sensitivity: await sensitivityOfRun({ source, settings }, concluded.report, runner),
-      };
-      detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
-    }
-    const report = await advise(
-      { ...concluded.report, result, detail },
-      { source, settings, shown: scenario, onRemedy: request.onRemedy },
-      request,
-      runner,
-    );
-    return { ...concluded, result: report.result, report, scenario };
+    const onFailure =
+      request.onFailure && ((failed: Experiment) => request.onFailure!({ ...failed, scenario }));
+    const concluded = await shown.experiment.concludeWithCause(runner, requested, inputs, onFailure);
+    const design = { source, settings, shown: scenario };
+    const measured = { ...point, scenario: ran.scenario };
+    return withStudies({ ...concluded, scenario }, measured, design, request, runner);
   }
   if (runner.stopped) return runShortened(ran.scenario, loaded.models, ran.options, ran.reached);
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
@@ -172,26 +160,65 @@ interface Design extends Failing {
   readonly source: Source;
 }
 
-async function advise(
-  report: ReportData,
+function extended(
+  outcome: Concluded,
+  added: Partial<Result>,
+  report: ReportData = outcome.report,
+): Concluded {
+  const result = { ...report.result, ...added };
+  return { ...outcome, result, report: { ...report, result } };
+}
+
+/** Adds what needs further runs, but cannot change the verdict. `measured` has the times of the measured period. */
+async function withStudies(
+  concluded: Concluded,
+  measured: Point,
   design: Design,
   request: ScenarioRequest,
   runner: Runner,
-): Promise<ReportData> {
-  if (!request.advice || report.result.verdict !== 'fail' || report.result.notRepeated) return report;
+): Promise<Concluded> {
+  let outcome = concluded;
+  if (outcome.scenario.faults.some(({ every }) => every !== undefined)) {
+    await request.onStudy?.(outcome, 'yearly loss');
+    const { lossPerYear } = await import('./explain/yearly.js');
+    const yearly = await lossPerYear(measured, outcome.result.seeds, runner);
+    if (yearly) outcome = extended(outcome, { yearly });
+  }
+  if (request.sensitivity) {
+    await request.onStudy?.(outcome, 'sensitivity');
+    const { sensitivityOfRun } = await import('./search/sensitivity/run.js');
+    const { report } = outcome;
+    const sensitivity = await sensitivityOfRun(design, report, runner);
+    const detail = { ...report.detail, rerun: `${report.detail.rerun} --sensitivity` };
+    outcome = extended(outcome, { sensitivity }, { ...report, detail });
+  }
+  return advise(outcome, design, request, runner);
+}
+
+async function advise(
+  outcome: Concluded,
+  design: Design,
+  request: ScenarioRequest,
+  runner: Runner,
+): Promise<Concluded> {
+  const { report, result, scenario } = outcome;
+  if (!request.advice || result.verdict !== 'fail' || result.notRepeated) return outcome;
   if (runner.stopped) {
     runner.report('interrupted before the search for a cause and a remedy');
-    return report;
+    return outcome;
   }
   const { isRepairable, withAdvice } = await import('./explain/interventions/advise.js');
-  if (!isRepairable(report.result)) return report;
-  request.onVerdict?.(report);
+  if (!isRepairable(result)) return outcome;
+  await request.onStudy?.(outcome, 'remedies');
   const { shortHuntOf } = await import('./hunt/remedies.js');
-  const advised = await withAdvice(report, design, runner, shortHuntOf(design, runner));
+  // With measured inputs, a remedy is not confirmed before their uncertainty has been tested.
+  const onRemedy = measuredInputs(scenario).length === 0 ? request.onRemedy : undefined;
+  const onAdvice = onRemedy && ((soFar: Advised) => onRemedy(extended(outcome, soFar)));
+  const advised = await withAdvice(report, { ...design, onAdvice }, runner, shortHuntOf(design, runner));
   const advice: Remedy[] = [];
   for (const remedy of advised.result.advice ?? [])
     advice.push(remedy.uncertainty ? await withOwnVerdict(remedy, design, request, runner) : remedy);
-  return { ...advised, result: { ...advised.result, advice } };
+  return extended(outcome, { advice }, advised);
 }
 
 /**
@@ -205,7 +232,7 @@ async function withOwnVerdict(
   runner: Runner,
 ): Promise<Remedy> {
   const settings = [...given, ...Object.entries(remedy.set).map(([path, value]) => ({ path, value }))];
-  const { onDecision: _, ...silent } = request;
+  const { onDecision, onFailure, onStudy, ...silent } = request;
   const plain = { ...silent, settings, advice: false, sensitivity: false };
   const ran = runner.stopped
     ? undefined
@@ -346,7 +373,7 @@ function runShortened(
   models: Models,
   options: ExperimentOptions,
   reached: Instant,
-): (Experiment & { readonly scenario: Scenario }) | undefined {
+): ScenarioOutcome {
   if (needsPilots(full) || full.faults.length > 0) return undefined;
   const seconds = Math.ceil((full.warmUp + SHARE * (reached - full.warmUp)) / SECOND);
   if (reached <= full.warmUp || seconds * SECOND > reached) return undefined;

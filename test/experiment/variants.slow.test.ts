@@ -74,14 +74,14 @@ describe('rounds', () => {
         rounds.push([runs, isPart]);
         return runner.executor(runs);
       },
-      progress: () => ({
-        update: (done, _before, _clocks, estimate) => shown.push(`${done}/${estimate?.runs}`),
+      progress: ({ runs = '?' }) => ({
+        update: (done) => shown.push(`${done}/${runs}`),
         end: () => shown.push('end'),
       }),
     };
     await runVariant(pointOf(), { seeds: seedsOf('1', 200), collect: growing }, watched);
     expect(runner.jobs.map(({ seed }) => seed)).toEqual(seedsOf('1', 6));
-    expect(shown).toEqual(['1/1', '2/3', '3/3', '4/6', '5/6', '6/6', 'end']);
+    expect(shown).toEqual(['1/?', '2/?', '3/?', '4/?', '5/?', '6/?', 'end']);
     expect(rounds).toEqual([
       [1, false],
       [2, true],

@@ -10,7 +10,7 @@ import { effectOf, isSafety, type ShortHunt } from '../explain/interventions/adv
 import { type Bench, createBench } from '../explain/interventions/bench.js';
 import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
-import { searchRemedies } from '../explain/interventions/remedies.js';
+import { type Listener, searchRemedies, type Trials } from '../explain/interventions/remedies.js';
 import { type Score, scorerOf } from '../explain/interventions/score.js';
 import { hasRealServer } from '../run/determinism/unrepeatable.js';
 import type { Runner } from '../run/runs.js';
@@ -101,6 +101,7 @@ export async function adviseHunt(
   request: HuntRequest,
   result: Pick<HuntResult, 'failures' | 'seeds'>,
   runner: Runner,
+  listener?: Listener,
 ): Promise<Advised | undefined> {
   const design = { source, settings: request.settings };
   const inTime = runner.within(request.for ?? Infinity);
@@ -131,16 +132,9 @@ export async function adviseHunt(
     ]),
   ];
   const test = testOf(hunter, bench, await casesWith([]), result);
-  const scoreOf = (isMet: boolean): Score => ({
-    isMet,
-    tightness: isMet ? 0 : Infinity,
-    distance: Number(!isMet),
-    isHarmful: false,
-    observation: before,
-  });
-  return searchRemedies(guarantees, clues, {
+  const trials: Trials = {
     isOfProperty: true,
-    base: scoreOf(false),
+    base: scoreOf(false, before),
     accepts: (changes) => bench.load(changes) !== undefined,
     async score(all) {
       const scores = [];
@@ -149,7 +143,10 @@ export async function adviseHunt(
         const hunted = cases && (await runSeries(hunter, withSeeds(cases, known), 1));
         variants += 1;
         scores.push(
-          scoreOf(!runner.stopped && hunted?.failed.length === 0 && 2 * hunted.checked >= hunted.runs),
+          scoreOf(
+            !runner.stopped && hunted?.failed.length === 0 && 2 * hunted.checked >= hunted.runs,
+            before,
+          ),
         );
       }
       return scores;
@@ -173,8 +170,17 @@ export async function adviseHunt(
     runs: () => hunter.runs + bench.runs,
     spent: () => variants / VARIANTS_MAX,
     isStopped: () => runner.stopped || !inTime(),
-  });
+  };
+  return searchRemedies(guarantees, clues, trials, listener);
 }
+
+const scoreOf = (isMet: boolean, observation: Score['observation']): Score => ({
+  isMet,
+  tightness: isMet ? 0 : Infinity,
+  distance: Number(!isMet),
+  isHarmful: false,
+  observation,
+});
 
 /** Tests changes against the rarest failure of a hunt with these cases. */
 function testOf(

@@ -116,8 +116,8 @@ export async function runHunt(
   for await (const { outcome } of all || !hasFailed ? outcomes : []) {
     const isEnough = search.take(outcome);
     const last = search.found.at(-1);
-    if (hasPrograms(scenario) && last?.outcome === outcome) announce(file, last, request, runner);
     if (isEnough) break;
+    if (hasPrograms(scenario) && last?.outcome === outcome) announce(file, last, request, runner);
     save(search, false);
   }
   save(search, true);
@@ -171,14 +171,18 @@ async function* outcomesOf(
   yield* runAll('case', { ...rest, announcesTime: isSlow }, runner);
 }
 
-/** Shrinking a case with programs takes long enough for the user or a CI server to end the command before its result. */
+/** A hunt of programs that goes on after a failure takes long enough for the user or a CI server to end it before its result. */
 function announce(file: string, found: Found, request: HuntRequest, runner: Runner): void {
   const { seed } = found.outcome;
-  const { for: _, all: __, require: ___, ...ofCases } = request;
-  const replay = `${rerunOf(file, seed, 1, ofCases, undefined, runner.options)} --no-shrink`;
   runner.report(
-    `${file}: seed ${seed} fails ${withShortArguments(found.signature)}. To repeat it: ${replay}`,
+    `${file}: seed ${seed} fails ${withShortArguments(found.signature)}. To repeat it: ${caseCommand(file, seed, request, runner.options)}`,
   );
+}
+
+/** The command that repeats the case of one seed of a hunt. */
+export function caseCommand(file: string, seed: string, request: HuntRequest, options: RunOptions): string {
+  const { for: _, all: __, require: ___, ...ofCases } = request;
+  return `${rerunOf(file, seed, 1, ofCases, undefined, options)} --no-shrink`;
 }
 
 /** The input for generating scenarios: the file's `hunt` mapping, overridden by the command's options. */

@@ -72,19 +72,12 @@ export interface Runner {
   pause?(): Promise<void>;
 }
 
-export interface WorkEstimate {
-  readonly runs: number;
-  /** The share of the total simulated time that is done. Runs may differ in length. */
-  readonly share: number;
-}
-
 export interface Progress {
   /**
    * @param before text before the number of runs, such as `2 of 9 points, `
    * @param clocks the simulated times of the long runs in progress
-   * @param estimate the current estimate of the work, if the number of runs is not known in advance
    */
-  update(done: number, before?: string, clocks?: readonly RunClock[], estimate?: WorkEstimate): void;
+  update(done: number, before?: string, clocks?: readonly RunClock[]): void;
   end(): void;
 }
 
@@ -136,7 +129,8 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   const executor = await runner.executor(work.runs, isPart);
   // Without concurrency, do not start the next run early, because the caller may not need it.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
-  const progress = ofWhole ?? runner.progress(work);
+  // The runs of one step say nothing about the work that remains after it.
+  const progress = ofWhole ?? runner.progress(isPart ? { ...work, runs: undefined } : work);
   const inTime = runner.within(work.limitMs ?? Infinity);
   const isOver = () => runner.stopped || !inTime();
   const source = jobs[Symbol.iterator]();

@@ -65,7 +65,8 @@ export async function* runVariants<V extends Point, C extends Collector>(
   const wantedOf = (variant: V) => Math.min(collectorOf(variant).wanted ?? Infinity, seeds.length);
   const isGrowing = collectorOf(warm[0]!).wanted !== undefined;
   const line =
-    work.progress ?? runner.progress({ label, runs: isGrowing ? undefined : open.size * seeds.length });
+    work.progress ??
+    runner.progress({ label, runs: isGrowing || work.isPart ? undefined : open.size * seeds.length });
   try {
     for (let done = 0; open.size > 0 && !runner.stopped; ) {
       const round = [...open].slice(0, isGrowing ? GROWING_MAX : Infinity).map(([point, { runs }]) => ({
@@ -81,7 +82,7 @@ export async function* runVariants<V extends Point, C extends Collector>(
         jobs: jobsOf(isInterleaved ? interleaved(round, seeds) : round, open),
         // After the first round, the cost of a run is known.
         isPart: work.isPart || done > 0,
-        progress: progressOfRound(line, done, isGrowing && !work.progress ? total : undefined),
+        progress: progressOfRound(line, done),
         memo: memoFor(total, runner),
       };
       const earlier = done;
@@ -184,21 +185,11 @@ function interleaved<V>(round: readonly Batch<V>[], seeds: readonly string[]): r
   return seeds.flatMap((_, i) => round.map((batch) => ({ ...batch, seeds: batch.seeds.slice(i, i + 1) })));
 }
 
-/** Continues the line of the earlier rounds. `runs` is the estimated total, if the line has no total of its own. */
-function progressOfRound(line: Progress, earlier: number, runs: number | undefined): Progress {
-  return {
-    update(done, before, clocks = []) {
-      const worked = earlier + done + sumOf(clocks, ({ now, duration }) => now / duration);
-      line.update(
-        earlier + done,
-        before,
-        clocks,
-        runs === undefined ? undefined : { runs, share: worked / runs },
-      );
-    },
-    end() {},
-  };
-}
+/** Continues the line of the earlier rounds. */
+const progressOfRound = (line: Progress, earlier: number): Progress => ({
+  update: (done, before, clocks) => line.update(earlier + done, before, clocks),
+  end() {},
+});
 
 /**
  * Detects the warm-up of each point's scenario with pilot runs. A point is returned unchanged if its warm-up is already

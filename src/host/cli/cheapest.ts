@@ -14,7 +14,8 @@ import { amountKindAt, readAmount } from '../../scenario/swept-amount.js';
 import { tryFolder } from '../files/read-write.js';
 import { version } from '../files/version.js';
 import { EXIT, UsageError } from './exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from './results.js';
+import { createOutput } from './output.js';
+import { hashOf, homeOf, type OutputOptions, originOf, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from './runner.js';
 import { formatInOption } from './settings.js';
 import { readVaried } from './sizing.js';
@@ -55,10 +56,11 @@ export async function sizeSeveral(
     loaded,
     `The search varies ${axes.map(({ parameter }) => parameter.label).join(', ')}`,
   );
-  await keepAndPrint(
+  await createOutput(options).finish({
     result,
-    { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
-    () =>
+    place: { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
+    text: cheapestSummary,
+    contents: () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
         of.renderCheapest(result, {
           ...options,
@@ -66,9 +68,7 @@ export async function sizeSeveral(
           origin: originOf([source], search.request.set),
         }),
       ),
-    cheapestSummary,
-    options,
-  );
+  });
   if (result.interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.answer !== null) return EXIT.pass;
   return result.designs.some(({ verdict }) => verdict === 'inconclusive') ? EXIT.inconclusive : EXIT.fail;

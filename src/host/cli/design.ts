@@ -1,27 +1,27 @@
 /** `foretell report` with a scenario file: runs it, finds its limit, simulates its failure modes, and writes the document. */
 
-import { join } from 'node:path';
-import { designSummary } from '../../../reports/pages/design.js';
+import { designSummary, designSummarySoFar } from '../../../reports/pages/design.js';
 import type { DesignResult } from '../../analysis/results/design.js';
 import type { SeedOptions } from '../../experiment/evaluate/until-ci.js';
 import { loadOf } from '../../experiment/run/load.js';
 import type { Runner } from '../../experiment/run/runs.js';
 import { flagsText } from '../../experiment/run/seeds.js';
-import { runScenario } from '../../experiment/run-scenario.js';
+import { type Concluded, runScenario } from '../../experiment/run-scenario.js';
 import { objectivesOf } from '../../experiment/search/failure-modes/list.js';
 import { runFailureModes } from '../../experiment/search/failure-modes/run.js';
+import type { Limited } from '../../experiment/search/limit/run.js';
 import { quoted } from '../../kernel/text.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
-import type { ScenarioFile } from '../../scenario/source.js';
-import { tryFolder, writeFile } from '../files/read-write.js';
+import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
+import { tryFolder } from '../files/read-write.js';
 import { openScenario } from '../files/scenario-file.js';
 import { planLimit } from './commands/limit.js';
 import { EXIT } from './exit.js';
-import { published } from './published.js';
-import { type OutputOptions, print, withReport } from './results.js';
+import { createOutput, type Version } from './output.js';
+import { type OutputOptions, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { settingsOf } from './settings.js';
 import { LIMIT_DEFAULTS } from './shared-options.js';
@@ -40,34 +40,72 @@ const TAIL = { events: 1_000_000, runsMin: 4, runsMax: 50 };
 const runsForTail = (events: number): number =>
   Math.max(TAIL.runsMin, Math.min(TAIL.runsMax, Math.floor(TAIL.events / events)));
 
+type Parts = Pick<DesignResult, 'limit' | 'failureModes' | 'missing'>;
+type Capacity = Omit<Parts, 'failureModes'>;
+
+const NO_MODES = { failureModes: [], missing: ['the failure modes'] };
+
 /** Returns the exit code, which says only whether the document is complete. */
 export async function reportDesign(file: string, options: DesignOptions): Promise<number> {
-  const { out, seed, runs, set = [] } = options;
+  const { out } = options;
   const source = openScenario(file);
-  const settings = settingsOf(set);
+  const settings = settingsOf(options.set);
   const loaded = await source.load(settings);
   tryFolder(out);
-  const found = await withRunner(options, async (runner) => {
+  const output = createOutput(options);
+  const versionOf = (ran: Concluded, parts: Parts): Version<DesignResult> => {
+    const result = designOf(source, loaded, ran.result, parts, options);
+    const assumptions = assumptionsOf({ ...loaded, scenario: ran.scenario });
+    const contents = () =>
+      withReport(new Map(), { out, report: true }, ({ renderDesign }) =>
+        renderDesign(result, ran.report, { ...options, assumptions }),
+      );
+    return { result, place: { home: out }, text: designSummarySoFar, contents };
+  };
+  const unknown = { missing: loadOf(loaded.scenario) ? ['the capacity'] : [] };
+  const partsOf = (capacity: Capacity, modes: Omit<Parts, 'limit'> = NO_MODES): Parts => ({
+    ...capacity,
+    ...modes,
+    missing: [...capacity.missing, ...modes.missing],
+  });
+  const last = await withRunner(options, async (runner) => {
+    const show = (soFar: Concluded) => output.show(versionOf(soFar, partsOf(unknown)));
     const ran = await runScenario(
       source,
       loaded,
-      { ...options, settings, follow: 'system', runsMin: runsForTail },
+      { ...options, settings, follow: 'system', runsMin: runsForTail, onFailure: show, onStudy: show },
       runner,
     );
     if (ran === undefined) return undefined;
-    const capacity = loadOf(loaded.scenario) ? await capacityOf(source, options, runner) : { missing: [] };
-    const modes = await runFailureModes({ ...options, source, settings }, runner);
-    return { ran, ...capacity, ...modes, missing: [...capacity.missing, ...modes.missing] };
+    if (!runner.stopped) await output.write(versionOf(ran, partsOf(unknown)));
+    const onCapacity = (soFar: Capacity) => output.show(versionOf(ran, partsOf(soFar)));
+    const capacity =
+      (loadOf(loaded.scenario) && (await capacityOf(source, options, runner, onCapacity))) ?? unknown;
+    onCapacity(capacity);
+    const modes = await runFailureModes({ ...options, source, settings }, runner, (soFar) =>
+      output.show(versionOf(ran, partsOf(capacity, soFar))),
+    );
+    return versionOf(ran, partsOf(capacity, modes));
   });
-  if (found === undefined) return exitUnlessInterrupted('inconclusive');
-  const { ran, ...parts } = found;
-  const { scenario, question, version, seeds } = ran.result;
+  if (last !== undefined) await output.finish({ ...last, text: designSummary });
+  return last?.result.missing.length === 0 ? EXIT.pass : exitUnlessInterrupted('inconclusive');
+}
+
+function designOf(
+  source: ScenarioFile,
+  loaded: LoadedScenario,
+  run: DesignResult['run'],
+  parts: Parts,
+  options: DesignOptions,
+): DesignResult {
+  const { seed, runs, set = [] } = options;
+  const { scenario, question, version, seeds } = run;
   const texts = new Set([
     ...loaded.scenario.expect.map(({ text }) => text),
     ...objectivesOf(loaded.scenario),
   ]);
   const { expect } = source.loadAgain([
-    ...settings,
+    ...settingsOf(set),
     { path: 'expect', value: JSON.stringify([...texts]) },
   ]).scenario;
   const flags = [
@@ -75,34 +113,18 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     runs && ` --runs ${runs}`,
     flagsText({ ...options, settings: set }),
   ];
-  const result: DesignResult = {
+  return {
     kind: 'design',
     scenario: options.title ?? scenario,
     question,
     version,
     seeds,
     objectives: expect.map(objectiveOf),
-    run: ran.result,
+    run,
     ...parts,
-    rerun: `foretell report ${quoted(file)}${flags.join('')}`,
-    files: {
-      report: join(out, 'report.html'),
-      markdown: join(out, 'report.md'),
-      result: join(out, 'result.json'),
-    },
+    rerun: `foretell report ${quoted(source.file)}${flags.join('')}`,
+    files: {},
   };
-  writeFile(result.files.result!, `${JSON.stringify(published(result), null, 1)}\n`);
-  const assumptions = assumptionsOf({ ...loaded, scenario: ran.scenario });
-  const contents = await withReport(new Map(), { out, report: true }, ({ renderDesign }) =>
-    renderDesign(result, ran.report, { ...options, assumptions }),
-  );
-  for (const [path, content] of contents) writeFile(join(out, path), content);
-  print(
-    result,
-    (each, terminal) => designSummary(each, { ...terminal, verbose: options.verbose === true }),
-    options.json,
-  );
-  return result.missing.length === 0 ? EXIT.pass : exitUnlessInterrupted('inconclusive');
 }
 
 function objectiveOf(expectation: Expectation): DesignResult['objectives'][number] {
@@ -119,10 +141,15 @@ async function capacityOf(
   source: ScenarioFile,
   options: DesignOptions,
   runner: Runner,
-): Promise<Pick<DesignResult, 'limit' | 'missing'>> {
+  onAddition: (soFar: Capacity) => void,
+): Promise<Capacity | undefined> {
   const { search } = await planLimit(source, { ...options, ...LIMIT_DEFAULTS });
   const found = runner.stopped ? undefined : await search(runner);
-  if (found === undefined) return { missing: ['the capacity'] };
-  const limit = { ...found.result, curve: await found.measureCurve(runner) };
-  return { limit, missing: runner.stopped ? ['the capacity curve'] : [] };
+  if (found === undefined) return undefined;
+  const missing = ['the capacity curve'];
+  const show = ({ result }: Limited) => onAddition({ limit: result, missing });
+  show(found);
+  const { result } = await found.explain(found.result, show);
+  const limit = { ...result, curve: await found.measureCurve(runner) };
+  return { limit, missing: runner.stopped ? missing : [] };
 }

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
-import type { Runner, WorkEstimate } from '../../experiment/run/runs.js';
+import type { Runner } from '../../experiment/run/runs.js';
 import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
 import { formatDuration, formatRatio } from '../../kernel/format.js';
 import { isConfined } from '../files/confinement.js';
@@ -26,10 +26,18 @@ const EVERY_MS = 100;
 const LOG_EVERY_MS = 10_000;
 const SEND_EVERY_MS = 1000;
 const SHOW_AFTER_MS = 300;
-export const WIPE = '\r\u001b[K';
+const WIPE = '\r\u001b[K';
 
 /** A label begins with the path of a file, and may go on with a rate such as `40/s`. */
 const withoutFolder = (label: string): string => label.replace(/^.*?(?=: |$)/, (path) => basename(path));
+
+let isLineShown = false;
+
+/** Erases the progress line of a terminal, so that other output can take its place. */
+export function eraseProgress(): void {
+  if (isLineShown) process.stderr.write(WIPE);
+  isLineShown = false;
+}
 
 /** Creates the progress line of a command. It prints nothing if the command ends quickly. */
 export function progressLine({ logProgress = false }: ProgressOptions): ProgressLine {
@@ -45,33 +53,27 @@ export function progressLine({ logProgress = false }: ProgressOptions): Progress
       const line = `${withoutFolder(path)}: ${text()}`;
       // Truncate the line to the terminal's width, because a wrapped line cannot be erased.
       stderr.write(logProgress ? `${line}\n` : `${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
+      isLineShown = !logProgress;
     },
-    end: () => void (logProgress || stderr.write(WIPE)),
+    end: eraseProgress,
   };
 }
 
 /**
  * Formats the progress line, for example `120 of 500 runs, 2 workers, 40.0/s, 10 s left`, or, if runs are long,
- * `0 of 5 runs, 1,200 of 4,000 s simulated, 3 min left`.
+ * `0 of 5 runs, 1,200 of 4,000 s simulated, 3 min left`. It has no time unless the number of runs or a time limit is known.
  *
  * @param clocks the simulated times of the runs in progress, oldest first
  */
 export function progressText(
-  {
-    estimate,
-    runs = estimate?.runs,
-    atMost = false,
-    isEarly = false,
-    limitMs = Infinity,
-  }: Shown & { readonly estimate?: WorkEstimate | undefined; readonly isEarly?: boolean },
+  { runs, atMost = false, isEarly = false, limitMs = Infinity }: Shown & { readonly isEarly?: boolean },
   done: number,
   ms: number,
   workers?: number,
   clocks: readonly RunClock[] = [],
 ): string {
-  const most = atMost ? 'at most ' : estimate === undefined ? '' : 'about ';
-  const worked = workedOf(done, clocks);
-  const wholeMs = estimate === undefined ? ((runs ?? Infinity) * ms) / worked : ms / estimate.share;
+  const most = atMost || runs === undefined ? 'at most ' : '';
+  const wholeMs = ((runs ?? Infinity) * ms) / workedOf(done, clocks);
   const leftMs = isEarly ? Infinity : Math.max(0, Math.min(wholeMs, limitMs) - ms);
   const [clock] = clocks;
   return [

@@ -1,15 +1,12 @@
-/** Writes the files of a result to a folder in `out/<scenario>/`. */
+/** The files of a result, and their folder in `out/<scenario>/`. */
 
 import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
 import type { ScenarioVersion } from '../../../reports/pages/document.js';
 import type { Report, ReportOptions } from '../../../reports/pages/index.js';
-import type { Block } from '../../../reports/pages/page.js';
-import type { TerminalOptions } from '../../../reports/pages/terminal.js';
 import { writeEdnHistory } from '../../analysis/history/edn.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
-import type { Advised } from '../../analysis/results/advice.js';
 import type { Experiment } from '../../experiment/experiment.js';
 import { eventsCsv, seriesCsv } from '../../experiment/explain/series-csv.js';
 import { settingText } from '../../experiment/search/sweep.js';
@@ -19,12 +16,8 @@ import { datasetsIn } from '../../scenario/family.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
-import { isConfined } from '../files/confinement.js';
-import { pasteable } from '../files/pasteable.js';
-import { type Content, pointTo, writeFile } from '../files/read-write.js';
-import { send } from '../mcp/messages.js';
-import { published } from './published.js';
-import { markVerdictFinal, type RunnerOptions, wasCutShort } from './runner.js';
+import type { Content } from '../files/read-write.js';
+import type { RunnerOptions } from './runner.js';
 import { settingsOf } from './settings.js';
 
 /** Contents of files, by path in the folder. */
@@ -48,6 +41,9 @@ const named = (contents: Contents): readonly (readonly [key: string, path: strin
   ['minimal', 'minimal.yaml'],
 ];
 
+/** The entries of a result's `files` field, with paths in its folder. */
+export const namedFiles = (contents: Contents) => named(contents).filter(([, path]) => contents.has(path));
+
 /** The folder for a scenario's results: `out/raft` for `scenarios/raft.yaml`. */
 export const homeOf = (out: string, file: string): string => join(out, scenarioNameOf(file));
 
@@ -66,86 +62,9 @@ export interface OutputOptions {
 export interface Place {
   /** Folder for all results of this scenario. */
   readonly home: string;
-  /** Name of this result's folder. */
-  readonly name: string;
+  /** Name of this result's folder. Without one, the files are written to `home` itself. */
+  readonly name?: string;
 }
-
-type Result = { readonly files: Readonly<Record<string, string>> };
-
-/**
- * Writes a result, and prints it even if writing failed, for example because the disk is full. Throws the error
- * afterwards.
- */
-export async function keepAndPrint<R extends Result>(
-  result: R,
-  { home, name }: Place,
-  contents: () => Promise<Contents>,
-  text: Text<R>,
-  { json = false, verbose = false }: Pick<OutputOptions, 'json' | 'verbose'>,
-): Promise<R> {
-  let written = result;
-  let problem: unknown;
-  try {
-    written = writeResults(home, name, await contents(), result);
-  } catch (error) {
-    problem = error;
-  }
-  print(written, (each, terminal) => text(each, { ...terminal, verbose }), json);
-  if (problem !== undefined) throw problem;
-  return written;
-}
-
-type Text<R> = (result: R, options: TerminalOptions) => string;
-
-/** Prints a result to stdout, as JSON or text, or sends its leading blocks to the MCP server that started the command. */
-export function print<R extends object>(result: R, text: Text<R>, json = false): void {
-  if (isConfined()) {
-    let blocks: readonly Block[] = [];
-    const summary = text(result, { width: 80, color: false, onLeading: (all) => (blocks = all) });
-    const { advice, diagnosis }: Partial<Advised> = result;
-    const advised = advice && diagnosis && { advice, diagnosis };
-    send({ answer: { summary, blocks, advised, cutShort: wasCutShort() } });
-    return;
-  }
-  process.stdout.write(
-    json ? `${JSON.stringify(published(result))}\n` : pasteable(text(result, terminalOptions())),
-  );
-}
-
-/** The first paragraph of the output holds the answer. Its lines are printed as soon as they are known. */
-export function inParts<R>(
-  text: Text<R>,
-  { json, verbose = false }: Pick<OutputOptions, 'json' | 'verbose'>,
-) {
-  const headOf = (whole: string) => whole.slice(0, whole.indexOf('\n\n') + 1);
-  const written = new Set<string>();
-  const unwritten = (head: string) => head.split(/(?<=\n)/).filter((line) => !written.has(line));
-  const printLines = (compose: (options: TerminalOptions) => string): void => {
-    if (json || isConfined()) return;
-    const lines = unwritten(compose({ ...terminalOptions(), verbose }));
-    for (const line of lines) written.add(line);
-    process.stdout.write(pasteable(lines.join('')));
-  };
-  const printAnswer = (result: R): void => printLines((options) => headOf(text(result, options)));
-  return {
-    printLines,
-    printAnswer,
-    /** Like `printAnswer`, when only remedies or curves remain. */
-    printHead(result: R): void {
-      markVerdictFinal();
-      printAnswer(result);
-    },
-    rest(result: R, options: TerminalOptions): string {
-      const whole = text(result, options);
-      return unwritten(headOf(whole)).join('') + whole.slice(headOf(whole).length);
-    },
-  };
-}
-
-export const terminalOptions = (): TerminalOptions => ({
-  width: 80,
-  color: process.stdout.isTTY === true && process.env.NO_COLOR === undefined,
-});
 
 /** Adds the report's files, if requested. */
 export async function withReport(
@@ -163,23 +82,6 @@ export async function withReport(
   // Optimising Vega takes about as much CPU time as drawing the charts.
   const { files } = await unoptimised(draw);
   return new Map([...contents, ...files]);
-}
-
-/**
- * Writes all files and the result, and points `latest` to the folder. Returns the result with the paths of its files.
- */
-function writeResults<R extends Result>(home: string, name: string, contents: Contents, result: R): R {
-  const folder = join(home, name);
-  const files = Object.fromEntries(
-    [...named(contents).filter(([, path]) => contents.has(path)), ['result', 'result.json'] as const].map(
-      ([what, path]) => [what, relative('', join(folder, path))],
-    ),
-  );
-  const complete: R = { ...result, files };
-  for (const [path, content] of contents) writeFile(join(folder, path), content);
-  writeFile(join(folder, 'result.json'), `${JSON.stringify(published(complete), null, 1)}\n`);
-  pointTo(join(home, 'latest'), name);
-  return complete;
 }
 
 /**

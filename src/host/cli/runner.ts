@@ -17,12 +17,12 @@ import { EXIT, exitOf } from './exit.js';
 import {
   createSpeedometer,
   createTimeNotice,
+  eraseProgress,
   longRunNotice,
   type ProgressLine,
   type ProgressOptions,
   progressLine,
   progressText,
-  WIPE,
   workedOf,
 } from './progress.js';
 
@@ -37,8 +37,10 @@ export interface RunnerOptions extends RunOptions, ProgressOptions {
   readonly for?: number | undefined;
 }
 
-const printLine = (line: string): void =>
-  void process.stderr.write(`${process.stderr.isTTY ? WIPE : ''}${line}\n`);
+function printLine(line: string): void {
+  eraseProgress();
+  process.stderr.write(`${line}\n`);
+}
 
 const DUPLICATE_SIGNAL_MS = 200;
 
@@ -162,7 +164,7 @@ function progressOn(
     const timeOfRun = createSpeedometer();
     const timeNotice = createTimeNotice(work);
     return {
-      update(done, before = '', clocks = [], estimate) {
+      update(done, before = '', clocks = []) {
         const ms = performance.now() - began;
         const [clock] = clocks;
         const worked = workedOf(done, clocks);
@@ -173,7 +175,6 @@ function progressOn(
         const shown = {
           ...limited,
           limitMs: limited.limitMs - ms + steadyMs,
-          estimate,
           isEarly: clock !== undefined && !runMs,
         };
         if (notice !== undefined) printLine(`${work.label}: ${notice}`);

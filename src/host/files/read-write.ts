@@ -5,6 +5,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   type Stats,
   statSync,
@@ -54,6 +55,21 @@ export function writeFile(path: string, content: Content): void {
     if (typeof content === 'string' || content instanceof Uint8Array) writeFileSync(path, content);
     else writeParts(path, content);
   } catch (error) {
+    throw new UsageError(`${path}: cannot be written: ${reason(error)}`);
+  }
+}
+
+/** Like {@link writeFile}, but neither a reader nor the end of the process finds the file half written. */
+export function replaceFile(path: string, text: string): void {
+  const draft = `${path}.${process.pid}`;
+  checkWritable(path);
+  try {
+    makeFolder(dirname(path));
+    rmSync(draft, { force: true });
+    writeFileSync(draft, text, { flag: 'wx' });
+    renameSync(draft, path);
+  } catch (error) {
+    if (existsSync(draft)) rmSync(draft);
     throw new UsageError(`${path}: cannot be written: ${reason(error)}`);
   }
 }

@@ -67,10 +67,10 @@ async function searched({ open, settings }: Case) {
       return executor.run(...job);
     },
   });
-  const onVerdict = () => {
-    isSearching = true;
+  const onStudy = (_: unknown, study: string) => {
+    isSearching = study === 'remedies';
   };
-  const { result } = await advised(open(), settings, { onVerdict }, runner);
+  const { result } = await advised(open(), settings, { onStudy }, runner);
   return { result, runs };
 }
 

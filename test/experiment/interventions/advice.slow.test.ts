@@ -173,11 +173,11 @@ test('if nothing passes, the best change is reported and no cause is named', asy
 test('the verdict is announced before the search, and survives its interruption', async () => {
   const runner = runnerOf();
   const announced: unknown[] = [];
-  const onVerdict = ({ result }: ReportData) => {
+  const onStudy = ({ result }: Pick<ReportData, 'result'>) => {
     announced.push([result.verdict, result.advice]);
     runner.stopped = true;
   };
-  const { result } = await advised(SHORT_TIMEOUT, {}, { onVerdict }, runner);
+  const { result } = await advised(SHORT_TIMEOUT, {}, { onStudy }, runner);
   expect(announced).toEqual([['fail', undefined]]);
   expect([result.verdict, result.advice, result.diagnosis!.complete]).toEqual(['fail', [], false]);
 });

@@ -21,7 +21,8 @@ describe('limit', () => {
       advice: true,
     };
     const search = { source: sourceOfText(LISTENERS), fixed: [], axis: undefined, request };
-    const { result } = (await runLimit(search, runnerOf()))!;
+    const limit = (await runLimit(search, runnerOf()))!;
+    const { result } = await limit.explain(limit.result);
     expect(result.answer?.number).toBeGreaterThan(0.97 * 300);
     expect(result.answer?.number).toBeLessThanOrEqual(300);
     expect(limitFinding(result)).toContain('users sessions');

@@ -84,20 +84,17 @@ test('the default range ends at the largest valid value', async () => {
   expect(() => variedOf(source, 'nodes.api.count=1..1024', [])).toThrow(/at most 1000/);
 });
 
-test('the progress weighs runs by their length', async () => {
+test('the progress of a search counts its runs, and claims no total', async () => {
   const source = openScenario(write(TEXT));
   const point = { ...(await source.load([{ path: 'duration', value: '2s' }])), name: 'a' };
-  const longer = { ...point, scenario: { ...point.scenario, duration: 4 * point.scenario.duration } };
-  const shares: number[] = [];
-  const update: Progress['update'] = (_done, _text, _clocks, estimate) => void shares.push(estimate!.share);
-  const { run } = createValueRuns('a', point, String, {
-    ...runnerOf(),
-    progress: () => ({ update, end() {} }),
-  });
-  await run(point.scenario, ['1', '2'], { number: 1, tried: 0, left: 0 }, () => ({ add() {} }));
-  shares.length = 0;
-  await run(longer.scenario, ['1', '2'], { number: 1, tried: 0, left: 0 }, () => ({ add() {} }));
-  // After 2 + 2 + 8 of 20 seconds. Counting runs would give 0.75.
-  expect(shares).toContain(0.6);
-  expect(shares.at(-1)).toBe(1);
+  const totals: unknown[] = [];
+  const counts: number[] = [];
+  const progress = ({ runs }: { readonly runs: number | undefined }): Progress => {
+    totals.push(runs);
+    return { update: (done) => void counts.push(done), end() {} };
+  };
+  const { run } = createValueRuns('a', point, String, { ...runnerOf(), progress });
+  await run(point.scenario, ['1', '2'], { number: 1, tried: 0 }, () => ({ add() {} }));
+  await run(point.scenario, ['3'], { number: 2, tried: 1 }, () => ({ add() {} }));
+  expect([totals, counts.at(-1)]).toEqual([[undefined], 3]);
 });

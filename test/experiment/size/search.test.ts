@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { contradiction, valuesLeft } from '../../../src/experiment/search/size/bracket.js';
+import { contradiction } from '../../../src/experiment/search/size/bracket.js';
 import {
   bestSoFar,
   type Found,
@@ -242,12 +242,11 @@ describe('with a predicted saturation', () => {
   });
 });
 
-test('an unfinished search has a best answer, a bracket and an estimate of the values left', () => {
+test('an unfinished search has a best answer and a bracket', () => {
   const tried = (evaluate: (value: number) => SizeVerdict) =>
     [1, 32, 8, 16].map((number) => ({ number, verdict: evaluate(number) }));
   const found = bestSoFar(tried(from(11)), undefined, 'largest');
   expect(found).toEqual({ goal: 'smallest', answer: 16, nextCheaper: 8 });
-  expect(valuesLeft(found, whole(1, 32))).toBe(3);
   expect(bestSoFar(tried(upTo(11)), undefined, 'smallest')).toEqual({
     goal: 'largest',
     answer: 8,

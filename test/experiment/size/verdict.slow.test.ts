@@ -161,7 +161,8 @@ describe('a file without times', () => {
 
   test('has a limit, and trials for a collapse whose times are fixed', async () => {
     const search = await searchOf(UNTIMED, 'nodes.api.count=1..2');
-    const { result, replays } = (await runLimit(search, runnerOf()))!;
+    const limit = (await runLimit(search, runnerOf()))!;
+    const { result, replays } = await limit.explain(limit.result);
     expect(result.answer).toMatchObject({ number: 2, period: { isChosen: true } });
     expect(new Set([...replays.values()].map(({ timing }) => timing!.open.length))).toEqual(new Set([0]));
   });

@@ -48,7 +48,8 @@ test('size fails five consumers, because the one with two partitions has a load 
 });
 
 test('limit says that it was stopped after it had found the answer', async () => {
-  const { result } = (await runLimit(...(await searchOf('constant(2/s)', 'recovery from a trigger'))))!;
+  const limit = (await runLimit(...(await searchOf('constant(2/s)', 'recovery from a trigger'))))!;
+  const { result } = await limit.explain(limit.result);
   expect(result.answer).not.toBeNull();
   expect(result.notes?.join()).toContain('stopped the tests for a collapse');
   expect(result.notes?.join()).not.toContain('is inconclusive');

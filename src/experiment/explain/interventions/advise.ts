@@ -1,7 +1,6 @@
 /** Explains a failed experiment, and finds the changes that make it pass. */
 
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
-import type { Remedy } from '../../../analysis/results/advice.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
 import { isCost } from '../../../analysis/results/subject.js';
@@ -24,7 +23,7 @@ import { candidatesOf } from './candidates.js';
 import { remedyAtEnd } from './measured-inputs.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
-import { type Confirmation, type Effect, searchRemedies, type Trials } from './remedies.js';
+import { type Confirmation, type Effect, type Listener, searchRemedies, type Trials } from './remedies.js';
 import { failsMore, losesTooMany, scorerOf, usedBy } from './score.js';
 import { GAIN_MIN, type Screen } from './search.js';
 
@@ -44,7 +43,7 @@ interface SafetyChecks {
 
 /** The budget counts simulated work, so that it is the same on every machine. */
 const SEARCH_BUDGET = { events: 20_000_000, runsMin: 28, runsMax: 120 };
-/** With runs of this many events, a search takes long enough to report its remedies one by one. */
+/** With runs of this many events, a search takes long enough to confirm its first pass before it looks for better ones. */
 const LONG_SEARCH_EVENTS = 300_000;
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
 const SCREEN_SEEDS_MAX = 8;
@@ -63,7 +62,7 @@ export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'rea
 export interface Failing extends Editable {
   /** The scenario of the runs that the report shows. */
   readonly shown: Scenario;
-  readonly onRemedy?: ((remedy: Remedy) => void) | undefined;
+  readonly onAdvice?: Listener['onAdvice'] | undefined;
 }
 
 /** Adds causes and remedies to the report of a repairable failure. `isWanted` restricts the changes to try. */
@@ -100,10 +99,11 @@ export async function withAdvice(
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
   if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const candidates = candidatesOf(design).filter(isWanted);
-  const onRemedy = trials.base.observation.events < LONG_SEARCH_EVENTS ? undefined : design.onRemedy;
+  const { onAdvice } = design;
+  const isLong = trials.base.observation.events >= LONG_SEARCH_EVENTS;
   // The early confirmation has its own budget and seeds, so that the result does not depend on who listens.
-  const early = onRemedy && (await createTrials());
-  const advised = await searchRemedies(candidates, clues, trials, early && { onRemedy, trials: early });
+  const early = onAdvice && isLong ? await createTrials() : undefined;
+  const advised = await searchRemedies(candidates, clues, trials, onAdvice && { onAdvice, trials: early });
   const [cause] = advised.diagnosis.causes;
   return {
     ...report,

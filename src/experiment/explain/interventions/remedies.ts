@@ -83,10 +83,12 @@ const ALTERNATIVES = { afterSetting: 8, otherwise: 16, priorityMin: 0.15, spentM
 /** If only hardware has passed, it then tries this many variants that cost nothing. */
 const FREE = { variantsMax: 12, priorityMin: 0.03, spentMax: 0.5 };
 
-/** Learns of remedies while the search goes on. The first clear pass is confirmed at once, with `trials`. */
-interface Listener {
-  readonly trials: Trials;
-  onRemedy(remedy: Remedy): void;
+/** Learns of remedies while the search goes on. */
+export interface Listener {
+  /** Receives the remedies so far, in the order of their confirmation. The result of the search may have better ones. */
+  onAdvice(soFar: Advised): void;
+  /** If set, the first clear pass is confirmed at once, with these trials. */
+  readonly trials?: Trials | undefined;
 }
 
 interface Hooks {
@@ -95,23 +97,25 @@ interface Hooks {
 }
 
 function hooksFor(
-  { trials, onRemedy }: Listener,
+  { trials, onAdvice }: Listener,
   clues: Clues,
+  runs: Trials['runs'],
 ): Hooks & { readonly early: readonly Tested[] } {
   const early: Tested[] = [];
-  const reported = new Set<string>();
+  let advice: readonly Remedy[] = [];
   let isFirst = true;
   const tested: Hooks['tested'] = (all) => {
-    for (const remedy of all.filter(isRemedy).map(remedyOf)) {
-      if (!reported.has(remedy.label)) onRemedy(remedy);
-      reported.add(remedy.label);
+    for (const remedy of all.filter((each) => isRemedy(each) && !isNarrow(each)).map(remedyOf)) {
+      if (advice.some(({ label }) => label === remedy.label)) continue;
+      advice = [...advice, remedy];
+      onAdvice({ advice, diagnosis: { causes: [], tried: [], runs: runs(), complete: false } });
     }
   };
   return {
     early,
     tested,
     async passed(attempt) {
-      if (!isFirst || !isClear(attempt) || isOfWork(attempt.moves)) return;
+      if (!trials || !isFirst || !isClear(attempt) || isOfWork(attempt.moves)) return;
       isFirst = false;
       early.push(...(await test(attempt, createSearch([], clues, trials), trials)));
       tested(early);
@@ -138,7 +142,7 @@ export async function searchRemedies(
     trials,
   );
   let runsToFirst: number | undefined;
-  const hooks = listener && hooksFor(listener, clues);
+  const hooks = listener && hooksFor(listener, clues, trials.runs);
   const tested = await testPassing(search, trials, {
     async passed(attempt) {
       runsToFirst ??= trials.runs();
@@ -197,9 +201,11 @@ const preventsWork = (tested: Confirmation): boolean =>
 /** Fresh seeds may use this much more than the allowance, which one seed has kept. */
 const TIGHTNESS_MAX = 1.15;
 
+const isNarrow = ({ tightness = 0 }: Tested): boolean => tightness > TIGHTNESS_MAX;
+
 /** A narrow pass is advice only if there is no clear one. */
 function withoutNarrow(remedies: Tested[]): Tested[] {
-  const clear = remedies.filter(({ tightness = 0 }) => tightness <= TIGHTNESS_MAX);
+  const clear = remedies.filter((each) => !isNarrow(each));
   return clear.length > 0 ? clear : remedies;
 }
 

@@ -50,7 +50,6 @@ export async function runSeries(
     label: `${file}: hunting with a change`,
     jobs,
     runs: all.length,
-    atMost: true,
     isPart: true,
   };
   const failed: Case[] = [];

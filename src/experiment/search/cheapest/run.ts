@@ -69,7 +69,7 @@ export async function findCheapest(
   const evaluation = { seeds, confidence, tolerance, isCostApart: true, run, decide };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
   const testLosses: TestLosses = async (design, more, isFinal) => {
-    const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
+    const value = { number: designs.indexOf(design), tried: trials.length };
     const all: DesignTrial[] = [];
     for (const loss of losses) {
       const scenarioAt = (index: number) =>

@@ -46,11 +46,15 @@ const RUNS_MAX = 16;
 const STOPPING = { runsMax: RUNS_MAX };
 const ADDED_ERRORS_MAX = 0.001;
 
-/** `missing` names the modes that an interrupt has left without a result. */
+/** `missing` names the modes that have no result. */
+type Modes = Pick<DesignResult, 'failureModes' | 'missing'>;
+
+/** Modes are missing only after an interrupt. The listener receives the modes so far after each of them. */
 export async function runFailureModes(
   study: FailureStudy,
   runner: Runner,
-): Promise<Pick<DesignResult, 'failureModes' | 'missing'>> {
+  onMode?: (soFar: Modes) => void,
+): Promise<Modes> {
   const { source, settings } = study;
   const base = await source.load(settings);
   const modes = modesOf(base);
@@ -77,18 +81,21 @@ export async function runFailureModes(
       };
     },
   };
+  const soFar = (): Modes => ({
+    failureModes: modes.flatMap((mode) => found.get(mode) ?? []).sort(byHarm),
+    missing: modes.flatMap((mode) => (found.has(mode) ? [] : mode.text)),
+  });
   const waiting = modes.values();
   const work = async () => {
     for (const mode of waiting) {
       const row = runner.stopped ? undefined : await runMode(mode, study, base, shared);
-      if (row !== undefined) found.set(mode, row);
+      if (row === undefined) continue;
+      found.set(mode, row);
+      onMode?.(soFar());
     }
   };
   await Promise.all(numbersFrom(0, Math.max(1, executor.atOnce)).map(work)).finally(line.end);
-  return {
-    failureModes: modes.flatMap((mode) => found.get(mode) ?? []).sort(byHarm),
-    missing: modes.flatMap((mode) => (found.has(mode) ? [] : mode.text)),
-  };
+  return soFar();
 }
 
 const harmOf = (mode: FailureMode): number[] => [

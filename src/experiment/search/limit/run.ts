@@ -14,7 +14,7 @@ import { SECOND } from '../../../kernel/time.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { type Setting, withInherited } from '../../../scenario/settings.js';
+import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { accepts, ifMistake, sweepOf } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
@@ -47,12 +47,16 @@ export interface Limited {
   readonly measureCurve: CurveMeasurement;
 }
 
+/** A limit whose bottleneck and stability have yet to be tested. */
+export interface FoundLimit extends Limited {
+  /** Adds the results of those tests to `result`. The listener receives the limit after each of them. */
+  explain(result: LimitResult, onAddition?: (soFar: Limited) => void): Promise<Limited>;
+}
+
 /** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
 export type LimitRequest = Omit<Sizing, 'axis'> & {
   readonly axis: Axis | undefined;
   readonly request: StabilityRequest;
-  /** Receives the limit before its bottleneck and its stability are tested. */
-  readonly onAnswer?: ((result: LimitResult) => void) | undefined;
 };
 
 const CUT_SHORT =
@@ -69,7 +73,7 @@ const IDLE = 0.05;
  * Finds the limit. Returns `undefined` if it was interrupted before the first value was evaluated. Throws {@link
  * UsageError} if there is no load to vary.
  */
-export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
+export async function runLimit(search: LimitRequest, runner: Runner): Promise<FoundLimit | undefined> {
   const { source } = search;
   const base = await source.load(search.fixed);
   const { scenario } = base;
@@ -87,9 +91,6 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   );
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
-  // If many loads are inconclusive, the nearest failure says nothing about the limit.
-  const isKnown =
-    !ofLoad || chosen === undefined || found.nextCheaper?.verdict === 'fail' || isBracketed(found);
   const hasTimedFaults = ofLoad && scenario.faults.some(({ at }) => at > 0);
   const sessions = sumOf(scenario.clients, (each) => each.sessions?.count ?? 0);
   let result: LimitResult = {
@@ -111,33 +112,68 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const settings = [...fixed, ...(chosen ? axis.settingsAt(chosen.number) : [])];
   const sustained = source.loadAgain(settings).scenario;
   if (chosen) result = withSustained(result, sized, scenario, sustained, ofLoad);
-  search.onAnswer?.(result);
-  if (isKnown) result = { ...result, ...(await bottleneckOf(sizing, sized, runner)) };
-  let replays: Limited['replays'] = new Map();
-  const held = loadOf(sustained);
-  // The triggers need a load that the design sustains indefinitely.
-  if (chosen && result.burst_s === undefined && load && held && !sized.interrupted) {
-    const { metrics } = chosen.evaluation;
-    const atLimit = {
-      source,
-      settings,
-      load: held,
-      metrics,
-      period: found.answer!.period,
-      seed: found.seeds[0]!,
-    };
-    // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
-    const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
-    const lab = createLaboratory(atLimit, tested, load.stated, runner);
-    const groups = result.resources.map(({ group }) => group);
-    const stability = await stabilityOf(lab, groups, search.request);
-    const needs = ofLoad && isKnown && !runner.stopped && (await needsOf(sizing, load, result, runner));
-    result = { ...result, stability, ...(needs && { needs }) };
-    if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
-    replays = lab.replays;
-  }
   const measureCurve = curveAt(sizing, sized, ofLoad ? loadsAround(result) : valuesAround(axis, sized));
-  return { result, replays, measureCurve, undecided: isUndecided(sized), interrupted: runner.stopped };
+  const limited = {
+    result,
+    replays: new Map(),
+    measureCurve,
+    undecided: isUndecided(sized),
+    interrupted: runner.stopped,
+  };
+  const setting = { sizing, sized, settings, load, held: loadOf(sustained), ofLoad };
+  return {
+    ...limited,
+    explain: (own, onAddition) => explained({ ...limited, result: own }, setting, runner, onAddition),
+  };
+}
+
+/** The finished search. `settings` and `held` are those at the limit, and `load` is the one in the file. */
+interface Searched {
+  readonly sizing: Sizing & Pick<LimitRequest, 'request'>;
+  readonly sized: Sized;
+  readonly settings: readonly Setting[];
+  readonly load: Load | undefined;
+  readonly held: Load | undefined;
+  readonly ofLoad: boolean;
+}
+
+async function explained(
+  limited: Limited,
+  { sizing, sized, settings, load, held, ofLoad }: Searched,
+  runner: Runner,
+  onAddition?: (soFar: Limited) => void,
+): Promise<Limited> {
+  let { result, replays } = limited;
+  const { chosen } = sized;
+  const current = (): Limited => ({ ...limited, result, replays, interrupted: runner.stopped });
+  const add = (part: Partial<LimitResult>) => {
+    result = { ...result, ...part };
+    onAddition?.(current());
+  };
+  // If many loads are inconclusive, the nearest failure says nothing about the limit.
+  const isKnown =
+    !ofLoad || chosen === undefined || result.nextCheaper?.verdict === 'fail' || isBracketed(result);
+  if (isKnown) add(await bottleneckOf(sizing, sized, runner));
+  // The triggers need a load that the design sustains indefinitely.
+  if (!chosen || result.burst_s !== undefined || !load || !held || sized.interrupted) return current();
+  const atLimit = {
+    source: sizing.source,
+    settings,
+    load: held,
+    metrics: chosen.evaluation.metrics,
+    period: result.answer!.period,
+    seed: result.seeds[0]!,
+  };
+  // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
+  const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
+  const lab = createLaboratory(atLimit, tested, load.stated, runner);
+  replays = lab.replays;
+  const groups = result.resources.map(({ group }) => group);
+  for await (const stability of stabilityOf(lab, groups, sizing.request)) add({ stability });
+  const needs = ofLoad && isKnown && !runner.stopped && (await needsOf(sizing, load, result, runner));
+  if (needs) add({ needs });
+  if (runner.stopped) add({ notes: [...result.notes!, CUT_SHORT] });
+  return current();
 }
 
 /** Adds the load and the resources of `sustained`, which is the scenario at the limit. */
@@ -181,18 +217,11 @@ function defaultAxis(file: string, scenario: Scenario, load: Load | undefined): 
   );
 }
 
-/**
- * Returns the settings for running under high load. They switch off client histories that no expectation needs. They
- * also lift the default `maxInFlight`, which would otherwise be mistaken for the limit of the design.
- */
+/** Returns the settings for running under high load. They switch off client histories that no expectation needs. */
 function underLoad(
   { source, fixed }: LimitRequest,
   { clients, expect, observe }: Scenario,
 ): readonly Setting[] {
-  const stated = new Set(withInherited(source.values(fixed), source.copies(fixed)).map(({ path }) => path));
-  const unlimited = clients
-    .filter((each) => !isListener(each))
-    .map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
   const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
   const needsHistory = keywords.some(
     ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),
@@ -203,11 +232,7 @@ function underLoad(
   const unrecorded = clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }));
   // An expectation about a node group may need the histories too. The file is then invalid without them.
   const keepsHistory = needsHistory || !accepts(source, [...fixed, observed, ...unrecorded]);
-  return [
-    observed,
-    ...(keepsHistory ? [] : unrecorded),
-    ...unlimited.filter(({ path }) => !stated.has(path)),
-  ];
+  return [observed, ...(keepsHistory ? [] : unrecorded)];
 }
 
 /** The daily mean and peak of all scaled clients, or `undefined` if there is no daily traffic. */

@@ -36,15 +36,16 @@ const SHED_PRECISION = 1 / 40;
 const SHED_RUNS = 6;
 
 /**
- * Runs the tests at the laboratory's load. If the command is interrupted, the result has the parts that were complete.
+ * Runs the tests at the laboratory's load, and yields the result so far after each part. If the command is interrupted,
+ * the last result has the parts that were complete.
  *
  * @param busiest the node groups, the busiest first
  */
-export async function stabilityOf(
+export async function* stabilityOf(
   lab: Laboratory,
   busiest: readonly string[],
   request: StabilityRequest,
-): Promise<Stability> {
+): AsyncGenerator<Stability, void, void> {
   const design = lab.designAt(lab.load);
   const triggers = triggersOf(design, busiest);
   const { planned, spare } = planOf(design, triggers);
@@ -59,21 +60,22 @@ export async function stabilityOf(
   const first = request.margin ? await marginOf(lab, triggers, [lab.load]) : undefined;
   if (!tested.some(isCollapse) && first?.collapse) tested.push(first.collapse);
   const collapse = tested.find(isCollapse);
-  const trial = collapse && cheapestFor(design, collapse.trial);
-  const shed = trial && (await shedOf(lab, design, trial));
-  const lower =
-    first && collapse && (await marginOf(lab, first.vulnerable, lowerLoads(lab, shed?.load ?? 0)));
-  const meanTimes = request.meanTime && (await meanTimesOf(lab, trial));
-  const loop = trial && (await request.loopOf?.(lab, trial));
-  return {
+  let known: Stability = {
     load: lab.load,
     trials: tested.map((each) => resultOf(each, lab)),
     untested: triggers.length - (first?.thresholds ?? tested).length,
-    ...(shed && { shed }),
-    ...loop,
-    ...(first && { margin: [...(lower?.thresholds ?? []), ...first.thresholds] }),
-    ...(meanTimes && { meanTimes }),
   };
+  const including = (part: Partial<Stability> | undefined) => (known = { ...known, ...part });
+  if (collapse || !first) yield known;
+  const trial = collapse && cheapestFor(design, collapse.trial);
+  const shed = trial && (await shedOf(lab, design, trial));
+  if (shed) yield including({ shed });
+  const lower =
+    first && collapse && (await marginOf(lab, first.vulnerable, lowerLoads(lab, shed?.load ?? 0)));
+  if (first) yield including({ margin: [...(lower?.thresholds ?? []), ...first.thresholds] });
+  const meanTimes = request.meanTime && (await meanTimesOf(lab, trial));
+  if (meanTimes) yield including({ meanTimes });
+  if (trial && request.loopOf) yield including(await request.loopOf(lab, trial));
 }
 
 /** A collapse that only a repeat has shown depends on chance, so only that same trial reproduces it. */

@@ -1,17 +1,5 @@
-/** What the verdicts of a search show so far: how many values are left to test, and contradictions. */
-import { cheapestFirst, type Found, type Goal, type Range, type Verdicts } from './search.js';
-
-/** The number of values that a search typically needs while it has no bracket. */
-const WITHOUT_BRACKET = 3;
-
-/** Estimates how many more values a search will try: the number of bisections that its bracket needs. */
-export function valuesLeft({ answer, nextCheaper }: Found, { whole, precision }: Range): number {
-  if (answer === null || nextCheaper === null) return WITHOUT_BRACKET;
-  const gap = Math.abs(answer - nextCheaper);
-  let left = 0;
-  for (let width = Math.max(whole ? 1 : gap / 1e6, precision * answer); width < gap; width *= 2) left++;
-  return left;
-}
+/** Finds verdicts of a search that contradict each other. */
+import { cheapestFirst, type Goal, type Verdicts } from './search.js';
 
 /**
  * Finds the closest pair of values in which the cheaper one passes and the more expensive one fails.

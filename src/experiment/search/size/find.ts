@@ -15,7 +15,6 @@ import type { RunOutcome } from '../../run/job.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes } from '../../verdict/length.js';
 import { collectFinished } from '../../verdict/variants.js';
-import { valuesLeft } from './bracket.js';
 import { type Decide, decideValue, isProvisional, needsTime } from './decide.js';
 import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
 import { guideOf, isCostly } from './guide.js';
@@ -37,7 +36,7 @@ import {
   searchSize,
   valueBetween,
 } from './search.js';
-import type { RunValue, Values } from './value-runs.js';
+import type { Position, RunValue } from './value-runs.js';
 
 /** Limits on the effort of a search. */
 export interface EffortLimits {
@@ -82,7 +81,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const first = await follow(searchSize(range, goal, goalByDefault, guide), tried, options, 'scout');
   const found = first && (await confirmEnds(first, tried, options));
   if (found?.distant !== undefined && !isCostly(tried) && (await isSuspect(found.distant, tried, options))) {
-    const value = await evaluateValue(positionOf(found.distant, tried, options), tried, options);
+    const value = await evaluateValue({ number: found.distant, tried: tried.length }, tried, options);
     if (value !== undefined) tried.push(value);
   }
   // A scouted value is reported only if its runs suffice for a verdict, and must not become an unconfirmed answer.
@@ -113,7 +112,7 @@ async function confirmEnds(
     const number = end?.number ?? nearerFailure(found, tried, range);
     if (number === undefined) break;
     const measured =
-      end && !end.isScouted ? end : await evaluateValue(positionOf(number, tried, options), tried, options);
+      end && !end.isScouted ? end : await evaluateValue({ number, tried: tried.length }, tried, options);
     const value = measured && (await decideValue(measured, options));
     if (measured === undefined || value === undefined) return undefined;
     const { verdict } = value.evaluation;
@@ -158,7 +157,7 @@ async function follow(
     if (tried.length > 0 && verdicts.every(({ verdict }) => verdict !== 'fail') && options.isEndless?.(tried))
       return { ...best, nextCheaper: null };
     if (isWithinTolerance(best, tried, options) || isBlurred(best, tried, options)) return best;
-    const position = positionOf(step.value, tried, options);
+    const position = { number: step.value, tried: tried.length };
     const scouted = depth === 'scout' && isCostly(tried) ? await scoutValue(position, options) : undefined;
     const measured = scouted ?? (await evaluateValue(position, tried, options));
     const value = measured && depth === 'decide' ? await decideValue(measured, options, true) : measured;
@@ -295,7 +294,7 @@ async function isSuspect(
   { scenarioAt, run, seeds }: SizingOptions,
 ): Promise<boolean> {
   if (tried.some((each) => each.number === number)) return false;
-  const value = { number, tried: tried.length, left: 0 };
+  const value = { number, tried: tried.length };
   const whole = scenarioAt(number);
   const { warmUp, duration } = whole;
   // If neither load nor faults change during a run, simulating its beginning is enough.
@@ -312,14 +311,9 @@ async function isSuspect(
   return trial?.values[0] === true;
 }
 
-function positionOf(number: number, tried: readonly TestedValue[], options: SizingOptions) {
-  const left = valuesLeft(bestSoFar(verdictsOf(tried), options.goal, options.goalByDefault), options.range);
-  return { number, tried: tried.length, left: Math.max(0, left - 1) };
-}
-
 /** Evaluates a value, with longer runs if these are too short. Returns `undefined` if interrupted. */
 export async function evaluateValue(
-  value: { readonly number: number } & Values,
+  value: Position,
   tried: readonly TestedValue[],
   options: Omit<SizingOptions, 'range' | 'goal' | 'goalByDefault' | 'describe'>,
 ): Promise<TestedValue | undefined> {
@@ -393,7 +387,7 @@ const UNCLEAR = { from: 0.95, to: 1.1 };
  * Returns `undefined` if it is interrupted, or if the value needs a full evaluation.
  */
 async function scoutValue(
-  value: { readonly number: number } & Values,
+  value: Position,
   options: SizeEvaluatorOptions & {
     scenarioAt(number: number): Scenario;
     readonly run: RunValue;

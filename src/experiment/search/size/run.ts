@@ -273,7 +273,7 @@ async function identicalNeighbour(
     stated.duration === duration
       ? stated
       : withTimes(stated, { duration, ...(hasOpenTimes(stated) && { warmUp }) }, { open: [] });
-  const value = { number, tried: tried.length, left: 0 };
+  const value = { number, tried: tried.length };
   const { add, values } = collectFinished(({ summary }) => fingerprintOf(summary));
   const isSame = () => values.every((each, i) => each === own[i]);
   await run(scenario, seeds.slice(0, own.length), value, () => ({

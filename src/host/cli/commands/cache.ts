@@ -9,7 +9,8 @@ import { replay } from '../cache/replay.js';
 import { resultOf } from '../cache/result.js';
 import { sourceOf } from '../cache/source.js';
 import { EXIT, UsageError } from '../exit.js';
-import { hashOf, keepAndPrint, slug, withReport } from '../results.js';
+import { createOutput } from '../output.js';
+import { hashOf, slug, withReport } from '../results.js';
 
 /** Runs the command and returns the exit code. `args` holds all arguments after `foretell cache`. */
 export async function cache(args: readonly string[]): Promise<number> {
@@ -30,16 +31,15 @@ export async function cache(args: readonly string[]): Promise<number> {
   }
   const rerun = `foretell cache ${args.map((arg) => (/^-[\w-]*$/.test(arg) ? arg : quoted(arg))).join(' ')}`;
   const result = resultOf(replayed, source, options, rerun);
-  await keepAndPrint(
+  await createOutput(options).finish({
     result,
-    { home, name: `cache-${hashOf([result.version, result.trace, result.rows])}` },
-    () =>
+    place: { home, name: `cache-${hashOf([result.version, result.trace, result.rows])}` },
+    text: cacheSummary,
+    contents: () =>
       withReport(new Map([['rows.csv', cacheCsv(result.rows)]]), options, (of) =>
         of.renderCache(result, options),
       ),
-    cacheSummary,
-    options,
-  );
+  });
   if (result.stopped === null) return EXIT.pass;
   if (result.stopped.reason === 'interrupted') return EXIT.interrupted;
   throw new UsageError(result.stopped.message);

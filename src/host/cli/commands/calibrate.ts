@@ -11,7 +11,8 @@ import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { levelOf, unknownOf } from '../calibrate/arguments.js';
 import { UsageError } from '../exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import { createOutput } from '../output.js';
+import { hashOf, homeOf, type OutputOptions, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -63,12 +64,11 @@ export async function calibrate(file: string, options: CalibrateOptions): Promis
     rerun: `foretell calibrate ${quoted(file)} --measured ${measured.map(quoted).join(' ')}${fits} --seed ${quoted(seeds[0]!)} --runs ${runs}${flagsText({ ...options, settings: set })}`,
     files: {},
   };
-  await keepAndPrint(
+  await createOutput(options).finish({
     result,
-    { home, name: `calibrate-${hashOf([result])}` },
-    () => withReport(new Map(), options, (of) => of.renderCalibration(result, options)),
-    calibrationSummary,
-    options,
-  );
+    place: { home, name: `calibrate-${hashOf([result])}` },
+    text: calibrationSummary,
+    contents: () => withReport(new Map(), options, (of) => of.renderCalibration(result, options)),
+  });
   return exitUnlessInterrupted(identified.length < unknowns.length ? 'inconclusive' : 'pass');
 }

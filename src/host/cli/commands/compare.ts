@@ -8,6 +8,7 @@ import { mainRow } from '../../../../reports/charts/comparison-text.js';
 import { comparisonSummary } from '../../../../reports/pages/comparison-page.js';
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
+import type { ComparisonResult } from '../../../analysis/results/sweep.js';
 import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
 import { differenceAtEnd } from '../../../experiment/search/compare/measured-inputs.js';
 import { compareScenarios } from '../../../experiment/search/compare/run.js';
@@ -21,14 +22,8 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { exitOf, UsageError } from '../exit.js';
-import {
-  homeOf,
-  keepAndPrint,
-  type OutputOptions,
-  originOf,
-  scenarioNameOf,
-  withReport,
-} from '../results.js';
+import { createOutput, type Version } from '../output.js';
+import { homeOf, type OutputOptions, originOf, scenarioNameOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -59,6 +54,20 @@ export async function compare(a: string, b: string | undefined, options: Compare
     { name: first, file: files[0], settings: [], loaded: loaded[0] },
     { name: second, file: files[1], settings: set, loaded: loaded[1] },
   ] as const;
+  const output = createOutput(options);
+  const versionOf = (result: ComparisonResult): Version<ComparisonResult> => ({
+    result,
+    place: { home, name: folderOf(result) },
+    text: comparisonSummary,
+    contents: () =>
+      withReport(new Map([['rows.csv', comparisonCsv(result.rows)]]), options, (of) =>
+        of.renderComparison(result, {
+          ...options,
+          assumptions: assumptionsOfBoth(loaded),
+          origin: originOf(designs.map(({ source }) => source)),
+        }),
+      ),
+  });
   let interrupted = false;
   const result = await withRunner(options, async (runner) => {
     const found = await compareScenarios(sides, options, runner);
@@ -67,31 +76,21 @@ export async function compare(a: string, b: string | undefined, options: Compare
     const compared = { ...found, ...(await differenceAtEnd(sides, found, mainRow(found), runner)) };
     interrupted = runner.stopped && !wasStopped;
     if (!options.sensitivity) return compared;
+    await output.write(versionOf(compared));
     const { sensitivityOfComparison } = await import('../../../experiment/search/sensitivity/compare.js');
     const sensitivity = await sensitivityOfComparison(designs, compared, runner);
     interrupted = runner.stopped;
     return { ...compared, sensitivity, rerun: `${compared.rerun} --sensitivity` };
   });
   if (result === undefined) return exitUnlessInterrupted('inconclusive');
-  const digest = combineDigests([result.a.digest, result.b.digest]);
-  await keepAndPrint(
-    result,
-    { home, name: `compare-runs-${result.seeds.length}-${digest.slice(0, 8)}` },
-    () =>
-      withReport(new Map([['rows.csv', comparisonCsv(result.rows)]]), options, (of) =>
-        of.renderComparison(result, {
-          ...options,
-          assumptions: assumptionsOfBoth(loaded),
-          origin: originOf(designs.map(({ source }) => source)),
-        }),
-      ),
-    comparisonSummary,
-    options,
-  );
+  await output.finish(versionOf(result));
   return result.interrupted === undefined && !interrupted
     ? exitOf([result.a.verdict, result.b.verdict])
     : exitUnlessInterrupted(result.a.verdict, result.b.verdict, 'inconclusive');
 }
+
+const folderOf = ({ seeds, a, b }: ComparisonResult): string =>
+  `compare-runs-${seeds.length}-${combineDigests([a.digest, b.digest]).slice(0, 8)}`;
 
 /** The assumptions of both designs. An assumption that applies to only one design is marked with its letter. */
 function assumptionsOfBoth(loaded: ScenarioPair<LoadedScenario>): Assumption[] {

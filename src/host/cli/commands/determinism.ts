@@ -5,7 +5,7 @@ import type { ComparedVariation } from '../../../analysis/results/determinism.js
 import { compareRuns } from '../../../experiment/run/determinism.js';
 import { loadScenario } from '../../files/scenario-file.js';
 import { EXIT } from '../exit.js';
-import { print } from '../results.js';
+import { print } from '../output.js';
 import { settingsOf } from '../settings.js';
 
 export interface DeterminismOptions {

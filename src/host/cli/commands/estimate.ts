@@ -4,7 +4,7 @@ import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { unknownNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { estimate as compute } from '../../../experiment/predict/estimate/estimate.js';
 import { loadScenario } from '../../files/scenario-file.js';
-import { print } from '../results.js';
+import { print } from '../output.js';
 import { settingsOf } from '../settings.js';
 
 export type EstimateOptions = EstimateResult['assumed'] & {

@@ -5,10 +5,10 @@
  */
 
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
-import { huntSummary } from '../../../../reports/pages/hunt-page.js';
+import { foundSummary, huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
 import { adviseHunt } from '../../../experiment/hunt/remedies.js';
-import { type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
+import { caseCommand, type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
 import { hasChecks } from '../../../experiment/hunt/tracker.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
@@ -20,7 +20,8 @@ import { UsageError } from '../exit.js';
 import { openCheckpoints } from '../hunt/checkpoint.js';
 import { type FailureOptions, reportFailures } from '../hunt/failures.js';
 import { replayCorpus } from '../hunt/regressions.js';
-import { hashOf, homeOf, keepAndPrint, originOf, slug, withReport } from '../results.js';
+import { createOutput, type Version } from '../output.js';
+import { hashOf, homeOf, originOf, slug, withReport } from '../results.js';
 import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -35,6 +36,8 @@ export interface HuntOptions
 }
 
 export interface HuntCommandOptions extends HuntOptions, CiOptions {}
+
+const VARIED = 'Each run draws its own faults, and may vary the load and the parameters';
 
 /** Returns the exit code. */
 export const hunt = (files: readonly string[], options: HuntCommandOptions): Promise<number> =>
@@ -70,34 +73,46 @@ async function huntFile(
   const { shard, seed = loaded.scenario.seed } = options;
   const part = shard === undefined ? '' : `-shard-${shard.index}-of-${shard.of}`;
   const wanted = `hunt-seed-${slug(seed)}-seeds-${search.done}-${search.digest.slice(0, 8)}${part}`;
-  const { name, minimals, notRepeated, contents } = await reportFailures(
+  const sourceDigest = hashOf([source.sources(), ...parts]);
+  const output = createOutput(options, first);
+  if (options.shrink && search.found.length > 0)
+    output.show({
+      result: hunted.result(new Map(), sourceDigest),
+      // The folder that is wanted may hold the shrunk result of an earlier command.
+      place: { home, name: `${wanted}-partial` },
+      text: foundSummary(caseCommand(file, search.found[0]!.outcome.seed, request, runner.options)),
+    });
+  const { name, minimals, notRepeated, replays, contents } = await reportFailures(
     hunted,
     { home, name: wanted },
     options,
     runner,
   );
-  const plain = hunted.result(minimals, hashOf([source.sources(), ...parts]));
+  const plain = hunted.result(minimals, sourceDigest);
   const failures = plain.failures.map((each) => {
     const how = notRepeated.get(each.signature);
     return how === undefined ? each : { ...each, notRepeated: how };
   });
   const found = { ...plain, failures };
   markVerdictFinal();
-  const needsAdvice =
-    options.advice && found.failures.length > 0 && notRepeated.size === 0 && shard === undefined;
-  const result = { ...found, ...(needsAdvice && (await adviseHunt(source, remaining, found, runner))) };
-  const assumptions = assumptionsOf(
-    loaded,
-    'Each run draws its own faults, and may vary the load and the parameters',
-  );
-  return keepAndPrint(
+  const versionOf = (result: HuntResult): Version<HuntResult> => ({
     result,
-    { home, name },
-    () =>
-      withReport(contents, options, ({ renderHunt }) =>
-        renderHunt(result, { assumptions, origin: originOf([source], options.set) }),
+    place: { home, name },
+    text: huntSummary,
+    replays,
+    contents: async () =>
+      withReport(await contents(), options, ({ renderHunt }) =>
+        renderHunt(result, {
+          assumptions: assumptionsOf(loaded, VARIED),
+          origin: originOf([source], options.set),
+        }),
       ),
-    (written, terminal) => `${first ? '' : '\n'}${huntSummary(written, terminal)}`,
-    options,
-  );
+  });
+  if (!options.advice || failures.length === 0 || notRepeated.size > 0 || shard !== undefined)
+    return output.finish(versionOf(found));
+  await output.write(versionOf(found));
+  const advised = await adviseHunt(source, remaining, found, runner, {
+    onAdvice: (soFar) => output.show(versionOf({ ...found, ...soFar })),
+  });
+  return output.finish(versionOf({ ...found, ...advised }));
 }

@@ -3,10 +3,11 @@
 import { join } from 'node:path';
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/search-pages.js';
+import type { LimitResult } from '../../../analysis/results/limit.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import type { Runner } from '../../../experiment/run/runs.js';
-import { type LimitRequest, runLimit } from '../../../experiment/search/limit/run.js';
+import { type Limited, runLimit } from '../../../experiment/search/limit/run.js';
 import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { loopOf } from '../../../experiment/sustaining-loop.js';
@@ -17,16 +18,15 @@ import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
+import { createOutput, type Version } from '../output.js';
+import { hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
 import {
-  hashOf,
-  homeOf,
-  inParts,
-  keepAndPrint,
-  type OutputOptions,
-  originOf,
-  withReport,
-} from '../results.js';
-import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from '../runner.js';
+  exitUnlessInterrupted,
+  markVerdictFinal,
+  type RunnerOptions,
+  stopCause,
+  withRunner,
+} from '../runner.js';
 import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
@@ -57,11 +57,8 @@ export async function planLimit(source: ScenarioFile, options: Omit<LimitOptions
   const { fixed } = losses[0]!;
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const varied = vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary];
-  const search = async (runner: Runner, listener?: LimitRequest['onAnswer']) => {
-    const onAnswer = losses.length === 1 && !losses[0]!.place ? listener : undefined;
-    const found = await worstOf(losses, (each) =>
-      runLimit({ source, fixed: each, axis, request, onAnswer }, runner),
-    );
+  const search = async (runner: Runner) => {
+    const found = await worstOf(losses, (each) => runLimit({ source, fixed: each, axis, request }, runner));
     if (found === undefined) return undefined;
     const noted = { ...found.result, notes: [...notes, ...found.result.notes!] };
     return { ...found, result: withInputNotes(noted, scenario, varied, stopCause()) };
@@ -75,34 +72,35 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const { search } = await planLimit(source, options);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const output = inParts(limitSummary, options);
   const found = await withRunner(options, async (runner) => {
-    const limited = await search(runner, output.printAnswer);
-    if (limited === undefined || !options.report || limited.interrupted) return limited;
-    output.printHead(limited.result);
-    return { ...limited, result: { ...limited.result, curve: await limited.measureCurve(runner) } };
+    const first = await search(runner);
+    if (first === undefined) return undefined;
+    const loaded = await source.load(first.fixed);
+    const assumptions = assumptionsOf(loaded, `The search varies ${first.result.parameter.label}`);
+    const name = `limit-${hashOf([version(), source.sources(), first.result.rerun])}`;
+    const modelPath = (model: string) => modelPathFrom(join(home, name), file, model);
+    const versionOf = ({ result, replays }: Limited): Version<LimitResult> => ({
+      result,
+      place: { home, name },
+      text: limitSummary,
+      replays: new Map(
+        Array.from(replays, ([path, each]) => [path, printElsewhere(each, loaded.models, modelPath)]),
+      ),
+      contents: () =>
+        withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
+          of.renderLimit(result, { ...options, assumptions, origin: originOf([source], options.set) }),
+        ),
+    });
+    const output = createOutput(options);
+    if (!first.interrupted) await output.write(versionOf(first));
+    const limited = await first.explain(first.result, (soFar) => output.show(versionOf(soFar)));
+    markVerdictFinal();
+    const curve = options.report && !limited.interrupted && { curve: await limited.measureCurve(runner) };
+    await output.finish(versionOf({ ...limited, result: { ...limited.result, ...curve } }));
+    return limited;
   });
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
-  const { result } = found;
-  const loaded = await source.load(found.fixed);
-  const assumptions = assumptionsOf(loaded, `The search varies ${result.parameter.label}`);
-  const name = `limit-${hashOf([version(), source.sources(), result.rerun])}`;
-  const modelPath = (model: string) => modelPathFrom(join(home, name), file, model);
-  const replays = Array.from(
-    found.replays,
-    ([path, each]) => [path, printElsewhere(each, loaded.models, modelPath)] as const,
-  );
-  await keepAndPrint(
-    result,
-    { home, name },
-    () =>
-      withReport(new Map([['rows.csv', sizingCsv(result)], ...replays]), options, (of) =>
-        of.renderLimit(result, { ...options, assumptions, origin: originOf([source], options.set) }),
-      ),
-    output.rest,
-    options,
-  );
   if (found.interrupted) return exitUnlessInterrupted('inconclusive');
-  if (result.answer !== null) return EXIT.pass;
+  if (found.result.answer !== null) return EXIT.pass;
   return found.undecided ? EXIT.inconclusive : EXIT.fail;
 }

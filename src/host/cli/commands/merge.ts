@@ -13,7 +13,8 @@ import { quoted } from '../../../kernel/text.js';
 import { readText } from '../../files/read-write.js';
 import { type CiOptions, reportToCi, sourceOf } from '../ci.js';
 import { exitOf, UsageError } from '../exit.js';
-import { type Contents, homeOf, keepAndPrint, type OutputOptions, slug } from '../results.js';
+import { createOutput } from '../output.js';
+import { type Contents, homeOf, type OutputOptions, slug } from '../results.js';
 
 export type MergeOptions = CiOptions & Pick<OutputOptions, 'json' | 'out'>;
 
@@ -45,7 +46,12 @@ export async function merge(paths: readonly string[], options: MergeOptions): Pr
     copyMinimalCase(group, parts, join(home, name), i + 1, contents),
   );
   const whole = { ...result, failures };
-  const written = await keepAndPrint(whole, { home, name }, async () => contents, huntSummary, options);
+  const written = await createOutput(options).finish({
+    result: whole,
+    place: { home, name },
+    text: huntSummary,
+    contents: async () => contents,
+  });
   reportToCi([suiteOfHunt(written, sourceOf(written.file))], options);
   return exitOf([written.verdict]);
 }

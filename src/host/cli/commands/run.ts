@@ -1,21 +1,22 @@
 /** `foretell run`: runs scenario files, and shows verdicts, metrics and reports. */
 
+import { isViolation } from '../../../../reports/charts/expectation.js';
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
-import { summary } from '../../../../reports/pages/run-page.js';
-import { type TerminalOptions, verdictLine } from '../../../../reports/pages/terminal.js';
-import type { Remedy } from '../../../analysis/results/advice.js';
-import type { ReportData } from '../../../analysis/results/result.js';
+import { summary, verdictSummary } from '../../../../reports/pages/run-page.js';
+import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
+import type { ReportData, Result } from '../../../analysis/results/result.js';
 import type { Runner } from '../../../experiment/run/runs.js';
-import { runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
+import { type Concluded, runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
 import { codeOf } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
+import { createOutput, type Version } from '../output.js';
 import { browse, pageOf, wayToPage } from '../page.js';
-import { contentsOf, homeOf, inParts, keepAndPrint, type OutputOptions, originOf, slug } from '../results.js';
-import type { RunnerOptions } from '../runner.js';
+import { contentsOf, homeOf, type OutputOptions, originOf, type Place, slug } from '../results.js';
+import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
 export interface RunOptions extends Omit<ScenarioRequest, 'report'>, OutputOptions, RunnerOptions {
@@ -35,7 +36,10 @@ export const run = (files: readonly string[], options: RunCommandOptions): Promi
     return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
   });
 
-const foundText = ({ label }: Remedy): string => `Confirmed: ${label}. The search goes on.`;
+const placeOf = (home: string, { seeds, digest }: Result): Place => ({
+  home,
+  name: `seed-${slug(seeds[0]!)}-runs-${seeds.length}-${digest.slice(0, 8)}`,
+});
 
 /** Runs one scenario file. Returns `undefined` if it was interrupted too early for any result. */
 export async function runFile(
@@ -56,25 +60,12 @@ export async function runFile(
       runner.report(`${file}: --history omits the client group ${name}, because it has history: false`);
   const page = options.open ? await pageOf(source, options) : undefined;
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
-  const textOf = (report: ReportData, terminal: TerminalOptions) =>
-    `${first ? '' : '\n'}${summary(report, terminal)}`;
-  const { printLines, printHead, rest } = inParts(textOf, options);
-  const listeners: ScenarioRequest = {
-    async onDecision({ scenario, verdict }) {
-      // The user's own code has yet to show that it repeats its runs.
-      if (codeOf(loaded.modelFiles).length === 0)
-        printLines((terminal) => `${first ? '' : '\n'}${verdictLine(scenario, verdict, terminal)}`);
-    },
-    onVerdict: printHead,
-    ...(!options.json && { onRemedy: (remedy) => runner.report(foundText(remedy)) }),
-  };
-  const ran = await runScenario(source, loaded, { ...options, settings, follow, ...listeners }, runner);
-  if (ran === undefined) return undefined;
-  const { seeds, digest } = ran.result;
-  const result = await keepAndPrint(
-    ran.result,
-    { home, name: `seed-${slug(seeds[0]!)}-runs-${seeds.length}-${digest.slice(0, 8)}` },
-    async () => {
+  const output = createOutput(options, first);
+  const versionOf = (ran: Concluded): Version<Result> => ({
+    result: ran.result,
+    place: placeOf(home, ran.result),
+    text: (result, terminal) => summary({ ...ran.report, result }, terminal),
+    async contents() {
       const contents = await contentsOf({ ...loaded, scenario: ran.scenario }, ran, {
         ...options,
         origin: originOf([source], options.set),
@@ -82,9 +73,24 @@ export async function runFile(
       });
       return page === undefined ? contents : contents.set('page.html', page);
     },
-    (written, terminal) => rest({ ...ran.report, result: written }, terminal),
-    options,
-  );
+  });
+  const listeners: ScenarioRequest = {
+    async onDecision(result) {
+      // The user's own code has yet to show that it repeats its runs, and only the repeated run names a violation.
+      if (codeOf(loaded.modelFiles).length === 0 && !result.reasons.some(isOfSafety))
+        output.show({ result, place: placeOf(home, result), text: verdictSummary }, 'verdict');
+    },
+    // The steps that lead to a violation depend on which faults cause it.
+    onFailure: (ran) => output.show(versionOf(ran), isViolation(ran.report) ? 'verdict' : 'answer'),
+    onStudy(ran, study) {
+      if (study === 'remedies') markVerdictFinal();
+      return study === 'yearly loss' ? output.show(versionOf(ran)) : output.write(versionOf(ran));
+    },
+    onRemedy: (ran) => output.show(versionOf(ran)),
+  };
+  const ran = await runScenario(source, loaded, { ...options, settings, follow, ...listeners }, runner);
+  if (ran === undefined) return undefined;
+  const result = await output.finish(versionOf(ran));
   if (options.open && first && process.stdout.isTTY) await browse(result.files.report ?? result.files.page!);
   return { ...ran.report, result };
 }

@@ -8,7 +8,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
 import { curveAt, valuesAround } from '../../../experiment/search/size/curve.js';
 import { searchAtEnd } from '../../../experiment/search/size/measured-inputs.js';
-import { type Loss, runSizing, type Sizing } from '../../../experiment/search/size/run.js';
+import { runSizing, type Sized, type Sizing } from '../../../experiment/search/size/run.js';
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
@@ -16,16 +16,15 @@ import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
+import { createOutput, type Version } from '../output.js';
+import { hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
 import {
-  hashOf,
-  homeOf,
-  inParts,
-  keepAndPrint,
-  type OutputOptions,
-  originOf,
-  withReport,
-} from '../results.js';
-import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from '../runner.js';
+  exitUnlessInterrupted,
+  markVerdictFinal,
+  type RunnerOptions,
+  stopCause,
+  withRunner,
+} from '../runner.js';
 import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
@@ -50,62 +49,63 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
   if (varied.length !== 1)
     return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request, losses }, varied, options);
   const axis = variedOf(source, options.vary, fixed);
-  const home = homeOf(options.out, file);
-  tryFolder(home);
-
-  const output = inParts(sizingSummary, options);
+  tryFolder(homeOf(options.out, file));
   const sized = await withRunner(options, async (runner) => {
-    const found = await search({ source, axis, request }, losses, runner, output.printAnswer);
-    if (found === undefined) return undefined;
-    const result = withInputNotes(found.result, scenario, varied, stopCause());
-    if (!options.report || found.interrupted) return { ...found, result };
-    output.printHead(result);
-    const curve = await curveAt(found.sizing, found, valuesAround(axis, found))(runner);
-    return { ...found, result: { ...result, curve } };
+    const worst = await worstOf(losses, async (each) => {
+      const sizing = { source, fixed: each, axis, request };
+      const one = await runSizing(sizing, runner);
+      return one && { ...one, sizing };
+    });
+    if (worst === undefined) return undefined;
+    const atEnd = await searchAtEnd(worst.sizing, worst, runner);
+    const rerun = `${worst.result.rerun}${options.sensitivity ? ' --sensitivity' : ''}`;
+    const result = withInputNotes({ ...worst.result, ...atEnd, rerun }, scenario, varied, stopCause());
+    return present(worst.sizing, { ...worst, result }, options, runner);
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
   const { undecided, interrupted, result } = sized;
-  const assumptions = assumptionsOf(
-    await source.load(sized.sizing.fixed),
-    `The search varies ${result.parameter.label}`,
-  );
-  await keepAndPrint(
-    result,
-    { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
-    () =>
-      withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
-        of.renderSizing(result, { ...options, assumptions, origin: originOf([source], options.set) }),
-      ),
-    output.rest,
-    options,
-  );
   if (interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.identicalTo !== undefined) return EXIT.inconclusive;
   if (result.answer !== null) return EXIT.pass;
   return undecided ? EXIT.inconclusive : EXIT.fail;
 }
 
-async function search(
-  { source, axis, request }: Omit<Sizing, 'fixed'> & { readonly request: Pick<SizeOptions, 'sensitivity'> },
-  losses: readonly Loss[],
+/** Prints and writes the answer, and then adds the bottleneck, the sensitivity and the curve. */
+async function present(
+  sizing: Sizing,
+  sized: Sized,
+  options: Omit<SizeOptions, 'vary'>,
   runner: Runner,
-  onAnswer: (result: SizingResult) => void,
-) {
-  const worst = await worstOf(losses, async (each) => {
-    const sizing = { source, fixed: each, axis, request };
-    const one = await runSizing(sizing, runner);
-    return one && { ...one, sizing };
+): Promise<Sized> {
+  const { source, fixed, axis } = sizing;
+  let { result, interrupted } = sized;
+  const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
+  const name = `size-${hashOf([version(), source.sources(), result.rerun])}`;
+  const current = (): Version<SizingResult> => ({
+    result,
+    place: { home: homeOf(options.out, source.file), name },
+    text: sizingSummary,
+    contents: () =>
+      withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
+        of.renderSizing(result, { ...options, assumptions, origin: originOf([source], options.set) }),
+      ),
   });
-  if (worst === undefined) return undefined;
-  const atEnd = await searchAtEnd(worst.sizing, worst, runner);
-  onAnswer({ ...worst.result, ...atEnd });
-  const bottleneck = await bottleneckOf(worst.sizing, worst, runner);
-  const found = { ...worst, result: { ...worst.result, ...bottleneck, ...atEnd } };
-  if (!request.sensitivity) return found;
-  const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
-  const sensitivity = await sensitivityOfSize(found.sizing, found, runner);
-  const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
-  return { ...found, result, interrupted: runner.stopped };
+  const output = createOutput(options);
+  output.show(current());
+  result = { ...result, ...(await bottleneckOf(sizing, sized, runner)) };
+  const hasCurve = options.report && sized.chosen !== undefined && !interrupted;
+  if (options.sensitivity || hasCurve) await output.write(current());
+  if (options.sensitivity) {
+    const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
+    result = { ...result, sensitivity: await sensitivityOfSize(sizing, { ...sized, result }, runner) };
+    interrupted = runner.stopped;
+    output.show(current());
+  }
+  if (options.report && !interrupted) {
+    markVerdictFinal();
+    result = { ...result, curve: await curveAt(sizing, sized, valuesAround(axis, sized))(runner) };
+  }
+  return { ...sized, interrupted, result: await output.finish(current()) };
 }
 
 /** The first path that the search varies. Throws {@link UsageError} unless exactly one of the two options is given. */

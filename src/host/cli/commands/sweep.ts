@@ -20,15 +20,8 @@ import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { exitOf } from '../exit.js';
-import {
-  type Contents,
-  hashOf,
-  homeOf,
-  keepAndPrint,
-  type OutputOptions,
-  originOf,
-  withReport,
-} from '../results.js';
+import { createOutput } from '../output.js';
+import { type Contents, hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
@@ -59,13 +52,12 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const assumptions = assumptionsOf({ scenario: plan.scenario, models }, sweptText(plan));
   const contents = () =>
     contentsOf(result, store, { ...options, families, assumptions, origin: originOf([source]) });
-  await keepAndPrint(
+  await createOutput(options).finish({
     result,
     place,
+    text: (each, how) => sweepSummary(each, { ...how, families }),
     contents,
-    (each, how) => sweepSummary(each, { ...how, families }),
-    options,
-  );
+  });
   return store.size < plan.size
     ? exitUnlessInterrupted(result.verdict, 'inconclusive')
     : exitOf([result.verdict]);

@@ -28,12 +28,12 @@ export interface FailureOptions extends OutputOptions {
 }
 
 /**
- * Shrinks each failure. The resulting files and reports are added to `contents`, which is later written to the folder
- * `name` in `home`. If shrinking did not finish, the name gets a suffix, so that a better result is not overwritten.
+ * Shrinks each failure. The resulting scenarios and reports are later written to the folder `name` in `home`.
+ * If shrinking did not finish, the name gets a suffix, so that a better result is not overwritten.
  */
 export async function reportFailures(
   hunted: Hunted,
-  { home, name: wanted }: Place,
+  { home, name: wanted }: Required<Place>,
   options: FailureOptions,
   runner: Runner,
 ): Promise<{
@@ -41,12 +41,15 @@ export async function reportFailures(
   readonly minimals: ReadonlyMap<string, Minimal>;
   /** The failures that do not replay, by signature. They get no files. */
   readonly notRepeated: ReadonlyMap<string, NotRepeated>;
-  readonly contents: Contents;
+  readonly replays: Contents;
+  /** Draws the reports on its first call. */
+  contents(): Promise<Contents>;
 }> {
   const { file, models, search, rerun: foundBy } = hunted;
   const { version } = runner;
   const minimals = new Map<string, Minimal>();
-  const contents: Contents = new Map();
+  const replays: Contents = new Map();
+  const reports = new Map<string, () => Promise<Contents>>();
   const notRepeated = new Map<string, NotRepeated>();
   const all = search.found.flatMap((found, i) => {
     if (runner.stopped) return [];
@@ -72,14 +75,9 @@ export async function reportFailures(
       continue;
     }
     const modelPath = (model: string) => modelPathFrom(folder, file, model);
-    contents.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
+    replays.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
     const report = `failure-${i + 1}`;
-    for (const [part, content] of await contentsOf(
-      { scenario: minimised.scenario, models },
-      replayed,
-      options,
-    ))
-      contents.set(join(report, part), content);
+    reports.set(report, () => contentsOf({ scenario: minimised.scenario, models }, replayed, options));
     const files = {
       scenario,
       ...(options.report && { report: relative('', join(folder, report, 'report.html')) }),
@@ -101,7 +99,26 @@ export async function reportFailures(
       files,
     });
   }
-  return { name: wanted + suffix, minimals, notRepeated, contents };
+  let drawn: Promise<Contents> | undefined;
+  return {
+    name: wanted + suffix,
+    minimals,
+    notRepeated,
+    replays,
+    contents: () => (drawn ??= inFolders(reports)),
+  };
+}
+
+/** Texts in parts can be read only once, so they are copied. */
+async function inFolders(reports: ReadonlyMap<string, () => Promise<Contents>>): Promise<Contents> {
+  const contents: Contents = new Map();
+  for (const [folder, draw] of reports)
+    for (const [path, content] of await draw())
+      contents.set(
+        join(folder, path),
+        typeof content === 'string' || content instanceof Uint8Array ? content : [...content],
+      );
+  return contents;
 }
 
 /**

@@ -44,7 +44,8 @@ export async function sendRuns(
     async onDecision(result) {
       if (status.kind !== 'searching') await send(earlyAnswerOf('complete', result));
     },
-    onVerdict(report) {
+    onStudy({ report }, study) {
+      if (study !== 'remedies') return;
       status = { kind: 'searching', done: 0 };
       send(metricsOf('complete', scenario, report));
     },
