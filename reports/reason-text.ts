@@ -52,6 +52,7 @@ export function reasonText(reason: Reason): string {
       return warmUpText(reason);
     case 'aborted':
       return `a run could not be finished: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'guard':
     case 'stopped':
       return `stopped before the end: ${reason.why} (${seedList(reason.seeds)})`;
     case 'lost':

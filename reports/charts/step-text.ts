@@ -78,6 +78,7 @@ export function briefReason(
   if (main.kind === 'moving sessions') return `runs end during the ${main.phase}`;
   if (main.kind === 'no receiver') return 'pushes reach no session';
   if (main.kind === 'blocked job') return `the job never gets ${main.waitsFor}`;
+  if (main.kind === 'guard') return main.why;
   if (main.kind === 'resizing') return 'runs end before the size settles';
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }

@@ -37,6 +37,8 @@ export type Transcript = (
 
 /** The number of expectations for which every screen has room, whatever follows them. */
 const EARLY_CHECKS = 4;
+/** The remarks that follow the footer leave room for the longest usual label, because it may come last. */
+const LATE_MARGIN = 'Bottleneck: '.length;
 
 export function createTranscript(): Transcript {
   const printed: Block[] = [];
@@ -56,8 +58,12 @@ export function createTranscript(): Transcript {
       ...(hasFiles && !hasFooter ? basis : []),
       ...(stage === 'complete' && basis.length > 0 ? moreRemarks(all, shownOf(all, printed)) : []),
     ];
+    const remarks = blocksOf(added, 'remark');
+    const needed = Math.max(
+      marginOf([...remarks, ...basis]),
+      hasFooter && remarks.length > 0 ? LATE_MARGIN : 0,
+    );
     hasFooter ||= hasFiles;
-    const needed = marginOf([...blocksOf(added, 'remark'), ...basis]);
     // Labels that are aligned differently begin a new paragraph.
     if (needed > margin && last === 'remarks') last = 'details';
     margin = Math.max(margin, needed);

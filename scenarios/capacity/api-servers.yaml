@@ -21,7 +21,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  users: { target: api, arrivals: poisson(500/s), operations: { request: 100% }, history: false, maxInFlight: 1000000 }
+  users: { target: api, arrivals: poisson(500/s), operations: { request: 100% }, history: false }
 expect:
   - p99(users) < 100ms
   - p99(users) > 80ms

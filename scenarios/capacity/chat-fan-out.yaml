@@ -30,7 +30,6 @@ clients:
     operations: { delivery: 100% }
     timeout: 60s
     history: false
-    maxInFlight: 1000000
 expect:
   - p99(members) < 200ms
   - p99(members) > 120ms

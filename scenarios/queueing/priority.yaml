@@ -20,7 +20,7 @@ nodes:
 network:
   latency: 0ms
 clients:
-  batch: { target: server, arrivals: poisson(60/s), operations: { job: 100% }, timeout: 100s, history: false, maxInFlight: 1000000 }
+  batch: { target: server, arrivals: poisson(60/s), operations: { job: 100% }, timeout: 100s, history: false }
   people: { target: server, arrivals: poisson(30/s), operations: { person: 100% }, history: false }
 sweep:
   clients.batch.arrivals: poisson(10/s..80/s:8)

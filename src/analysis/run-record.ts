@@ -37,6 +37,8 @@ export interface RunRecord extends Observed {
   readonly endedAt: Instant;
   /** The reason why the run was stopped early, or `undefined` if it ran to the end. */
   readonly stopped: string | undefined;
+  /** Set if a guard of the simulator has stopped the run, such as `maxEvents`. */
+  readonly isAtGuard?: true;
   /**
    * Set if a program aborted the run, so that no verdict is possible. The program either used something that is not
    * simulated, or hung. Detecting a hang takes seconds of real time.
@@ -109,7 +111,7 @@ export interface FailedCalls {
   readonly caller: string;
   readonly callee: string;
   /** `timeout` does not include requests that reached a deadline first. `handshake` is an expired `connectTimeout`. */
-  readonly cause: 'timeout' | 'handshake' | 'refused' | 'shed';
+  readonly cause: 'timeout' | 'handshake' | 'refused';
   /** The timeout of their policy, or of their handshake. */
   readonly timeout: Duration;
   count: number;

@@ -241,6 +241,11 @@ export interface Context<T extends ModelTypes> {
   occupancy(resource: ResourcesOf<T>): Occupancy;
   /** This node's meter for a resource that the model implements itself. It is created at the first call with that name. */
   meter(spec: MeterSpec): Meter;
+  /**
+   * Bounds the memory of a backlog that the modelled system does not limit. Call it with the size of the backlog whenever
+   * that grows. Beyond a million items, the run stops after this event, and names `what`, such as `waiting reads`.
+   */
+  guard(count: number, what: string): void;
 
   /** Observes and resizes groups. Get it again in each handler, and do not keep it in the state. */
   controlPlane(): ControlPlane;

@@ -81,7 +81,7 @@ const topFields = {
       min: 1,
       max: MANY,
       about:
-        'The maximum number of simulation events in a run. A run that exceeds it ends with the verdict INCONCLUSIVE.',
+        'The maximum number of simulation events in a run. A run that reaches it stops, and is INCONCLUSIVE unless it has already failed.',
     }),
     100_000_000,
   ),
@@ -325,9 +325,10 @@ const clientLimitFields = () => ({
       is: 'count',
       min: 1,
       max: 10_000_000,
+      unlimited: true,
       about: 'The maximum number of concurrent operations in the group. Further arrivals are shed.',
     }),
-    10_000,
+    'unlimited',
   ),
   maxOperations: byDefault(
     field({

@@ -374,7 +374,7 @@ export function clientTree(
       group.until === duration && !timing?.ending.includes(group.name)
         ? undefined
         : durationNotation(group.until),
-    maxInFlight: unless(group.maxInFlight, 10_000),
+    maxInFlight: unless(group.maxInFlight, Infinity),
     maxOperations: unless(amount(group.maxOperations), 'unlimited'),
     history: unless(group.history, true),
     ...(group.maxOperations === 0 &&

@@ -30,7 +30,9 @@ const ACTIONS = {
   'idle fault': 'Move the fault to a time and a node with work.',
   'warm-up': 'Increase `duration`, or state `warmUp` as a time.',
   aborted: 'Correct the error that the output names.',
-  stopped: 'Raise the limit that the output names, or shorten the run.',
+  guard:
+    'Shorten the run, simulate a part of the load, or state the limit that the real system has. See [guards](../explanation/verdicts.md#guards).',
+  stopped: 'Remove the cause that the output names.',
   lost: 'Report the error with the scenario and the seed.',
   'inputs incomplete': 'Repeat the command, and let it finish.',
   interrupted: 'Repeat the command, and let it finish.',

@@ -82,7 +82,7 @@ test('the example parses to the expected scenario', () => {
         priority: undefined,
         from: 0,
         until: 60 * s,
-        maxInFlight: 10_000,
+        maxInFlight: Infinity,
         maxOperations: Infinity,
         history: true,
       },

@@ -28,7 +28,7 @@ export const clientGroup = (group: Partial<ClientGroup> & { name: string; target
   priority: undefined,
   from: 0,
   until: Number.MAX_SAFE_INTEGER,
-  maxInFlight: 10_000,
+  maxInFlight: Infinity,
   maxOperations: Number.POSITIVE_INFINITY,
   history: true,
   ...group,

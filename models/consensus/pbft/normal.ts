@@ -5,9 +5,6 @@ import { type Command, isSameCommand } from '../replica/replica.js';
 import { execute, isInWindow, startTimer } from './execution.js';
 import { type Ctx, type Entry, type Proposal, primaryOf, quorumOf, type State, type Vote } from './types.js';
 
-/** A node with this many waiting operations ignores further sessions, whose clients time out. */
-const WAITING_MAX = 10_000;
-
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   const operation = operationOf(request);
   if (typeof operation === 'string') ctx.fail(request, operation);
@@ -26,10 +23,9 @@ export function admit(state: State, operation: Operation, request: Request | und
   const known = state.waiting.get(operation.client);
   if (known !== undefined && isSameCommand(known.operation, operation))
     known.request = request ?? known.request;
-  else if (
-    known === undefined ? state.waiting.size < WAITING_MAX : known.operation.sequence < operation.sequence
-  )
+  else if (known === undefined || known.operation.sequence < operation.sequence)
     state.waiting.set(operation.client, { operation, request, proposedIn: -1, isOverdue: false });
+  ctx.guard(state.waiting.size, 'waiting operations');
   if (state.role !== 'view-change') startTimer(state, ctx);
   propose(state, ctx);
 }

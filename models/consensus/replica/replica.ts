@@ -53,9 +53,6 @@ export const CONDITIONS = [
   'a retried request gets the response stored in its session',
 ] as const;
 
-/** The maximum number of undecided slots. At this limit, the leader makes clients retry later. */
-const UNDECIDED_MAX = 10_000;
-
 export const newReplica = (ctx: Ctx): Omit<Replica, 'role'> => ({
   leader: undefined,
   decided: [],
@@ -75,10 +72,11 @@ export const majority = ({ members }: Ctx): number => majorityOf(members.length)
  * A retry may fill a second slot, but the session table ensures that it takes effect once.
  */
 export function admit(state: Replica, request: Request, slot: number, ctx: Ctx): Operation | undefined {
-  if (state.role !== 'leader' || slot - state.decided.length > UNDECIDED_MAX) {
+  if (state.role !== 'leader') {
     ctx.redirect(request, state.leader);
     return undefined;
   }
+  ctx.guard(slot - state.decided.length, 'undecided slots');
   const operation = newOperationOf(request, state.machine, ctx.params.fencing, ctx);
   if (operation !== undefined) state.pending.set(slot, request);
   return operation;

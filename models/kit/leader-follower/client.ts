@@ -15,9 +15,6 @@ import { append } from './leader.js';
 import { waitForRead } from './reads.js';
 import type { Ctx, State } from './types.js';
 
-/** The maximum number of writes that wait for acknowledgement. Beyond this limit, clients must retry. */
-const PENDING_MAX = 10_000;
-
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   const isLeader = state.role === 'leader';
   const status = tokenStatus(state, ctx.token(request));
@@ -78,6 +75,6 @@ function write(state: State, request: Request, ctx: Ctx): void {
     tokenOf(state, ctx),
   );
   if (operation === undefined) return;
-  if (state.pending.size >= PENDING_MAX) ctx.redirect(request, state.id);
-  else state.pending.set(append(state, operation, ctx).index, request);
+  state.pending.set(append(state, operation, ctx).index, request);
+  ctx.guard(state.pending.size, 'unacknowledged writes');
 }

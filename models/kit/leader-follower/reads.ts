@@ -11,14 +11,8 @@ import { tokenOf } from './apply.js';
 import { beginRound } from './sending.js';
 import type { Ctx, State } from './types.js';
 
-/** The maximum number of waiting reads. Beyond this limit, clients must retry. */
-const READS_MAX = 10_000;
-
 export function waitForRead(state: State, request: Request, ctx: Ctx): void {
-  if (state.reads.length >= READS_MAX) {
-    ctx.redirect(request, state.id);
-    return;
-  }
+  ctx.guard(state.reads.length, 'waiting reads');
   const { fencing, replication, reads } = ctx.params;
   const isChecked = fencing && replication !== 'async' && reads === 'leader';
   const index = Math.max(state.startIndex, state.commitIndex, indexOf(ctx.token(request)));

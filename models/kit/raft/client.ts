@@ -11,9 +11,6 @@ import type { State } from './state.js';
 import { holdBack, onTransfer } from './transfer.js';
 import type { Ctx } from './types.js';
 
-/** The maximum number of uncommitted entries. At this limit, the leader makes clients retry later. */
-const UNCOMMITTED_MAX = 10_000;
-
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   if (readsOf(request, ctx) === 'stale') {
     readStale(state, request, ctx);
@@ -44,10 +41,7 @@ const readsOf = (request: Request, { params }: Ctx) =>
 function propose(state: State, request: Request, ctx: Ctx): void {
   const operation = newOperationOf(request, state.machine, ctx.params.fencing, ctx);
   if (operation === undefined) return;
-  if (lastIndex(state.log) - state.commitIndex >= UNCOMMITTED_MAX) {
-    ctx.redirect(request, state.id); // `fail` would be wrong, because an earlier attempt may be in the log
-    return;
-  }
+  ctx.guard(lastIndex(state.log) - state.commitIndex, 'uncommitted entries');
   const entry = appendCommand(state, operation, ctx);
   state.pending.push({ index: entry.index, request });
   replicate(state, ctx);

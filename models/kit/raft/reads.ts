@@ -5,9 +5,6 @@ import { beginRound, leaseHolds } from './rounds.js';
 import type { State } from './state.js';
 import type { Ctx } from './types.js';
 
-/** The maximum number of reads that wait for a heartbeat round. At this limit, the leader makes clients retry later. */
-const READS_MAX = 10_000;
-
 /** Serves a read from this node's own state, in any role. The result may be stale. */
 export function readStale(state: State, request: Request, ctx: Ctx): void {
   ctx.ok(request, lookUp(state.machine, request.key ?? null));
@@ -21,10 +18,7 @@ export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
     readStale(state, request, ctx);
     return;
   }
-  if (state.reads.length >= READS_MAX) {
-    ctx.redirect(request, state.id);
-    return;
-  }
+  ctx.guard(state.reads.length, 'waiting reads');
   ctx.sometimes('a read waits for a round of heartbeats');
   // §8: reads wait until an entry of this term is committed, because only then is the commit index up to date.
   const index = Math.max(state.commitIndex, state.noopIndex);

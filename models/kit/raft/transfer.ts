@@ -10,9 +10,6 @@ import { sendAppend } from './replication.js';
 import { configOf, type State, type Transfer } from './state.js';
 import type { Ctx } from './types.js';
 
-/** Maximum number of requests held during a transfer; further clients must retry later. */
-const HELD_MAX = 10_000;
-
 /** Handles the admin request `transfer`. Without a target node, the most up-to-date voter becomes the target. */
 export function onTransfer(state: State, request: Request, ctx: Ctx): void {
   const target = targetOf(state, request.value ?? null, ctx);
@@ -61,8 +58,8 @@ export function expireTransfer(state: State, ctx: Ctx): void {
 
 /** Holds a request that arrives during a transfer, to redirect its client afterwards. */
 export function holdBack(transfer: Transfer, request: Request, ctx: Ctx): void {
-  if (transfer.held.length >= HELD_MAX) ctx.redirect(request, undefined);
-  else transfer.held.push(request);
+  transfer.held.push(request);
+  ctx.guard(transfer.held.length, 'requests held during a transfer');
 }
 
 /** Resolves the target from a node id or name, which may be wrapped in a list. Defaults to the most up-to-date voter. */

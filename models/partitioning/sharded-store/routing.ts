@@ -23,11 +23,6 @@ import type { Ctx } from './types.js';
  * outdated slot maps.
  */
 const HOPS_MAX = 4;
-/**
- * The maximum number of requests that may wait for one slot. Further requests are returned to their clients for a
- * retry.
- */
-const WAITING_MAX = 10_000;
 
 /** A request that is being routed. `view` has the same meaning as in `Forward`. */
 type RoutedRequest = Omit<Forward, 'kind'>;
@@ -120,10 +115,7 @@ export function leave(state: State, number: number, slot: Slot, ctx: Ctx): void 
 /** Holds a request for a slot that will belong to this node soon. */
 function hold(state: State, { request, slot, hops, view }: RoutedRequest, ctx: Ctx): void {
   const waiting = state.waiting.get(slot) ?? [];
-  if (waiting.length >= WAITING_MAX) {
-    redirectClient(state, request, undefined, ctx);
-    return;
-  }
+  ctx.guard(waiting.length, 'requests that wait for a slot');
   ctx.sometimes('a request waits for a slot that is moving');
   state.waiting.set(slot, [...waiting, { kind: 'forward', request, slot, hops, view }]);
 }

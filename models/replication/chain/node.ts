@@ -14,9 +14,6 @@ import { acknowledge, advance, settle } from './links.js';
 import { headOf, isHead, isMember, isTail, tailOf } from './state.js';
 import type { Ctx, Renewed, State, Version, VersionQuery } from './types.js';
 
-/** The maximum number of waiting entries, and of waiting reads. Beyond this limit, clients must retry. */
-const WAITING_MAX = 10_000;
-
 /** Handles an arriving request. Only the node that executes it takes a connection and spends the service time. */
 export function onArrival(state: State, request: Request, from: NodeId, ctx: Ctx): void {
   const isFree = hasNoLimits(ctx) || !executes(state, request, ctx);
@@ -51,9 +48,9 @@ function passOn(state: State, request: Request, from: NodeId, to: NodeId | undef
 function onWrite(state: State, request: Request, ctx: Ctx): void {
   const operation = operationOf(request, ctx.params.fencing);
   if (typeof operation === 'string') ctx.fail(request, operation);
-  else if (state.log.length - state.committed >= WAITING_MAX) ctx.redirect(request, state.id);
   // A retried operation goes down the chain again; it is applied once, and the tail repeats its response.
   else {
+    ctx.guard(state.log.length - state.committed, 'uncommitted entries');
     const epoch = state.config!.epoch;
     store(state, { index: state.log.length + 1, epoch, operation, request }, ctx);
   }
@@ -68,11 +65,12 @@ function onRead(state: State, request: Request, from: NodeId, ctx: Ctx): void {
   else if (isClean(state, request)) {
     ctx.sometimes('a node other than the tail serves a read of a clean key');
     respondToRead(state, request, ctx);
-  } else if (state.tailQueries.size < WAITING_MAX) {
+  } else {
+    ctx.guard(state.tailQueries.size, 'waiting reads');
     state.lastQueryId += 1;
     state.tailQueries.set(state.lastQueryId, request);
     ctx.send(tail, { kind: 'ask', epoch: state.config!.epoch, life: state.life, id: state.lastQueryId });
-  } else ctx.redirect(request, tail);
+  }
 }
 
 const respondToRead = (state: State, request: Request, ctx: Ctx): void =>

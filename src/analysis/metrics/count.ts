@@ -70,7 +70,8 @@ export function count(
   const to = completedAt ?? Math.max(endedAt, from);
   if (from >= metrics.duration || (from < metrics.warmUp && to <= metrics.warmUp)) return;
   const ending = operation.no === true ? 'no' : operation.degraded === true ? 'degraded' : outcome;
-  const isResponse = ending !== 'fail' && ending !== 'info' && to <= Math.min(until, metrics.duration);
+  const isResponse =
+    !operation.isAssumed && ending !== 'fail' && ending !== 'info' && to <= Math.min(until, metrics.duration);
   if (from < metrics.warmUp && !isResponse) return;
   const entry = entryOf(metrics, client, operation.name ?? operation.f);
   if (isResponse) {
@@ -86,7 +87,7 @@ export function count(
     if (operation.restarted) return;
   }
   stats[ending]++;
-  if (to <= metrics.duration) windowAt(entry, windowOf(metrics, to))[ending]++;
+  if (to <= metrics.duration && !operation.isAssumed) windowAt(entry, windowOf(metrics, to))[ending]++;
   if (ending !== 'fail' && ending !== 'info') {
     invariant(completedAt !== undefined, 'a successful operation has a completion time');
     recordValue(stats.latency, to - from);

@@ -115,7 +115,19 @@ export type Observed = Pick<Operation, 'f' | 'name' | 'outcome' | 'invokedAt' | 
   readonly [K in 'no' | 'degraded' | 'restarted' | 'error' | 'code' | 'node' | 'intendedAt' | 'key']?:
     | Operation[K]
     | undefined;
+} & {
+  /** Set by {@link atBest}. The operation does not count towards a throughput. */
+  readonly isAssumed?: true;
 };
+
+/**
+ * The best outcome that is still possible for an operation when a guard stops the run: an unfinished one succeeds at once.
+ * A bound that is missed even so is missed by the system, and not because of the guard.
+ */
+export const atBest = (operation: Observed, now: Instant): Observed =>
+  operation.completedAt === undefined
+    ? { ...operation, outcome: 'ok', completedAt: now, isAssumed: true }
+    : operation;
 
 /** Creates empty metrics, into which the metrics of runs can be merged. */
 export function emptyMetrics(options: { readonly duration: Instant; readonly warmUp: Instant }): Metrics {

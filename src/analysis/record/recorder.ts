@@ -240,6 +240,16 @@ export class FlowRecorder {
     }
   }
 
+  /** Records all work without an outcome as in progress, with the least age that it can have. */
+  leaveRemaining(): void {
+    this.flush();
+    for (const [i, cell] of this.cells.entries()) {
+      const open = cell === undefined ? 0 : cell.due - cell.failed - durationCount(cell);
+      if (open > 0)
+        this.unfinished(Math.min(this.clock.now, (this.grid.borders[i + 1] ?? Infinity) - 1), open);
+    }
+  }
+
   private at(instant: Instant): FlowCell {
     return instant >= this.from && instant < this.to ? this.cell! : this.find(instant);
   }

@@ -1,5 +1,7 @@
 /** The quantities that show whether a run has settled, as one mean for each period. They are queries of the record. */
+
 import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
 import { finiteCountOf, meanOf } from '../metrics/histogram.js';
 import type { Cells, GaugeCell, Resource, TimeSeries } from './time-series.js';
 
@@ -84,6 +86,14 @@ export function stocksOf(
     ...resources.flatMap((each) => kindsOf(each, resources).map((kind) => ofResource(each, kind))),
     ...[...clients].flatMap(ofClients),
   ].filter(({ levels }) => levels.some((level) => level > 0));
+}
+
+/** The stocks of a run that has stopped early. The last period ends with the run. */
+export function stocksUntil(record: TimeSeries, end: Instant): Stock[] {
+  const { grid } = record;
+  const borders = grid.borders.map((border) => Math.min(border, end));
+  const firstCells = grid.firstCells.slice(0, Math.ceil(end / grid.step) + 1);
+  return stocksOf({ ...record, grid: { ...grid, borders } }, firstCells);
 }
 
 /** A period without operations keeps the level of the one before. */

@@ -3,7 +3,7 @@ import type { Reason } from './reason.js';
 
 /** Whether the runs did not test what they should, so that their metrics prove nothing. */
 export const isOfInvalidRun = ({ kind }: Reason): boolean =>
-  ['lost', 'stopped', 'aborted', 'idle fault'].includes(kind);
+  ['lost', 'guard', 'stopped', 'aborted', 'idle fault'].includes(kind);
 
 /** Whether an invariant or an expectation without a metric is violated. */
 export const isOfSafety = (reason: Reason): boolean =>

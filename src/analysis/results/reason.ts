@@ -103,7 +103,12 @@ export const reason = z
       isLate: flag('True if it ends after the middle of the run, and false if there are too few operations.'),
     }),
     worded('aborted', 'Runs could not be finished, so their metrics are incomplete.', unfinished),
-    worded('stopped', 'Runs reached a limit before their end.', unfinished),
+    worded(
+      'guard',
+      'Runs reached a guard of the simulator, such as `maxEvents`, before their end.',
+      unfinished,
+    ),
+    worded('stopped', 'Runs were stopped before their end, for example by an exception.', unfinished),
     worded('lost', 'Runs ended with an internal error.', unfinished),
     worded('inputs incomplete', 'A run with varied inputs did not finish, so intervals are too narrow.', {}),
     interruption,

@@ -35,6 +35,7 @@ import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } 
 import { withRareEvents } from './bounds/rare-events.js';
 import { expectationResultOf } from './bounds/result.js';
 import { withUnpushed } from './bounds/unpushed.js';
+import { findingAtGuard } from './guards.js';
 import { overWholePeriods } from './schedules.js';
 import { createShares, isSteady } from './statistics/shares.js';
 import { metricsOf } from './statistics/statistics.js';
@@ -190,7 +191,8 @@ function withOutage(whole: Evidence, scenario: Scenario): Evidence {
         bySeedOf(during.runs, 'evaluations', outage.expect.indexOf(expectation)),
         early,
       );
-      return own.checked === 0 || (overall.verdict === 'fail' && own.verdict !== 'fail')
+      const isPartial = whole.runs.some(({ isAtGuard }) => isAtGuard) && own.verdict !== 'fail';
+      return own.checked === 0 || isPartial || (overall.verdict === 'fail' && own.verdict !== 'fail')
         ? overall
         : { ...own, period };
     },
@@ -285,6 +287,8 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
           reason: undefined,
           test: undefined,
         };
+      if (runs.some(({ isAtGuard }) => isAtGuard))
+        return findingAtGuard(expectation, found, { scenario, runs, merged, bySeed });
       const whole = overWholePeriods(expectation, found, scenario, runs);
       const complete = withUnpushed(
         expectation,

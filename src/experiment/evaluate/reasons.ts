@@ -26,6 +26,7 @@ import { backlogReasons } from './steadiness/result.js';
 export interface RunFacts {
   readonly seed: string;
   readonly stopped: string | undefined;
+  readonly isAtGuard?: true;
   readonly aborted?: RunRecord['aborted'];
   readonly pods?: RunRecord['pods'];
   readonly misfits?: RunRecord['misfits'];
@@ -52,18 +53,20 @@ export function outcomeOf(
   const rules = brokenRules([...expect, ...observe], runs);
   const aborted = runs.filter((run) => run.aborted !== undefined);
   const ended = runs.filter((run) => run.aborted === undefined);
+  const unguarded = ended.filter((run) => !run.isAtGuard);
   const reasons = [
     // Exceptions are listed first, because all other problems of such a run are consequences of the exception.
     ...rules.filter(({ rule }) => rule === 'no-exception'),
     ...reasonsByCause('aborted', stopsOf(aborted)),
+    // A guard comes before the expectations that it leaves open.
+    ...guardReasons(ended),
     ...misfitsIn(ended),
-
     ...costsLast(expectations).flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
     ...others,
-    ...idleFaults(ended),
+    ...idleFaults(unguarded),
     ...coldStart(warmUpBy),
-    ...reasonsByCause('stopped', stopsOf(ended)),
+    ...reasonsByCause('stopped', stopsOf(unguarded)),
     ...reasonsByCause('lost', lost),
   ];
   const failing = reasons.filter((reason) => verdictOfReason(reason) === 'fail');
@@ -89,7 +92,7 @@ export function outcomeOfPeriod(
     ? []
     : [
         ...backlogReasons(steadiness.steadiness),
-        ...neverSucceeded(scenario, expectations, merged),
+        ...(guardReasons(runs).length > 0 ? [] : neverSucceeded(scenario, expectations, merged)),
         ...others,
       ];
   return outcomeOf(scenario, expectations, runs, lost, ofSystem);
@@ -111,6 +114,10 @@ export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<Lo
     why,
     seeds: alike.map(({ seed }) => seed),
   }));
+
+/** One reason for each guard that has stopped some of the runs. */
+export const guardReasons = (runs: readonly RunFacts[]): Reason[] =>
+  reasonsByCause('guard', stopsOf(runs.filter(({ isAtGuard }) => isAtGuard)));
 
 const FAILING: readonly Reason['kind'][] = [
   'violation',

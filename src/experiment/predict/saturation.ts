@@ -34,11 +34,20 @@ export function withSaturation(
         found ??= saturationsOf(scenario, models);
         return found.find((each) => each.group === name && each.resource === resource);
       };
+      const seemsOverloaded = () => predictedOverloads(scenario, models).some(({ group }) => group === name);
       const own = loading(name, jobs, scenario);
       const scheduled = own.length > 0 && { scheduledShare: scheduledShareOf(own, scenario) };
       return [
         name,
-        { load: undefined, bounded: false, next: undefined, ...loads.get(name), saturation, ...scheduled },
+        {
+          load: undefined,
+          bounded: false,
+          next: undefined,
+          ...loads.get(name),
+          saturation,
+          seemsOverloaded,
+          ...scheduled,
+        },
       ];
     }),
   );

@@ -28,8 +28,6 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return { 'held memory': record.pods?.find((of) => of.group === group)?.memory?.waiting ?? 0 };
     case 'traffic':
       return (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || {};
-    case 'shedding':
-      return { rejected: failed('shed', () => true) };
     case 'balancer':
       return {
         'sent to a node that is down': failed('refused', ({ callee }) => watch.callees.includes(callee)),

@@ -168,7 +168,6 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     digest: kernel.digest.hex(),
     events: kernel.events,
     endedAt: kernel.now,
-    stopped: world.stopped,
     ...(world.programs && troubleOf(world.programs)),
     clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
     unrecorded: live.clients,
@@ -190,13 +189,15 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...unpushedIn(scenario, world),
     ...(misfits.length > 0 && { misfits }),
     ...(preparation && { prepared: preparation.facts }),
-    ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
+    ...sliced?.finish(histories, faults.records(kernel.now), kernel.now, world.isAtGuard),
   };
   return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
 }
 
 /** What the models and the call engine have reported during the run. */
 const recordedBy = (world: World) => ({
+  stopped: world.stopped,
+  ...(world.isAtGuard && { isAtGuard: true as const }),
   series: world.series,
   measures: world.measures.records(),
   rules: rulesOf(world),
@@ -299,7 +300,13 @@ function addClientGroups(
       const into = (metrics: Metrics) => new LiveMetrics(metrics, name, faultySince, group.until);
       const counted = byClass ? alsoByClass(into(live), into(byClass), world.keyClasses.of) : into(live);
       const all = sliced?.clients(name, counted, faultySince) ?? counted;
-      return new StreamingRecorder(name, positions, digest, watchedClients(all, name, watcher, world));
+      return new StreamingRecorder(
+        name,
+        positions,
+        digest,
+        watchedClients(all, name, watcher, world),
+        () => world.isAtGuard,
+      );
     };
     const recorder =
       !group.history || watcher !== undefined
@@ -336,8 +343,10 @@ function observersOf(world: World, wanted: Wanted): FamilyObservers {
   const now = () => kernel.now;
   const operationSeedOf = (sender: NodeId, id: number) =>
     callers.calls.attemptOf(sender, id)?.operation.outgoing.operationSeed;
-  return new FamilyObservers(wanted, { nodes, groups, kinds, now, timing, measure, operationSeedOf }, (why) =>
-    world.giveUp(why),
+  return new FamilyObservers(
+    wanted,
+    { nodes, groups, kinds, now, timing, measure, operationSeedOf },
+    world.guard.bind(world),
   );
 }
 

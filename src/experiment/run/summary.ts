@@ -8,10 +8,10 @@
 import type { Evaluation, LinearizabilityCheck } from '../../analysis/check/evaluation.js';
 import type { Disturbance } from '../../analysis/check/recovery.js';
 import { createMetrics } from '../../analysis/metrics/count.js';
-import type { Metrics, Observed } from '../../analysis/metrics/metrics.js';
+import { atBest, type Metrics, type Observed } from '../../analysis/metrics/metrics.js';
 import { longestOutage, outagesOf } from '../../analysis/metrics/outages.js';
 import { ALL_MOMENTS, stationKey } from '../../analysis/metrics/station.js';
-import { type Stock, stocksOf } from '../../analysis/record/stocks.js';
+import { type Stock, stocksOf, stocksUntil } from '../../analysis/record/stocks.js';
 import type { Outages, RunRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -33,6 +33,7 @@ export interface RunSummary
     | 'events'
     | 'endedAt'
     | 'stopped'
+    | 'isAtGuard'
     | 'faults'
     | 'counters'
     | 'measures'
@@ -116,6 +117,7 @@ export function summarise(
   }
   return {
     ...facts,
+    ...(record.isAtGuard && { isAtGuard: true }),
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.uncontrolled && { uncontrolled: record.uncontrolled }),
     ...(record.sqlErrors && { sqlErrors: record.sqlErrors }),
@@ -128,7 +130,7 @@ export function summarise(
     ...(record.unpushed && { unpushed: record.unpushed }),
     metrics,
     outages,
-    stocks: stocksOf(record.timeSeries),
+    stocks: record.isAtGuard ? stocksUntil(record.timeSeries, endedAt) : stocksOf(record.timeSeries),
     ...(scenario.timing?.isChosen &&
       stopped === undefined && {
         recoveredAt: Math.max(recoveryOf(scenario, record), endOfPlans(scenario, record)),
@@ -170,14 +172,14 @@ export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
  */
 function countOperations(
   { duration, warmUp, clients }: Scenario,
-  { endedAt, faults, clients: histories }: RunRecord,
+  { endedAt, isAtGuard, faults, clients: histories }: RunRecord,
   unrecorded: Metrics['clients'] | undefined,
   counted: (operation: Observed) => Observed | undefined,
 ): Metrics {
   const { metrics, record } = createMetrics({ duration, warmUp, endedAt, faults, clients });
   for (const { name, outages, operations } of histories)
     for (const operation of outages === undefined ? operations : []) {
-      const own = counted(operation);
+      const own = counted(isAtGuard ? atBest(operation, endedAt) : operation);
       if (own !== undefined) record(name, own);
     }
   for (const [client, operations] of unrecorded ?? []) metrics.clients.set(client, operations);

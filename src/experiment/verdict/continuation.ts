@@ -95,6 +95,7 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
     }
     const next = yield* trialOf(laterPeriod(scenario, end), models, seeds);
     isStopped = !isComplete(next);
+    if (isStopped && isMissed(next)) return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));

@@ -112,12 +112,16 @@ export function missesOf(
   return { verdict: worst(reasons.map(verdictOfReason)), reasons, size: Math.max(0, ...sizes) };
 }
 
-export const isMissed = (trial: Trial): boolean => isComplete(trial) && missesOf(trial).size > 0;
+/** The evaluator knows what a run has shown before a guard stopped it. Any other incomplete run shows nothing. */
+const isEvidence = ({ evaluator: { runs, lost } }: Trial): boolean =>
+  lost.length === 0 && runs.every(({ stopped, isAtGuard }) => stopped === undefined || isAtGuard);
+
+export const isMissed = (trial: Trial): boolean => isEvidence(trial) && missesOf(trial).size > 0;
 
 /** What a single run may miss. More runs must {@link confirm} it. */
 export const suspicionsOf = (trial: Trial): ReturnType<typeof missesOf> => missesOf(trial, suspicionOf);
 
-export const isSuspected = (trial: Trial): boolean => isComplete(trial) && suspicionsOf(trial).size > 0;
+export const isSuspected = (trial: Trial): boolean => isEvidence(trial) && suspicionsOf(trial).size > 0;
 
 /** No experiment reaches this seed by its stopping rule. */
 const FRESH_FROM = 1000;

@@ -1,4 +1,5 @@
 /** The verdict of a scenario. Every command and the test library get it here; `docs/explanation/verdicts.md` has the rules. */
+
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
@@ -9,9 +10,10 @@ import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX, isMovable, timeSettings, withTimes } from '../../scenario/timing.js';
 import type { EvaluatorOptions } from '../evaluate/evaluator.js';
-import { type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
+import { guardReasons, type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
 import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
+import type { Collector } from '../run/job.js';
 import { seedsOf } from '../run/simulate.js';
 import { type Continuation, continueRun } from './continuation.js';
 import { moveFaults } from './moves.js';
@@ -48,6 +50,30 @@ export interface Decision extends Outcome {
 
 /** Decides a scenario from the runs of its measured period. Before a pass, it continues one seed and moves the faults. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
+  const procedure = decideFromRuns(question, first);
+  let guards: readonly Reason[] = [];
+  let step = procedure.next();
+  for (; step.done !== true; step = procedure.next()) {
+    const { collector } = step.value;
+    const watching: Collector = {
+      get wanted() {
+        return collector.wanted;
+      },
+      add(outcome) {
+        if (outcome.kind === 'finished' && guards.length === 0) guards = guardReasons([outcome.summary]);
+        collector.add(outcome);
+      },
+    };
+    yield { ...step.value, collector: watching };
+  }
+  const decision = step.value;
+  // A check that a guard has stopped has not been passed.
+  return guards.length === 0 || decision.verdict === 'fail'
+    ? decision
+    : { ...decision, verdict: 'inconclusive', reasons: [...guards, ...decision.reasons] };
+}
+
+function* decideFromRuns(question: Question, first: Trial): Procedure<Decision> {
   const { scenario: stated, models } = question;
   const { timing } = first.scenario;
   let measured = first;

@@ -82,24 +82,22 @@ function askForValueSizes(
   });
 }
 
-/** The limit on operations in flight, and the shares of operations if a bound can depend on them. */
+/** The shares of operations, if a bound can depend on them. */
 function unstatedLoad(
   client: ClientGroup,
   { expect }: Scenario,
   describe: Describe,
   isStated: IsStated,
 ): readonly Unstated[] {
-  const { name, target, operations, maxInFlight } = client;
+  const { name, target, operations } = client;
   const states = (key: string) => isStated('clients', name, key);
-  const entry = (key: string, text: string, kind: 'load' | 'shedding'): Unstated[] =>
-    states(key) ? [] : [{ section: 'clients', group: name, path: [key], text, watch: { kind } }];
-  if (isListener(client) || states('script') || states('schedule')) return [];
+  if (isListener(client) || states('script') || states('schedule') || states('operations')) return [];
   const isMixed = operations.length > 1 && expect.some(isStatistical) && offeredBy(target, describe);
   const shares = operations.map(({ f, weight }) => `${f}: ${percentNotation(weight)}`);
-  return [
-    ...entry('maxInFlight', String(maxInFlight), 'shedding'),
-    ...(isMixed ? entry('operations', `{ ${shares.join(', ')} }`, 'load') : []),
-  ];
+  const text = `{ ${shares.join(', ')} }`;
+  return isMixed
+    ? [{ section: 'clients', group: name, path: ['operations'], text, watch: { kind: 'load' } }]
+    : [];
 }
 
 function unstatedMemory({ name, params, runtime }: NodeGroup, modelOf: ModelOf): readonly Unstated[] {

@@ -24,8 +24,6 @@ export type Watch =
     }
   /** The balancer chooses a node of these groups that is down. */
   | { readonly kind: 'balancer'; readonly callees: readonly string[] }
-  /** Clients shed operations. */
-  | { readonly kind: 'shedding' }
   /** A resource with this capacity per node rejects work, or makes it wait. */
   | {
       readonly kind: 'limit';

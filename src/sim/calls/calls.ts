@@ -71,6 +71,7 @@ export class Calls implements Engine {
     flow?.start();
     this.repeated?.began(operation);
     this.ledger.began++;
+    this.port.guard(this.ledger.inProgress, 'calls in progress');
     this.port.spans?.callBegan(operation);
     if (edge.isPlain && !edge.hasGates && until === Infinity && outgoing.depth <= DEPTH_MAX)
       this.sendFirst(operation);

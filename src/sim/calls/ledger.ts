@@ -17,6 +17,10 @@ export class Ledger {
 
   constructor(private readonly waiting: Waiting) {}
 
+  get inProgress(): number {
+    return this.began - this.completed - this.abandoned - this.crashed;
+  }
+
   /** Records that the caller received the outcome of the call: a response, an error or a timeout. */
   finish(operation: Operation): void {
     this.completed++;

@@ -12,6 +12,8 @@ export interface CallsPort {
   readonly kinds: OperationKinds;
   readonly spans?: CallObserver | undefined;
   readonly send: (from: NodeId, to: NodeId, message: Message) => void;
+  /** Ends the run if a backlog is too large. */
+  readonly guard: (count: number, what: string) => void;
   /** Runs a function in the context of a node: now, or when its pause ends. */
   readonly run: (node: NodeId, run: () => void) => void;
   /** Increments a counter of the node: `retries`, `hedges`. */

@@ -89,7 +89,8 @@ export function addClients(
     record() {
       driver.regions?.finish();
       for (const flow of [...driver.flows.values(), ...driver.classFlows.values()])
-        flow.failRemaining('no response by the end of the run');
+        if (world.isAtGuard) flow.leaveRemaining();
+        else flow.failRemaining('no response by the end of the run');
       recorder.end(world.kernel.now);
       const record = { ...recorder.record(), clientOfProcess: driver.sessions.clients };
       return driver.regions === undefined ? record : { ...record, sessionsByRegion: driver.regions.sessions };
@@ -279,7 +280,6 @@ class Driver {
       for (const each of [flow, classFlow]) each?.failed(intendedAt, SHED);
       world.lineage?.actionEnded(operationSeed, false);
       this.regions?.ended(client, intendedAt, false);
-      world.callers.countFailure(this.edges[client]!, 'shed', 0);
       world.spans?.calls.shed(this.edges[client]!, request.f);
       recorder.complete(recorded, 'fail', null, now, undefined, SHED);
       this.finish(client, session, true);

@@ -6,7 +6,7 @@
  */
 
 import type { Operation, Outcome, Reported } from '../../analysis/history/history.js';
-import type { Observed } from '../../analysis/metrics/metrics.js';
+import { atBest, type Observed } from '../../analysis/metrics/metrics.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { objectList, sumOf } from '../../kernel/collect.js';
 import type { Digest } from '../../kernel/digest.js';
@@ -136,6 +136,7 @@ export class StreamingRecorder implements Recorder {
     private readonly positions: Positions,
     private readonly digest: Digest,
     private readonly watch: Watch,
+    private readonly isAtGuard: () => boolean = () => false,
   ) {}
 
   invoke(_session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
@@ -176,7 +177,11 @@ export class StreamingRecorder implements Recorder {
   }
 
   end(now: Instant): void {
-    for (const slot of this.slots) if (slot.open) this.watch.other(observed(slot, 'info'), now);
+    for (const slot of this.slots) {
+      if (!slot.open) continue;
+      const operation = observed(slot, 'info');
+      this.watch.other(this.isAtGuard() ? atBest(operation, now) : operation, now);
+    }
     this.watch.flush();
   }
 

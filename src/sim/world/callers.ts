@@ -44,6 +44,7 @@ type CallersPort = Pick<
   WorldCore,
   | 'kernel'
   | 'kinds'
+  | 'guard'
   | 'keyClasses'
   | 'nodes'
   | 'groups'
@@ -91,6 +92,7 @@ export class Callers {
     this.calls = new Calls({
       kernel,
       kinds: world.kinds,
+      guard: (count, what) => world.guard(count, what),
       send: (from, to, message) => {
         if (this.equalReplies?.multicast(from, to, message) === true) return;
         if (this.drivers?.drives(from, to, message) !== true) world.send(from, to, message);

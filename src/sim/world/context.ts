@@ -34,6 +34,7 @@ import { POSTGRES_CONNECTION } from '../calls/connection.js';
 import type { Callers } from './callers.js';
 import type { WorldCore } from './core.js';
 import type { NodeDisk } from './disk.js';
+import { BACKLOG_MAX } from './guards.js';
 import { type ContextWithTimers, deepFreeze, type Node, releaseHeld } from './node.js';
 import { NodeTimers } from './node-timers.js';
 import { Pipes } from './pipes.js';
@@ -360,6 +361,10 @@ export class NodeContext implements ContextWithTimers {
 
   emit<Event>(channel: Channel<Event>, event: Event): void {
     this.world.observers?.emitted(this.node, channel, event);
+  }
+
+  guard(count: number, what: string): void {
+    if (count > BACKLOG_MAX) this.world.guard(count, `${what} at ${this.node.name}`);
   }
 
   sometimes(condition: string): void {

@@ -63,8 +63,10 @@ export interface WorldCore extends TimerPort {
 
   /** The random stream for this purpose. */
   stream(purpose: string): Stream;
-  /** Ends the run after the current event, because a maximum was exceeded. */
+  /** Ends the run after the current event. */
   giveUp(reason: string): void;
+  /** Ends the run after the current event if there are more than `max` of `what`; see `guards.ts`. */
+  guard(count: number, what: string, max?: number): void;
   /** Runs a model's code in the context of a node, so that exceptions can be attributed. */
   asNode<T>(node: Node, run: () => T): T;
   /** Like `asNode`, for code that may change the node's state: calls the monitor afterwards. */

@@ -7,7 +7,7 @@ import type { Channel } from '../../model/extensions.js';
 import type { Message, NodeId, Request } from '../../model/message.js';
 import type { FamilyObserver, Observation, ObservedNode, ObservedRun } from './observed-run.js';
 
-/** Maximum number of events on one channel. A run with more is stopped, and is inconclusive. */
+/** Maximum number of events on one channel. A run with more is stopped. */
 const EVENTS_MAX = 10_000_000;
 
 export interface Wanted {
@@ -24,7 +24,7 @@ export class FamilyObservers {
   constructor(
     private readonly wanted: Wanted,
     private readonly run: Omit<ObservedRun, 'expectations'>,
-    private readonly stop: (why: string) => void,
+    private readonly guard: (count: number, what: string, max: number) => void,
   ) {
     this.channels = new Map(wanted.channels.map(({ name }) => [name, []]));
     this.running = wanted.observers.map(({ observer, expectations }) =>
@@ -57,8 +57,9 @@ export class FamilyObservers {
     const isLimited = channel.keyOf !== undefined && this.wanted.ownKeysOnly?.includes(channel.name);
     if (isLimited && !isOwnKey(channel.keyOf!(event))) return;
     const events = this.channels.get(channel.name);
-    if (events?.length === EVENTS_MAX) this.stop(`emitted more than ${EVENTS_MAX} events on ${channel.name}`);
-    else events?.push({ at: this.run.now(), node: node.name, group: node.group.name, event });
+    events?.push({ at: this.run.now(), node: node.name, group: node.group.name, event });
+    if (events && events.length > EVENTS_MAX)
+      this.guard(events.length, `events on ${channel.name}`, EVENTS_MAX);
   }
 
   finish(faults: readonly FaultRecord[]): Observed['observed'] {

@@ -17,9 +17,6 @@ export const createInbox = (): Inbox => ({
   left: undefined,
 });
 
-/** Maximum length of a queue; a longer one ends the run. */
-export const MAX_WAITING = 100_000;
-
 export class Inboxes {
   private readonly stepDone: number;
 
@@ -38,13 +35,10 @@ export class Inboxes {
     });
   }
 
-  /** Appends an item to the node's queue. Returns false if the queue is full. */
-  add(node: Node, run: () => void): boolean {
-    const { waiting } = node.inbox;
-    if (waiting.length >= MAX_WAITING) return false;
-    waiting.push(run);
+  /** Appends an item to the node's queue. */
+  add(node: Node, run: () => void): void {
+    node.inbox.waiting.push(run);
     if (node.mode === 'up') this.go(node);
-    return true;
   }
 
   /** Processes the queue. A delayed node schedules its next item, and any other node handles all items immediately. */

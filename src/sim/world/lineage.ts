@@ -54,10 +54,10 @@ interface Pushed {
   readonly bySource: Map<string, number>;
 }
 
-/** A run with more messages is stopped, and is inconclusive. A message takes about 300 bytes. */
+/** A run with more messages is stopped. A message takes about 300 bytes. */
 const MESSAGES_MAX = 4_000_000;
 
-type LineagePort = Pick<WorldCore, 'kernel' | 'kinds' | 'nodes' | 'measures' | 'spans' | 'giveUp'>;
+type LineagePort = Pick<WorldCore, 'kernel' | 'kinds' | 'nodes' | 'measures' | 'spans' | 'guard'>;
 
 export class Lineage implements LineageHooks {
   /** The causes of the requests that have no response yet, by id. */
@@ -358,8 +358,7 @@ export class Lineage implements LineageHooks {
   }
 
   private add(id: number, store: string, publishedBy: Cause): Stored {
-    if (this.messages.size === MESSAGES_MAX)
-      this.world.giveUp(`followed more than ${MESSAGES_MAX} messages for the measure ${END_TO_END}`);
+    this.world.guard(this.messages.size, 'messages that are followed from end to end', MESSAGES_MAX);
     const earlier = this.messages.get(id);
     return put(this.messages, id, { store, publishedBy, earlier, handledBy: [], traced: undefined });
   }

@@ -14,7 +14,7 @@ import { Transfers } from './wire/transfers.js';
 /** What the network needs from the world. */
 type NetworkHost = Pick<
   WorldCore,
-  'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'giveUp' | 'asNode'
+  'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'guard' | 'asNode'
 >;
 
 /** Creates the network. `deliver` is the number of the event handler that delivers a message. */
@@ -37,7 +37,7 @@ export function networkOf(
       retransmissions ??= new Retransmissions(world);
       retransmissions.dropped(from, to, message);
     },
-    giveUp: (reason: string) => world.giveUp(reason),
+    guard: (count: number, what: string) => world.guard(count, what),
     trace: trace && ((from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate)),
   };
   return new Network(port, link, linkRules);

@@ -70,16 +70,14 @@ export interface NetworkPort {
   readonly createTransfers: () => Transfers;
   /** Receives each message that is dropped because its link is cut, in order to retransmit it. */
   readonly cutOff?: (from: NodeId, to: NodeId, message: Message) => void;
-  /** Ends the run because a maximum was exceeded. */
-  readonly giveUp: (reason: string) => void;
+  /** Ends the run if a backlog is too large. */
+  readonly guard: (count: number, what: string) => void;
   /** Called for every message while a trace is recorded. */
   readonly trace?:
     | ((from: NodeId, to: NodeId, message: Message, at: Instant | undefined, fate: Fate) => void)
     | undefined;
 }
 
-/** The maximum number of messages that one rule may hold. The run ends if the limit is exceeded. */
-const MAX_HELD = 1_000_000;
 /** A pair of nodes is encoded as the map key `from * PAIR + to`. */
 const PAIR = 2 ** 24;
 /** Stands for the frames of a session when a fault selects messages by their kind. */
@@ -284,7 +282,7 @@ export class Network {
       return;
     }
     rule.held.push({ from, to, message });
-    if (rule.held.length > MAX_HELD) this.port.giveUp(`a fault held more than ${MAX_HELD} messages`);
+    this.port.guard(rule.held.length, 'messages held by a fault');
     this.port.trace?.(from, to, message, undefined, 'held');
   }
 

@@ -6,7 +6,6 @@
  */
 import { put } from '../../kernel/collect.js';
 import { mix } from '../../kernel/hash.js';
-import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Ticket, WorkOptions } from '../../model/job.js';
 import { type CallResult, type Relayed, type Request, unknownOutcome } from '../../model/message.js';
@@ -20,9 +19,7 @@ import { type Node, type NodeProcesses, ownSession } from './node.js';
 import type { NodeResource } from './resource/node-resource.js';
 
 /** What processes need from the world. */
-type ProcessPort = Pick<WorldCore, 'stations'> & BatcherPort;
-
-const MAX_PROCESSES = 1_000_000;
+type ProcessPort = Pick<WorldCore, 'stations' | 'guard'> & BatcherPort;
 
 interface Running {
   readonly process: Process<unknown>;
@@ -104,7 +101,7 @@ export class Processes implements NodeProcesses {
   }): Running {
     this.running++;
     if (request !== undefined) this.requests++;
-    invariant(this.running <= MAX_PROCESSES, 'more than a million processes on one node');
+    this.world.guard(this.running, 'tasks in progress on one node');
     // List the fields instead of using an object spread, for speed: this code may run for every call.
     return {
       process,

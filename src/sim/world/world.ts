@@ -31,9 +31,10 @@ import { Conditions } from './conditions.js';
 import type { WorldCore } from './core.js';
 import type { FamilyObservers } from './family-observers.js';
 import { addNodes, createGroup, type GroupOptions } from './groups.js';
+import { BACKLOG_MAX, guardText } from './guards.js';
 import { handlerOf, operationOf, requestOf } from './handlers.js';
 import { HELLO, isSegment, TEST } from './handshakes.js';
-import { Inboxes, MAX_WAITING } from './inbox.js';
+import { Inboxes } from './inbox.js';
 import { start } from './lifecycle.js';
 import type { Lineage } from './lineage.js';
 import { MeasureRegistry } from './measures.js';
@@ -108,6 +109,8 @@ export class World implements WorldCore {
   storedValues: StoredValues | undefined = undefined;
   /** Why the run was stopped early, if it was. */
   stopped: string | undefined;
+  /** Whether it was a guard that stopped the run. */
+  isAtGuard = false;
   /** The node whose code is running, to name it in exceptions. */
   private current: Node | undefined;
   /** Number of nodes that have started at least once. */
@@ -157,7 +160,9 @@ export class World implements WorldCore {
     };
     describeEvents(kernel, this.event, nodes);
     this.inboxes = new Inboxes(kernel, nodes);
+    let jobs = 0;
     const stations = {
+      onNewJob: () => this.guard(++jobs, 'jobs at resources'),
       kernel,
       spans: this.spans,
       done: (node: Node, done: JobCompletion) =>
@@ -206,7 +211,7 @@ export class World implements WorldCore {
       if (this.stopped !== undefined) return false;
       const left = eventsMax - this.kernel.events;
       const ended = this.programs?.run(until, left) ?? runInSlices(this.kernel, until, left, onProgress);
-      if (ended === 'event limit') this.stopped = `reached its limit of ${eventsMax} events`;
+      if (ended === 'event limit') this.stopAtGuard(`reached its limit of ${eventsMax} events (maxEvents)`);
       return ended === 'done';
     } catch (error) {
       this.thrown(error);
@@ -241,6 +246,15 @@ export class World implements WorldCore {
   giveUp(reason: string): void {
     this.stopped ??= reason;
     this.kernel.stop();
+  }
+
+  guard(count: number, what: string, max = BACKLOG_MAX): void {
+    if (count > max) this.stopAtGuard(guardText(what, max));
+  }
+
+  private stopAtGuard(reason: string): void {
+    this.isAtGuard ||= this.stopped === undefined;
+    this.giveUp(reason);
   }
 
   asNode<T>(node: Node, run: () => T): T {
@@ -328,8 +342,8 @@ export class World implements WorldCore {
 
   /** Queues an event of a node that is paused or delayed. */
   private admit(node: Node, run: () => void): void {
-    if (!this.inboxes.add(node, run))
-      this.giveUp(`${node.name} was paused or delayed, and more than ${MAX_WAITING} messages were waiting`);
+    this.inboxes.add(node, run);
+    this.guard(node.inbox.waiting.length, 'messages waiting at a paused or delayed node');
   }
 
   /** Passes a message to its handler. Kept short so that V8 inlines it. */

@@ -192,6 +192,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       count: () => {},
       measure: () => {},
       sometimes: () => {},
+      guard: () => {},
       waiting: () => {},
       version: () => {},
       storedValue: () => null,

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { AnyModel, Request } from '../../../src/model/index.js';
+import { BACKLOG_MAX } from '../../../src/sim/world/guards.js';
 import { pause, resume } from '../../../src/sim/world/lifecycle.js';
 import { type Ctx, MS, modelOf, noting, numbered, pair } from '../../support/world.js';
 
@@ -9,10 +10,10 @@ describe('limits and model errors', () => {
     const { world, db, when } = pair(noting([]), { freeze: false });
     when(0, () => pause(world, db));
     when(1, () => {
-      for (let n = 0; n < 100_001; n++) world.send(1, 0, numbered(n));
+      for (let n = 0; n <= BACKLOG_MAX; n++) world.send(1, 0, numbered(n));
     });
-    world.run(10 * MS, 1e6);
-    expect(world.stopped).toMatch(/db\/1 .* more than 100000 messages were waiting/);
+    world.run(10 * MS, 1e7);
+    expect(world.stopped).toMatch(/guard of .* messages waiting at a paused or delayed node/);
   });
 
   const blamed = (model: AnyModel, trigger: Parameters<typeof pair>[1] = {}) => {

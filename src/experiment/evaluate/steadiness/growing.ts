@@ -7,12 +7,13 @@ import { RISE_MIN, rises } from '../../../analysis/stats/growth.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { greatest, median, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
+import { upstreamOf } from '../../../scenario/called-groups.js';
 import { dailyIn } from '../../../scenario/time-of-day.js';
 import { dayOf } from '../../../scenario/timing.js';
 import { isInstant } from '../../../sim/faults/index.js';
 import { changesOf, hasLastingLoad } from '../../run/course.js';
 import { queuesBefore } from './clients.js';
-import { type Observed, usedStations } from './observed.js';
+import { type AtGuard, type Observed, usedStations } from './observed.js';
 import { confirmedSaturation, isOverloaded, type StationSums } from './station.js';
 import type { Backlog } from './types.js';
 
@@ -21,6 +22,7 @@ export function findGrowth(observed: Observed): readonly Backlog[] {
   const { scenario, stocks, stations, loads, runs } = observed;
   const { timing, duration } = scenario;
   if (timing?.isContinued === false || changesOf(scenario).some((at) => at > duration)) return [];
+  if (observed.atGuard) return hasLastingLoad(scenario) ? growthUntilGuard(observed, observed.atGuard) : [];
   if (!hasLastingLoad(scenario)) return stalledQueues(observed);
   const queues = stocks.all().filter(({ kind }) => kind === 'queue');
   const certain = usedStations(observed).flatMap(
@@ -47,6 +49,27 @@ export function findGrowth(observed: Observed): readonly Backlog[] {
     .filter((queue) => certain.includes(queue) || grows(queue))
     .map((queue) => backlogOf(observed, queue, certain.includes(queue)))
     .sort((a, b) => b.perSecond - a.perSecond);
+}
+
+/** A run that a guard has stopped shows no trend. Its longest unlimited queue grows if arithmetic overloads what it waits for. */
+function growthUntilGuard({ scenario, loads }: Observed, { queues, endedAt }: AtGuard): Backlog[] {
+  const overloaded = [...loads].flatMap(([group, { load, bounded, seemsOverloaded }]) =>
+    !bounded && (load ? isOverloaded(load) : seemsOverloaded?.())
+      ? [group, ...upstreamOf(scenario, group), ...queuesBefore(scenario, group)]
+      : [],
+  );
+  const longest = greatest(
+    queues.filter(({ group, limit }) => limit === Infinity && overloaded.includes(group)),
+    ({ levels }) => levels.at(-1)!,
+  );
+  const to = longest?.levels.at(-1) ?? 0;
+  if (longest === undefined || to <= RISE_MIN) return [];
+  // The level is the mean of the last period.
+  const perSecond =
+    (to * SECOND) / mean([(longest.levels.length - 1) * windowStep(scenario.duration), endedAt]);
+  return [
+    { of: longest.group, resource: longest.name, from: 0, to, perSecond, limit: Infinity, certain: true },
+  ];
 }
 
 /** A load that ends must drain. These resources are busy in the last third of the runs, without a fault, and complete nothing. */

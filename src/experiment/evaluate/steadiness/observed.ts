@@ -20,6 +20,10 @@ import { addStation, createSums, type StatedQueue, type StationSums } from './st
 
 export type Observed = ReturnType<typeof createObserved>;
 
+export interface AtGuard extends Pick<RunSummary, 'endedAt'> {
+  readonly queues: readonly Stock[];
+}
+
 export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, StatedQueue>) {
   const { clients, keyClasses } = scenario;
 
@@ -34,6 +38,8 @@ export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, St
     stocks: trackStocks(scenario),
     /** The queues of each of the first runs. */
     samples: [] as Stock[],
+    /** The first run that a guard has stopped. */
+    atGuard: undefined as AtGuard | undefined,
     resources: new Map<string, ResourceMetrics & { readonly queueLimit: number }>(),
     stations: new Map<string, StationSums>(),
     clients: trackClients(clients, loads, keyClasses),
@@ -47,6 +53,8 @@ export function observeRun(observed: Observed, run: RunSummary): void {
   observed.runs += 1;
   observeChanges(observed, deployments);
   observed.stocks.add(run);
+  if (run.isAtGuard)
+    observed.atGuard ??= { queues: run.stocks.filter(({ kind }) => kind === 'queue'), endedAt: run.endedAt };
   if (observed.runs <= SAMPLES_MAX && run.stopped === undefined)
     observed.samples.push(...run.stocks.filter(({ kind }) => kind === 'queue'));
   for (const each of resourcesIn(metrics)) {

@@ -21,6 +21,8 @@ export interface StatedQueue {
   readonly next: readonly string[] | undefined;
   /** Describes a resource of the group if its calculated load is at least 100 %. The first call may be slow. */
   readonly saturation?: (resource: string) => Saturation | undefined;
+  /** Whether the estimate overloads a resource of the group, even if it is only approximate. The first call may be slow. */
+  readonly seemsOverloaded?: () => boolean;
   /** Set if scheduled work reaches the group. It is the share of the measured time in which all schedules have begun. */
   readonly scheduledShare?: number;
 }

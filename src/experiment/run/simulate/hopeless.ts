@@ -47,5 +47,6 @@ export function missCounters(
   });
 }
 
-const limitsMisses = ({ metric: { kind }, comparison }: Bound): boolean =>
+/** Whether a bound limits the share of operations that fail or are too slow. */
+export const limitsMisses = ({ metric: { kind }, comparison }: Bound): boolean =>
   comparison.startsWith('<') ? kind === 'quantile' || kind === 'errors' : kind === 'availability';

@@ -7,7 +7,7 @@
  */
 import { isClientTimeout } from '../../../analysis/metrics/count.js';
 import { KeyTally } from '../../../analysis/metrics/key-tally.js';
-import type { Observed } from '../../../analysis/metrics/metrics.js';
+import { atBest, type Observed } from '../../../analysis/metrics/metrics.js';
 import { Slices } from '../../../analysis/metrics/slices.js';
 import type { Visit } from '../../../analysis/metrics/station/recorder.js';
 import type { ClientRecord, FaultRecord, RunRecord } from '../../../analysis/run-record.js';
@@ -36,6 +36,7 @@ export interface SliceRecorder {
     clients: readonly ClientRecord[],
     faults: readonly FaultRecord[],
     now: Instant,
+    isAtGuard: boolean,
   ): Pick<RunRecord, 'slices' | 'keyTallies'>;
 }
 
@@ -101,14 +102,14 @@ export function createSliceRecorder(
         if (inner.kind === 'measured')
           registry.listen(inner.group, inner.measure, (at, value, key) => slices.add(at, value, key));
     },
-    finish(clients, faults, now) {
+    finish(clients, faults, now, isAtGuard) {
       for (const feed of feeds) feed.finish();
       // Skip groups that report `outages`. Their history is truncated, and they were already observed during the run.
       for (const { name, operations } of clients.filter(({ outages }) => outages === undefined))
         for (const { bound, slices } of ofClients(name))
           for (const operation of operations) {
             const end = operation.completedAt ?? now;
-            addOperation(slices, bound, operation, classOf, (from) =>
+            addOperation(slices, bound, isAtGuard ? atBest(operation, now) : operation, classOf, (from) =>
               faults.some((each) => each.from <= end && from <= each.to),
             );
           }
@@ -160,7 +161,7 @@ function addOperation(
   const from = operation.intendedAt ?? operation.invokedAt;
   const isAnswered = outcome === 'ok' || operation.no === true || operation.degraded === true;
   if (kind === 'throughput') {
-    if (isAnswered) sink.add(completedAt!, 1, key);
+    if (isAnswered && !operation.isAssumed) sink.add(completedAt!, 1, key);
     return;
   }
   if (during !== 'always' && (faultySince?.(from) ?? false) !== (during === 'during faults')) return;

@@ -145,6 +145,12 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
   };
 }
 
+/** A value that has failed before a guard stopped its run is decided. */
+const withoutNeedlessGuard = (reasons: readonly Reason[]): readonly Reason[] =>
+  reasons.some((each) => verdictOfReason(each) === 'fail')
+    ? reasons.filter(({ kind }) => kind !== 'guard')
+    : reasons;
+
 export function evaluationOf(
   scenario: Scenario,
   deciding: readonly Expectation[],
@@ -173,10 +179,11 @@ export function evaluationOf(
   const growth = isGrowing ? backlogReasons(steadiness.steadiness) : [];
   const evaluated = own.filter((each) => !unevaluated.includes(each));
   // A violated bound or a growing backlog says more about a value than the lack of successes that goes with it.
-  const isExplained = isGrowing || own.some(({ verdict }) => verdict === 'fail');
+  const isExplained =
+    isGrowing || runs.some(({ isAtGuard }) => isAtGuard) || own.some(({ verdict }) => verdict === 'fail');
   const others = isExplained ? growth : neverSucceeded(scenario, all, merged);
   const found = outcomeOf(scenario, evaluated, runs, lost, others).reasons;
-  const reasons = found.filter((each) => concernsValue(each, scenario));
+  const reasons = withoutNeedlessGuard(found.filter((each) => concernsValue(each, scenario)));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);
   const verdict = isInvalid ? 'inconclusive' : worst(reasons.map(verdictOfReason));
   const longer = verdict === 'fail' || isInvalid ? undefined : longerRuns(scenario, evaluator);

@@ -128,7 +128,10 @@ export class Jobs {
   private readonly all: Job[] = [];
   private free: Job | undefined = undefined;
 
-  constructor(private readonly station: JobOwner) {}
+  constructor(
+    private readonly station: JobOwner,
+    private readonly onNewJob: () => void,
+  ) {}
 
   take(): Job {
     const job = this.free ?? this.make();
@@ -138,6 +141,7 @@ export class Jobs {
 
   private make(): Job {
     invariant(this.all.length < MAX_JOBS, 'more than 2^25 jobs at one resource');
+    this.onNewJob();
     const job = new Job(this.station, this.all.length);
     this.all.push(job);
     return job;

@@ -19,6 +19,8 @@ export interface StationPort {
   readonly done: (node: Node, done: JobCompletion) => void;
   /** Delivers a notification in a separate event, after the current one. */
   readonly notify: (node: Node, done: JobCompletion) => void;
+  /** Called when a station needs memory for one more job than it has ever had. */
+  readonly onNewJob: () => void;
   readonly stream: (purpose: string) => Stream;
   /** Runs the model's code in the context of the node. */
   readonly asNode: <T>(node: Node, run: () => T) => T;

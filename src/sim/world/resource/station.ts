@@ -43,7 +43,7 @@ import type { StationWatch } from './watch.js';
 export class Station implements NodeResource, JobOwner {
   readonly counters: Counters;
   private readonly kernel: Kernel;
-  private readonly jobs = new Jobs(this);
+  private readonly jobs = new Jobs(this, () => this.port.onNewJob());
   private readonly waiting: JobQueue;
   private readonly servers: Servers;
   private readonly orbit: Orbit;
