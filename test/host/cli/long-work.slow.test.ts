@@ -64,10 +64,14 @@ test('a long search announces its first remedy, and Ctrl-C keeps it', async () =
     cwd,
     env: { ...process.env, FORETELL_NO_ADVICE: undefined },
   });
-  child.stderr.on('data', (text) => /Confirmed: /.test(text) && !child.killed && child.kill('SIGINT'));
-  const stdout = Buffer.concat(await child.stdout.toArray()).toString();
-  expect(child.killed).toBe(true);
-  expect(stdout).toMatch(/Next: Raise the /);
+  let stdout = '';
+  for await (const text of child.stdout) {
+    stdout += text;
+    if (/Next: Raise the /.test(stdout) && !child.killed) child.kill('SIGINT');
+  }
+  const { advice, diagnosis } = JSON.parse(readFileSync(join(cwd, 'out/a/latest/result.json'), 'utf8'));
+  expect([advice[0].label, diagnosis.complete]).toEqual([expect.stringMatching(/^raise the /), false]);
+  expect(stdout.match(/Next: /g)).toHaveLength(1);
 });
 
 test('--for ends a sweep with the completed points, and a comparison with the completed pairs', () => {
