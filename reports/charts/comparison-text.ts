@@ -189,6 +189,10 @@ export function comparisonHeadline(result: ComparisonResult): {
   readonly text: string;
   readonly row?: ComparedRow | undefined;
 } {
+  const [stopped] = [result.a, result.b].flatMap(({ reasons }, i) =>
+    reasons.flatMap((each) => (each.kind === 'guard' ? `a run of ${'AB'[i]} ${each.why}` : [])),
+  );
+  if (stopped !== undefined) return { text: `The metrics cannot be compared, because ${stopped}` };
   const sides = [result.a.expectations, result.b.expectations];
   const subject = subjectOf(sides);
   const [a, b] = sides.map((own) => subject && counterpart(subject, own));

@@ -57,6 +57,23 @@ const asBlock = (each: Remark): Block => ({
   text: withUnitsJoined(each.text, '\u00a0'),
 });
 
+/** A guard limits the simulation, so the reader must not take its effects for those of the design. */
+function guardTexts({ run, limit, failureModes }: DesignResult): string[] {
+  const parts = [
+    { text: 'the planned load', reasons: run.reasons },
+    { text: 'the capacity', reasons: limit?.steps.flatMap(({ reasons }) => reasons) ?? [] },
+    ...failureModes,
+  ].flatMap(({ text, reasons }) => {
+    const guard = reasons.find((each) => each.kind === 'guard');
+    return guard ? { text, why: guard.why } : [];
+  });
+  const names = firstFew(
+    parts.map(({ text }) => text),
+    3,
+  );
+  return parts.slice(0, 1).map(({ why }) => `Runs ${why}, so these parts are incomplete: ${names}.`);
+}
+
 const missingTexts = ({ missing }: DesignResult): string[] =>
   missing.length === 0
     ? []
@@ -71,7 +88,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
     {
       heading: 'Summary',
       blocks: [
-        ...missingTexts(design).map(
+        ...[...missingTexts(design), ...guardTexts(design)].map(
           (text): Block => ({ kind: 'remark', role: 'warning', label: 'Warning', text }),
         ),
         ...summaryOf(design).map(asBlock),
@@ -130,7 +147,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
 
 /** Terminal output. */
 export const designSummary = printed((design: DesignResult, drawn) =>
-  summaryPage(design, drawn, summaryOf(design)),
+  summaryPage(design, drawn, summaryOf(design), true),
 );
 
 /** Terminal output while the command goes on. It is silent about the parts that will follow. */
@@ -138,20 +155,26 @@ export const designSummarySoFar = printed((design: DesignResult, drawn) => {
   const [verdict, headroom, bottleneck] = summaryOf(design);
   const known = [verdict, design.limit && headroom, design.limit?.bottleneck && bottleneck];
   return summaryPage(
-    { ...design, failureModes: [], missing: [] },
+    { ...design, failureModes: [] },
     drawn,
     known.flatMap((each) => each ?? []),
+    false,
   );
 });
 
-function summaryPage(design: DesignResult, drawn: Drawn, [verdict, ...findings]: readonly Remark[]): Page {
+function summaryPage(
+  design: DesignResult,
+  drawn: Drawn,
+  [verdict, ...findings]: readonly Remark[],
+  isFinal: boolean,
+): Page {
   const harmful = harmfulOf(design);
   const overview = {
     ...design,
     topic: design.question,
     verdict: design.run.verdict,
     answer: verdict!.text,
-    warnings: missingTexts(design),
+    warnings: isFinal ? [...missingTexts(design), ...guardTexts(design)] : [],
     checks: [],
     numbers:
       harmful.length === 0 ? undefined : { table: failureTable(harmful, design), noun: 'failure mode' },
@@ -160,7 +183,10 @@ function summaryPage(design: DesignResult, drawn: Drawn, [verdict, ...findings]:
     basis: basisOf(design),
   };
   return resultPage(design.scenario, overview, drawn, {
-    evidence: failureFindings(design).map(({ label, text }) => paragraph(`${label}: ${text}`)),
+    evidence: (isFinal ? failureFindings(design) : []).map(({ label, text }) =>
+      paragraph(`${label}: ${text}`),
+    ),
+    reproduce: [{ kind: 'facts', facts: [], files: design.files }],
   });
 }
 
@@ -198,6 +224,10 @@ function headroomText({ limit, missing }: DesignResult): string {
       : 'Not measured, because no clients have a load that can be raised';
   const { stated, held } = limit.load;
   if (limit.interrupted && (held ?? 0) <= stated) return 'Not measured';
+  const guard = limit.steps
+    .flatMap(({ number, reasons }) => (number <= stated ? reasons : []))
+    .find((each) => each.kind === 'guard');
+  if (guard && (held ?? 0) <= stated) return `Not measured, because runs ${guard.why}`;
   if (held === null) return 'None. No tested load is shown to meet the objectives';
   const share = Math.round(100 * (held / stated - 1));
   const isExact = failureAbove(limit) !== undefined && !distantFailureOf(limit) && !limit.interrupted;

@@ -123,7 +123,8 @@ function explained({ explanation, minimal }: FailureGroup): Remark[] {
 }
 
 /** Lists the failures, followed by the expectations that did not fail. */
-function checksOf({ failures, expectations, seeds }: HuntResult): Check[] {
+function checksOf({ failures, expectations, seeds, inconclusive }: HuntResult): Check[] {
+  const verdict = inconclusive.length === seeds.done ? 'inconclusive' : 'pass';
   const held = expectations.filter(({ expectation }) =>
     failures.every((each) => !isFailureOf(each, expectation)),
   );
@@ -140,7 +141,7 @@ function checksOf({ failures, expectations, seeds }: HuntResult): Check[] {
       ({ expectation: text, checked }): Check =>
         checked === 0
           ? { verdict: 'inconclusive', text, observed: 'nothing was checked' }
-          : { verdict: 'pass', text, observed: `no violation in ${formatCount(checked, 'check')}` },
+          : { verdict, text, observed: `no violation in ${formatCount(checked, 'check')}` },
     ),
   ];
 }

@@ -23,8 +23,9 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     cause && (!result.diagnosis?.causes.length || cause.faults.length + cause.network.length > 0);
   const explanation = evidence === '' ? [] : [remark('Evidence', evidence)];
   const failures = isOfLoad && phases ? failureRemarks(phases) : [];
-  // A trial is not traced.
-  const times = isOfLoad && !phases?.trial ? timeRemarks(data) : [];
+  // A trial is not traced, and a guard cuts traces short.
+  const isTraced = !phases?.trial && result.reasons.every(({ kind }) => kind !== 'guard');
+  const times = isOfLoad && isTraced ? timeRemarks(data) : [];
   const events = phases ? eventRemarks(phases) : [];
   const causes = [...(isCauseShown ? [remark('Cause', cause.text)] : []), ...causeRemarks(result)];
   const others = [

@@ -68,10 +68,13 @@ export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): str
   const rest = hasReport(page) ? 'the report' : 'result.json';
   let heading = '';
   let section: Block['section'];
+  let headed: Block['section'];
   let hasTable = true;
   for (const block of shownOn('terminal', page.blocks)) {
     if (block.priority !== undefined) continue;
-    if (block.kind === 'heading') heading = block.text;
+    // A heading whose blocks are all for pages must not pass to the next section.
+    if (block.section !== headed) heading = '';
+    if (block.kind === 'heading') [heading, headed] = [block.text, block.section];
     const lines = linesOf(block, { width, paint, rest });
     if (lines.length === 0) continue;
     const isTable = block.kind === 'table';

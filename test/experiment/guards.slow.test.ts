@@ -45,7 +45,7 @@ describe.each(['true', 'false'])('a run that a guard stops (history: %s)', (hist
     ]);
   });
 
-  test.each(['p99(users) < 1s', 'p90(users) < 1s in every 5s'])(
+  test.each(['p99.9(users) < 1s', 'mean(users) < 10ms', 'p90(users) < 1s in every 5s'])(
     'fails %s if the unfinished work is already too old',
     async (bound) => {
       expect(await outcomeOf(service('wait 10min', CLIENTS, bound, STOPPED))).toEqual([
@@ -74,6 +74,31 @@ describe.each(['true', 'false'])('a run that a guard stops (history: %s)', (hist
     const text = service(steps, CLIENTS, 'availability(users) > 99%', `${STOPPED}\nwarmUp: 10min`);
     expect(await outcomeOf(text)).toEqual([...wanted, 'inconclusive']);
   });
+});
+
+test.each([
+  [
+    'a window that has not ended',
+    'poisson(20/s)',
+    'availability(users) > 90% in every 60s',
+    'at: 1s, for: 3s',
+    500,
+  ],
+  [
+    'the quiet start of a ramp',
+    '"ramp(5/s, 200/s, 120s)"',
+    'availability(users) > 99%',
+    'at: 1s, for: 6s',
+    500,
+  ],
+  ['one batch', '"every(1min, batch=200)"', 'utilisation(api.cores) < 5%', 'at: 90s, for: 40s', 700],
+])('a stopped run does not fail for %s', async (_, arrivals, bound, when, maxEvents) => {
+  const more = `duration: 150s\ncontinue: false\nmaxEvents: ${maxEvents}\nfaults: [ { ${when}, crash: api } ]`;
+  expect(await outcomeOf(service('compute 5ms', `arrivals: ${arrivals}`, bound, more))).toEqual([
+    'inconclusive',
+    'guard',
+    'inconclusive',
+  ]);
 });
 
 test('a guard that only the continued run reaches prevents a pass', async () => {

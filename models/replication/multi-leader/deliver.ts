@@ -20,6 +20,7 @@ export function deliver(
     else {
       ctx.sometimes('an operation waits for its dependencies');
       state.waiting.push(op);
+      ctx.guard(state.waiting.length, 'operations that wait for others');
     }
   }
   for (let at = nextReady(state); at !== -1; at = nextReady(state))

@@ -51,7 +51,11 @@ export function* observe(design: Design, trial: Trial): Examination {
   const aftermath: Aftermath =
     stopped === undefined
       ? aftermathOf({ metrics, measures }, periodOf(design.scenario, trial))
-      : { outcome: 'unknown', within: trial.after, why: stopped };
+      : {
+          outcome: 'unknown',
+          within: trial.after,
+          why: `its state is unknown, because the run had stopped: ${stopped}`,
+        };
   return { ...aftermath, trial, scenario, metrics, hasKills: pods.some(({ killCount }) => killCount > 0) };
 }
 

@@ -5,14 +5,13 @@
  */
 
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { mean } from '../../analysis/stats/interval.js';
+import { sumOf } from '../../kernel/collect.js';
 import type { Bound } from '../../scenario/expectations/bound.js';
 import { boundedBy, isLowerBetter, isStatistical } from '../../scenario/expectations/bounded.js';
 import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
 import { allowedBy } from '../../scenario/expectations/worst-key.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { changeOf } from '../run/constant-load.js';
-import { limitsMisses } from '../run/simulate/hopeless.js';
+import { limitsMisses, plannedOperations } from '../run/simulate/hopeless.js';
 import type { RunSummary } from '../run/summary.js';
 import type { Finding, SeedEvaluation } from './bounds/finding.js';
 import { exceedanceOf } from './bounds/pooled.js';
@@ -45,17 +44,24 @@ function isAlreadyViolated({ runs, bySeed }: Evidence): boolean {
   );
 }
 
+/** A statistic of the whole run must miss its bound even if all the operations that were still to come succeed at once. */
 function isAlreadyMissed(expectation: Expectation, found: Finding, evidence: Evidence): boolean {
   const metric = boundedBy(expectation)!;
   const inner = withoutWindow(expectation);
-  const isOfClients = inner.kind === 'bound' && inner.station === undefined;
-  const countsMisses = isOfClients && limitsMisses(inner);
+  const clients = inner.kind === 'bound' && evidence.scenario.clients.find(({ name }) => name === inner.of);
+  const countsMisses = clients && limitsMisses(inner);
   // More time can raise any value, and only clients tell unfinished work from failed work.
   if (!countsMisses && !(isLowerBetter(metric) && Number.isFinite(found.value))) return false;
-  if (found.checked === 0) return false;
-  if (metric.isMaximum || inner !== expectation || changeOf(evidence.scenario) === undefined) return true;
-  // Under a changing load or faults, the rest of the run could dilute the misses.
-  return countsMisses && missedShare(inner, found, evidence) * simulatedShare(evidence) > allowedBy(inner);
+  // Windows that the run has not completed are not checked.
+  if (metric.isMaximum || inner !== expectation) return found.checked > 0;
+  if (!clients) return false;
+  const { warmUp, duration } = evidence.scenario;
+  const toCome = sumOf(evidence.runs, ({ endedAt }) =>
+    plannedOperations(clients, Math.max(warmUp, endedAt), duration),
+  );
+  const share = found.checked / (found.checked + toCome);
+  if (countsMisses) return share * missedShare(inner, found, evidence) > allowedBy(inner);
+  return inner.metric.kind === 'mean' && share * found.value! > inner.bound;
 }
 
 function missedShare(bound: Bound, { value = 0 }: Finding, { merged, scenario }: Evidence): number {
@@ -63,7 +69,3 @@ function missedShare(bound: Bound, { value = 0 }: Finding, { merged, scenario }:
   const { part, count } = exceedanceOf(bound, merged, scenario);
   return part / count;
 }
-
-/** The share of the measured period that the runs have covered. */
-const simulatedShare = ({ runs, scenario: { warmUp, duration } }: Evidence): number =>
-  mean(runs.map(({ endedAt }) => Math.min(1, Math.max(0, endedAt - warmUp) / (duration - warmUp))));

@@ -74,8 +74,8 @@ export function outcomeOf(
   // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
   const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
   const unsettled = mayPass
-    ? [...unsettledReasons(scenario, ended), ...unaddressedIn(ended)]
-    : leakReasons(ended);
+    ? [...unsettledReasons(scenario, unguarded), ...unaddressedIn(unguarded)]
+    : leakReasons(unguarded);
   const all = [...failing, ...(failing.length === 0 ? blockedJobs(ended) : []), ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };
 }

@@ -194,6 +194,10 @@ interface Tracked {
   readonly traffic: ReturnType<typeof describeTraffic>;
 }
 
+/** A run that a guard has stopped has no complete population. Its counts remain. */
+const withoutStatistic = (row: Result['rows'][number]): Result['rows'][number] =>
+  row.unit === 'count' ? row : { ...row, value: null, ciLow: null, ciHigh: null };
+
 function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefined): Result {
   const { scenario, version, theory, evaluator, statistics, sizes, traffic } = tracked;
   const { runs, merged, steadiness } = evaluator;
@@ -243,7 +247,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     digest: combineDigests(runs.map(({ digest }) => digest)),
     expectations: final.expectations,
     informational: evaluator.informational(),
-    rows: final.rows,
+    rows: runs.some(({ isAtGuard }) => isAtGuard) ? final.rows.map(withoutStatistic) : final.rows,
     resources: resourceResults(scenario, merged),
     period: periodOf(scenario),
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),

@@ -38,6 +38,7 @@ export type EvidenceScenario = {
 export type EvidenceRecord = Pick<
   RunRecord,
   | 'aborted'
+  | 'isAtGuard'
   | 'sqlErrors'
   | 'violations'
   | 'rules'

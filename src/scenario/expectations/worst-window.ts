@@ -114,6 +114,7 @@ function applies(
   { from, to }: Window,
   { record, scenario }: Pick<Evidence, 'record' | 'scenario'>,
 ): boolean {
+  if (record.isAtGuard && to > record.endedAt) return false;
   if (periods?.every((each) => each.to <= from || to <= each.from)) return false;
   if (inner.kind !== 'bound' || inner.metric.kind !== 'throughput' || inner.station !== undefined)
     return true;

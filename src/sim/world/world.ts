@@ -211,7 +211,7 @@ export class World implements WorldCore {
       if (this.stopped !== undefined) return false;
       const left = eventsMax - this.kernel.events;
       const ended = this.programs?.run(until, left) ?? runInSlices(this.kernel, until, left, onProgress);
-      if (ended === 'event limit') this.stopAtGuard(`reached its limit of ${eventsMax} events (maxEvents)`);
+      if (ended === 'event limit') this.stopAtGuard(`reached maxEvents (${eventsMax} events)`);
       return ended === 'done';
     } catch (error) {
       this.thrown(error);

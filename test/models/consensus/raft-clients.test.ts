@@ -17,6 +17,14 @@ test('a follower redirects clients to the leader, or gives no hint if it knows n
   expect(c.reply(c.submit(1, 'write', 'x', 1))).toMatchObject({ status: 'redirect', to: 0 });
 });
 
+test('a leader turns no client away because of its backlog', () => {
+  const c = createCluster(3, { reads: 'read-index' });
+  c.elect(0);
+  const reads = Array.from({ length: 10_001 }, () => c.submit(0, 'read', 'x'));
+  c.settle();
+  expect(c.reply(reads.at(-1)!)).toMatchObject({ status: 'ok' });
+});
+
 test('write, read, cas and append return the expected results', () => {
   const c = createCluster(3);
   c.elect(0);

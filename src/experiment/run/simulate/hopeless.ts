@@ -11,6 +11,7 @@ import type { Bound } from '../../../scenario/expectations/bound.js';
 import { withoutWindow } from '../../../scenario/expectations/index.js';
 import { allowedBy, isBadFor } from '../../../scenario/expectations/worst-key.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { rateOf } from '../load.js';
 
 /** Receives the value of each operation under a bound, with the time at which the operation began. */
@@ -33,18 +34,23 @@ export function missCounters(
     if (bound.kind !== 'bound' || !limitsMisses(bound)) return [];
     const group = clients.find(({ name }) => name === bound.of);
     if (group === undefined) return [];
-    const step = (duration - warmUp) / RATE_SAMPLES;
-    const rates = sumOf(
-      numbersFrom(0, RATE_SAMPLES),
-      (i) => rateOf(group.arrivals, warmUp + i * step) ?? Infinity,
-    );
-    let left = Math.max(MISSES_MIN, (EXCESS * allowedBy(bound) * rates * step) / SECOND);
+    let left = Math.max(MISSES_MIN, EXCESS * allowedBy(bound) * plannedOperations(group, warmUp, duration));
     const add = (at: Instant, value: number) => {
       if (at >= warmUp && at < duration && isBadFor(bound, value) && --left < 0)
         stop(`cannot meet ${bound.text}`);
     };
     return { bound, slices: { add } };
   });
+}
+
+/** The expected number of arrivals in a period. It is infinite if the clients state no rate. */
+export function plannedOperations({ arrivals }: ClientGroup, from: Instant, to: Instant): number {
+  if (to <= from) return 0;
+  const step = (to - from) / RATE_SAMPLES;
+  return (
+    (sumOf(numbersFrom(0, RATE_SAMPLES), (i) => rateOf(arrivals, from + i * step) ?? Infinity) * step) /
+    SECOND
+  );
 }
 
 /** Whether a bound limits the share of operations that fail or are too slow. */

@@ -120,11 +120,12 @@ function pointOf({ source, settings }: FailureStudy, mode: Mode, own: readonly S
 }
 
 const collect = () =>
-  collectFinished(({ summary: { impact, measures, faults, recoveredAt } }) => ({
+  collectFinished(({ summary: { impact, measures, faults, recoveredAt, isAtGuard } }) => ({
     impact: impact!,
     measures,
     faults,
     recoveredAt,
+    isAtGuard,
   }));
 type Runs = ReturnType<typeof collect>['values'];
 
@@ -181,7 +182,7 @@ async function runMode(
     runs: runs.length,
     period: periodOf(scenario),
     ...(Object.keys(followUp).length > 0 && { followUp }),
-    ...effectsOf(scenario, decision, runs),
+    ...(runs.some(({ isAtGuard }) => isAtGuard) ? UNMEASURED : effectsOf(scenario, decision, runs)),
     ...assumedIn(decision.shown.scenario, decision.shown.evaluator.runs),
     replay: runCommand(study.source.file, seeds[0]!, study.runs, flags),
   };
@@ -219,6 +220,9 @@ function estimateOf(values: readonly number[], max = Infinity): FailureMode['err
     ciHigh: interval ? Math.min(max, interval.high) : null,
   };
 }
+
+/** The effects of a failure whose runs a guard has stopped. */
+const UNMEASURED = { errors: estimateOf([]), p99_ms: estimateOf([]), isCritical: false, isHarmless: false };
 
 /** The goodput of the group that completes least, if it has fallen clearly. */
 function goodputOf(runs: Runs): FailureMode['goodput'] {
