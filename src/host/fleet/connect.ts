@@ -1,8 +1,8 @@
 /** Connects to the BullMQ job queue on Redis that links a command to its remote workers. */
-import { createRequire } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { UsageError } from '../../kernel/thrown.js';
+import { loadOptional } from '../files/optional-packages.js';
 import { buildDigest } from './build.js';
 
 export interface Fleet {
@@ -39,8 +39,9 @@ export async function connect(
     throw new UsageError(
       `--on takes the address of a Redis server, such as redis://localhost:6379, not "${address}"`,
     );
-  const { bull, io } = packages();
-  const connection = new io.Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
+  const io = loadOptional('ioredis');
+  const bull = loadOptional('bullmq');
+  const connection = new io.default(url, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
   let problem = '';
   const isRefused = () => /NOAUTH|WRONGPASS/.test(problem);
   connection.on('ready', () => {
@@ -62,16 +63,6 @@ export async function connect(
   }
   const build = buildDigest();
   return { bull, connection, address, build, name: `foretell-${build}` };
-}
-
-/** Loads BullMQ and ioredis with `require`, which is twice as fast as `import()` for these CommonJS packages. */
-function packages(): { readonly bull: Fleet['bull']; readonly io: typeof import('ioredis') } {
-  const require = createRequire(import.meta.url);
-  try {
-    return { bull: require('bullmq'), io: require('ioredis') };
-  } catch {
-    throw new UsageError('running on other machines needs two more packages: npm install bullmq ioredis');
-  }
 }
 
 /** Encodes a worker's build and thread count in its name. The name appears in Redis's client list; see `workersAt`. */

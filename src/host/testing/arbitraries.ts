@@ -18,7 +18,7 @@ import { printScenario } from '../../scenario/print.js';
 import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
+import { type ArbitrarySpec, arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
 import type { Loaded } from './load.js';
 import type { Runnable } from './run.js';
 
@@ -102,9 +102,14 @@ export function networks(loaded: Loaded): fc.Arbitrary<Network> {
  *     fc.property(scenarios(loaded), (generated) => expect(runScenario(generated)).toSatisfy('read-your-writes'))
  */
 export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitrary<Case> {
+  return arbitraryOf(caseSpec(loaded, options));
+}
+
+/** How {@link scenarios} generates and shrinks cases. */
+export function caseSpec(loaded: Loaded, options: CaseOptions): ArbitrarySpec<Case> {
   const { models } = loaded;
   const cases = { ...loaded.cases, hunting: { ...loaded.cases.hunting, ...options } };
-  return arbitraryOf<Case>({
+  return {
     // The case depends only on the seed, so that `foretell hunt --seed` generates the same case.
     draw: (choose) => ({
       scenario: generateScenario(cases, models, String(choose.integer(1, SEED_MAX))),
@@ -117,7 +122,7 @@ export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitra
       })),
     belongs: (value) => hasKeys(value, 'scenario', 'models'),
     text: ({ scenario }) => caseText(scenario),
-  });
+  };
 }
 
 const SEED_MAX = 999_999_999;

@@ -5,7 +5,7 @@
  */
 import type * as fc from 'fast-check';
 import type { Choose } from '../../kernel/choose.js';
-import { fastCheck } from './fast-check.js';
+import { loadOptional } from '../files/optional-packages.js';
 
 /** A shrinking pass: a sequence of simpler candidates for a value. */
 export interface Pass<T> {
@@ -28,7 +28,13 @@ export interface ArbitrarySpec<T> {
 }
 
 export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitrary<T> {
-  const { Arbitrary, Value, stream, toStringMethod } = fastCheck();
+  // From version 5, fast-check uses the iterators of the language in place of its streams.
+  const {
+    Arbitrary,
+    Value,
+    toStringMethod,
+    stream = <V>(values: Iterator<V>) => values as fc.Stream<V>,
+  } = loadOptional('fast-check');
 
   const wrap = (value: T, place?: Place): fc.Value<T> =>
     new Value(described(value, spec.text, toStringMethod), place);
@@ -43,7 +49,7 @@ export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitr
     }
 
     override shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
-      const from = (context as Place | undefined) ?? { pass: 0, at: 0 };
+      const from = context as Place | undefined;
       return stream(smaller(spec, value, from)).map(([candidate, place]) => wrap(candidate, place));
     }
   }
@@ -54,7 +60,11 @@ export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitr
  * Yields shrink candidates, starting at the position where the previous shrink step succeeded. The candidates before
  * that position are yielded last, because they have failed once and will probably fail again.
  */
-function* smaller<T>({ passes }: ArbitrarySpec<T>, value: T, from: Place): IterableIterator<[T, Place]> {
+export function* smaller<T>(
+  { passes }: ArbitrarySpec<T>,
+  value: T,
+  from: Place = { pass: 0, at: 0 },
+): IterableIterator<[T, Place]> {
   const count = passes(value).length;
   for (let i = 0; i <= count; i++) {
     const pass = (from.pass + i) % count;
@@ -69,7 +79,7 @@ function* smaller<T>({ passes }: ArbitrarySpec<T>, value: T, from: Place): Itera
 }
 
 /** The pass that led to a value, and the position at which to continue. */
-interface Place {
+export interface Place {
   readonly pass: number;
   readonly at: number;
 }
@@ -87,7 +97,7 @@ function described<T extends object>(value: T, text: (value: T) => string, print
 const HIGH_BITS = 26;
 const LOW_BITS = 27;
 
-function chooseFrom(random: fc.Random): Choose {
+export function chooseFrom(random: { nextInt(min: number, max: number): number }): Choose {
   return {
     integer: (min, max) => random.nextInt(min, max),
     share() {

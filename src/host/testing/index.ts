@@ -4,6 +4,9 @@
  * See docs/tutorials/property-tests.md.
  */
 import './vitest.js';
+import { checkOptional } from '../files/optional-packages.js';
+
+checkOptional('vitest');
 
 export { faultPlans, networks, scenarios, workloads } from './arbitraries.js';
 export { checkDeterminism } from './determinism.js';

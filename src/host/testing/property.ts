@@ -1,7 +1,7 @@
 /**
  * Checks a scenario's expectations in many random cases, and reports the minimal failing one.
  *
- * fast-check generates and shrinks the cases, which are checked as in a hunt. A smaller case counts only if it fails in
+ * The cases are generated, shrunk and checked as in a hunt. A smaller case counts only if it fails in
  * the same way.
  */
 import { chainLines } from '../../../reports/pages/chain.js';
@@ -29,10 +29,10 @@ import { UsageError } from '../../kernel/thrown.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type Case, type CaseOptions, scenarios } from './arbitraries.js';
+import { type Case, type CaseOptions, caseSpec } from './arbitraries.js';
 import { evaluateRuns, expectationOf, textsOf } from './evaluate.js';
 import { compose, explain, failedRun, lines, WIDTH } from './explain.js';
-import { fastCheck } from './fast-check.js';
+import { falsify } from './falsify.js';
 import type { Loaded } from './load.js';
 import { type Shrunk, type Written, writeMinimal } from './minimal.js';
 import { type Run, runScenario } from './run.js';
@@ -43,9 +43,9 @@ export interface PropertyOptions extends CaseOptions {
   readonly expectations?: readonly string[];
   /** Number of cases; default 100. */
   readonly runs?: number;
-  /** fast-check's seed; default 1, so that every machine generates the same cases. */
+  /** The seed; default 1, so that every machine generates the same cases. */
   readonly seed?: number;
-  /** fast-check's path to a known failure: `6:0:1`. */
+  /** The path to a known failure: `6:0:1`. */
   readonly path?: string;
   /** Maximum number of cases tried while shrinking. By default, each stage of shrinking has its own limit. */
   readonly shrinkTries?: number;
@@ -73,33 +73,37 @@ const SEED_DEFAULT = 1;
  *     });
  */
 export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held {
-  const { runs = RUNS_DEFAULT, seed = SEED_DEFAULT, path, timeLimit, shrinkTries, out = 'out' } = options;
+  const {
+    runs = RUNS_DEFAULT,
+    seed = SEED_DEFAULT,
+    path = '0',
+    timeLimit,
+    shrinkTries,
+    out = 'out',
+  } = options;
   const expect = expectationsOf(loaded, options.expectations);
   const cases = { ...loaded.cases, variants: loaded.cases.variants.map((each) => ({ ...each, expect })) };
   const search = createSearch(expect, shrinkTries ?? TRIES_MAX);
-  const fc = fastCheck();
-  const property = fc.property(scenarios({ ...loaded, cases }, options), (drawn) => search.evaluate(drawn));
-  const details = fc.check(property, {
+  const details = falsify(caseSpec({ ...loaded, cases }, options), search.fails, {
     seed,
-    numRuns: runs,
-    ...(path !== undefined && { path }),
-    ...(timeLimit !== undefined && { interruptAfterTimeLimit: timeLimit, markInterruptAsFailure: false }),
+    runs,
+    path,
+    timeLimitMs: timeLimit ?? Infinity,
   });
   const { found } = search;
   if (found === undefined) {
-    if (details.failed && details.errorInstance !== null) throw details.errorInstance; // a bug in Foretell or the test
-    search.assertChecked(details.numRuns);
-    return { runs: details.numRuns, operations: search.operations };
+    search.assertChecked(details.runs);
+    return { runs: details.runs, operations: search.operations };
   }
   if (found.notRepeated) throw unconfirmed(found, found.notRepeated);
-  const at = `{ seed: ${seed}, path: '${details.counterexamplePath}' }`;
-  const [{ scenario: smallest }] = details.counterexample as [Case];
+  const at = `{ seed: ${seed}, path: '${details.smallest!.path}' }`;
+  const smallest = details.smallest!.value.scenario;
   const { signature, expect: failed } = found.failure;
   const { models } = loaded;
   const first = withoutWarmUp({ ...smallest, expect: failed, runs: 1, report: [] }, models, signature);
-  const goOn = (count: number) => !details.interrupted && count < (shrinkTries ?? Infinity);
+  const goOn = (count: number) => !details.isInterrupted && count < (shrinkTries ?? Infinity);
   const common = { goOn, isSame: search.isSame };
-  const smaller = { scenario: first, tried: search.tried, finished: !details.interrupted && !search.spent };
+  const smaller = { scenario: first, tried: search.tried, finished: !details.isInterrupted && !search.spent };
   const last = simplerDesign(
     explicit(smaller, models, signature, common),
     found.drawn.scenario,
@@ -117,7 +121,7 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const set = loaded.settings.length === 0 ? '' : `, { set: { ${loaded.settings.map(asCode).join(', ')} } }`;
   const foundBy = `assertHolds(loadScenario('${loaded.file}'${set}), ${at})`;
   const written = writeMinimal(loaded, shrunk, out, foundBy);
-  const error = new Error(explainFailure(loaded, shrunk, written, { ordinal: details.numRuns, runs, at }));
+  const error = new Error(explainFailure(loaded, shrunk, written, { ordinal: details.runs, runs, at }));
   Error.captureStackTrace(error, assertHolds); // so that the test runner shows the line of the test
   throw error;
 }
@@ -169,8 +173,8 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   let tried = 0;
   let operations = 0;
 
-  const evaluateFirst = (drawn: Case): void => {
-    if (isHung) return;
+  const failsFirst = (drawn: Case): boolean => {
+    if (isHung) return false;
     const { scenario, models } = drawn;
     const outcome = runCase(scenario, models);
     if (outcome.mistake) throw new UsageError(outcome.mistake);
@@ -182,26 +186,25 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       const notRepeated = repeatCase(scenario, models, { ...failure, digest: outcome.digest });
       found = { failure, drawn: { scenario, outcome }, notRepeated };
       isSame = controlsOf({ ...scenario, expect: failure.expect }, models, failure.signature);
-      throw new Error(failure.signature);
+      return true;
     }
     if (outcome.unknown !== undefined) unknown.push(outcome);
     isHung = outcome.isHung === true;
     // Rerun each case to see which expectations checked an operation, until all of them have checked at least one.
-    if (untested.size === 0) return;
+    if (untested.size === 0) return false;
     const run = runScenario(drawn);
     for (const each of untested) if (evaluateRuns([run], each).evaluation.checked > 0) untested.delete(each);
+    return false;
   };
-  const evaluateSmaller = ({ scenario, models }: Case, { signature, expect: own }: Failure): void => {
-    if (tried >= triesMax || found?.notRepeated) return;
+  const failsSmaller = ({ scenario, models }: Case, { signature, expect: own }: Failure): boolean => {
+    if (tried >= triesMax || found?.notRepeated) return false;
     tried += 1;
     const smaller: Scenario = { ...scenario, expect: own };
-    if (runCase(smaller, models).failures.some((each) => each.signature === signature) && isSame(smaller))
-      throw new Error(signature);
+    return runCase(smaller, models).failures.some((each) => each.signature === signature) && isSame(smaller);
   };
 
   return {
-    evaluate: (drawn: Case) =>
-      found === undefined ? evaluateFirst(drawn) : evaluateSmaller(drawn, found.failure),
+    fails: (drawn: Case) => (found === undefined ? failsFirst(drawn) : failsSmaller(drawn, found.failure)),
     isSame: (candidate: Scenario) => isSame(candidate),
     get found() {
       return found;

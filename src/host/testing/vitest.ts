@@ -3,22 +3,19 @@ import 'vitest';
 import type { ConvergeOptions } from './matchers.js';
 
 declare module 'vitest' {
-  // biome-ignore lint/suspicious/noExplicitAny: an interface is merged only with the same type parameters
-  interface Matchers<T = any> {
+  // The type parameters are omitted, because they differ between the versions of vitest.
+  interface Assertion {
     /** Checks that all operations are linearizable, for every client group or only for the given group. */
-    toBeLinearizable(client?: string): T;
+    toBeLinearizable(client?: string): void;
     /** An expectation such as `p99(app) < 50ms`, checked over all given runs. */
-    toMeet(expectation: string): T;
+    toMeet(expectation: string): void;
     /** Replicas have equal contents within a time after the last fault. */
-    toConverge(options: ConvergeOptions): T;
-  }
-
-  // biome-ignore lint/suspicious/noExplicitAny: see above
-  interface Assertion<T = any> {
+    toConverge(options: ConvergeOptions): void;
     /** Checks a predicate, or an expectation such as `read-your-writes`, `invariant(db)` or `linearizable(app)`. */
     toSatisfy: {
       (expectation: string): void;
-      (predicate: (value: T) => boolean, message?: string): void;
+      // biome-ignore lint/suspicious/noExplicitAny: the signature must fit that of vitest's own matcher
+      (predicate: (value: any) => boolean, message?: string): any;
     };
   }
 }
