@@ -112,6 +112,12 @@ const SHED = 'shed: too many operations in flight';
 
 const nothing = () => undefined;
 
+/** A benchmark may install this counter before Foretell is loaded: see `bench/questions/preload.ts`. */
+const countOperation: (() => void) | undefined = Reflect.get(
+  globalThis,
+  Symbol.for('foretell.countOperation'),
+);
+
 class Driver {
   /** A copy of the group's settings. The copy has the same V8 hidden class in every run, which keeps access fast. */
   private readonly group: Pick<
@@ -254,6 +260,7 @@ class Driver {
     const { now } = world.kernel;
     if (now >= group.until || this.started >= group.maxOperations) return;
     const ordinal = ++this.started;
+    countOperation?.();
     const listed = this.schedule?.[ordinal - 1];
     const operationSeed = this.firstOperationSeed + ordinal;
     const drawn =

@@ -1,0 +1,96 @@
+/**
+ * Whether ordinary questions get the right answer with default options, and how long a user waits. It needs an idle machine.
+ *
+ *     npm run bench -- questions [ROW ...] [--unit SECONDS]
+ *
+ * It prints a Markdown table, which README.md in this folder explains. `--unit` gives T in place of measuring it.
+ */
+import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import type { Result } from '../src/analysis/results/result.js';
+import { buildOf } from './beside/build.js';
+import { type Measured, measure } from './questions/measure.js';
+import { ROWS, type Row, WEB_STACK } from './questions/rows.js';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const UNIT_COMMIT = 'b68507105';
+/** A command is stopped at this multiple of its target. */
+const STOP_FACTOR = 2;
+
+async function measureUnitMs(): Promise<number> {
+  const build = buildOf(UNIT_COMMIT, ROOT);
+  const times: number[] = [];
+  for (let i = 0; i < 3; i++) {
+    const { endMs, result, error } = await measure(build, ['run', `${build}/../${WEB_STACK}`]);
+    if (error !== undefined || result === undefined)
+      throw new Error(`T cannot be measured: ${error ?? 'no result'}`);
+    times.push(endMs);
+  }
+  return times.toSorted((a, b) => a - b)[1]!;
+}
+
+function missedTargets(row: Row, { endMs, peakBytes, result }: Measured, unitMs: number): readonly string[] {
+  const { target, bytesPerJobMax = Infinity, seedsMin } = row;
+  return [
+    result === undefined || endMs > target * unitMs ? 'time' : [],
+    peakBytes > bytesPerJobMax * availableParallelism() ? 'memory' : [],
+    seedsMin && ((result as Result | undefined)?.seeds.length ?? 0) < seedsMin ? 'seeds' : [],
+  ].flat();
+}
+
+const yesUnless = (problems: readonly string[]) =>
+  problems.length === 0 ? 'yes' : `no: ${problems.join('; ')}`;
+
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { unit: { type: 'string' } } });
+const names = positionals.length > 0 ? positionals : Object.keys(ROWS);
+if (!names.every((name) => Object.hasOwn(ROWS, name)) || !(Number(values.unit ?? 1) > 0)) {
+  console.error(`usage: questions [ROW ...] [--unit SECONDS]\nrows: ${Object.keys(ROWS).join(', ')}`);
+  process.exit(64);
+}
+
+const unitMs = values.unit === undefined ? await measureUnitMs() : 1000 * Number(values.unit);
+const inUnit = (ms: number | undefined) => (ms === undefined ? '–' : `${(ms / unitMs).toFixed(2)} T`);
+// A short run fills the code cache, as the first of the three runs does for T.
+await measure(`${ROOT}dist`, [
+  'run',
+  `${ROOT}bench/questions/raft-ten-seconds.yaml`,
+  '--runs',
+  '1',
+  '--no-advice',
+]);
+
+console.log(
+  `T is ${(unitMs / 1000).toFixed(1)} s, with Node.js ${process.versions.node} on ${availableParallelism()} cores.\n`,
+);
+console.log('| question | right | answer | end | target | target met | operations | peak memory |');
+console.log('|---|---|--:|--:|--:|---|--:|--:|');
+const totals = { right: 0, onTarget: 0 };
+for (const name of names) {
+  const row = ROWS[name]!;
+  const { command, file = `bench/questions/${name}.yaml`, options = [], target } = row;
+  const measured = await measure(
+    `${ROOT}dist`,
+    [command, ROOT + file, ...options],
+    STOP_FACTOR * target * unitMs,
+  );
+  const { result, error, answerMs, endMs, isStopped, operations, peakBytes } = measured;
+  const problems = error === undefined ? row.problemsOf(result) : [error];
+  const missed = missedTargets(row, measured, unitMs);
+  if (problems.length === 0) totals.right += 1;
+  if (problems.length + missed.length === 0) totals.onTarget += 1;
+  const cells = [
+    `\`${name}\``,
+    yesUnless(problems),
+    inUnit(answerMs),
+    `${isStopped ? 'stopped at ' : ''}${inUnit(endMs)}`,
+    `${target} T`,
+    yesUnless(missed),
+    operations.toLocaleString('en-US'),
+    `${Math.round(peakBytes / 1e6)} MB`,
+  ];
+  console.log(`| ${cells.join(' | ')} |`);
+}
+console.log(
+  `\nRight answers: ${totals.right} of ${names.length}. Right and within the target: ${totals.onTarget}.`,
+);
