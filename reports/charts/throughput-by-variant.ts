@@ -24,19 +24,21 @@ export const throughputByVariant: Chart<SweepResult> = {
     'Each panel is one design. The height is the number of operations that ended per second, stacked by the outcome of the last attempt.',
   needs:
     'outcomes over time, which a sweep records only if it expects a recovery or this chart is listed under report',
-  applies: ({ points }) => points.some(({ throughputOverTime = [] }) => throughputOverTime.length > 0),
+  applies: (result) => panelsOf(result).length > 0,
   finding,
   spec,
 };
 
-/** One panel per point and client group. The error rate covers the whole run. */
+/** One panel per point and client group. The error rate covers the whole run, so a guard must not have stopped it. */
 const panelsOf = ({ points }: SweepResult) =>
-  points.flatMap((point) =>
-    [...groupedBy(point.throughputOverTime ?? [], ({ client }) => client)].map(([client, rows]) => {
-      const failed = sumOf(rows, (row) => (row.outcome === 'ok' ? 0 : row.rate_per_s));
-      return { point, client, rows, errors: failed / (sumOf(rows, (row) => row.rate_per_s) || 1) };
-    }),
-  );
+  points
+    .filter(({ reasons }) => reasons.every(({ kind }) => kind !== 'guard'))
+    .flatMap((point) =>
+      [...groupedBy(point.throughputOverTime ?? [], ({ client }) => client)].map(([client, rows]) => {
+        const failed = sumOf(rows, (row) => (row.outcome === 'ok' ? 0 : row.rate_per_s));
+        return { point, client, rows, errors: failed / (sumOf(rows, (row) => row.rate_per_s) || 1) };
+      }),
+    );
 
 /** Compares the error rates of the client group for which they differ most. */
 function finding(result: SweepResult): string {

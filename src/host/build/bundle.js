@@ -26,7 +26,6 @@ const EXTERNAL = [
   'bullmq',
   'dejavu-fonts-ttf',
   'esbuild',
-  'fast-check',
   'ioredis',
   'vitest',
 ];

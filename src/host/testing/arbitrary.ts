@@ -27,14 +27,20 @@ export interface ArbitrarySpec<T> {
   readonly text: (value: T) => string;
 }
 
-export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitrary<T> {
+type Library = Pick<typeof fc, 'Arbitrary' | 'Value' | 'stream'> & { readonly toStringMethod: symbol };
+
+/** @param library the copy of fast-check that will run the arbitrary; by default, that of the user's project */
+export function arbitraryOf<T extends object>(
+  spec: ArbitrarySpec<T>,
+  library: Library = loadOptional('fast-check'),
+): fc.Arbitrary<T> {
   // From version 5, fast-check uses the iterators of the language in place of its streams.
   const {
     Arbitrary,
     Value,
     toStringMethod,
     stream = <V>(values: Iterator<V>) => values as fc.Stream<V>,
-  } = loadOptional('fast-check');
+  } = library;
 
   const wrap = (value: T, place?: Place): fc.Value<T> =>
     new Value(described(value, spec.text, toStringMethod), place);
@@ -60,7 +66,7 @@ export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitr
  * Yields shrink candidates, starting at the position where the previous shrink step succeeded. The candidates before
  * that position are yielded last, because they have failed once and will probably fail again.
  */
-export function* smaller<T>(
+function* smaller<T>(
   { passes }: ArbitrarySpec<T>,
   value: T,
   from: Place = { pass: 0, at: 0 },
@@ -79,7 +85,7 @@ export function* smaller<T>(
 }
 
 /** The pass that led to a value, and the position at which to continue. */
-export interface Place {
+interface Place {
   readonly pass: number;
   readonly at: number;
 }
@@ -97,7 +103,7 @@ function described<T extends object>(value: T, text: (value: T) => string, print
 const HIGH_BITS = 26;
 const LOW_BITS = 27;
 
-export function chooseFrom(random: { nextInt(min: number, max: number): number }): Choose {
+function chooseFrom(random: fc.Random): Choose {
   return {
     integer: (min, max) => random.nextInt(min, max),
     share() {

@@ -1,9 +1,10 @@
 /**
  * Checks a scenario's expectations in many random cases, and reports the minimal failing one.
  *
- * The cases are generated, shrunk and checked as in a hunt. A smaller case counts only if it fails in
+ * fast-check generates and shrinks the cases, which are checked as in a hunt. A smaller case counts only if it fails in
  * the same way.
  */
+import * as fc from 'fast-check';
 import { chainLines } from '../../../reports/pages/chain.js';
 import { huntReasonText } from '../../../reports/reason-text.js';
 import { uncontrolledTexts } from '../../../reports/uncontrolled-text.js';
@@ -30,9 +31,9 @@ import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Case, type CaseOptions, caseSpec } from './arbitraries.js';
+import { arbitraryOf } from './arbitrary.js';
 import { evaluateRuns, expectationOf, textsOf } from './evaluate.js';
 import { compose, explain, failedRun, lines, WIDTH } from './explain.js';
-import { falsify } from './falsify.js';
 import type { Loaded } from './load.js';
 import { type Shrunk, type Written, writeMinimal } from './minimal.js';
 import { type Run, runScenario } from './run.js';
@@ -43,9 +44,9 @@ export interface PropertyOptions extends CaseOptions {
   readonly expectations?: readonly string[];
   /** Number of cases; default 100. */
   readonly runs?: number;
-  /** The seed; default 1, so that every machine generates the same cases. */
+  /** fast-check's seed; default 1, so that every machine generates the same cases. */
   readonly seed?: number;
-  /** The path to a known failure: `6:0:1`. */
+  /** fast-check's path to a known failure: `6:0:1`. */
   readonly path?: string;
   /** Maximum number of cases tried while shrinking. By default, each stage of shrinking has its own limit. */
   readonly shrinkTries?: number;
@@ -63,6 +64,13 @@ export interface Held {
 
 const RUNS_DEFAULT = 100;
 const SEED_DEFAULT = 1;
+/** The package includes fast-check 4 for this module, because later versions have no synchronous runner. */
+const BUNDLED = {
+  Arbitrary: fc.Arbitrary,
+  Value: fc.Value,
+  stream: fc.stream,
+  toStringMethod: fc.toStringMethod,
+} as const;
 
 /**
  * Generates cases and throws if one violates an expectation, with the minimal case and its explanation. Also throws if
@@ -73,37 +81,33 @@ const SEED_DEFAULT = 1;
  *     });
  */
 export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held {
-  const {
-    runs = RUNS_DEFAULT,
-    seed = SEED_DEFAULT,
-    path = '0',
-    timeLimit,
-    shrinkTries,
-    out = 'out',
-  } = options;
+  const { runs = RUNS_DEFAULT, seed = SEED_DEFAULT, path, timeLimit, shrinkTries, out = 'out' } = options;
   const expect = expectationsOf(loaded, options.expectations);
   const cases = { ...loaded.cases, variants: loaded.cases.variants.map((each) => ({ ...each, expect })) };
   const search = createSearch(expect, shrinkTries ?? TRIES_MAX);
-  const details = falsify(caseSpec({ ...loaded, cases }, options), search.fails, {
+  const generated = arbitraryOf(caseSpec({ ...loaded, cases }, options), BUNDLED);
+  const property = fc.property(generated, (drawn) => search.evaluate(drawn));
+  const details = fc.check(property, {
     seed,
-    runs,
-    path,
-    timeLimitMs: timeLimit ?? Infinity,
+    numRuns: runs,
+    ...(path !== undefined && { path }),
+    ...(timeLimit !== undefined && { interruptAfterTimeLimit: timeLimit, markInterruptAsFailure: false }),
   });
   const { found } = search;
   if (found === undefined) {
-    search.assertChecked(details.runs);
-    return { runs: details.runs, operations: search.operations };
+    if (details.failed && details.errorInstance !== null) throw details.errorInstance; // a bug in Foretell or the test
+    search.assertChecked(details.numRuns);
+    return { runs: details.numRuns, operations: search.operations };
   }
   if (found.notRepeated) throw unconfirmed(found, found.notRepeated);
-  const at = `{ seed: ${seed}, path: '${details.smallest!.path}' }`;
-  const smallest = details.smallest!.value.scenario;
+  const at = `{ seed: ${seed}, path: '${details.counterexamplePath}' }`;
+  const [{ scenario: smallest }] = details.counterexample as [Case];
   const { signature, expect: failed } = found.failure;
   const { models } = loaded;
   const first = withoutWarmUp({ ...smallest, expect: failed, runs: 1, report: [] }, models, signature);
-  const goOn = (count: number) => !details.isInterrupted && count < (shrinkTries ?? Infinity);
+  const goOn = (count: number) => !details.interrupted && count < (shrinkTries ?? Infinity);
   const common = { goOn, isSame: search.isSame };
-  const smaller = { scenario: first, tried: search.tried, finished: !details.isInterrupted && !search.spent };
+  const smaller = { scenario: first, tried: search.tried, finished: !details.interrupted && !search.spent };
   const last = simplerDesign(
     explicit(smaller, models, signature, common),
     found.drawn.scenario,
@@ -121,7 +125,7 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const set = loaded.settings.length === 0 ? '' : `, { set: { ${loaded.settings.map(asCode).join(', ')} } }`;
   const foundBy = `assertHolds(loadScenario('${loaded.file}'${set}), ${at})`;
   const written = writeMinimal(loaded, shrunk, out, foundBy);
-  const error = new Error(explainFailure(loaded, shrunk, written, { ordinal: details.runs, runs, at }));
+  const error = new Error(explainFailure(loaded, shrunk, written, { ordinal: details.numRuns, runs, at }));
   Error.captureStackTrace(error, assertHolds); // so that the test runner shows the line of the test
   throw error;
 }
@@ -173,8 +177,8 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   let tried = 0;
   let operations = 0;
 
-  const failsFirst = (drawn: Case): boolean => {
-    if (isHung) return false;
+  const evaluateFirst = (drawn: Case): void => {
+    if (isHung) return;
     const { scenario, models } = drawn;
     const outcome = runCase(scenario, models);
     if (outcome.mistake) throw new UsageError(outcome.mistake);
@@ -186,25 +190,26 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       const notRepeated = repeatCase(scenario, models, { ...failure, digest: outcome.digest });
       found = { failure, drawn: { scenario, outcome }, notRepeated };
       isSame = controlsOf({ ...scenario, expect: failure.expect }, models, failure.signature);
-      return true;
+      throw new Error(failure.signature);
     }
     if (outcome.unknown !== undefined) unknown.push(outcome);
     isHung = outcome.isHung === true;
     // Rerun each case to see which expectations checked an operation, until all of them have checked at least one.
-    if (untested.size === 0) return false;
+    if (untested.size === 0) return;
     const run = runScenario(drawn);
     for (const each of untested) if (evaluateRuns([run], each).evaluation.checked > 0) untested.delete(each);
-    return false;
   };
-  const failsSmaller = ({ scenario, models }: Case, { signature, expect: own }: Failure): boolean => {
-    if (tried >= triesMax || found?.notRepeated) return false;
+  const evaluateSmaller = ({ scenario, models }: Case, { signature, expect: own }: Failure): void => {
+    if (tried >= triesMax || found?.notRepeated) return;
     tried += 1;
     const smaller: Scenario = { ...scenario, expect: own };
-    return runCase(smaller, models).failures.some((each) => each.signature === signature) && isSame(smaller);
+    if (runCase(smaller, models).failures.some((each) => each.signature === signature) && isSame(smaller))
+      throw new Error(signature);
   };
 
   return {
-    fails: (drawn: Case) => (found === undefined ? failsFirst(drawn) : failsSmaller(drawn, found.failure)),
+    evaluate: (drawn: Case) =>
+      found === undefined ? evaluateFirst(drawn) : evaluateSmaller(drawn, found.failure),
     isSame: (candidate: Scenario) => isSame(candidate),
     get found() {
       return found;
