@@ -6,7 +6,7 @@ import { advised, decided } from '../support/advice.js';
 import { evaluated } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 
-const question = (name: string) => readFileSync(new URL(`trial-13/${name}.yaml`, import.meta.url), 'utf8');
+const question = (name: string) => readFileSync(new URL(`${name}.yaml`, import.meta.url), 'utf8');
 const ONCE = { runs: 1 };
 
 test.each([
@@ -15,7 +15,7 @@ test.each([
 ])('the failure of %s needs %i faults', async (bound, count) => {
   const faults = '[{ at: 2s, for: 3s, partition: isolate(flags) }]';
   const { result } = await advised(
-    question('07-breaker'),
+    question('services/breaker'),
     { duration: '6s', faults, expect: `[${bound}]` },
     ONCE,
   );
@@ -23,7 +23,7 @@ test.each([
 });
 
 test('a timeout counts as one only on the edge where it expires', () => {
-  const { flows } = evaluated(question('03-layered-retries'), {
+  const { flows } = evaluated(question('services/layered-retries'), {
     duration: '15s',
     faults: '[{ at: 10s, slow: auth, by: 100 }]',
   }).record.timeSeries;
@@ -36,28 +36,28 @@ test.each([
   ['cold', 'fail'],
 ])('with a %s start, a bound on the first hits in front of a service must %s', (start, verdict) => {
   const settings = { duration: '3s', 'nodes.cache.params.start': start, expect: '[hit-ratio(cache) > 35%]' };
-  expect(evaluated(question('04-ttl-quota'), settings).verdicts).toEqual([verdict]);
+  expect(evaluated(question('caching/ttl-quota'), settings).verdicts).toEqual([verdict]);
 });
 
 test.each([
-  ['04-ttl-quota', true],
-  ['40-cache-shards-disk', false],
+  ['caching/ttl-quota', true],
+  ['caching/cache-shards-disk', false],
 ])('whether the cache of %s can be emptied is %s', (name, isEmptied) => {
   const { scenario } = evaluated(question(name), { duration: '1s' });
   expect(triggersOf({ scenario, models, rate: 1 }).some(({ kind }) => kind === 'empty')).toBe(isEmptied);
 });
 
 test('the cost after a ramp is that of six nodes', async () => {
-  const { followUp } = await decided(question('17-autoscale-ramp-cost'), {}, ONCE);
+  const { followUp } = await decided(question('scaling/autoscale-ramp-cost'), {}, ONCE);
   expect(followUp!.laterCost).toBeCloseTo(6 * 0.1 * 730, 0);
 });
 
 test('a release has its own phase', async () => {
-  const { phases } = await decided(question('30-canary-behind-retries'), {}, ONCE);
+  const { phases } = await decided(question('releases/canary-behind-retries'), {}, ONCE);
   expect(phases!.columns.map(({ kind }) => kind)).toEqual(['before', 'change', 'after']);
 });
 
 test('the default number of slots is named if it loads the nodes unevenly', async () => {
-  const { assumed } = await decided(question('40-cache-shards-disk'), { duration: '10s' }, ONCE);
+  const { assumed } = await decided(question('caching/cache-shards-disk'), { duration: '10s' }, ONCE);
   expect(assumed!.map(({ setting }) => setting)).toContain('nodes.kv.params.slots');
 });

@@ -11,8 +11,8 @@ import type { Settings } from '../../../support/small-scenario.js';
 const resultOf = async (text: string, settings: Settings = {}, runs = 1) =>
   (await advised(text, settings, { advice: false, runs })).result;
 
-const firstFile = (name: string) =>
-  readFileSync(new URL(`../../../corpus/first-files/${name}.yaml`, import.meta.url), 'utf8');
+const question = (name: string) =>
+  readFileSync(new URL(`../../../corpus/${name}.yaml`, import.meta.url), 'utf8');
 
 test('stacked retries multiply the requests that a fault rejects', async () => {
   const result = await resultOf(`
@@ -103,7 +103,7 @@ expect:
 });
 
 test('a cron job exhausts a database that is mostly idle', async () => {
-  const result = await resultOf(firstFile('11-cron-report'));
+  const result = await resultOf(question('databases/cron-report'));
   expect(result.phases!.columns[1]!.from_s % 60).toBe(0);
   for (const resource of ['cores', 'connections']) {
     const [whole, worst] = valuesOf(result, `db ${resource} busiest`)!;
@@ -118,14 +118,14 @@ test('a cron job exhausts a database that is mostly idle', async () => {
 });
 
 test('a query waits for the slowest of 20 shards, none of which is busy', async () => {
-  const result = await resultOf(firstFile('13-search-fan-out'));
+  const result = await resultOf(question('queueing/search-fan-out'));
   expect(valuesOf(result, 'shards requests amplification')![0]).toBeCloseTo(20, 1);
   expect(valuesOf(result, 'shards cores busiest')![0]).toBeCloseTo((15 * 0.02) / 4, 1);
   expect(result.phases!.failures).toEqual([]);
 });
 
 test('four of eight consumers get no partition', async () => {
-  const result = await resultOf(firstFile('19-kafka-partitions'));
+  const result = await resultOf(question('streaming/kafka-partitions'));
   expect(cellsOf(result, 'consumers nodes idle')![0]).toEqual({ value: 4, population: 8 });
   expect(cellsOf(result, 'consumers handlers busiest')![0]).toMatchObject({
     idlest: 0,

@@ -1,6 +1,0 @@
-name: election
-duration: 4s
-nodes:
-  cluster: { model: ./model.js, count: 3 }
-expect:
-  - invariant(cluster)
