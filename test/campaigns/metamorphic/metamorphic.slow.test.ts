@@ -1,12 +1,13 @@
 /** A sample of the metamorphic campaign, and a negative control for each of its relations. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { expectRightOrKnown } from '../../support/known.mjs';
 import { openBuild, ROOT } from './build.mjs';
 import { createCache } from './cache.mjs';
-import { mutantOf } from './mutants.mjs';
+import { mutantOf, ORIGINALS } from './mutants.mjs';
 import { createOracle } from './oracle.mjs';
 import { checkRun, checkSearches } from './relations.mjs';
 import { summaryOf } from './summary.mjs';
@@ -88,9 +89,9 @@ describe('a design with rare episodes', () => {
     expect((await build.run({ ...design, duration: '1h' })).verdict).toBe('fail');
   });
 
-  // A known wrong answer, which docs/explanation/limitations.md describes.
-  test.fails('does not pass with default options', async () => {
-    expect((await build.run(design)).verdict).not.toBe('pass');
+  test('does not pass with default options', async () => {
+    const { verdict } = await build.run(design);
+    expectRightOrKnown('metamorphic/rare-episodes.yaml', verdict === 'pass' ? verdict : undefined);
   });
 });
 
@@ -122,7 +123,7 @@ test('answers of searches that hold only in the stated period are breaks', async
   expect(findings).toMatchObject(['size', 'limit', 'remedy'].map((search) => ({ search, isBreak: true })));
 });
 
-test('the campaign fails if over 2 % of the mutants break, or of the correct passes become inconclusive', () => {
+test('the campaign fails if significantly over 2 % of the mutants break, or of the correct passes become inconclusive', () => {
   const outcomes = (count: number, change = {}) =>
     Array.from({ length: 100 }, (_, index) => ({
       index,
@@ -132,15 +133,25 @@ test('the campaign fails if over 2 % of the mutants break, or of the correct pas
       ...(index < count && change),
     }));
   for (const change of [{ verdict: 'inconclusive' }, { findings: [{ isBreak: true }] }])
-    expect([2, 3].map((count) => summaryOf(outcomes(count, change), outcomes(0)).isAcceptable)).toEqual([
+    expect([6, 7].map((count) => summaryOf(outcomes(count, change), outcomes(0)).isAcceptable)).toEqual([
       true,
       false,
     ]);
 });
 
+test('in the default set, a single new break fails the campaign', () => {
+  const isAcceptable = (isBreak: boolean) =>
+    summaryOf([{ index: 0, answers: [], findings: [{ isBreak }] }], undefined, true).isAcceptable;
+  expect([false, true].map(isAcceptable)).toEqual([true, false]);
+});
+
+test('every file in originals.txt exists', () => {
+  expect(ORIGINALS.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
+});
+
 test.each([
-  ['trial-4/case-06', 'development/38'],
-  ['trial-2/24-label-limit', 'development/42'],
+  ['databases/pool-too-small', 'development/38'],
+  ['messaging/label-limit', 'development/42'],
 ])('a mutant of %s is decided, and breaks no relation', async (name, seed) => {
   const mutant = await mutantOf(tools, [`test/corpus/${name}.yaml`], seed);
   const { verdict, findings } = await checkRun(tools, mutant, []);

@@ -19,14 +19,21 @@ const SHARE_WITHOUT_TIMES = 0.25;
 
 const shareOf = (key) => Number.parseInt(hashOf(key).slice(0, 8), 16) / 2 ** 32;
 
-/** The set `development` has a third of the files to itself. Files that refer to other files are left out. */
-export const filesOf = ({ checkout }, set) =>
+/** This list and its order are fixed, so that adding or renaming a scenario changes no mutant. */
+export const ORIGINALS = readFileSync(new URL('originals.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n');
+
+export const filesOf = ({ checkout }, set) => (set === 'development' ? otherFilesIn(checkout) : ORIGINALS);
+
+/** Files that refer to other files are left out. */
+const otherFilesIn = (checkout) =>
   ['scenarios', 'test/corpus']
     .flatMap((folder) =>
       readdirSync(join(checkout, folder), { recursive: true }).map((file) => join(folder, file)),
     )
-    .filter((file) => file.endsWith('.yaml') && !/drafts|node_modules/.test(file))
-    .filter((file) => shareOf(file) < 1 / 3 === (set === 'development'))
+    .filter((file) => file.endsWith('.yaml') && !file.includes('node_modules'))
+    .filter((file) => !ORIGINALS.includes(file))
     .filter((file) => !/^[^#\n]*\.\//m.test(readFileSync(join(checkout, file), 'utf8')))
     .sort();
 

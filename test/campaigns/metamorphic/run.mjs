@@ -6,6 +6,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { partOf } from '../../support/part.mjs';
+import { SIZES } from '../sizes.mjs';
 import { openBuild, ROOT, yamlOf } from './build.mjs';
 import { createCache } from './cache.mjs';
 import { filesOf, mutantOf } from './mutants.mjs';
@@ -13,17 +15,18 @@ import { createOracle } from './oracle.mjs';
 import { checkRun, checkSearches } from './relations.mjs';
 import { findingText, summaryOf } from './summary.mjs';
 
+const DEFAULT_SET = 'release-0.4';
 const SEARCH_EVERY = 10;
 
 const {
   values: options,
-  positionals: [set = 'release-0.4'],
+  positionals: [set = DEFAULT_SET],
 } = parseArgs({
   allowPositionals: true,
   options: {
     checkout: { type: 'string', default: ROOT },
     before: { type: 'string' },
-    mutants: { type: 'string', default: '0-199' },
+    mutants: { type: 'string', default: `0-${SIZES.metamorphic - 1}` },
     'no-searches': { type: 'boolean' },
     'no-twins': { type: 'boolean' },
     resume: { type: 'boolean' },
@@ -35,10 +38,13 @@ const folderOf = (checkout) => join(options.out, set, basename(resolve(checkout)
 const outcomeFile = (checkout, index) => join(folderOf(checkout), `${index}.json`);
 const readOutcome = (checkout, index) => JSON.parse(readFileSync(outcomeFile(checkout, index), 'utf8'));
 
-const indices = options.mutants.split(',').flatMap((range) => {
+const selected = options.mutants.split(',').flatMap((range) => {
   const [first, last = first] = range.split('-').map(Number);
   return Array.from({ length: last - first + 1 }, (_, i) => first + i);
 });
+const indices = partOf(selected);
+const isListed =
+  set === DEFAULT_SET && options.checkout === ROOT && !options['no-searches'] && !options['no-twins'];
 const before = options.before && indices.map((index) => readOutcome(options.before, index));
 const folder = folderOf(options.checkout);
 const temporary = join(options.out, `temporary-${process.pid}`);
@@ -54,6 +60,7 @@ rmSync(temporary, { recursive: true, force: true });
 const { lines, isAcceptable } = summaryOf(
   indices.map((index) => readOutcome(options.checkout, index)),
   before,
+  isListed,
 );
 const { user, system } = process.cpuUsage();
 console.log(['', ...lines, `${Math.round((user + system) / 1e6)} CPU seconds. Files: ${folder}`].join('\n'));

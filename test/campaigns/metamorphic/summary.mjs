@@ -1,4 +1,8 @@
 /** Counts the outcomes of the mutants, and compares them with those of an earlier build. */
+
+import { countMaxOf } from '../../support/binomial.mjs';
+import { surpriseOf } from '../../support/known.mjs';
+import { PART_COUNT } from '../../support/part.mjs';
 import { FAR } from './bounds.mjs';
 
 /** The acceptable share of mutants that break, and of correct passes that become inconclusive. */
@@ -6,6 +10,7 @@ const SHARE_MAX = 0.02;
 
 const relationOf = ({ search = 'run', relation }) => `${search}/${relation}`;
 const breaksOf = ({ findings }) => findings.filter(({ isBreak }) => isBreak);
+const brokenRelationsOf = (outcome) => [...new Set(breaksOf(outcome).map(relationOf))];
 
 export function findingText(finding) {
   const { expectation, verdicts, used } = finding;
@@ -13,8 +18,11 @@ export function findingText(finding) {
   return `${relationOf(finding)}: ${expectation}: ${verdicts?.join(' becomes ') ?? `fresh seeds use ${shares} times the bound`}`;
 }
 
-/** `before` has the outcomes of the same mutants in the same order, if there are any. */
-export function summaryOf(outcomes, before) {
+/**
+ * `before` has the outcomes of the same mutants in the same order, if there are any. If `isListed`, the breaks must be
+ * exactly the known failures.
+ */
+export function summaryOf(outcomes, before, isListed = false) {
   const broken = outcomes.filter((each) => breaksOf(each).length > 0);
   const changed = outcomes.filter(({ findings }) => findings.some(({ isBreak }) => !isBreak));
   const errors = outcomes.filter(({ error }) => error);
@@ -26,7 +34,7 @@ export function summaryOf(outcomes, before) {
     `Events for these verdicts: ${outcomes.reduce((sum, { events = 0 }) => sum + events, 0)}`,
     `Answers of searches: ${counted(outcomes.flatMap(({ answers }) => answers))}`,
     `Mutants that break: ${listed(broken, outcomes)}`,
-    `By relation: ${counted(broken.flatMap((each) => [...new Set(breaksOf(each).map(relationOf))]))}`,
+    `By relation: ${counted(broken.flatMap(brokenRelationsOf))}`,
     `Changed verdicts without a confirmed miss: ${listed(changed, outcomes)}`,
     `Errors: ${listed(errors, outcomes)}`,
   ];
@@ -37,10 +45,17 @@ export function summaryOf(outcomes, before) {
       `Correct passes that became FAIL: ${listed(became('fail'), correct)}`,
       `Of these, without a confirmed miss at the time of the failure: ${listed(unconfirmed, became('fail'))}`,
     );
-  const isRare = (some, all) => some.length <= SHARE_MAX * all.length;
+  const surprises = isListed
+    ? outcomes.flatMap(
+        (each) => surpriseOf(`metamorphic/${each.index}`, brokenRelationsOf(each).join(', ')) ?? [],
+      )
+    : [];
+  const isRare = (some, all) =>
+    some.length <= countMaxOf(all.length, SHARE_MAX, (before ? 2 : 1) * PART_COUNT);
+  const areBreaksAcceptable = isListed ? surprises.length === 0 : isRare(broken, outcomes);
   return {
-    lines,
-    isAcceptable: errors.length === 0 && isRare(broken, outcomes) && isRare(became('inconclusive'), correct),
+    lines: [...lines, ...surprises],
+    isAcceptable: errors.length === 0 && areBreaksAcceptable && isRare(became('inconclusive'), correct),
   };
 }
 
