@@ -6,6 +6,7 @@ import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { type AnyModel, type Context, delay } from '../../src/model/index.js';
 import { decided } from '../support/decided.js';
+import { expectRightOrKnown } from '../support/known.mjs';
 
 type State = { waiting: number; isBusy: boolean };
 // biome-ignore lint/suspicious/noExplicitAny: a model written as in JavaScript
@@ -127,16 +128,15 @@ describe('a resource that completes 10 jobs a second', () => {
   describe.each([
     ['a late peak', '0s: 5/s, 20s: 5/s, 21s: 12/s, 47s: 12/s, 48s'],
     ['an early peak', '0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s'],
-  ])('after %s', (_, peak) => {
+  ])('after %s', (name, peak) => {
     const verdictAt = (rate: string) => resultOf(`profile(${peak}: ${rate})`).verdict;
 
     test('passes if the backlog drains, and fails under a slight overload', () => {
       expect([verdictAt('7/s'), verdictAt('10.5/s')]).toEqual(['pass', 'fail']);
     });
 
-    // A known limitation: this queue is a random walk, and the model states no demand for the arithmetic.
-    test.fails('does not pass at exactly its capacity', () => {
-      expect(verdictAt('10/s')).not.toBe('pass');
+    test('does not pass at exactly its capacity', () => {
+      expectRightOrKnown(`backlog/${name}`, verdictAt('10/s') === 'pass' ? 'pass' : undefined);
     });
   });
 

@@ -1,6 +1,6 @@
 /**
  * `limit` must find the planted bottleneck of random systems, and `run` must find the planted harmful fault.
- * `npm run campaign -- generator` tests 100 systems. `FIRST_SYSTEM=44` skips the systems before that number.
+ * `npm run campaign -- generator` tests 100 systems. `-t 'system.44$'` selects one.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,22 +10,23 @@ import { afterAll, expect, test } from 'vitest';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { runScenario } from '../../src/experiment/run-scenario.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
+import { SIZES } from '../campaigns/sizes.mjs';
+import { countMaxOf } from '../support/binomial.mjs';
 import { effort } from '../support/effort.js';
+import { expectRightOrKnown } from '../support/known.mjs';
+import { PART_COUNT, partOf } from '../support/part.mjs';
 import { ROOT } from '../support/repository.js';
 import { runnerOf } from '../support/runner.js';
 import { capacityOf, isAbout } from './decoys.js';
 import { bottleneckOf } from './estimated.js';
 import { bottlenecks, faultySystemOf, type System, systemOf, withOtherTiming } from './systems.js';
 
-/** Outside campaigns, the systems are a sample of one for each kind of bottleneck, and no miss is allowed. */
-const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number).slice(
-  Number(process.env.FIRST_SYSTEM ?? 0),
-);
+/** Outside campaigns, the systems are a sample of one for each kind of bottleneck. */
+const numbers = partOf([...Array(effort(bottlenecks.length, SIZES.generator)).keys()]);
 /** A search for the limit takes about ten seconds, so only campaigns search every system. */
 const searched = numbers.filter((number) => number % effort(bottlenecks.length, 1) === 0);
 const faulty = numbers.filter((number) => number % effort(9, 1) === 0);
-const MISSES_MAX = effort(0, 2);
-const EXCESSES_MAX = effort(0, 1);
+const EXCESSES_MAX = effort(0, countMaxOf(searched.length, 0.01, PART_COUNT));
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-generator-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -49,11 +50,12 @@ function limitOf(system: System) {
   return { held: load?.held ?? 0, factors: bottleneck };
 }
 
-test('limit is within 10 % of the capacity, confirms the bottleneck that was planted and estimated, and is not more than 2 % too high', () => {
-  const misses: string[] = [];
-  const excesses: string[] = [];
-  const disagreements: string[] = [];
-  for (const system of searched.map((number) => systemOf(number))) {
+const excesses: string[] = [];
+
+test.each(searched)(
+  'limit is within a tenth of the capacity, and confirms the planted and estimated bottleneck of system %i',
+  (number) => {
+    const system = systemOf(number);
     const { title, capacity, bottleneck } = system;
     const { held, factors } = limitOf(system);
     const named = factors.map(({ subject }) => subject).join(' and ') || 'nothing';
@@ -61,19 +63,18 @@ test('limit is within 10 % of the capacity, confirms the bottleneck that was pla
       factors.length > 0 && factors.every((factor) => isAbout(factor, capacityOf(system.sites.planted)));
     const planted = `${bottleneck.group} ${bottleneck.resource}`;
     const line = `${title}: ${held}/s by ${named}; planted: ${capacity}/s by ${planted}`;
-    // A campaign takes minutes, and the test runner holds `console.log` back until a test yields.
-    if (effort(false, true)) process.stdout.write(`${line}\n`);
-    if (Math.abs(held / capacity - 1) > 0.1 || !isPlanted) misses.push(line);
+    console.log(line);
     if (held > 1.02 * capacity) excesses.push(line);
-    const estimated = bottleneckOf(system.scenario).named;
-    if (estimated !== planted) disagreements.push(`${line}; estimated: ${estimated}`);
-  }
-  console.log(
-    `limit: ${searched.length - misses.length} of ${searched.length} right, ${excesses.length} too high; estimate agrees on ${searched.length - disagreements.length}`,
-  );
-  expect.soft(misses.length, misses.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
-  expect.soft(excesses.length, excesses.join('\n')).toBeLessThanOrEqual(EXCESSES_MAX);
-  expect.soft(disagreements.length, disagreements.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
+    const misses: string[] = [];
+    if (Math.abs(held / capacity - 1) > 0.1) misses.push(`finds ${held}/s`);
+    if (!isPlanted) misses.push(`names ${named}`);
+    expectRightOrKnown(`generator-limit/${number}`, misses.join(', '));
+    expect(bottleneckOf(system.scenario).named).toBe(planted);
+  },
+);
+
+test('at most 1 % of these limits are more than 2 % too high', () => {
+  expect(excesses.length, excesses.join('\n')).toBeLessThanOrEqual(EXCESSES_MAX);
 });
 
 async function runOf(system: System, faults: readonly unknown[]) {
@@ -83,20 +84,18 @@ async function runOf(system: System, faults: readonly unknown[]) {
   return (await runScenario(source, await source.load(), {}, runnerOf()))!;
 }
 
-test('run names the harmful fault, and neither of two harmless ones', async () => {
-  const misses: string[] = [];
-  for (const system of faulty.map((number) => withOtherTiming(faultySystemOf(number), number))) {
+test.each(faulty)(
+  'run names the harmful fault, and neither of two harmless ones, in system %i',
+  async (number) => {
+    const system = withOtherTiming(faultySystemOf(number), number);
     const faults = system.scenario.faults as readonly unknown[];
     const harmless = await runOf(system, faults.toSpliced(system.harmful, 1));
     expect.soft(harmless.result.verdict, `${system.title}: ${JSON.stringify(faults)}`).toBe('pass');
     const { result, scenario } = await runOf(system, faults);
     const planted = scenario.faults[system.harmful]!.text;
     const named = (result as { cause?: { faults: readonly string[] } }).cause?.faults ?? [];
-    if (named.length !== 1 || named[0] !== planted)
-      misses.push(
-        `${system.title}: ${result.verdict}, by ${named.join(' and ') || 'no fault'}; planted: ${planted}`,
-      );
-  }
-  console.log(`causes: ${faulty.length - misses.length} of ${faulty.length} right`);
-  expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
-});
+    const isRight = named.length === 1 && named[0] === planted;
+    const answer = `${result.verdict}, by ${named.join(' and ') || 'no fault'}; planted: ${planted}`;
+    expectRightOrKnown(`generator-cause/${number}`, isRight ? undefined : answer);
+  },
+);

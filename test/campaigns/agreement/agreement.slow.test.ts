@@ -7,13 +7,15 @@ import type { EstimateResult } from '../../../src/analysis/results/estimate.js';
 import { put } from '../../../src/kernel/collect.js';
 import { estimated } from '../../generator/estimated.js';
 import { effort } from '../../support/effort.js';
+import { expectRightOrKnown } from '../../support/known.mjs';
+import { SIZES } from '../sizes.mjs';
 import { type Case, designs, generated, moderate, read } from './cases.js';
 import { type Comparison, compare, type Reading, readingsOf } from './compare.js';
 
 /** It has a log, consumers, a storage engine and a cost that is listed as ignored. */
 const SAMPLE = 'designs/metrics-pipeline.yaml: through a log';
 /** These systems have consensus in three zones, a busy batcher, slots, pushes, handshakes with a schedule, and an outbox. */
-const numbers = effort([10, 13, 16, 17, 23, 33], [...Array(100).keys()]);
+const numbers = effort([10, 13, 16, 17, 23, 33], [...Array(SIZES.agreement).keys()]);
 
 const runs = new Map<string, readonly Reading[]>();
 
@@ -28,17 +30,24 @@ const isMiss = ({ outcome }: Comparison) => outcome === 'disagrees' || outcome =
 
 const all: Comparison[] = [];
 
-function expectAgreement(system: Case): void {
+function expectAgreement(id: string | number, system: Case): void {
   const items = compared(system);
   all.push(...items);
-  expect(items.filter(isMiss)).toEqual([]);
+  const misses = items.filter(isMiss);
+  if (misses.length > 0) console.log(system.title, misses);
+  expectRightOrKnown(
+    `agreement/${id}`,
+    misses
+      .map(({ group, name, outcome }) => `${group} ${name}${outcome === 'absent' ? ' is absent' : ''}`)
+      .join(', '),
+  );
 }
 
 test.each(designs().filter(({ title }) => effort(title === SAMPLE, true)))('$title', (design) =>
-  expectAgreement(moderate(design)),
+  expectAgreement(design.title, moderate(design)),
 );
 
-test.each(numbers.map(generated))('generated system $title', expectAgreement);
+test.each(numbers)('generated system %i agrees', (number) => expectAgreement(number, generated(number)));
 
 test('at most a fifth of the items are listed as ignored', () => {
   expect(all.filter(({ outcome }) => outcome === 'ignored').length).toBeLessThan(all.length / 5);

@@ -7,7 +7,10 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
+import { surpriseOf } from '../../support/known.mjs';
+import { partOf } from '../../support/part.mjs';
 import { ROOT } from '../../support/repository.js';
+import { SIZES } from '../sizes.mjs';
 import { historyMutant } from './histories.js';
 import { diceOf, type Mutant } from './mutant.js';
 import { scenarioMutant } from './scenarios.js';
@@ -49,13 +52,13 @@ async function attempt(name: string, mutant: Mutant, counts: Map<string, number>
 const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
 
 function selected(kind: string, count: number): readonly number[] {
-  if (process.env.MUTANTS === undefined) return range(0, count - 1);
+  if (process.env.MUTANTS === undefined) return partOf(range(0, count - 1));
   const parts = process.env.MUTANTS.matchAll(new RegExp(`${kind}:(\\d+)(?:-(\\d+))?`, 'g'));
   return [...parts].flatMap(([, first, last = first]) => range(Number(first), Number(last)));
 }
 
 test.each([
-  ['scenario', scenarioMutant, effort(12, 5000)],
+  ['scenario', scenarioMutant, effort(12, SIZES.badScenarios)],
   ['cache', cacheMutant, effort(12, 500)],
   ['import', importMutant, effort(20, 600)],
   ['history', historyMutant, effort(42, 1000)],
@@ -66,7 +69,8 @@ test.each([
   for (const index of indexes) {
     const name = `${kind}-${index}`;
     const failure = await attempt(name, make(index, diceOf(name)), counts);
-    if (failure !== undefined) failures.push(failure);
+    const surprise = surpriseOf(`bad-input/${name}`, failure);
+    if (surprise !== undefined) failures.push(surprise);
   }
   const totals = [...counts].map(([what, total]) => `${what} ${Math.round(total)}`);
   if (effort(false, true))
@@ -74,8 +78,8 @@ test.each([
   expect(failures).toEqual([]);
   if (process.env.MUTANTS !== undefined) return;
   // A mutator whose mutants are all rejected, or all accepted, would test only one half of the code.
-  expect(counts.get('accepted')).toBeGreaterThan(count / 4);
-  expect(counts.get('accepted')).toBeLessThan(count);
+  expect(counts.get('accepted')).toBeGreaterThan(indexes.length / 4);
+  expect(counts.get('accepted')).toBeLessThan(indexes.length);
 });
 
 test.each([

@@ -5,9 +5,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../src/kernel/time.js';
+import { SIZES } from '../../campaigns/sizes.mjs';
 import { systemOf } from '../../generator/systems.js';
 import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
+import { expectRightOrKnown } from '../../support/known.mjs';
+import { createTurns } from '../../support/part.mjs';
 import { ROOT } from '../../support/repository.js';
 import type { Settings } from '../../support/small-scenario.js';
 import { evaluated, RARE_COLLAPSE, REDELIVERY } from './designs.js';
@@ -204,6 +207,8 @@ clients:
   });
 });
 
+const isInPart = createTurns();
+
 describe.each([
   ['canva-2024', 'load shedding'],
   ['dynamodb-2015', 'more capacity, longer timers'],
@@ -211,11 +216,11 @@ describe.each([
 ])('the outage %s, without its faults', (name, fix) => {
   const text = readFileSync(`${ROOT}scenarios/outages/${name}.yaml`, 'utf8');
 
-  test.runIf(effort(name === 'canva-2024', true))('is vulnerable', () => {
+  test.runIf(effort(name === 'canva-2024', isInPart()))('is vulnerable', () => {
     expect(stable(text, { faults: '[]' }).verdict).toBe('fail');
   });
 
-  test.runIf(effort(false, true))(`is not vulnerable with ${fix}`, () => {
+  test.runIf(effort(false, isInPart()))(`is not vulnerable with ${fix}`, () => {
     expect(stable(text, { design: fix, faults: '[]' })).toMatchObject({ verdict: 'pass' });
   });
 });
@@ -236,24 +241,31 @@ clients:
   users: { target: web, arrivals: constant(37.6/s), operations: { write: 100% }, keys: scan(1000), timeout: 10s, history: false }
 `;
 
-/** This generated system has the same link, so it is left out. With the parts in front of that link, its verdict is inconclusive. */
+/** This generated system has the same link. */
 const VULNERABLE = 5;
 
-test.runIf(effort(false, true))('a leader whose heartbeats wait behind its backlog is vulnerable', () => {
-  expect(stable(SHARED_LINK).verdict).toBe('fail');
-  expect(stable(SHARED_LINK, { 'nodes.db.params.electionTimeout': '30s' }).verdict).toBe('pass');
-  expect(stable(SHARED_LINK, { 'network.links': '[]' }).verdict).toBe('pass');
-});
-
-test.each(effort([], [...Array(50).keys()]).filter((number) => number !== VULNERABLE))(
-  'generated system %i is not vulnerable at four fifths of its capacity',
-  (number) => {
-    const { scenario, title } = systemOf(number, 0.8);
-    const { verdict, observed } = stable(JSON.stringify(scenario));
-    if (effort(false, true)) process.stdout.write(`${verdict} ${title}: ${observed}\n`);
-    expect(verdict, observed).not.toBe('fail');
+test.runIf(effort(false, isInPart()))(
+  'a leader whose heartbeats wait behind its backlog is vulnerable',
+  () => {
+    expect(stable(SHARED_LINK).verdict).toBe('fail');
+    expect(stable(SHARED_LINK, { 'nodes.db.params.electionTimeout': '30s' }).verdict).toBe('pass');
+    expect(stable(SHARED_LINK, { 'network.links': '[]' }).verdict).toBe('pass');
   },
 );
+
+test.runIf(effort(false, isInPart()))(`generated system ${VULNERABLE} is vulnerable`, () => {
+  const { verdict } = stable(JSON.stringify(systemOf(VULNERABLE, 0.8).scenario));
+  expectRightOrKnown(`collapse/${VULNERABLE}`, verdict === 'fail' ? undefined : verdict);
+});
+
+test.each(
+  effort([], [...Array(SIZES.collapse).keys()]).filter((number) => number !== VULNERABLE && isInPart()),
+)('generated system %i is not vulnerable at four fifths of its capacity', (number) => {
+  const { scenario, title } = systemOf(number, 0.8);
+  const { verdict, observed } = stable(JSON.stringify(scenario));
+  if (effort(false, true)) process.stdout.write(`${verdict} ${title}: ${observed}\n`);
+  expectRightOrKnown(`collapse/${number}`, verdict === 'fail' ? observed : undefined);
+});
 
 describe('no-collapse', () => {
   const stalled = (settings: Settings) =>

@@ -3,6 +3,7 @@
  * of detection, 0.1 s for medians of spread, and a factor of 2 for counts. Healing times are compared by their range.
  */
 import { expect, test } from 'vitest';
+import { expectRightOrKnown } from '../../support/known.mjs';
 import { median, type Run, runs, type Setup, valuesOf } from './membership.js';
 
 const DETECTION = 0.7;
@@ -114,15 +115,18 @@ test('a loss of 50 % fails 133 probes', () => {
   expectBetween(median(losses(50).map(({ failedProbes }) => failedProbes)), 133 / 2, 133 * 2);
 });
 
-// The accuracy page reports these two differences. Serf was measured once at each loss.
-test('known difference: a loss of 10 % fails a few probes, where serf failed none', () => {
+// The accuracy page reports how the next two cases differ. Serf was measured once at each loss.
+test('a loss of 10 % fails no probe', () => {
   const all = losses(10);
-  expectBetween(median(all.map(({ failedProbes }) => failedProbes)), 1, 4);
+  const failed = median(all.map(({ failedProbes }) => failedProbes));
+  expectRightOrKnown('serf/a loss of 10 %', failed === 0 ? undefined : `${failed} failed probes`);
   expect(all.flatMap(({ verdicts }) => verdicts)).toEqual([]);
 });
 
-test('known difference: a loss of 50 % causes fewer than half of the 7 false positives of serf', () => {
-  expectBetween(median(valuesOf(losses(50), 'false-positives')), 2, 3);
+test('a loss of 50 % causes 7 false positives', () => {
+  const count = median(valuesOf(losses(50), 'false-positives'));
+  const isNear = count >= 7 / 2 && count <= 7 * 2;
+  expectRightOrKnown('serf/a loss of 50 %', isNear ? undefined : `${count} false positives`);
 });
 
 test('a partition of 60 s', () => {

@@ -9,6 +9,7 @@ import { gcCostPerRequest, heapLimitOf, heapSpecOf } from '../../../src/sim/pods
 import type { Node } from '../../../src/sim/world/node.js';
 import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
+import { expectRightOrKnown } from '../../support/known.mjs';
 import { MS } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 
@@ -49,9 +50,6 @@ const MEASURED: Readonly<Record<string, Row>> = {
   C4: [SERIAL, 50, 2, { cpuUs: [26, 34], percent: [19, 22], youngMs: 13, fullMs: 380, fullEvery: 22_000 }],
   C5: [SERIAL, 90, 2, { cpuUs: [1170, 1230], percent: 83, youngMs: 'none', fullMs: 220, fullEvery: 170 }],
 };
-
-/** The cells that the model does not reproduce. It has no rare long young pauses in a G1 heap that is almost full. */
-const MISSED: Readonly<Record<string, readonly Column[]>> = { B6: ['longestMs'] };
 
 const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
@@ -119,7 +117,7 @@ function missesOf(simulated: ReturnType<typeof replay>['cells'], measured: Row[3
 
 test.each(Object.entries(MEASURED))('row %s is reproduced', (name, [like, live, kept, measured]) => {
   const { cells, predictedUs } = replay(like, live, kept);
-  expect(missesOf(cells, measured)).toEqual(MISSED[name] ?? []);
+  expectRightOrKnown(`gc/${name}`, missesOf(cells, measured).join(', '));
   expect(missesOf({ ...cells, cpuUs: predictedUs }, { cpuUs: measured.cpuUs! })).toEqual([]);
 });
 

@@ -5,13 +5,11 @@ import { defaultTree, longAndShort } from '../../../../bench/rocksdb/long-runs.j
 import { compareWith, probeModel } from '../../../../bench/rocksdb/model.js';
 import { isInRange, type Measurement } from '../../../../bench/rocksdb/procedure.js';
 import { BASE, CASES, type Flags } from '../../../../bench/rocksdb/settings.js';
+import { expectRightOrKnown } from '../../../support/known.mjs';
 
 const measured: Record<string, Measurement> = JSON.parse(
   readFileSync(new URL('../../../../bench/rocksdb/measured.json', import.meta.url), 'utf8'),
 );
-
-/** The model's stall rate is 41 % too high here, as the accuracy page reports. */
-const MISSED = 'tiered, 4 MB memtable, 200 MB of data';
 
 async function agreement(name: string, flags: Partial<Flags>) {
   const { amplification, stallRate } = await compareWith({ ...BASE, ...flags }, measured[name]!);
@@ -23,9 +21,12 @@ async function agreement(name: string, flags: Partial<Flags>) {
 }
 
 test.each(CASES)(
-  'write amplification is within 25 % and the stall rate within 30 %, with one known miss: $name',
+  'write amplification is within 25 % and the stall rate within 30 %: $name',
   async ({ name, flags }) => {
-    expect(await agreement(name, flags)).toEqual({ amplification: true, stallRate: name !== MISSED });
+    const misses = Object.entries(await agreement(name, flags)).flatMap(([key, agrees]) =>
+      agrees ? [] : key,
+    );
+    expectRightOrKnown(`rocksdb/${name}`, misses.join(', '));
   },
 );
 
