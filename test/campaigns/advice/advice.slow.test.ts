@@ -1,19 +1,19 @@
 /**
  * Measures causes and remedies from outside the search. `npm run campaign -- advice` runs all cases; otherwise there are
- * two. The campaign reads these environment variables:
+ * two. `PART` and `-t` select cases.
  *
- * - `ADVICE_LOG`: a file, to which one line of JSON is appended after each case
- * - `ADVICE_ONLY`: a regular expression for the names of cases, such as `^generated` or `web-stack`
- * - `ADVICE_SHARD`: a share of those cases, such as `1/2`
- * - `ADVICE_GENERATED`: the number of generated cases
+ * A part has too few cases to test a rate. The newest result of each case is therefore kept in `out/advice`, and the
+ * rates are tested on all results in that folder.
  */
-import { appendFileSync, readdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Factor } from '../../../src/analysis/results/advice.js';
 import { decoyedOf, type Suspect } from '../../generator/decoys.js';
+import { countMaxOf } from '../../support/binomial.mjs';
 import { effort } from '../../support/effort.js';
+import { partOf } from '../../support/part.mjs';
 import { ROOT } from '../../support/repository.js';
-import { designCases, generatedCases, selected } from './cases.js';
+import { designCases, generatedCases } from './cases.js';
 import { FAILURES } from './designs.js';
 import { type Measured, measure, namedBy } from './measure.js';
 
@@ -21,7 +21,7 @@ const GENERATED = 30;
 /** Cases with cheap runs: one with an irrelevant fault, and one with a busy resource as the decoy. */
 const CHEAPEST = [3, 5];
 
-const { ADVICE_LOG, ADVICE_ONLY, ADVICE_SHARD, ADVICE_GENERATED = GENERATED } = process.env;
+const OUT = `${ROOT}out/advice`;
 const isCampaign = effort(false, true);
 
 test('every design has three valid sets of overrides', async () => {
@@ -55,30 +55,53 @@ test.skipIf(isCampaign).each(generatedCases(GENERATED).filter((_, number) => CHE
   },
 );
 
-test.runIf(isCampaign)(
-  'most failures get a remedy that passes, in few runs, and no decoy is named',
-  // All cases together take longer than the timeout of other tests.
-  { timeout: Infinity },
-  async () => {
-    const cases = [...generatedCases(Number(ADVICE_GENERATED)), ...designCases];
-    const all: Measured[] = [];
-    for (const each of selected(cases, ADVICE_ONLY, ADVICE_SHARD)) {
-      const measured = await measure(each);
-      all.push(measured);
-      if (ADVICE_LOG) appendFileSync(ADVICE_LOG, `${JSON.stringify(measured)}\n`);
-      // The test runner holds `console.log` back until a test yields.
-      process.stdout.write(`${lineOf(measured)}\n`);
-    }
-    const summary = summaryOf(all.filter(isValid));
-    process.stdout.write(`${JSON.stringify(summary, null, 2)}\n`);
-    expect.soft(all.filter((each) => !isValid(each)).map(lineOf), 'invalid cases').toEqual([]);
-    expect.soft(summary.shareWithRemedy, 'share with a passing remedy').toBeGreaterThanOrEqual(0.85);
-    expect.soft(summary.sharePassingPasted, 'share that passes when pasted').toBeGreaterThanOrEqual(0.95);
-    expect.soft(summary.runsToFirstMedian, 'runs to the first pass').toBeLessThanOrEqual(15);
-    expect.soft(summary.runsMedian, 'runs of a search').toBeLessThanOrEqual(60);
-    expect.soft(summary.named.decoy, 'decoys named as a cause').toBe(0);
-  },
-);
+const cases = isCampaign ? [...generatedCases(GENERATED), ...designCases] : [];
+const fileOf = ({ name }: { name: string }) => `${OUT}/${name.replace(/\W+/g, '-').slice(0, 200)}.json`;
+
+for (const each of partOf(cases))
+  test(`${each.name} fails, and no decoy is named`, async () => {
+    const measured = await measure(each);
+    mkdirSync(OUT, { recursive: true });
+    writeFileSync(fileOf(each), JSON.stringify(measured));
+    console.log(lineOf(measured));
+    expect(isValid(measured), lineOf(measured)).toBe(true);
+    expect(measured.named).not.toBe('decoy');
+  });
+
+test.runIf(isCampaign)('most failures get a remedy that passes, in few runs', () => {
+  const all = cases
+    .map(fileOf)
+    .filter(existsSync)
+    .map((file): Measured => JSON.parse(readFileSync(file, 'utf8')))
+    .filter(isValid);
+  console.log(summaryOf(all));
+  expect(all).not.toHaveLength(0);
+  expect(missedTargetsOf(all)).toEqual([]);
+});
+
+test('negative control: frequent misses fail each target, and rare ones do not', () => {
+  const good = { advice: [{ verdict: 'pass' }], pasted: 'pass', runsToFirst: 15, runs: 60 };
+  const bad = { advice: [{ verdict: 'inconclusive' }], pasted: 'fail', runs: 61 };
+  const missed = (count: number) => missedTargetsOf(Array(87).fill(good).fill(bad, 0, count)).length;
+  expect([5, 15, 30, 60].map(missed)).toEqual([0, 1, 2, 4]);
+});
+
+/** Each target limits the share of cases that miss it. The share 0.5 bounds a median. */
+function missedTargetsOf(all: readonly Measured[]): string[] {
+  const advised = all.filter(({ advice }) => advice.length > 0);
+  const targets: [string, number, boolean[]][] = [
+    ['no remedy passes', 0.15, all.map(({ advice }) => advice.every(({ verdict }) => verdict !== 'pass'))],
+    ['the pasted remedy does not pass', 0.05, advised.map(({ pasted }) => pasted !== 'pass')],
+    ['over 15 runs to the first pass', 0.5, all.map(({ runsToFirst = Infinity }) => runsToFirst > 15)],
+    ['over 60 runs in a search', 0.5, all.map(({ runs }) => runs > 60)],
+  ];
+  return targets.flatMap(([name, share, misses]) => {
+    const count = misses.filter(Boolean).length;
+    return count > countMaxOf(misses.length, share, targets.length)
+      ? `${name}: ${count} of ${misses.length}`
+      : [];
+  });
+}
 
 /** A case must fail, and must pass without its planted cause. */
 const isValid = ({ verdict, control = 'pass' }: Measured) => verdict === 'fail' && control === 'pass';

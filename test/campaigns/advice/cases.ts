@@ -30,10 +30,3 @@ export const designCases: readonly Case[] = Object.entries(FAILURES).flatMap(([d
     open: () => openScenario(`${ROOT}scenarios/designs/${design}.yaml`),
   })),
 );
-
-/** `pattern` is a regular expression for names. The shard `2/3` is every third of the matches, from the second on. */
-export function selected(cases: readonly Case[], pattern = '', shard = '1/1'): Case[] {
-  const [index = 0, count = 0] = shard.split('/').map(Number);
-  if (!(index >= 1 && index <= count)) throw new Error(`expected a shard such as 1/2, but received ${shard}`);
-  return cases.filter(({ name }) => new RegExp(pattern).test(name)).filter((_, i) => i % count === index - 1);
-}

@@ -7,13 +7,15 @@
  *     npm run campaign -- coverage one-run    coverage of single runs (see one-run.mjs)
  *     npm run campaign -- coverage until-ci   coverage of --until-ci (see one-run.mjs)
  *
- * Each experiment runs a whole scenario through to its result rows, with its own seeds. Correct intervals give a
- * coverage between the bounds printed last in 99.9 % of cases.
+ * Each experiment runs a whole scenario through to its result rows, with its own seeds. The exit code is 1 if a
+ * metric of a queue is covered significantly less often than 95 %. `one-run` and `until-ci` only measure.
  */
 import { runVariant } from '../../../dist/src/experiment/verdict/variants.js';
 import { createInProcess } from '../../../dist/src/host/executors/in-process.js';
 import { builtinModels, createExperiment, parseScenario, seedsOf } from '../../../dist/src/index.js';
 import { NO_MODEL_FILES } from '../../../dist/src/scenario/source.js';
+import { countMaxOf } from '../../support/binomial.mjs';
+import { partOf } from '../../support/part.mjs';
 import { singleRuns, untilCi } from './one-run.mjs';
 
 const campaign = { 'one-run': singleRuns, 'until-ci': untilCi }[process.argv[2]];
@@ -87,7 +89,7 @@ async function resultOf(queue, seeds) {
 }
 
 const totals = new Map();
-for (const [index, queue] of QUEUES.entries()) {
+for (const [index, queue] of partOf([...QUEUES.entries()])) {
   const held = new Map();
   const durations = [];
   for (let i = 0; i < experiments; i++) {
@@ -105,6 +107,11 @@ for (const [index, queue] of QUEUES.entries()) {
   console.log(`\n${queue[0]}, runs of ${Math.min(...durations)} to ${Math.max(...durations)} s`);
   for (const [name, [inside, all]] of held) {
     console.log(`  ${name.padEnd(34)} ${((100 * inside) / all).toFixed(1).padStart(6)} %  of ${all}`);
+    const missesMax = countMaxOf(all, 0.05, QUEUES.length * held.size);
+    if (all - inside > missesMax) {
+      console.log(`    FAIL: ${all - inside} intervals miss, and chance explains at most ${missesMax}`);
+      process.exitCode = 1;
+    }
     const total = totals.get(name.replace(/^(users|server) /, '')) ?? [0, 0];
     totals.set(name.replace(/^(users|server) /, ''), [total[0] + inside, total[1] + all]);
   }
@@ -113,7 +120,3 @@ console.log('\nall queues together');
 for (const [name, [inside, all]] of totals)
   if (all > experiments)
     console.log(`  ${name.padEnd(34)} ${((100 * inside) / all).toFixed(1).padStart(6)} %  of ${all}`);
-const slack = 329 * Math.sqrt((0.95 * 0.05) / experiments);
-console.log(
-  `\nbounds for one line of a queue: ${(95 - slack).toFixed(1)} .. ${Math.min(100, 95 + slack).toFixed(1)} %`,
-);

@@ -13,6 +13,7 @@ import type { FinishedRun } from '../../../src/experiment/run/job.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import { countMaxOf } from '../../support/binomial.mjs';
 import { effort } from '../../support/effort.js';
 import { once } from '../../support/once.js';
 import { populationOf, withLimit, withOnlyBound } from '../verdicts/population.js';
@@ -40,7 +41,12 @@ const POPULATION = 80;
 const EXPERIMENTS = effort(200, 400);
 /** The budget of the web stack. */
 const RUNS_MAX = 38;
-const COVERAGE_MIN = 0.9;
+
+/** The misses beyond the number that is consistent with a coverage of 95 %. */
+function excessOf(covers: readonly number[]): number {
+  expect(covers).not.toHaveLength(0);
+  return covers.filter((each) => each === 0).length - countMaxOf(covers.length, 0.05, SYSTEMS.length + 1);
+}
 
 function boundsAt(system: System, distances: readonly number[]): string[] {
   const { runs } = populationOf(system, system.bounds, PILOT_RUNS);
@@ -86,7 +92,7 @@ function coverageIn(subject: string, trials: ReturnType<typeof trialsOf>) {
   const text = (shown: readonly number[]) => `${(100 * mean(shown)).toFixed(1)} % of ${shown.length}`;
   if (effort(false, true))
     writeSync(1, `${subject}: reported ${text(reported)}, ordinary ${text(ordinary)}\n`);
-  return { reported: mean(reported), ordinary: mean(ordinary) };
+  return { reported, ordinary };
 }
 
 function coverageOf(system: System, distances: readonly number[]) {
@@ -103,15 +109,15 @@ function coverageOf(system: System, distances: readonly number[]) {
 
 for (const system of SYSTEMS)
   test(`intervals cover the truth after stopping: ${system.name}`, () => {
-    expect(coverageOf(system, DISTANCES).reported).toBeGreaterThanOrEqual(COVERAGE_MIN);
+    expect(excessOf(coverageOf(system, DISTANCES).reported)).toBeLessThanOrEqual(0);
   });
 
 const small = once(() => coverageOf(SMALL, [3]));
 
 test('intervals cover the truth if only runs that agree stop early', () => {
-  expect(small().reported).toBeGreaterThanOrEqual(COVERAGE_MIN);
+  expect(excessOf(small().reported)).toBeLessThanOrEqual(0);
 });
 
 test('negative control: the ordinary intervals of the same runs do not', () => {
-  expect(small().ordinary).toBeLessThan(COVERAGE_MIN);
+  expect(excessOf(small().ordinary)).toBeGreaterThan(0);
 });

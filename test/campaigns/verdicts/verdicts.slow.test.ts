@@ -4,6 +4,7 @@
  *
  * Many runs of a system form a population, whose merged value is the truth. Each experiment draws runs from that
  * population at random, with replacement, until the stopping rule ends it. The truth is therefore exact.
+ * The targets apply to all systems together, so `PART` does not divide this campaign.
  */
 
 import { writeSync } from 'node:fs';
@@ -18,6 +19,7 @@ import { createStreams } from '../../../src/kernel/random.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
+import { countMaxOf } from '../../support/binomial.mjs';
 import { effort } from '../../support/effort.js';
 import { once } from '../../support/once.js';
 import { models } from '../../support/small-scenario.js';
@@ -139,13 +141,18 @@ const trials = once(() => {
   return all;
 });
 
-/** The campaign must meet the target itself. The few verdicts of the test suite can only show a rate 3 standard errors above it. */
-const limitOf = (target: number, count: number): number => target + effort(3 * Math.sqrt(target / count), 0);
+const COMPARISONS = TARGETS.length + TARGETS.filter(({ decidedMin }) => decidedMin > 0).length;
+
+/** The largest measured rate that is consistent with the target. */
+const limitOf = (target: number, count: number): number => countMaxOf(count, target, COMPARISONS) / count;
 
 test.each(TARGETS)('verdicts at a distance of $distance from the truth are rarely wrong', (target) => {
   const { wrong, decided, count } = ratesOf(trials(), target.distance);
   expect(wrong).toBeLessThanOrEqual(limitOf(target.wrongMax, count));
-  expect(decided).toBeGreaterThanOrEqual(target.decidedMin);
+  if (target.decidedMin > 0)
+    expect(Math.round((1 - decided) * count)).toBeLessThanOrEqual(
+      countMaxOf(count, 1 - target.decidedMin, COMPARISONS),
+    );
 });
 
 test('negative control: the value of a single run is wrong more often than that', () => {
