@@ -5,6 +5,7 @@ import { result } from '../../src/analysis/results/result.js';
 import { comparisonResult, sizingResult } from '../../src/analysis/results/sweep.js';
 import { designs } from '../support/designs.js';
 import { effort } from '../support/effort.js';
+import { createTurns } from '../support/part.mjs';
 import { load, pointOf, textOf } from '../support/small-scenario.js';
 
 const { runCommand } = designs();
@@ -27,6 +28,8 @@ function compare(name: string, setting: string) {
   };
 }
 
+const isInPart = createTurns();
+
 describe('the photo feed', () => {
   /** A fifth of the traffic, on nodes with a fifth of the speed, has the same utilisation. */
   const SMALL = [
@@ -38,7 +41,7 @@ describe('the photo feed', () => {
     'nodes.redis.params.capacity=10k',
   ].flatMap((setting) => ['--set', setting]);
 
-  test.runIf(effort(false, true))('needs a third pod for the requests that pass the CDN', () => {
+  test.runIf(effort(false, isInPart()))('needs a third pod for the requests that pass the CDN', () => {
     const { answer } = size('photo-feed', 'nodes.api.count=2..3', ...SMALL);
     expect(answer?.number).toBe(3);
     expectNear(answer?.load, ((1200 * (0.98 * 0.15 + 0.02) + 2) * 0.02) / 6);
@@ -60,7 +63,7 @@ describe('the photo feed', () => {
 });
 
 describe('the URL shortener', () => {
-  test.runIf(effort(false, true))(
+  test.runIf(effort(false, isInPart()))(
     'needs a fourth server, because the work occupies 5.8 of the 6 cores of three',
     () => {
       const { answer } = size('url-shortener', 'nodes.api.count=3..4', '--set', 'duration=3s');
@@ -125,7 +128,7 @@ describe('the ticket sale', () => {
     expectNear(valuesOf('p99(fans)')[0], 0.99 * (10_000 / 300 - 10) * 1000);
   });
 
-  test.runIf(effort(false, true))('needs the cores for the rate that the waiting room admits', () => {
+  test.runIf(effort(false, isInPart()))('needs the cores for the rate that the waiting room admits', () => {
     expect(size('ticket-sale', 'nodes.shop.count=2..3').answer?.number).toBe(Math.ceil((300 * 0.016) / 2));
   });
 

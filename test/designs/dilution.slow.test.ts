@@ -11,6 +11,7 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import { isPermanent } from '../../src/sim/faults/index.js';
 import { effort } from '../support/effort.js';
 import { once } from '../support/once.js';
+import { createTurns } from '../support/part.mjs';
 import { models, type Settings, scenarioOf, shipped } from '../support/small-scenario.js';
 
 const EXAMPLE = 'designs/web-stack.yaml';
@@ -55,7 +56,9 @@ function resultsOf(scenario: Scenario, bound: string, runsMax = 16) {
   return { all, decided: all[index]! };
 }
 
-describe.runIf(effort(false, true))(
+const isInPart = createTurns();
+
+describe.runIf(effort(false, isInPart()))(
   'the example of the README with 20 % more load, in a run that is ten times as long',
   () => {
     const WHOLE_RUN = 'p99(users) < 800ms';
@@ -90,9 +93,12 @@ test('every design with a timed fault has a failing variant', () => {
   expect([EXAMPLE, ...VARIANTS.map(([file]) => file)]).toEqual(expect.arrayContaining(timed));
 });
 
-test.each(effort([], VARIANTS))('a variant of %s violates %s at both durations', (file, bound, settings) => {
-  for (const factor of [1, 10]) {
-    const { verdict, observed } = resultsOf(lengthened(file, factor, settings), bound).decided;
-    expect(verdict, `${factor} times as long: ${observed}`).toBe('fail');
-  }
-});
+test.each(effort([], VARIANTS.filter(isInPart)))(
+  'a variant of %s violates %s at both durations',
+  (file, bound, settings) => {
+    for (const factor of [1, 10]) {
+      const { verdict, observed } = resultsOf(lengthened(file, factor, settings), bound).decided;
+      expect(verdict, `${factor} times as long: ${observed}`).toBe('fail');
+    }
+  },
+);

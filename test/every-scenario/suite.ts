@@ -27,6 +27,7 @@ import { decided } from '../support/advice.js';
 import { chartNames } from '../support/charts.js';
 import { effort } from '../support/effort.js';
 import { once } from '../support/once.js';
+import { partOf } from '../support/part.mjs';
 import {
   FOLDER,
   files,
@@ -166,9 +167,9 @@ function decidedPoint(file: string, at: Settings, few: number) {
 
 const PARTS = 6;
 
-/** Tests every sixth scenario. Each part has its own file, so that workers can share the scenarios. */
+/** Tests every sixth scenario. Each part has its own file, so that workers can share the scenarios. `PART` divides a file further. */
 export function testPart(part: number): void {
-  describe.each(files.filter((_, i) => i % PARTS === part - 1))('%s', testScenario);
+  describe.each(partOf(partOf(files, `${part}/${PARTS}`)))('%s', testScenario);
 }
 
 function testScenario(file: string): void {

@@ -10,6 +10,7 @@ import { runCase } from '../../dist/src/experiment/hunt/case.js';
 import { createCases, generateScenario } from '../../dist/src/experiment/hunt/generate.js';
 import { minimise } from '../../dist/src/experiment/hunt/minimal.js';
 import { openScenario } from '../../dist/src/host/files/scenario-file.js';
+import { partOf } from '../support/part.mjs';
 
 const ERRATA = [
   { protocol: 'paxos', flaw: 'accept-without-promise', budget_s: 60, starts: 10, needed: 9 },
@@ -31,7 +32,7 @@ if (selected.length === 0) {
   process.exit(2);
 }
 
-for (const { protocol, flaw, budget_s, starts, needed } of selected) {
+for (const { protocol, flaw, budget_s, starts, needed } of partOf(selected)) {
   const file = new URL(`../../scenarios/consensus/${protocol}-hunt.yaml`, import.meta.url).pathname;
   const { scenario, hunting, models } = await openScenario(file).load([
     { path: 'nodes.db.params.flaw', value: flaw },

@@ -9,6 +9,7 @@
  *     npm run campaign -- zoo --tries 100          shrinks each failure with at most this many runs
  *     npm run campaign -- zoo --catalogue FILE     reads the mutants from this file
  *
+ * `PART=2/5` selects a fifth of the mutants, or of the clean hunts. A part does not write README.md.
  * Exits with 1 if a mutant is missed, or found by a checker that is not among the expected ones.
  */
 import { spawn, spawnSync } from 'node:child_process';
@@ -23,6 +24,7 @@ import { createCases } from '../../dist/src/experiment/hunt/generate.js';
 import { variations } from '../../dist/src/experiment/hunt/run.js';
 import { openForHunt } from '../../dist/src/host/files/scenario-file.js';
 import { loadProgram } from '../../dist/src/host/programs/load.js';
+import { PART_COUNT, partOf } from '../support/part.mjs';
 import { campaign } from './campaign.mjs';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
 import { loadMutant, loadParts } from './mutant.mjs';
@@ -54,14 +56,15 @@ const STRIDE = 1_000_000;
 
 const casesByFile = new Map();
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const whole = options.catalogue === undefined && positionals.length === 0;
+const whole = options.catalogue === undefined && positionals.length === 0 && PART_COUNT === 1;
 const all = readCatalogue(options.catalogue);
 const problems = problemsOf(all);
 if (problems.length > 0) fail(problems.join('\n'));
 const chosen = all.filter(({ name }) => positionals.every((word) => name.includes(word)));
-const mutants = chosen.filter(({ seeds }) => seeds <= SEEDS_MAX);
-const rare = chosen.length - mutants.length;
-if (mutants.length === 0) fail(`no mutant has ${positionals.join(' and ')} in its name`);
+const eligible = chosen.filter(({ seeds }) => seeds <= SEEDS_MAX);
+const mutants = partOf(eligible);
+const rare = chosen.length - eligible.length;
+if (eligible.length === 0) fail(`no mutant has ${positionals.join(' and ')} in its name`);
 
 if (options.clean !== undefined) clean(Number(options.clean));
 else if (options.part !== undefined) await huntPart(options.part);
@@ -75,7 +78,7 @@ function fail(text) {
 /** Runs the same hunts on the unmodified models, and fails if any hunt reports a failure. */
 function clean(seeds) {
   const cli = fileURLToPath(new URL('../../dist/bundle/cli.js', import.meta.url));
-  const failing = [...new Set(mutants.map((mutant) => mutant.scenario))].filter((scenario) => {
+  const failing = partOf([...new Set(eligible.map((mutant) => mutant.scenario))]).filter((scenario) => {
     const args = ['hunt', scenario, '--seed', '1', '--runs', String(seeds), '--all', '--jobs', options.jobs];
     return spawnSync(process.execPath, [cli, ...args], { cwd: root, stdio: 'inherit' }).status !== 0;
   });
@@ -119,9 +122,8 @@ function startPart(part, take) {
 }
 
 async function huntPart(part) {
-  const [index, of] = part.split('/').map(Number);
-  for (const [i, mutant] of mutants.entries())
-    if (i % of === index - 1) process.stdout.write(`${JSON.stringify(await huntOne(mutant))}\n`);
+  for (const mutant of partOf(mutants, part))
+    process.stdout.write(`${JSON.stringify(await huntOne(mutant))}\n`);
 }
 
 async function huntOne(mutant) {

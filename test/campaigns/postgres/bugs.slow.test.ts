@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { BUGS } from '../../host/postgres/bugs.js';
 import { effort } from '../../support/effort.js';
+import { createTurns } from '../../support/part.mjs';
 import { ROOT } from '../../support/repository.js';
 
 const BUG_SEEDS = '200';
@@ -50,10 +51,16 @@ function installed(name: string, version: string): string {
   return join(project, HERE);
 }
 
+/** The hunts of corrected versions take most of the time, so they are divided separately. */
+const isCleanInPart = createTurns();
+const isBugInPart = createTurns();
+
 describe.runIf(effort(false, true))('with PostgreSQL', () => {
   describe.each(BUGS)('$name', ({ file, failure, fix }) => {
-    test('fails', () => expect(hunt(file, BUG_SEEDS)).toMatch(failure));
-    test('passes when corrected', () => expect(hunt(file, CLEAN_SEEDS, [fix])).toMatch(/^PASS/));
+    test.runIf(isBugInPart())('fails', () => expect(hunt(file, BUG_SEEDS)).toMatch(failure));
+    test.runIf(isCleanInPart())('passes when corrected', () =>
+      expect(hunt(file, CLEAN_SEEDS, [fix])).toMatch(/^PASS/),
+    );
   });
 
   describe.each([
@@ -66,8 +73,12 @@ describe.runIf(effort(false, true))('with PostgreSQL', () => {
     ['sequelize', '6.7.0', '6.8.0', /current transaction is aborted/],
   ])('%s', (name, before, after, failure) => {
     const fileOf = (version: string) => join(installed(name, version), `${name}.yaml`);
-    test(`${before} fails`, () => expect(hunt(fileOf(before), BUG_SEEDS)).toMatch(failure));
-    test(`${after} passes`, () => expect(hunt(fileOf(after), CLEAN_SEEDS)).toMatch(/^PASS/));
+    test.runIf(isBugInPart())(`${before} fails`, () =>
+      expect(hunt(fileOf(before), BUG_SEEDS)).toMatch(failure),
+    );
+    test.runIf(isCleanInPart())(`${after} passes`, () =>
+      expect(hunt(fileOf(after), CLEAN_SEEDS)).toMatch(/^PASS/),
+    );
   });
 
   describe('pg-boss', () => {
@@ -76,13 +87,17 @@ describe.runIf(effort(false, true))('with PostgreSQL', () => {
       execFileSync('node', [join(folder, 'pg-boss-schema.mjs')]);
       return hunt(join(folder, 'pg-boss.yaml'), seeds, settings);
     }
-    test('a broken connection causes an unhandled rejection', () =>
-      expect(huntQueue(BUG_SEEDS, 'nodes.web.env.IGNORE_REJECTIONS=false')).toMatch(/no-exception fails/));
-    test('no job expires after a repeated call of start', () =>
-      expect(huntQueue(BUG_SEEDS, 'nodes.web.env.NEW_INSTANCE=false')).toMatch(/^FAIL.*and still did/));
-    test('a worker polls late after its clock is set back', () =>
-      expect(huntQueue(RARE_BUG_SEEDS)).toMatch(/^FAIL.*and still did/));
-    test('passes with both remedies and steady clocks', () =>
-      expect(huntQueue(CLEAN_SEEDS, 'nodes.web.never=[clock]', 'nodes.db.never=[clock]')).toMatch(/^PASS/));
+    test.runIf(isBugInPart())('a broken connection causes an unhandled rejection', () =>
+      expect(huntQueue(BUG_SEEDS, 'nodes.web.env.IGNORE_REJECTIONS=false')).toMatch(/no-exception fails/),
+    );
+    test.runIf(isBugInPart())('no job expires after a repeated call of start', () =>
+      expect(huntQueue(BUG_SEEDS, 'nodes.web.env.NEW_INSTANCE=false')).toMatch(/^FAIL.*and still did/),
+    );
+    test.runIf(isBugInPart())('a worker polls late after its clock is set back', () =>
+      expect(huntQueue(RARE_BUG_SEEDS)).toMatch(/^FAIL.*and still did/),
+    );
+    test.runIf(isCleanInPart())('passes with both remedies and steady clocks', () =>
+      expect(huntQueue(CLEAN_SEEDS, 'nodes.web.never=[clock]', 'nodes.db.never=[clock]')).toMatch(/^PASS/),
+    );
   });
 });

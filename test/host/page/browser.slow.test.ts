@@ -12,9 +12,13 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { ARGUMENTS, executablePath } from '../../support/chromium.js';
 import { effort } from '../../support/effort.js';
 import { foretellIn } from '../../support/foretell.js';
+import { partOf } from '../../support/part.mjs';
 import { files, urlOf } from '../../support/small-scenario.js';
 
-const SHIPPED = effort(['regressions/raft-leaving-node-stands.yaml', 'services/charged-twice.yaml'], files);
+const SHIPPED = effort(
+  ['regressions/raft-leaving-node-stands.yaml', 'services/charged-twice.yaml'],
+  partOf(files),
+);
 
 const SHOP = `# </script><!-- $& stays a comment
 question: Is <i>this</i> text?
