@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { GATE } from './schedule/gate.js';
 import { compiled } from './support/compiled.js';
 import { LongestFirst } from './support/longest-first.js';
 import { LONG_LIVED } from './support/node-flags.js';
@@ -6,7 +7,7 @@ import { LONG_LIVED } from './support/node-flags.js';
 /** The timeout stops only tests that hang, because everything takes ten times as long on a busy machine. */
 const HANGS_MS = 3_600_000;
 
-/** Only `npm run test:all` runs these files. They take over about one CPU second, or need a program other than Node. */
+/** `npm run soak` runs these files, and the gate some of them. They take over about one CPU second, or need a program other than Node. */
 const SLOW = 'test/**/*.slow.test.ts';
 
 /** These files need their own process, because they mock modules or require them to be unloaded. */
@@ -39,10 +40,11 @@ export default defineConfig({
           execArgv: ['--no-turbo-inlining'],
         },
       },
+      { extends: true, plugins: compiled(), test: { name: 'gate', include: GATE, isolate: false } },
       {
         extends: true,
         plugins: compiled(),
-        test: { name: 'slow', include: [SLOW], exclude: [...ALONE, INSTALLED], isolate: false },
+        test: { name: 'slow', include: [SLOW], exclude: [...GATE, ...ALONE, INSTALLED], isolate: false },
       },
       { extends: true, test: { name: 'alone', include: ALONE } },
     ],

@@ -1,4 +1,4 @@
-# Runs each campaign in a job of its own. See "Continuous integration" in CONTRIBUTING.md.
+# Runs the long tests that have waited longest. See "Continuous integration" in CONTRIBUTING.md.
 name: nightly
 on:
   schedule:
@@ -9,40 +9,15 @@ permissions:
 concurrency:
   group: nightly
 jobs:
-  campaign:
-    name: ${{ matrix.campaign }}
+  soak:
     runs-on: ubuntu-24.04
     timeout-minutes: 350 # GitHub ends a job after six hours.
-    strategy:
-      fail-fast: false
-      max-parallel: 8 # leaves runners for pull requests
-      matrix:
-        campaign:
-          - advice
-          - agreement
-          - bad-input
-          - collapse
-          - coverage
-          - coverage-stopping
-          - errata
-          - fencing
-          - full-size
-          - generator
-          - log
-          - metamorphic
-          - node-versions
-          - packages
-          - page
-          - pbft
-          - postgres
-          - raft --for 1h
-          - redis
-          - settings
-          - tutorials
-          - verdicts
-          - zoo --quick
     env:
       CHROMIUM_PATH: /usr/bin/google-chrome
+      # The journal of the runner, and the results over which the advice campaign tests its rates.
+      KEPT: |
+        out/soak/journal.jsonl
+        out/advice
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -52,27 +27,24 @@ jobs:
           cache-dependency-path: "**/package-lock.json"
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server postgresql
-      - run: npm run campaign -- ${{ matrix.campaign }}
-        timeout-minutes: 330 # leaves time for the next step
-      - name: Keep the counterexamples and reports
+      - name: Check out the other projects, as the accuracy page says
+        run: grep -E '^git (clone|-C) ' docs/explanation/accuracy.md | bash -e
+      - uses: actions/cache/restore@v4
+        with:
+          path: ${{ env.KEPT }}
+          key: soak-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: soak-
+      - run: npm run soak -- --for 5h
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: ${{ env.KEPT }}
+          key: soak-${{ github.run_id }}-${{ github.run_attempt }}
+      - name: Keep the logs, counterexamples and reports
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.campaign }}
+          name: soak
           path: out
           if-no-files-found: ignore
           retention-days: 14
-  conformance:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-          cache: npm
-          cache-dependency-path: "**/package-lock.json"
-      - run: npm ci
-      - name: Check out the other projects, as the accuracy page says
-        run: grep -E '^git (clone|-C) ' docs/explanation/accuracy.md | bash -e
-      - run: npm run campaign -- conformance ../porcupine ../knossos ../elle-cli

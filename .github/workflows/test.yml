@@ -1,4 +1,4 @@
-# Runs the whole suite on the oldest supported Node version, and the quick tests on the others.
+# Runs the gate on the oldest supported Node version, and the quick tests on the others.
 name: test
 on:
   push:
@@ -55,14 +55,10 @@ jobs:
           cache-dependency-path: "**/package-lock.json"
       - run: npm ci
       - run: npm test
-  slow:
+  gate:
     needs: check
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2, 3, 4]
+    timeout-minutes: 40
     env:
       # The runner's image includes Chrome. Ubuntu has Chromium only as a snap.
       CHROMIUM_PATH: /usr/bin/google-chrome
@@ -75,4 +71,4 @@ jobs:
           cache-dependency-path: "**/package-lock.json"
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server postgresql
-      - run: npm run test:slow -- --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npm run test:gate

@@ -22,7 +22,7 @@ describe('the README', () => {
     const commands = first!.text.split('\n').map((line) => line.replace(/\s*#.*/, ''));
     expect(commands).toEqual(['npm install && npm start', 'npm install && npm test', '']);
     expect(readFileSync(join(ROOT, '.ci/run'), 'utf8')).toMatch(
-      /^npm install\n.*^npm run check\nnpm test\n.*^npm run test:slow$/ms,
+      /^npm install\n.*^npm run check\nnpm test\n.*^npm run test:gate$/ms,
     );
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
     // The build step of `npm start` is skipped: `npm test` has already built, and other tests are using dist/.

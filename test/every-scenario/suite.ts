@@ -5,7 +5,7 @@
  * A file with a sweep is also run at the first and the last point, where its expectations must hold too. The exceptions
  * are designs, whose last point is the rejected alternative, and outages, whose first point is the incident.
  *
- * Outside `npm run campaign -- full`, a long scenario is only run as written. It is neither repeated nor swept.
+ * Outside `npm run soak -- full`, a long scenario is only run as written. It is neither repeated nor swept.
  */
 
 import { readFileSync } from 'node:fs';

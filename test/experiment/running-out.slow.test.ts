@@ -29,7 +29,10 @@ describe('a token bucket', () => {
     });
     expect(verdict).toBe('inconclusive');
     const reached_s = expect.toSatisfy((time: number) => time > 16_000 && time < 24_000);
-    expect(reasons).toMatchObject([{ kind: 'drift', resource: 'rate limit burst', limit: { reached_s } }]);
+    expect(reasons).toMatchObject([
+      { kind: 'guard' },
+      { kind: 'drift', resource: 'rate limit burst', limit: { reached_s } },
+    ]);
   });
 
   test('passes if it lasts for more than a day', async () => {

@@ -1,4 +1,4 @@
-/** Scales the size of samples, hunts and searches: small in `npm test`, and full in `npm run campaign -- full`. */
+/** Scales the size of samples, hunts and searches: small in `npm test`, and full in `npm run soak -- full`. */
 
 const isCampaign = process.env.CAMPAIGN !== undefined;
 

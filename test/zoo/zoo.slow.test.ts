@@ -2,7 +2,7 @@
  * Each bug that is injected into a protocol is found by the expected checker.
  *
  * This file hunts one mutant of nearly every family. It runs zoo.mjs on the build, so build first (`npm test` does).
- * `npm run campaign -- full` hunts all of them.
+ * `npm run soak -- full` hunts all of them.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

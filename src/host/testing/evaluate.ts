@@ -83,7 +83,7 @@ export function evaluatedIn(
   const evaluated = { expectation, observed: result.observed, runs, run: runs[at]!, evaluation };
   if (result.verdict === 'fail' && result.checked > 0) return { ...evaluated, finding: 'broken', reason };
   const stopped = runs.find((_, i) => evaluator.runs[i]!.stopped !== undefined);
-  if (result.verdict !== 'pass' || result.checked === 0)
+  if (!stopped?.record.isAtGuard && (result.verdict !== 'pass' || result.checked === 0))
     return { ...evaluated, finding: 'undecided', reason };
   if (stopped === undefined) return { ...evaluated, finding: 'holds', reason: undefined };
   const { seed, stopped: why } = stopped.record;

@@ -47,7 +47,7 @@ test('a hunt in a pipe that gets SIGTERM while it shrinks has printed a command 
   ];
   const args = ['hunt', FILE, '--as-is', ...settings.flatMap((each) => ['--set', each])];
   const child = spawn(process.execPath, [join(ROOT, 'dist/bundle/cli.js'), ...args], { cwd: folder });
-  const [line] = await once(child.stderr, 'data');
+  const [line] = await once(child.stdout, 'data');
   child.kill();
   expect(await once(child, 'exit')).toEqual([null, 'SIGTERM']);
   const replay = /foretell (hunt .*)/.exec(String(line))![1]!.replace(/['"]/g, '').split(' ');
