@@ -43,7 +43,16 @@ export function scripted<State>(model: AnyModel, flaw = 'none', count = 3) {
       deepFreeze(message);
       wire.push({ from: self, to, message });
     };
-    const unobserved = ['track', 'count', 'sometimes', 'version', 'announcePrimary', 'redirect', 'unknown'];
+    const unobserved = [
+      'track',
+      'count',
+      'guard',
+      'sometimes',
+      'version',
+      'announcePrimary',
+      'redirect',
+      'unknown',
+    ];
     return {
       ...Object.fromEntries(unobserved.map((name) => [name, nothing])),
       self,

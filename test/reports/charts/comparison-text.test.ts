@@ -19,6 +19,7 @@ test.each([
   ['ff', 'ff', 'e0 fails in A and fails in B. e1 also fails in both'],
 ])('the headline covers every failed expectation (%s, %s)', (a, b, headline) => {
   const side = (verdicts: string) => ({
+    reasons: [],
     expectations: [...verdicts].map((each, i) => ({
       text: `e${i}`,
       verdict: each === 'f' ? 'fail' : 'pass',
@@ -47,6 +48,7 @@ function compared(
   }));
   const side = (i: 0 | 1) => ({
     name: 'other',
+    reasons: [],
     expectations: metrics.flatMap(([name, a, b, , verdicts], at) =>
       verdicts === undefined
         ? []
