@@ -90,6 +90,7 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const details = fc.check(property, {
     seed,
     numRuns: runs,
+    endOnFailure: false,
     ...(path !== undefined && { path }),
     ...(timeLimit !== undefined && { interruptAfterTimeLimit: timeLimit, markInterruptAsFailure: false }),
   });
