@@ -27,7 +27,11 @@ export interface ArbitrarySpec<T> {
   readonly text: (value: T) => string;
 }
 
-type Library = Pick<typeof fc, 'Arbitrary' | 'Value' | 'stream'> & { readonly toStringMethod: symbol };
+/** This declaration must be valid with each version of fast-check, so it does not name the type of a stream. */
+interface Library extends Pick<typeof fc, 'Arbitrary' | 'Value'> {
+  readonly toStringMethod: symbol;
+  readonly stream?: <V>(values: IterableIterator<V>) => unknown;
+}
 
 /** @param library the copy of fast-check that will run the arbitrary; by default, that of the user's project */
 export function arbitraryOf<T extends object>(
@@ -35,12 +39,7 @@ export function arbitraryOf<T extends object>(
   library: Library = loadOptional('fast-check'),
 ): fc.Arbitrary<T> {
   // From version 5, fast-check uses the iterators of the language in place of its streams.
-  const {
-    Arbitrary,
-    Value,
-    toStringMethod,
-    stream = <V>(values: Iterator<V>) => values as fc.Stream<V>,
-  } = library;
+  const { Arbitrary, Value, toStringMethod, stream = (values: unknown) => values } = library;
 
   const wrap = (value: T, place?: Place): fc.Value<T> =>
     new Value(described(value, spec.text, toStringMethod), place);
@@ -56,7 +55,8 @@ export function arbitraryOf<T extends object>(
 
     override shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
       const from = context as Place | undefined;
-      return stream(smaller(spec, value, from)).map(([candidate, place]) => wrap(candidate, place));
+      const candidates = stream(smaller(spec, value, from)) as fc.Stream<[T, Place]>;
+      return candidates.map(([candidate, place]) => wrap(candidate, place));
     }
   }
   return new Generated();
