@@ -140,8 +140,10 @@ export class LagMeter {
 
   /** Counts the writes that running replicas still lack, with their lag so far. */
   ended(now: Instant): void {
-    for (const node of this.measured.keys())
+    for (const [node, measured] of this.measured) {
       if (!this.down.has(node) && !this.spare.has(node)) this.applied(node, this.last, now);
+      this.measured.set(node, measured);
+    }
   }
 
   private get last(): number {

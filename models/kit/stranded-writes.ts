@@ -63,24 +63,25 @@ function watching<T extends ModelTypes, Write>(
   let lost = 0;
   let longest = 0;
 
-  function lose(slot: number | string, now: Instant): void {
+  function spanOf(slot: number | string, now: Instant): number {
     const { write, at } = kept.get(slot)!;
-    kept.delete(slot);
     const lostAt = crashes.filter(({ state }) => writes.has(state, write)).at(-1)?.at ?? now;
     // Report at least 1 ns, so that a lost write differs from no loss.
-    longest = Math.max(longest, lostAt - at, 1);
+    return Math.max(lostAt - at, 1);
+  }
+  function lose(slot: number | string, now: Instant): void {
+    longest = Math.max(longest, spanOf(slot, now));
+    kept.delete(slot);
     lost++;
   }
-
-  /** Returns false if no member has survived. Members that restart together are not survivors. */
-  function findStranded(now: Instant): boolean {
+  /** Returns `undefined` if no member has survived. Members that restart together are not survivors. */
+  function stranded(now: Instant): (number | string)[] | undefined {
     const survivors = [...running.values()].filter(({ since }) => since < now);
-    if (survivors.length === 0) return false;
-    for (const [slot, { write }] of kept)
-      if (!survivors.some(({ state }) => writes.has(state, write))) lose(slot, now);
-    return true;
+    if (survivors.length === 0) return undefined;
+    return [...kept].flatMap(([slot, { write }]) =>
+      survivors.some(({ state }) => writes.has(state, write)) ? [] : slot,
+    );
   }
-
   function note(state: T['state'], position: number, now: Instant): void {
     const write = writes.at(state, position);
     if (write === undefined) return;
@@ -97,7 +98,7 @@ function watching<T extends ModelTypes, Write>(
       const member = running.get(node);
       if (member === undefined) {
         // The check waits for the restart, because messages that were sent before the crash may still arrive.
-        if (writes.continuesWithout) findStranded(now);
+        if (writes.continuesWithout) for (const slot of stranded(now) ?? []) lose(slot, now);
         running.set(node, { state, since: now, position: end });
       } else while (member.position < end) note(state, ++member.position, now);
       return own.after(node, state, now);
@@ -110,9 +111,13 @@ function watching<T extends ModelTypes, Write>(
     },
     ended(now) {
       own.ended?.(now);
-      if (kept.size + lost === 0 || !findStranded(now)) return;
-      measure('lost-writes', lost);
-      measure('data-loss', longest);
+      const slots = stranded(now);
+      if (kept.size + lost === 0 || slots === undefined) return;
+      measure('lost-writes', lost + slots.length);
+      measure(
+        'data-loss',
+        slots.reduce<number>((most, slot) => Math.max(most, spanOf(slot, now)), longest),
+      );
     },
   };
 }

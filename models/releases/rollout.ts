@@ -48,13 +48,26 @@ export const rollout: Model<Rollout> = {
     const durable = (kept as Durable | undefined) ?? { stable: FIRST_VERSION, begun: 0, sets: [] };
     control.outcomes();
     ctx.setTimer({ kind: 'wake' }, 0);
-    if (control.now() < control.endsAt()) ctx.setTimer({ kind: 'end' }, control.endsAt() - 1 - control.now());
     return {
       durable,
       group: ctx.groupName(ctx.params.group[0]!),
       sent: new Map(),
       isChecking: false,
       reported: '',
+    };
+  },
+  monitor() {
+    let controller: Parameters<typeof measure>[1];
+    let release: Durable['release'];
+    return {
+      began(ctx) {
+        controller = ctx;
+      },
+      after(_node, { durable }) {
+        release = durable.release;
+        return undefined;
+      },
+      ended: () => release && measure(release, controller, true),
     };
   },
   on: {
@@ -70,9 +83,6 @@ export const rollout: Model<Rollout> = {
       state.isChecking = false;
       reconcile(state, ctx);
     },
-    end({ durable }, _, ctx) {
-      if (durable.release !== undefined) measure(durable.release, ctx, true);
-    },
     request: (_state, request, ctx) => ctx.fail(request, 'a rollout serves no requests'),
   },
 };
@@ -87,7 +97,7 @@ function reconcile(state: State, ctx: Ctx): void {
   const { version, at = FIRST_RELEASE, minReady } = ctx.params;
   const control = ctx.controlPlane();
   const now = control.now();
-  const dueAt = () => ((at[durable.begun] ?? Infinity) < control.endsAt() ? at[durable.begun]! : Infinity);
+  const dueAt = () => at[durable.begun] ?? Infinity;
   while (now >= dueAt()) {
     if (durable.release !== undefined) measure(durable.release, ctx, false);
     begin(state, version![durable.begun++]!, ctx);

@@ -75,7 +75,7 @@ export const nodeController: Model<Controller> = {
       for (const [node, at] of state.taints)
         if ((state.now - at) * SECOND >= ctx.params.toleration) poolOf(ctx).evict(node);
       state.now++;
-      if (ctx.controlPlane().now() < ctx.controlPlane().endsAt()) ctx.after(SECOND, { kind: 'tick' });
+      ctx.after(SECOND, { kind: 'tick' });
     },
     request: (_state, request, ctx) => ctx.fail(request, 'a node controller serves no requests'),
   },

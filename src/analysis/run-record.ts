@@ -1,7 +1,7 @@
 /**
  * The record of one run: histories, series, counters, faults and violated rules, as plain data.
  *
- * Times are in ns.
+ * Metrics, measures and counters are those of the measured period, as queried from `timeSeries`. Times are in ns.
  */
 
 import type { Json } from '../kernel/json.js';
@@ -9,13 +9,12 @@ import type { Duration, Instant } from '../kernel/time.js';
 import type { CostRecord } from './cost.js';
 import type { Operation } from './history/history.js';
 import type { OrderRecord } from './history/version-order.js';
-import type { KeyTally } from './metrics/key-tally.js';
-import type { Metrics } from './metrics/metrics.js';
 import type { ResourceMetrics } from './metrics/resource.js';
 import type { Sample } from './metrics/sample.js';
-import type { Slices } from './metrics/slices.js';
-import type { StationAudit, StationMetrics, VersionUsage } from './metrics/station.js';
+import type { StationMetrics, VersionUsage } from './metrics/station.js';
 import type { Observed } from './observed.js';
+import type { KeyTally } from './record/key-tally.js';
+import type { Slices } from './record/slices.js';
 import type { TimeSeries } from './record/time-series.js';
 import type { Misfit } from './results/machines.js';
 import type { PodUse } from './results/pods.js';
@@ -54,10 +53,6 @@ export interface RunRecord extends Observed {
   }[];
   /** The history of each client group. Groups that record no history have an empty list of operations. */
   readonly clients: readonly ClientRecord[];
-  /** Metrics of the groups without a history. */
-  readonly unrecorded: Metrics['clients'];
-  /** The same metrics by key class, if the scenario has classes. */
-  readonly unrecordedByClass?: Metrics['clients'];
   readonly faults: readonly FaultRecord[];
   readonly timeSeries: TimeSeries;
   readonly series: readonly SeriesPoint[];
@@ -81,8 +76,6 @@ export interface RunRecord extends Observed {
   readonly stations: readonly StationMetrics[];
   /** Metrics of pools, and of the resources that models report with `ctx.meter`. */
   readonly meters: readonly ResourceMetrics[];
-  /** Counters of each node's resources, for {@link auditProblems}. */
-  readonly audits: readonly StationAudit[];
   /** The requests that timed out, were refused or were shed, if there are any. */
   readonly failedCalls?: readonly FailedCalls[];
   /** The groups that change size, if there are any. */
@@ -104,6 +97,8 @@ export interface RunRecord extends Observed {
   readonly keyTallies?: ReadonlyMap<string, KeyTally>;
   /** What the families' preparations report about the initial state of each node group. */
   readonly prepared?: ReadonlyMap<string, unknown>;
+  /** The same run from its first fault until the recovery, if bounds apply to that period. */
+  readonly duringOutage?: RunRecord;
 }
 
 /** The requests from one group to another that failed in the same way, during the whole run. */

@@ -30,9 +30,10 @@ import { phasesOf } from './explain/phases.js';
 import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { hasRealServer, unrepeatable } from './run/determinism/unrepeatable.js';
-import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
+import { type FollowedRun, needsSpans, simulateAndFollow, systemOf } from './run/follow.js';
 import { isSystem, isTraceable } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
+import { simulateOrContinue } from './run/open-runs.js';
 import { evaluationsOf } from './run/outage.js';
 import type { Runner } from './run/runs.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
@@ -205,8 +206,8 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
   const kept = new Map<string, Kept>();
   let following = options.follow === 'system' && !isSystem(scenario, models) ? undefined : options.follow;
   const common = { queue, shuffleTies, histories };
-  const follow = (seed: string, recording: Partial<SimulateOptions>) =>
-    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);
+  const follow = (seed: string, recording: Partial<SimulateOptions>, execute = simulate) =>
+    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following, execute);
   const repeat = (seed: string): Repeated<FollowedRun> => {
     const { span, subject, isIncorrect } = kept.get(seed)!;
     const recording = { histories: isIncorrect ? 'all' : histories } as const;
@@ -221,15 +222,18 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
     count: () => kept.size,
     simulate(seed: string): RunRecord {
       if (seed !== seeds[0])
-        return simulate(scenario, models, { ...common, seed, watchesDisturbances: true, isShown: false })
-          .record;
+        return simulateOrContinue(scenario, models, {
+          ...common,
+          seed,
+          watchesDisturbances: true,
+          isShown: false,
+        }).record;
       const at = firstFaultAt(scenario.faults);
       const trace = at !== undefined && { trace: aroundFault(at) };
-      repeated = {
-        again: follow(seed, { watchesDisturbances: true, ...trace }),
-        shown: undefined,
-      };
-      return repeated.again.record;
+      const again = follow(seed, { watchesDisturbances: true, ...trace }, simulateOrContinue);
+      repeated =
+        again.traced || !needsSpans(scenario, models, following) ? { again, shown: undefined } : undefined;
+      return again.record;
     },
     keep({ seed, span, subject, summary }: FinishedRun): void {
       const { informational, digest } = summary;

@@ -17,13 +17,12 @@ import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
-import { simulateAndFollow, systemOf } from './run/follow.js';
+import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
 import { impactOf, restoredAt } from './run/impact.js';
 import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
+import { simulateOrContinue } from './run/open-runs.js';
 import { outageOf } from './run/outage.js';
-import { preparationOf } from './run/simulate/preparation.js';
-import { simulate } from './run/simulate.js';
 import { type RunSummary, summarise } from './run/summary.js';
 import { needsPilots, pilot } from './run/warm-up.js';
 import type { Procedure } from './verdict/trials.js';
@@ -36,7 +35,7 @@ export function runJob(
 ): FinishedRun | PilotRun | CaseOutcome {
   const { scenario, models, cases, followed, simulateHere } = point;
   if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
-  if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
+  if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed, options) };
   if (simulateHere !== undefined) return evaluateRecord(scenario, models, simulateHere(seed), options);
   return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
 }
@@ -65,12 +64,11 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const { record, traced } = simulateAndFollow(
-    scenario,
-    models,
-    { ...options, seed, watchesDisturbances: true, isShown: false },
-    follow && isSystem(scenario, models) ? follow : undefined,
-  );
+  const settings = { ...options, seed, watchesDisturbances: true, isShown: false };
+  const { record, traced }: FollowedRun =
+    follow && isSystem(scenario, models)
+      ? simulateAndFollow(scenario, models, settings, follow)
+      : simulateOrContinue(scenario, models, settings);
   const run = evaluateRecord(scenario, models, record, options);
   if (traced === undefined) return run;
   const { evaluations: expectations } = run.summary;
@@ -100,7 +98,12 @@ export function evaluateRecord(
   return {
     kind: 'finished',
     seed: record.seed,
-    summary: withOutage(withImpact(summary, scenario, record), scenario, models, options),
+    summary: {
+      ...withImpact(summary, scenario, record),
+      ...(record.duringOutage && {
+        duringOutage: summarise(outageOf(scenario)!, record.duringOutage, linearizableObject),
+      }),
+    },
     ...shown,
   };
 }
@@ -116,29 +119,6 @@ function withImpact(summary: RunSummary, scenario: Scenario, { timeSeries }: Run
     ...summary,
     restoredAt: restoredAt(scenario, timeSeries, bounded),
     ...(hasImpact && { impact: impactOf(scenario, timeSeries, bounded) }),
-  };
-}
-
-/** Repeats a run up to its recovery, if bounds apply to that period alone. */
-function withOutage(
-  summary: RunSummary,
-  scenario: Scenario,
-  models: Models,
-  options: RunOptions,
-): RunSummary {
-  const outage = outageOf(scenario);
-  if (outage === undefined || summary.stopped !== undefined) return summary;
-  const preparation = preparationOf(scenario, models, simulate);
-  const { record } = simulate(outage, models, {
-    ...options,
-    seed: summary.seed,
-    isShown: false,
-    ...(preparation && { preparation }),
-  });
-  return {
-    ...summary,
-    events: summary.events + record.events,
-    duringOutage: summarise(outage, record, linearizableObject),
   };
 }
 

@@ -73,7 +73,7 @@ export class Kernel {
 
   private readonly queue: EventQueue;
   private readonly digesting: boolean;
-  private readonly shuffle: Stream | undefined;
+  private shuffle: Stream | undefined;
   private readonly handlers = objectList<EventHandler>();
   private readonly describers = objectList<EventDescriber | undefined>();
   private readonly timers = new Timers();
@@ -125,6 +125,20 @@ export class Kernel {
   post(at: Instant, handler: number, a: number, b: number, payload: unknown): void {
     if (at > END_OF_TIME) this.beyond.set(handler, (this.beyond.get(handler) ?? 0) + 1);
     else this.place(at, handler, a, b, payload);
+  }
+
+  /**
+   * Returns a function that posts events as if they were posted now, which decides their order among simultaneous events.
+   * No two of them may have the same time.
+   */
+  reserve(): Kernel['post'] {
+    const reserved = this.seq++;
+    return (...event) => {
+      const { seq, shuffle } = this;
+      [this.seq, this.shuffle] = [reserved, undefined];
+      this.post(...event);
+      [this.seq, this.shuffle] = [seq, shuffle];
+    };
   }
 
   /** Posts an event for the current instant. For speed, it bypasses the queue if no other event is due first. */

@@ -170,8 +170,6 @@ export type WorkOutcomes = Record<
 
 export interface ControlPlane {
   now(): Instant;
-  /** The end of the run. Measures that cover the whole run must be recorded before it. */
-  endsAt(): Instant;
   /** All nodes of a node group or client group. In a group that changes size, some of them do not exist at present. */
   nodesOf(group: string): readonly NodeId[];
   /** Whether the group consists of clients. */

@@ -89,7 +89,10 @@ export interface Monitor<T extends ModelTypes> {
   resumed?(node: NodeId, now: Instant): void;
   /** Called after a partition has begun or ended anywhere in the network; see {@link MonitoredGroup.reaches}. */
   partitionsChanged?(now: Instant): void;
-  /** Called at the end of the run, for measures that need the whole run. */
+  /**
+   * Called at the end of the run, for measures of the whole run and of work in progress. If the run is continued, these
+   * values are withdrawn and the method is called again later. It must therefore not change the monitor's state.
+   */
   ended?(now: Instant): void;
   /** Called at the end of the run. Returns conservation checks for the work that the group stores, such as messages. */
   balances?(): readonly Balance[];

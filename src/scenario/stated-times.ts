@@ -1,7 +1,9 @@
 /** Which times a scenario file states, and which it leaves open. Plain data, in ns. */
+
 import type { Period } from '../analysis/record/grid.js';
-import type { Duration } from '../kernel/time.js';
+import type { Duration, Instant } from '../kernel/time.js';
 import type { Plan } from '../model/extensions.js';
+import type { ExpectationData } from './expectations/keyword.js';
 
 export interface Timing {
   /**
@@ -21,10 +23,22 @@ export interface Timing {
   readonly outage?: Period | undefined;
   /** Set if each run measures what its only fault does, for the table of failure modes. */
   readonly hasImpact?: true;
+  /** The runs that this scenario continues; see `experiment/run/earlier.ts`. */
+  readonly earlier?: readonly EarlierRun[] | undefined;
   readonly timers: readonly Timer[];
   readonly plans: readonly GroupPlan[];
   /** The client groups that state `until`. The others send for as long as a run lasts. */
   readonly ending: readonly string[];
+}
+
+export interface EarlierRun {
+  readonly seed: string;
+  readonly duration: Instant;
+  readonly endedAt: Instant;
+  /** The start of each cell that it has recorded. */
+  readonly borders: readonly Instant[];
+  /** Its expectations, if they were others. They decide what the run records. */
+  readonly checks?: Record<'expect' | 'observe', readonly ExpectationData[]>;
 }
 
 export interface GroupPlan extends Plan {

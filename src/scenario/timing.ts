@@ -1,13 +1,15 @@
 /** The same scenario at other times, and the settings that give them. Times are in ns. */
 
+import { cached } from '../kernel/cached.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import { printArrivals } from '../language/arrivals/index.js';
 import { durationNotation } from '../language/quantity-format.js';
 import type { Plan } from '../model/extensions.js';
 import { type Fault, occurrencesOf } from '../sim/faults/index.js';
+import type { Expectation } from './expectations/index.js';
 import type { Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
-import type { Timing } from './stated-times.js';
+import type { EarlierRun, Timing } from './stated-times.js';
 import { dailyIn, onOneClock, varies, withConstantRates, withoutDefaultStart } from './time-of-day.js';
 
 export interface Times {
@@ -60,12 +62,56 @@ export function withTimes(scenario: Scenario, times: Times, timing: Partial<Timi
     ...(scenario.timing && {
       timing: {
         ...scenario.timing,
+        earlier: undefined,
         ...timing,
         ...(dailyIn(clients).length < dailyIn(scenario.clients).length && { isHeldAtPeak: true }),
       },
     }),
   };
 }
+
+/** The same runs, for a verdict about the measured period alone. */
+export const notContinued = (scenario: Scenario): Scenario =>
+  scenario.timing ? { ...scenario, timing: { ...scenario.timing, isContinued: false } } : scenario;
+
+export const earlierRun = ({ timing }: Scenario, seed?: string): EarlierRun | undefined =>
+  timing?.earlier?.find((each) => each.seed === seed);
+
+/** The scenario as the run of a seed simulates it. Nothing that happens in that run depends on its times. */
+export const asSimulated = (scenario: Scenario, seed: string): Scenario =>
+  simulatedAfter(scenario, earlierRun(scenario, seed));
+
+const simulatedAfter = cached((stated: Scenario, earlier: EarlierRun | undefined): Scenario => {
+  const scenario =
+    earlier && earlier.duration > stated.duration
+      ? withTimes(stated, { duration: earlier.duration })
+      : stated;
+  const { clients, duration, timing } = scenario;
+  // The default start centres the measured period on the peak, where the rate then hardly changes.
+  const isHeld =
+    dailyIn(clients).length > 0 && dayOf(scenario) === undefined && withoutDefaultStart(scenario) !== clients;
+  const all = (kind: 'expect' | 'observe') => {
+    const known = earlier?.checks?.[kind] as readonly Expectation[] | undefined;
+    return (
+      known?.concat(stated[kind].filter(({ text }) => known.every((each) => each.text !== text))) ??
+      stated[kind]
+    );
+  };
+  return {
+    ...scenario,
+    expect: all('expect'),
+    observe: all('observe'),
+    clients: withoutEnds(isHeld ? heldAtPeak(scenario) : clients, duration, timing?.ending),
+  };
+});
+
+/** The load stays constant until the last measured operation has finished. */
+const withoutEnds = cached(
+  (clients: Scenario['clients'], duration: Instant, ending: readonly string[] | undefined) =>
+    clients.map((group) =>
+      group.until < duration || ending?.includes(group.name) ? group : { ...group, until: Infinity },
+    ),
+);
 
 function withSameTraffic(
   scenario: Scenario,

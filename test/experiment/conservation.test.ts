@@ -3,7 +3,6 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { Kernel } from '../../src/kernel/kernel.js';
 import { Calls } from '../../src/sim/calls/calls.js';
-import { StreamingRecorder } from '../../src/sim/workload/recorder.js';
 import { parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 

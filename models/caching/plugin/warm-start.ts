@@ -15,7 +15,7 @@ import {
 } from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
-import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
+import { activeClients, type Flow, flowsOf, operationsFor } from './warm-start/load.js';
 import { pastOf } from './warm-start/past.js';
 import { cachesOf, plainVariant } from './warm-start/pilots.js';
 import { type SteadyStates, steadyStates } from './warm-start/steady.js';
@@ -60,7 +60,10 @@ function withMeasuredRates(
   initial: InitialState,
 ): readonly Flow[] {
   const from = Math.max(...flows.map(({ clients }) => clients.from));
-  const span = Math.min(OPERATIONS_PER_ROUND / sumOf(flows, ({ rate }) => rate), scenario.duration);
+  const span = Math.min(
+    Math.min(OPERATIONS_PER_ROUND, operationsFor(flows)) / sumOf(flows, ({ rate }) => rate),
+    scenario.duration,
+  );
   const clients = activeClients(scenario).map((group) => ({
     ...group,
     from,

@@ -3,7 +3,7 @@
  */
 
 import { count, duration, type Instant, type MeasuresSpec, share } from '../../../src/model/index.js';
-import { defineObserver, type ObservedNode, type ObservedRun } from '../../../src/plugin.js';
+import { defineObserver, type ObservedNode, type ObservedRun, sumOf } from '../../../src/plugin.js';
 import { type Holding, holdings } from '../api.js';
 import { candidacies } from '../election/candidate.js';
 
@@ -28,10 +28,9 @@ class Election {
   /** The terms that have not ended, and the latest term. */
   private readonly open = new Map<ObservedNode, Term>();
   private latest: Term | undefined;
-  private leaders = 0;
-  /** When the number of leaders last changed. */
-  private since: Instant = 0;
-  private readonly totals = { none: 0, longest: 0, several: 0, falseFailovers: 0 };
+  /** Each change of the number of leaders, and the time of each takeover from a running process. */
+  private readonly changes = [{ since: 0, leaders: 0 }];
+  private readonly falseFailovers: Instant[] = [];
 
   constructor(
     private readonly run: ObservedRun,
@@ -41,9 +40,10 @@ class Election {
   begin(node: ObservedNode): void {
     const { latest, run } = this;
     const isSuccessor = latest && (latest.node !== node || latest.incarnation !== node.incarnation);
-    if (isSuccessor && run.now() >= run.timing.warmUp && run.now() < run.timing.duration) {
-      run.measure(this.group, 'failover', this.leaders === 0 ? run.now() - this.since : 0);
-      if (latest.end !== 'stopped') this.totals.falseFailovers++;
+    const { since, leaders } = this.changes.at(-1)!;
+    if (isSuccessor) {
+      run.measure(this.group, 'failover', leaders === 0 ? run.now() - since : 0);
+      if (latest.end !== 'stopped') this.falseFailovers.push(run.now());
     }
     this.latest = { node, incarnation: node.incarnation, end: undefined };
     this.open.set(node, this.latest);
@@ -59,35 +59,36 @@ class Election {
 
   recount(): void {
     const leaders = [...this.open.keys()].filter(({ mode }) => mode === 'up').length;
-    if (leaders === this.leaders || this.run.now() >= this.run.timing.duration) return;
-    this.account();
-    this.leaders = leaders;
-    this.since = this.run.now();
+    if (leaders !== this.changes.at(-1)!.leaders) this.changes.push({ since: this.run.now(), leaders });
   }
 
   finish(): void {
-    const { run, group, totals } = this;
-    const { warmUp, duration: end } = run.timing;
-    const now = Math.min(run.now(), end);
-    if (now <= warmUp) return;
-    this.account();
-    if (this.leaders === 0 && this.latest !== undefined)
-      run.measure(group, 'failover', now - this.since, { isUndecided: true });
-    run.measure(group, 'false-failovers', totals.falseFailovers);
-    run.measure(group, 'leaderless', totals.none / (now - warmUp));
-    run.measure(group, 'leaderless-time', totals.longest);
-    run.measure(group, 'two-leaders', totals.several);
-  }
-
-  /** Adds the time since the last change. */
-  private account(): void {
-    const { totals, run } = this;
-    const { warmUp, duration: end } = run.timing;
-    const length = Math.max(0, Math.min(run.now(), end) - Math.max(this.since, warmUp));
-    if (this.leaders > 1) totals.several += length;
-    if (this.leaders > 0) return;
-    totals.none += length;
-    totals.longest = Math.max(totals.longest, length);
+    const { run, group, changes } = this;
+    const { warmUp } = run.timing;
+    const end = Math.min(run.now(), run.timing.duration);
+    if (end <= warmUp) return;
+    const lengths = (counts: (leaders: number) => boolean) =>
+      changes.map(({ since, leaders }, i) =>
+        counts(leaders)
+          ? Math.max(0, Math.min(changes[i + 1]?.since ?? end, end) - Math.max(since, warmUp))
+          : 0,
+      );
+    const leaderless = lengths((leaders) => leaders === 0);
+    const last = changes.findLast(({ since }) => since < end)!;
+    if (last.leaders === 0 && last !== changes[0])
+      run.measure(group, 'failover', end - last.since, { isUndecided: true });
+    run.measure(
+      group,
+      'false-failovers',
+      this.falseFailovers.filter((at) => at >= warmUp && at < end).length,
+    );
+    run.measure(group, 'leaderless', sumOf(leaderless) / (end - warmUp));
+    run.measure(
+      group,
+      'leaderless-time',
+      leaderless.reduce((a, b) => Math.max(a, b)),
+    );
+    run.measure(group, 'two-leaders', sumOf(lengths((leaders) => leaders > 1)));
   }
 }
 

@@ -71,6 +71,7 @@ const STORED_NAME =
 /** The result for each expectation, by its text. */
 export const queryResults = defineObserver<ReadonlyMap<string, Watched>>('databases/query-results', (run) => {
   const watches = (run.expectations as readonly NoRows[]).map((each) => new Watch(each, run.timing.duration));
+  let finishedAt: Instant | undefined;
   const servers = new Map<string, Running>();
   // A node that is down has no state, so its server is noted when it crashes.
   const note = ({ state, group }: ObservedNode) => {
@@ -91,7 +92,10 @@ export const queryResults = defineObserver<ReadonlyMap<string, Watched>>('databa
     },
     finish() {
       for (const node of run.nodes) note(node);
-      for (const watch of watches) watch.finish(servers.get(watch.expectation.group), run.now());
+      // A run with a real server is never continued, but it may be read for two periods.
+      if (finishedAt !== run.now())
+        for (const watch of watches) watch.finish(servers.get(watch.expectation.group), run.now());
+      finishedAt = run.now();
       return new Map(watches.map(({ expectation, result }) => [expectation.text, result]));
     },
   };

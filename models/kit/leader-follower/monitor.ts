@@ -264,9 +264,10 @@ function measureFailovers({
   let failedAt = -Infinity;
   let hasWrites = false;
   let spanMax = 0;
+  // Report at least 1 ns, so that the loss of a single write differs from no loss.
+  const longestLoss = () => (lost ? Math.max(spanMax, Math.max(lastLost, failedAt) - firstLost, 1) : spanMax);
   const failoverEnds = (): void => {
-    // Report at least 1 ns, so that the loss of a single write differs from no loss.
-    if (lost) spanMax = Math.max(spanMax, Math.max(lastLost, failedAt) - firstLost, 1);
+    spanMax = longestLoss();
     [firstLost, lastLost] = [Infinity, -Infinity];
     if (lost !== undefined) measure('lost-writes', lost);
   };
@@ -316,14 +317,14 @@ function measureFailovers({
       lastCrashAt = now;
     },
     ended(now: Instant): void {
-      failoverEnds();
+      if (lost !== undefined) measure('lost-writes', lost);
       // The loss is unknown while a crashed leader has been neither replaced nor restored.
       const isKnown = crashedAt === undefined || respondedAt > lastCrashAt;
       // Shorter failovers before it must not let a bound pass while the last one is incomplete.
       const began = since ?? (isKnown ? undefined : lastCrashAt);
       if (began !== undefined && isBounded('write-outage'))
         measure('write-outage', Math.max(longest, now - began), { isUndecided: true });
-      if (hasWrites && isKnown) measure('data-loss', spanMax);
+      if (hasWrites && isKnown) measure('data-loss', longestLoss());
     },
   };
 }

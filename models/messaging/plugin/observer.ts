@@ -37,6 +37,8 @@ import type { Flow } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import type { Cause, Entry, Seen } from './observer/types.js';
 
+declare function structuredClone<T>(data: T): T;
+
 /** The history of the messages of each subscription. */
 export const deliveries = defineObserver('messaging/deliveries', (run) => new Deliveries(run));
 
@@ -101,14 +103,28 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   finish(faults: readonly FaultRecord[]): readonly Flow[] {
-    for (const requests of this.uncommitted.values()) requests.forEach(rollBack);
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
     const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
       if (transfer.response !== undefined) return false;
       if (transfer.receipts > 0) return receiver.incarnation === incarnation;
       return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
     });
-    return flowsOf(this.run, this.entries, this.sources, { inProgress, relays: this.relays });
+    const uncommitted = [...this.uncommitted.values()]
+      .flat()
+      .map(({ transfer, effect, isDelivery }) => ({ transfer, effect, isDelivery }));
+    const own = {
+      uncommitted,
+      entries: [...this.entries.values()],
+      transfers: inProgress.map(({ transfer }) => transfer),
+    };
+    // The transactions may still commit if the run goes on, so only a copy is rolled back.
+    const copy = uncommitted.length > 0 ? structuredClone(own) : own;
+    copy.uncommitted.forEach(rollBack);
+    const entries = new Map(Array.from(this.entries.keys(), (group, i) => [group, copy.entries[i]!]));
+    return flowsOf(this.run, entries, this.sources, {
+      inProgress: inProgress.map((each, i) => ({ ...each, transfer: copy.transfers[i]! })),
+      relays: this.relays,
+    });
   }
 
   /** Treats a message that a consumer has pulled as a delivery that arrives at once. */
@@ -296,7 +312,7 @@ function furtherEffectsOf({ delivery }: Cause, receiver: Node): string[] | undef
 }
 
 /** A consumer that also reads uncommitted messages may have received such a publish, so its outcome is unknown. */
-function rollBack({ transfer, effect, isDelivery }: Seen): void {
+function rollBack({ transfer, effect, isDelivery }: Pick<Seen, 'transfer' | 'effect' | 'isDelivery'>): void {
   if (isDelivery) transfer.isRolledBack = true;
   if (transfer.status !== 'ok') return;
   transfer.status = isDelivery ? 'fail' : 'unknown';

@@ -168,7 +168,11 @@ const isHealthy = ({ group }: State, version: string, ctx: Ctx): boolean =>
  * Records the measures of a release when the next release begins or, with `isLast`, when the run ends. The time until
  * an event that did not occur is infinite, or undecided if the event could still occur in a longer run.
  */
-export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
+export function measure(
+  release: Release,
+  ctx: Pick<Ctx, 'params' | 'controlPlane' | 'measure'>,
+  isLast: boolean,
+): void {
   const { beganAt, abortedAt, withdrawnAt, endedAt, hasStalled = false } = release;
   const { gate, like, slo } = ctx.params;
   const control = ctx.controlPlane();

@@ -88,8 +88,7 @@ export interface Rollout {
     | DesiredChanged
     | Delivery
     | { readonly kind: 'wake' }
-    | { readonly kind: 'check' }
-    | { readonly kind: 'end' };
+    | { readonly kind: 'check' };
   measures: keyof typeof measures;
 }
 

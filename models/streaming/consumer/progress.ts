@@ -168,7 +168,7 @@ export class Progress {
       if (!this.isHidden(offset))
         note(offset, offset < view.start ? undefined : view.recordAt(offset)?.timestamp);
     if (this.revokedAt !== undefined) to.measure('unassigned', now - this.revokedAt);
-    this.unblock(now, to);
+    if (this.blockedAt !== undefined) to.measure('blocked', now - this.blockedAt);
   }
 
   private unblock(now: Instant, to: Recorder): void {

@@ -121,6 +121,7 @@ function slotOf(value: number): number {
 /** Records the first `count` values, at most 2^20, like {@link recordValue}, but updates the totals only once. */
 export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
   const { blocks, totals } = histogram;
+  if (count > FEW_MAX) useBlocks(histogram);
   let least = 0x7fffffff;
   let most = 0;
   let sum = 0;
@@ -148,6 +149,7 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
 
 /** Records a value `count` times. The sum is exact while their product is a safe integer. */
 export function recordEqualValues(histogram: Histogram, value: number, count: number): void {
+  if (count === 0) return;
   const blocks = useBlocks(histogram);
   recordValue(histogram, value);
   blocks[blockOf(value)]![slotOf(value)]! += count - 1;
@@ -156,15 +158,9 @@ export function recordEqualValues(histogram: Histogram, value: number, count: nu
   addToSum(histogram.totals, sum % CARRY, Math.floor(sum / CARRY));
 }
 
-/** Number of values that recorders collect for one call of {@link recordValues}. */
-export const BATCH = 128;
-
-/** Creates an array for a batch of values. Filling it with NaN makes V8 store unboxed doubles from the start. */
-export const createBatch = (): number[] => new Array<number>(BATCH).fill(Number.NaN);
-
-/** Records an infinite value. */
-export function recordBeyond(histogram: Histogram): void {
-  histogram.totals[BEYOND]! += 1;
+/** Records infinite values. */
+export function recordBeyond(histogram: Histogram, count = 1): void {
+  histogram.totals[BEYOND]! += count;
 }
 
 /** Adds all values of `source` to `target`. The order of merges does not matter. */
@@ -206,11 +202,13 @@ export function maxOf(histogram: Histogram): number | undefined {
   return finiteCountOf(histogram) === 0 ? undefined : histogram.totals[MAX]!;
 }
 
+/** The sum of the finite values. */
+export const sumOfValues = ({ totals }: Histogram): number => totals[SUM_HIGH]! * CARRY + totals[SUM_LOW]!;
+
 /** The exact mean of the finite values; `undefined` if there are none. */
 export function meanOf(histogram: Histogram): number | undefined {
   const count = finiteCountOf(histogram);
-  if (count === 0) return undefined;
-  return (histogram.totals[SUM_HIGH]! * CARRY + histogram.totals[SUM_LOW]!) / count;
+  return count === 0 ? undefined : sumOfValues(histogram) / count;
 }
 
 /**

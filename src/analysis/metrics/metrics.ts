@@ -1,8 +1,7 @@
 /**
  * Metrics: histograms and counts of a run's operations, which can be merged over runs.
  *
- * Each operation is counted in two places: under "during faults" or "outside faults", and in its time window. Totals are
- * computed from these parts. Metrics are plain data (Maps, typed arrays) that can be sent between threads.
+ * They are the result of a query of the record; see `of-record.ts`. Metrics are plain data (Maps, typed arrays) that can be sent between threads.
  *
  * Definitions:
  * - An operation counts if its intended start lies between the end of the warm-up and the scenario's duration. The run
@@ -16,25 +15,28 @@
 import { put } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Operation } from '../history/history.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
 import { emptyResource, mergeResource, type ResourceMetrics } from './resource.js';
 import { emptyStation, mergeStation, type StationMetrics } from './station.js';
 import { windowCount, windowStep } from './windows.js';
 
 /** Outcomes and latencies of operations. */
-export interface OperationStats {
+export interface OperationStats extends Outcomes {
   /** Latency of all operations; infinite for failed and timed-out operations. */
   readonly latency: Histogram;
   ok: number;
+  /** Number of successful responses that arrived in this period while their client group was active. */
+  responses: number;
+}
+
+/** The other outcomes than `ok`. */
+export interface Outcomes {
   /** Number of negative responses (`no`), such as a failed compare-and-set. */
   no: number;
   /** Number of fallback responses. */
   degraded: number;
   fail: number;
   info: number;
-  /** Number of successful responses that arrived in this period while their client group was active. */
-  responses: number;
   /** The number of aborted transactions. `deadlocks` and `restarted` are subsets. Restarted aborts are not in `fail`. */
   aborted: number;
   deadlocks: number;
@@ -90,7 +92,7 @@ export interface Metrics {
   readonly duration: Instant;
   readonly warmUp: Instant;
   /** Length of a time window; the last one may be shorter. */
-  readonly step: Duration;
+  step: Duration;
   /** Measured time, summed over runs. */
   readonly time: MeasuredTime;
   /** For each client group, the part of the measured time in which the group was active. */
@@ -109,25 +111,6 @@ export interface Metrics {
 
 /** Selects operations by when they ran. */
 export type Share = 'always' | 'outside faults' | 'during faults';
-
-/** The fields of an operation that metrics need. */
-export type Observed = Pick<Operation, 'f' | 'name' | 'outcome' | 'invokedAt' | 'completedAt'> & {
-  readonly [K in 'no' | 'degraded' | 'restarted' | 'error' | 'code' | 'node' | 'intendedAt' | 'key']?:
-    | Operation[K]
-    | undefined;
-} & {
-  /** Set by {@link atBest}. The operation does not count towards a throughput. */
-  readonly isAssumed?: true;
-};
-
-/**
- * The best outcome that is still possible for an operation when a guard stops the run: an unfinished one succeeds at once.
- * A bound that is missed even so is missed by the system, and not because of the guard.
- */
-export const atBest = (operation: Observed, now: Instant): Observed =>
-  operation.completedAt === undefined
-    ? { ...operation, outcome: 'ok', completedAt: now, isAssumed: true }
-    : operation;
 
 /** Creates empty metrics, into which the metrics of runs can be merged. */
 export function emptyMetrics(options: { readonly duration: Instant; readonly warmUp: Instant }): Metrics {
@@ -155,6 +138,7 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
     'only runs of the same duration and warm-up are merged',
   );
   target.runs += source.runs;
+  target.step = source.step;
   addTime(target.time, source.time);
   for (const [client, time] of source.activeTime) {
     const sum = target.activeTime.get(client) ?? { outside: 0, during: 0 };
@@ -236,15 +220,19 @@ export function timeOf(metrics: Metrics, share: Share, client?: string): Duratio
   return share === 'outside faults' ? outside : during;
 }
 
-export function createOperationStats(): OperationStats {
+export const createOperationStats = (): OperationStats => ({
+  ...createOutcomes(),
+  latency: createHistogram(),
+  ok: 0,
+  responses: 0,
+});
+
+export function createOutcomes(): Outcomes {
   return {
-    latency: createHistogram(),
-    ok: 0,
     no: 0,
     degraded: 0,
     fail: 0,
     info: 0,
-    responses: 0,
     aborted: 0,
     deadlocks: 0,
     restarted: 0,
@@ -256,9 +244,16 @@ export function createOperationStats(): OperationStats {
 
 export function mergeOperationStats(target: OperationStats, source: OperationStats): void {
   mergeHistogram(target.latency, source.latency);
-  for (const ending of ENDINGS) target[ending] += source[ending];
-  target.degraded += source.degraded;
+  mergeOutcomes(target, source);
+  target.ok += source.ok;
   target.responses += source.responses;
+}
+
+export function mergeOutcomes(target: Outcomes, source: Outcomes): void {
+  target.no += source.no;
+  target.degraded += source.degraded;
+  target.fail += source.fail;
+  target.info += source.info;
   target.aborted += source.aborted;
   target.deadlocks += source.deadlocks;
   target.restarted += source.restarted;

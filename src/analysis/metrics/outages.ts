@@ -1,7 +1,7 @@
 /**
  * Outages: periods in which operations were in progress but none succeeded.
  *
- * This file computes them from the whole history of a run, and `live-outages.ts` during the run. Times are in ns.
+ * This file computes them from the whole history of a run, and `record/outages.ts` during the run. Times are in ns.
  *
  * Definitions:
  * - A success is `ok`, `no` or a fallback response. An outage lies between two consecutive successes. It begins at the
@@ -38,7 +38,7 @@ interface Classified {
 }
 
 /** Reports show outages only if there are faults, so other runs do not spend time on those of each class of keys. */
-export const outageClassifier = ({ keyClasses = [], faults = [] }: Classified): Classifier =>
+const outageClassifier = ({ keyClasses = [], faults = [] }: Classified): Classifier =>
   classifier(faults.length > 0 ? keyClasses : []);
 
 /**

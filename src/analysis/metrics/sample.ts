@@ -19,7 +19,7 @@ export interface Bin {
 
 export interface Sample {
   readonly values: readonly number[];
-  /** The values after the first {@link EXACT_MAX} of a run. */
+  /** The values after the first {@link EXACT_MAX} of a period. */
   readonly bins?: readonly Bin[];
   /** Number of values that were `Infinity`: work that never finished. They rank above all others. */
   readonly unfinished?: number;
@@ -29,19 +29,19 @@ export interface Sample {
    */
   readonly undecided?: readonly number[];
   /**
-   * The work that seemed stalled when a run ended at the instant `at`; see `sim/world/overdue.ts`. Its ages are also
+   * The work that seemed stalled when a run ended at the instant `at`; see `record/overdue.ts`. Its ages are also
    * among the values.
    */
   readonly overdue?: { readonly ages: readonly number[]; readonly at: number };
 }
 
-export function addToBins(bins: Map<number, Bin>, value: number, count = 1): void {
+export function addToBins(bins: Map<number, Bin>, value: number, count = 1, sum = count * value): void {
   const key = highWord(value) >> 13;
   const bin = bins.get(key);
-  if (bin === undefined) bins.set(key, { count, sum: count * value, max: value });
+  if (bin === undefined) bins.set(key, { count, sum, max: value });
   else {
     bin.count += count;
-    bin.sum += count * value;
+    bin.sum += sum;
     if (value > bin.max) bin.max = value;
   }
 }

@@ -6,7 +6,7 @@
  */
 import { greatest, groupedBy, sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import type { Duration } from '../../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
 
 /** The waiting and response times of jobs that were served completely. */
@@ -76,6 +76,8 @@ export interface StationMetrics {
   readonly queueLimit: number;
   /** Measured time, summed over runs but not over nodes. */
   time: Duration;
+  /** The time integral of the number of running nodes. */
+  uptime: number;
   /** Number of arrivals, including dropped ones. */
   arrivals: number;
   /** Number of jobs that arrived in the measured time and were served completely. */
@@ -121,29 +123,6 @@ export interface StationWindow extends Areas {
   sojournSum: Duration;
 }
 
-/** Measurements of one node's resource at the end of a run, with the resource's own counters as a cross-check. */
-export interface StationAudit {
-  readonly node: string;
-  readonly resource: string;
-  readonly from: Instant;
-  readonly to: Instant;
-  readonly arrivals: number;
-  readonly completed: number;
-  readonly dropped: number;
-  /** Number of jobs present, counted directly and not by subtraction. */
-  readonly inSystem: number;
-  /** Mean number of jobs present. */
-  readonly present: number;
-  /** Mean number of busy servers. */
-  readonly busy: number;
-  /**
-   * L in Little's law: the time-averaged number of jobs, counting only jobs that arrived and left in the measured time.
-   */
-  readonly numberInSystem: number;
-  /** λW in Little's law, computed for the same jobs from their response times. */
-  readonly lambdaTimesW: number;
-}
-
 /** Results mention the busiest node if it holds at least this many times as many jobs as the average node. */
 export const UNEVEN = 1.5;
 
@@ -155,15 +134,24 @@ export const IMBALANCE_FACTOR = 1.1;
 const CHANCE = 6;
 
 /**
- * The utilisation of the busiest node, such as a leader, divided by the mean of all nodes. Returns 1 if the difference
- * is small or may be due to chance. If some nodes receive no jobs at all, a small difference counts too. So it does if
- * the nodes own partitions, because their loads then differ by design, however few jobs a run has.
+ * The reported utilisation divided by the mean of all nodes. It is that of the busiest node, such as a leader, if the load
+ * {@link isUnevenlyLoaded}. Otherwise it is the mean of the nodes that were running.
  */
-export function imbalanceOf(station: StationMetrics): number {
-  const { busiestBusy, areas, nodes, isAveraged, isPartitioned } = station;
-  if (areas.busy === 0 || isAveraged) return 1;
-  return isPartitioned || isImbalanced(station) ? Math.max(1, (busiestBusy * nodes) / areas.busy) : 1;
+export function imbalanceOf(station: StationMetrics, isUneven = isUnevenlyLoaded(station)): number {
+  const { busiestBusy, areas, nodes, time, uptime } = station;
+  if (areas.busy === 0) return 1;
+  return Math.max(
+    uptime === 0 ? 1 : (time * nodes) / uptime,
+    isUneven ? (busiestBusy * nodes) / areas.busy : 0,
+  );
 }
+
+/**
+ * False if the differences between the nodes are small or may be due to chance. If some nodes receive no jobs at all, a small
+ * difference counts too. So it does if the nodes own partitions, because their loads then differ by design.
+ */
+export const isUnevenlyLoaded = (station: StationMetrics): boolean =>
+  (station.isPartitioned === true && !station.isAveraged) || isImbalanced(station);
 
 /** Whether the measurements alone show that one node is busier than the others. */
 export function isImbalanced({
@@ -217,6 +205,7 @@ export function emptyStation(
     isHeld,
     queueLimit,
     time: 0,
+    uptime: 0,
     arrivals: 0,
     completed: 0,
     served: 0,
@@ -236,6 +225,7 @@ export function emptyStation(
 
 const SUMS = [
   'time',
+  'uptime',
   'arrivals',
   'completed',
   'served',
@@ -263,7 +253,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
   }
   if (source.isAveraged) target.isAveraged = true;
   if (source.isPartitioned) target.isPartitioned = true;
-  if (source.versions) target.versions = pooled([...(target.versions ?? []), ...source.versions]);
+  if (source.versions) target.versions = pooledUsage([...(target.versions ?? []), ...source.versions]);
   for (const name of SUMS) target[name] += source[name];
   addCounts(target.dropped, source.dropped);
   addCounts(target.busiestNodes, source.busiestNodes);
@@ -287,7 +277,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
 }
 
 /** Creates empty waiting-time and response-time statistics. */
-export const createVisits = (): Visits => ({
+const createVisits = (): Visits => ({
   wait: createHistogram(),
   sojourn: createHistogram(),
   unserved: 0,
@@ -295,7 +285,7 @@ export const createVisits = (): Visits => ({
 });
 
 /** Returns the time window with this index, and creates any missing windows up to it. */
-export function windowAt({ windows }: StationMetrics, index: number): StationWindow {
+function windowAt({ windows }: StationMetrics, index: number): StationWindow {
   while (windows.length <= index)
     windows.push({
       waiting: 0,
@@ -310,42 +300,21 @@ export function windowAt({ windows }: StationMetrics, index: number): StationWin
   return windows[index]!;
 }
 
-/** Relative tolerance between L and lambda W. */
-const LITTLE_TOLERANCE = 1e-9;
+export const pooledUsage = (all: readonly VersionUsage[]): readonly VersionUsage[] =>
+  Array.from(
+    groupedBy(all, ({ version, ready, resource }) => `${version} ${ready} ${resource}`).values(),
+    (own) => ({
+      ...own[0]!,
+      busy: sumOf(own, ({ busy }) => busy),
+      capacity: sumOf(own, ({ capacity }) => capacity),
+    }),
+  );
 
-/**
- * Checks that a resource's counters balance and obey Little's law (Operations Research 9(3), 1961). Any problem found
- * is a bug in Foretell.
- */
-export function auditProblems(audit: StationAudit): readonly string[] {
-  const { node, resource, arrivals, completed, dropped, inSystem, numberInSystem, lambdaTimesW } = audit;
-  const station = `${node}'s ${resource}`;
-  const problems: string[] = [];
-  if (arrivals !== completed + dropped + inSystem)
-    problems.push(
-      `${station}: ${arrivals} arrived, but ${completed} completed, ${dropped} were dropped and ${inSystem} are still present`,
-    );
-  const apart = Math.abs(numberInSystem - lambdaTimesW);
-  // Negated so that NaN counts as a problem.
-  if (!(apart <= LITTLE_TOLERANCE * Math.max(Math.abs(numberInSystem), Math.abs(lambdaTimesW))))
-    problems.push(
-      `${station}: Little's law is violated: L is ${numberInSystem}, but lambda W is ${lambdaTimesW}`,
-    );
-  return problems;
-}
-
-const pooled = (all: readonly VersionUsage[]): readonly VersionUsage[] =>
-  Array.from(groupedBy(all, ({ version, ready }) => `${version} ${ready}`).values(), (own) => ({
-    ...own[0]!,
-    busy: sumOf(own, ({ busy }) => busy),
-    capacity: sumOf(own, ({ capacity }) => capacity),
-  }));
-
-function addCounts(target: Map<string, number>, source: ReadonlyMap<string, number>): void {
+export function addCounts<K>(target: Map<K, number>, source: Iterable<readonly [K, number]>): void {
   for (const [name, count] of source) target.set(name, (target.get(name) ?? 0) + count);
 }
 
-function mergeVisits(target: Visits, source: Visits): void {
+export function mergeVisits(target: Visits, source: Visits): void {
   mergeHistogram(target.wait, source.wait);
   mergeHistogram(target.sojourn, source.sojourn);
   target.unserved += source.unserved;

@@ -25,6 +25,19 @@ export function windowStep(duration: Instant): Duration {
   return LONG_STEPS.find((step) => step >= least) ?? Math.ceil(least);
 }
 
+/** The next instant at which a window ends in a run of at least this duration, however much longer it may become. */
+export function nextWindowBorder(after: Instant, duration: Instant): Instant {
+  let next = Infinity;
+  // Every longer step is a multiple of one of these three.
+  for (
+    let i = 0, step = windowStep(Math.max(duration, after + 1));
+    i < 3;
+    i++, step = windowStep(WINDOWS_MAX * (step + 1))
+  )
+    next = Math.min(next, (Math.floor(after / step) + 1) * step);
+  return next;
+}
+
 /** Number of windows; the last may be shorter than the others. */
 export function windowCount({ duration, step }: Windowed): number {
   return Math.ceil(duration / step);

@@ -1,7 +1,8 @@
 /** Records how much of a burst allowance is spent: the tokens of a bucket, the credits of a disk or a retry budget. */
 
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Clock, Gauge } from './gauge.js';
+import type { Gauge } from './gauge.js';
+import type { Clock } from './track.js';
 
 export class Allowance {
   private gauge: Gauge | undefined = undefined;
@@ -21,6 +22,8 @@ export class Allowance {
     const { now } = this.clock;
     if (now + restoredIn < this.restoredAt) return;
     this.flush();
+    if (share > 0) this.gauge ??= this.createGauge();
+    this.since = now;
     this.share = share;
     this.restoredAt = now + restoredIn;
   }
@@ -31,15 +34,10 @@ export class Allowance {
     this.share = this.restoredAt = 0;
   }
 
-  /** Records the time up to now. */
+  /** Records the time since the last change. */
   flush(): void {
     const { share, since, restoredAt } = this;
     const until = Math.min(this.clock.now, restoredAt);
-    this.since = this.clock.now;
-    if (share <= 0 || until <= since) return;
-    const slope = -share / (restoredAt - since);
-    this.gauge ??= this.createGauge();
-    this.gauge.add(since, until, share, slope);
-    this.share += slope * (until - since);
+    if (share > 0 && until > since) this.gauge!.add(since, until, share, -share / (restoredAt - since));
   }
 }

@@ -11,31 +11,57 @@ import {
   meanOf,
   mergeHistogram,
   recordEqualValues,
-  recordValue,
   recordValues,
+  sumOfValues,
 } from '../metrics/histogram.js';
 import type { Durations } from './time-series.js';
 
 /** A list of this many durations takes about as much memory as a histogram, and is cheaper to fill. */
-export const BATCH_MAX = 1024;
+const BATCH_MAX = 2048;
+/** A cell that has a histogram moves its durations there in batches of this size. */
+const BATCH = 256;
 
-/** Adds `count` equal durations, each a whole number of nanoseconds. */
+export const DURATIONS = {
+  create: (): Durations => ({ histogram: undefined, batch: [], unfinished: 0 }),
+  merge(into: Durations, from: Durations): void {
+    if (from.histogram) mergeHistogram(ownHistogram(into), from.histogram);
+    into.batch = into.batch.concat(from.batch);
+    into.unfinished += from.unfinished;
+    if (into.batch.length >= BATCH_MAX) fold(into);
+  },
+};
+
+/** Adds a duration, which is a whole number of nanoseconds. */
+export function addDuration(cell: Durations, duration: Duration): void {
+  if (cell.batch.push(duration) >= (cell.histogram === undefined ? BATCH_MAX : BATCH)) fold(cell);
+}
+
+/** Adds `count` equal durations. */
 export function addDurations(cell: Durations, duration: Duration, count: number): void {
-  if (count === 1 && cell.batch.length < BATCH_MAX) cell.batch.push(duration);
-  else if (count === 1) recordValue(histogramOf(cell), duration);
-  else if (count > 1) recordEqualValues(histogramOf(cell), duration, count);
+  if (count === 1) addDuration(cell, duration);
+  else if (count > 1) recordEqualValues(ownHistogram(cell), duration, count);
 }
 
-/** Adds the first `count` durations of a list. */
-export function addBatch(cell: Durations, durations: readonly number[], count: number): void {
-  if (cell.batch.length + count < BATCH_MAX && cell.histogram === undefined)
-    cell.batch = durations.slice(0, count).concat(cell.batch);
-  else recordValues(histogramOf(cell), durations, count);
+const ownHistogram = (cell: Durations): Histogram => (cell.histogram ??= createHistogram());
+
+function fold(cell: Durations): void {
+  recordValues(ownHistogram(cell), cell.batch, cell.batch.length);
+  cell.batch = [];
 }
 
-function histogramOf(cell: Durations): Histogram {
-  cell.histogram ??= createHistogram();
-  return cell.histogram;
+/** Adds the durations of some cells to a histogram, and returns it. */
+export function histogramOf(cells: readonly Durations[], all = createHistogram()): Histogram {
+  for (const { histogram, batch } of cells) {
+    if (histogram !== undefined) mergeHistogram(all, histogram);
+    recordValues(all, batch, batch.length);
+  }
+  return all;
+}
+
+export function durationSum({ histogram, batch }: Durations): Duration {
+  let sum = histogram === undefined ? 0 : sumOfValues(histogram);
+  for (let i = 0; i < batch.length; i++) sum += batch[i]!;
+  return sum;
 }
 
 export const durationCount = ({ histogram, batch }: Durations): number =>
@@ -47,11 +73,7 @@ export const durationCount = ({ histogram, batch }: Durations): number =>
  * @param failed the number of items that never succeeded. They are infinitely slow, but the mean omits them.
  */
 export function statisticOf(cells: readonly Durations[], failed: number, statistic: number | 'mean' | 'max') {
-  const all = createHistogram();
-  for (const { histogram, batch } of cells) {
-    if (histogram !== undefined) mergeHistogram(all, histogram);
-    recordValues(all, batch, batch.length);
-  }
+  const all = histogramOf(cells);
   const finite = finiteCountOf(all);
   const unfinished = sumOf(cells, (cell) => cell.unfinished);
   if (statistic === 'max' && failed > 0)

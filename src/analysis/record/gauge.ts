@@ -1,63 +1,72 @@
-/** Records a resource of one node in the cells of the grid. */
+/** Records a resource of one node. */
 
-import type { Instant } from '../../kernel/time.js';
-import { cellAt, emptyCells, type Grid } from './grid.js';
-import type { GaugeCell, Member } from './time-series.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { GaugeCell } from './time-series.js';
+import { type CellKind, type Timeline, Track } from './track.js';
 
-/** Provides the current time. Passing the time as an argument of each call would allocate memory. */
-export interface Clock {
-  readonly now: Instant;
-}
+export const GAUGE: CellKind<GaugeCell> = {
+  create: () => ({
+    busy: 0,
+    waiting: 0,
+    present: 0,
+    busyMax: 0,
+    queueMax: 0,
+    busiestKey: 0,
+    spare: 0,
+    offered: 0,
+    completed: 0,
+    rejected: 0,
+  }),
+  merge(into, from) {
+    into.busy += from.busy;
+    into.waiting += from.waiting;
+    into.present += from.present;
+    into.busyMax = Math.max(into.busyMax, from.busyMax);
+    into.queueMax = Math.max(into.queueMax, from.queueMax);
+    into.busiestKey += from.busiestKey;
+    into.spare += from.spare;
+    into.offered += from.offered;
+    into.completed += from.completed;
+    into.rejected += from.rejected;
+  },
+};
 
-const emptyCell = (): GaugeCell => ({
-  busy: 0,
-  waiting: 0,
-  present: 0,
-  busyMax: 0,
-  queueMax: 0,
-  busiestKey: 0,
-  offered: 0,
-  completed: 0,
-  rejected: 0,
-});
+/** Receives the mean levels of a member of a resource in an interval. */
+export type LevelListener = (
+  member: number,
+  from: Instant,
+  to: Instant,
+  busy: number,
+  waiting: number,
+) => void;
 
-export class Gauge implements Member {
-  readonly cells: (GaugeCell | undefined)[];
+export class Gauge extends Track<GaugeCell> {
   private waiting = 0;
   private busy = 0;
   private present = 0;
-  /** The levels are recorded up to `since`, which lies in `cell`. That cell ends at `border`. */
+  /** The levels are recorded up to this instant. */
   private since: Instant = 0;
-  private cell: GaugeCell;
-  private border: Instant = Number.NEGATIVE_INFINITY;
 
+  /** @param member the number of the gauge among those of its resource */
   constructor(
-    private readonly grid: Grid,
-    private readonly clock: Clock,
+    timeline: Timeline,
     readonly node: string,
-    readonly capacity: number,
+    readonly capacity = Infinity,
+    private readonly listeners: readonly LevelListener[] = [],
+    private readonly member = 0,
   ) {
-    this.cells = emptyCells(grid);
-    this.cell = this.at(0);
+    super(timeline, GAUGE);
   }
 
   /** The cell of the current instant. */
   current(): GaugeCell {
-    if (this.clock.now >= this.border) this.advance(this.clock.now);
-    return this.cell;
-  }
-
-  at(instant: Instant): GaugeCell {
-    const index = cellAt(this.grid, instant);
-    this.cells[index] ??= emptyCell();
-    return this.cells[index];
+    return this.clock.now < this.to ? this.cell : this.at(this.clock.now);
   }
 
   /** Changes the levels by these amounts. */
   shift(waiting: number, busy: number, present: number): void {
-    const { now } = this.clock;
-    if (now >= this.border) this.advance(now);
-    else if (now > this.since) this.integrate(now);
+    if (this.present === 0) this.since = this.clock.now;
+    else if (this.clock.now > this.since) this.advance(this.clock.now);
     this.waiting += waiting;
     this.busy += busy;
     this.present += present;
@@ -65,69 +74,49 @@ export class Gauge implements Member {
 
   /** Sets the levels from the instant `at` on, which must not precede an earlier change. */
   set(busy: number, waiting = 0, at = this.clock.now): void {
-    if (at >= this.border) this.advance(at);
-    else if (at > this.since) this.integrate(at);
+    if (this.present === 0) this.since = at;
+    else if (at > this.since) this.advance(at);
     this.waiting = waiting;
     this.busy = busy;
     this.present = waiting + busy;
   }
 
-  /** Adds a use that is known only afterwards: `level` units at `from`, and `slope` more per ns until `to`. */
-  add(from: Instant, to: Instant, level: number, slope = 0): void {
-    for (let at = Math.max(0, from); at < to; ) {
-      const until = Math.min(to, this.borderAfter(at));
-      const cell = this.at(at);
-      const last = level + slope * (until - from);
-      const area = (last - (slope * (until - at)) / 2) * (until - at);
-      cell.busy += area;
-      cell.present += area;
-      cell.busyMax = Math.max(cell.busyMax, slope < 0 ? level + slope * (at - from) : last);
-      at = until;
-    }
+  /** Records the levels up to now. */
+  settle(): this {
+    this.shift(0, 0, 0);
+    return this;
+  }
+
+  /** Adds a use that is known only afterwards: `level` units at `start`, and `slope` more per ns until `end`. */
+  add(start: Instant, end: Instant, level: number, slope = 0): void {
+    this.spread(start, end, (cell, from, to) => {
+      const last = level + slope * (to - start);
+      const mean = last - (slope * (to - from)) / 2;
+      cell.busy += mean * (to - from);
+      cell.present += mean * (to - from);
+      cell.busyMax = Math.max(cell.busyMax, slope < 0 ? level + slope * (from - start) : last);
+      for (const listener of this.listeners) listener(this.member, from, to, mean, 0);
+    });
   }
 
   private advance(to: Instant): void {
-    if (this.present === 0) this.since = to;
-    do {
-      this.cell = this.at(this.since);
-      this.border = this.borderAfter(this.since);
-      if (to > this.since) this.integrate(Math.min(to, this.border));
-    } while (to >= this.border);
-  }
-
-  /** The end of the cell that contains an instant. */
-  borderAfter(at: Instant): Instant {
-    return at >= this.grid.duration ? Infinity : this.grid.borders[cellAt(this.grid, at) + 1]!;
-  }
-
-  private integrate(to: Instant): void {
-    const { cell, busy, present } = this;
-    const time = to - this.since;
+    if (this.since >= this.from && to <= this.to && this.listeners.length === 0)
+      this.integrate(this.cell, to - this.since);
+    else this.advanceByCells(to);
     this.since = to;
-    if (present === 0) return;
+  }
+
+  private advanceByCells(end: Instant): void {
+    this.spread(this.since, end, (cell, from, to) => this.integrate(cell, to - from));
+    for (const listener of this.listeners) listener(this.member, this.since, end, this.busy, this.waiting);
+  }
+
+  private integrate(cell: GaugeCell, time: Duration): void {
+    const { busy, present } = this;
     cell.busy += time * busy;
     cell.waiting += time * this.waiting;
     cell.present += time * present;
     if (busy > cell.busyMax) cell.busyMax = busy;
     if (present - busy > cell.queueMax) cell.queueMax = present - busy;
   }
-}
-
-/** Adds up the members in each window, from the instant `from` on. The maxima are left at 0. */
-export function windowTotals({ firstCells, borders }: Grid, members: readonly Member[], from: Instant = 0) {
-  return firstCells.slice(1).map((end, window): GaugeCell => {
-    const total = emptyCell();
-    for (const { cells } of members)
-      for (let i = firstCells[window]!; i < end; i++) {
-        const cell = cells[i];
-        if (cell === undefined || borders[i]! < from) continue;
-        total.busy += cell.busy;
-        total.waiting += cell.waiting;
-        total.present += cell.present;
-        total.offered += cell.offered;
-        total.completed += cell.completed;
-        total.rejected += cell.rejected;
-      }
-    return total;
-  });
 }

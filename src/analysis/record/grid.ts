@@ -5,6 +5,7 @@
  * are therefore both exact sums of cells, and the number of cells does not depend on the duration.
  */
 
+import { numbersFrom } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { windowStep } from '../metrics/windows.js';
 
@@ -24,6 +25,8 @@ export interface Period {
   readonly from: Instant;
   readonly to: Instant;
 }
+
+export const ALL_TIME: Period = { from: 0, to: Infinity };
 
 /** Further cuts are ignored. A phase that needs one is widened to whole cells. */
 export const CUTS_MAX = 120;
@@ -55,26 +58,45 @@ export function createGrid(
   return { warmUp, duration, step, borders, firstCells };
 }
 
-/** The index of the cell that contains an instant. All instants from the duration on share one cell that no query reads. */
-export function cellAt({ duration, step, borders, firstCells }: Grid, at: Instant): number {
-  if (at >= duration) return borders.length - 1;
-  let cell = at > 0 ? firstCells[Math.floor(at / step)]! : 0;
-  while (at >= borders[cell + 1]!) cell++;
-  return cell;
+/** The index of the cell that contains an instant. All instants from the last border on share one cell. */
+export function cellAt({ borders }: Pick<Grid, 'borders'>, at: Instant): number {
+  let low = 0;
+  for (let high = borders.length - 1; low < high; ) {
+    const middle = (low + high + 1) >> 1;
+    if (borders[middle]! <= at) low = middle;
+    else high = middle - 1;
+  }
+  return low;
 }
 
+/** The period from the end of the warm-up to the duration. */
+export const measuredPeriod = ({ warmUp, duration }: Pick<Grid, 'warmUp' | 'duration'>): Period => ({
+  from: warmUp,
+  to: duration,
+});
+
+/** The part of a grid up to the end of a period, which is then its measured period. */
+export function narrowed(grid: Grid, { from, to }: Period): Grid {
+  const last = cellAt(grid, to);
+  const firstCells = [...grid.firstCells.filter((cell) => cell < last), last];
+  return { ...grid, warmUp: from, duration: to, borders: grid.borders.slice(0, last + 1), firstCells };
+}
+
+/** The windows from the start of the run until `end`. */
+export const windowsIn = ({ step, duration }: Grid, end = duration): Period[] =>
+  numbersFrom(0, Math.ceil(end / step)).map((i) => ({ from: i * step, to: Math.min(end, (i + 1) * step) }));
+
 /** The smallest period of whole cells that contains this one. */
-export const widened = (grid: Grid, { from, to }: Period): Period => ({
+export const widened = (grid: Pick<Grid, 'borders' | 'duration'>, { from, to }: Period): Period => ({
   from: grid.borders[cellAt(grid, from)]!,
   to: grid.borders[cellAt(grid, to - 1) + 1] ?? grid.duration,
 });
 
 /** The entries of a sparse list of cells that overlap a period. */
-export function cellsIn<Cell>(grid: Grid, cells: readonly (Cell | undefined)[], period: Period): Cell[] {
-  const last = cellAt(grid, Math.min(period.to, grid.duration) - 1);
-  return cells.slice(cellAt(grid, period.from), last + 1).filter((cell) => cell !== undefined);
+export function cellsIn<Cell>(
+  grid: Pick<Grid, 'borders'>,
+  cells: readonly (Cell | undefined)[],
+  { from, to }: Period,
+): Cell[] {
+  return cells.slice(cellAt(grid, from), cellAt(grid, to - 1) + 1).filter((cell) => cell !== undefined);
 }
-
-/** A list with an empty place for each cell. */
-export const emptyCells = <Cell>({ borders }: Grid): (Cell | undefined)[] =>
-  new Array<Cell | undefined>(borders.length).fill(undefined);

@@ -2,8 +2,9 @@
 
 import { SECOND } from '../../kernel/time.js';
 import type { SeriesIdentity } from '../results/phases.js';
-import type { Period } from './grid.js';
-import type { TimeSeries } from './time-series.js';
+import { cellAt, type Grid, type Period } from './grid.js';
+import type { Cells, TimeSeries } from './time-series.js';
+import type { CellKind } from './track.js';
 
 export interface Series extends SeriesIdentity {
   /** The value in a period of whole cells, or `undefined` if there was nothing to measure. */
@@ -48,4 +49,18 @@ export const lengthOf = ({ end }: TimeSeries, { from, to }: Period): number => M
 export function rateIn(record: TimeSeries, period: Period, count: number): Value | undefined {
   const time = lengthOf(record, period);
   return time > 0 ? { value: (count * SECOND) / time, population: count } : undefined;
+}
+
+/** Adds up the cells of several series in a period. */
+export function totalIn<Cell>(
+  kind: CellKind<Cell>,
+  grid: Grid,
+  all: readonly { readonly cells: Cells<Cell> }[],
+  period: Period,
+): Cell {
+  const total = kind.create(period);
+  const last = cellAt(grid, period.to - 1);
+  for (let i = cellAt(grid, period.from); i <= last; i++)
+    for (const { cells } of all) if (cells[i] !== undefined) kind.merge(total, cells[i]!);
+  return total;
 }

@@ -1,59 +1,107 @@
-/** Fills the time series of a run. It schedules no event and draws no random number, so it does not affect the run. */
+/**
+ * Fills the record of a run with flows, gauges, counts and events. It is all that an engine writes to, and it knows no
+ * warm-up and no duration until it is read. It schedules no event and draws no random number, so it does not affect the run.
+ */
 
 import { put } from '../../kernel/collect.js';
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import { Allowance } from './allowance.js';
-import { addBatch, addDurations, BATCH_MAX, durationCount } from './durations.js';
-import { type Clock, Gauge } from './gauge.js';
-import { cellAt, emptyCells, type Grid } from './grid.js';
+import { FlowRecorder } from './flow.js';
+import { Gauge, type LevelListener } from './gauge.js';
+import type { Grid } from './grid.js';
+import type { KeyUseRecorder } from './key-use.js';
+import { MeasureRecorder } from './measure.js';
+import { type OperationOptions, OperationRecorder } from './operations.js';
 import {
-  type Flow,
-  type FlowCell,
+  type Counter,
   groupOfNode,
   type Measure,
-  type MeasureCell,
+  type MeterSeries,
   type RecordedEvent,
   type ResourceSpec,
   type TimeSeries,
 } from './time-series.js';
+import { type Clock, COUNT, type Timeline, Track } from './track.js';
+import { type VisitListener, VisitRecorder } from './visits.js';
 
 /** The number of events that are kept for each group and name. */
 export const EVENTS_MAX = 100;
-/** Errors are free text, so a cell counts further reasons together. */
-const REASONS_MAX = 20;
 
-export class SeriesRecorder {
+/** Receives the observations of a resource, for what needs a finer resolution than the cells. */
+export interface ResourceListeners {
+  readonly levels: LevelListener[];
+  readonly visits: VisitListener[];
+}
+
+/** The gauges and keys of one resource that a model reports. */
+export interface MeterRecorder extends Omit<MeterSeries, 'members' | 'keys' | 'isBatched'> {
+  isBatched: boolean;
+  readonly gauges: Gauge[];
+  readonly keys: KeyUseRecorder;
+}
+
+export class SeriesRecorder implements Timeline {
+  readonly tracks: Timeline['tracks'] = [];
+  /** If set, it is called for each operation of a client, and for each job that arrives at a station. */
+  onArrival: ((at: 'client' | ResourceSpec) => void) | undefined = undefined;
+  readonly clients = new Map<string, OperationRecorder>();
+  readonly meters = new Map<string, MeterRecorder>();
   private readonly flows = new Map<string, FlowRecorder>();
-  private readonly resources = new Map<string, ResourceSpec & { readonly gauges: Gauge[] }>();
+  private readonly resources = new Map<
+    string,
+    { readonly spec: ResourceSpec; readonly gauges: Gauge[]; readonly visits: VisitRecorder[] }
+  >();
+  private readonly listeners = new Map<string, ResourceListeners>();
   private readonly levels = new Map<string, Map<string, Gauge>>();
   private readonly allowances = new Map<string, Allowance>();
   private readonly measures: MeasureRecorder[] = [];
   private readonly undeclared = new Map<string, Map<string, MeasureRecorder>>();
-  private readonly events = new Map<string, RecordedEvent[]>();
+  private readonly counters: (Omit<Counter, 'cells'> & { readonly track: Track<{ sum: number }> })[] = [];
+  private readonly events = new Map<
+    string,
+    { readonly kept: RecordedEvent[]; omitted?: Track<{ sum: number }> }
+  >();
 
+  /** @param borders the start of each cell */
   constructor(
-    readonly grid: Grid,
+    public borders: readonly Instant[],
     readonly clock: Clock,
   ) {}
 
+  operations(group: string, options: OperationOptions = {}): OperationRecorder {
+    return this.clients.get(group) ?? put(this.clients, group, new OperationRecorder(this, group, options));
+  }
+
   /** Returns the flow with this identity, and creates it on first use. */
-  flow(kind: Flow['kind'], group: string, part = '', isKeyClass = false): FlowRecorder {
-    const key = `${kind} ${group} ${part} ${isKeyClass}`;
-    return (
-      this.flows.get(key) ??
-      put(this.flows, key, new FlowRecorder(this.grid, this.clock, { kind, group, part, isKeyClass }))
-    );
+  flow(kind: 'edge' | 'consumer', group: string, part = ''): FlowRecorder {
+    const key = `${kind} ${group} ${part}`;
+    return this.flows.get(key) ?? put(this.flows, key, new FlowRecorder(this, { kind, group, part }));
   }
 
   /** Adds a member to a resource. */
-  gauge({ group, name, kind, queueLimit, isShare }: ResourceSpec, node: string, capacity = Infinity): Gauge {
-    const key = `${kind} ${group} ${name}`;
-    const { gauges } =
-      this.resources.get(key) ??
-      put(this.resources, key, { group, name, kind, queueLimit, isShare, gauges: [] });
-    const gauge = new Gauge(this.grid, this.clock, node, capacity);
-    gauges.push(gauge);
-    return gauge;
+  gauge(spec: ResourceSpec, node: string, capacity = Infinity): Gauge {
+    const { gauges } = this.resourceOf(spec);
+    return gauges[
+      gauges.push(new Gauge(this, node, capacity, this.listenersOf(spec).levels, gauges.length)) - 1
+    ]!;
+  }
+
+  visits(spec: ResourceSpec, jobClass?: string): VisitRecorder {
+    const { visits } = this.resourceOf(spec);
+    return (
+      visits.find((each) => each.jobClass === jobClass) ??
+      visits[visits.push(new VisitRecorder(this, jobClass, this.listenersOf(spec).visits)) - 1]!
+    );
+  }
+
+  listenersOf(spec: ResourceSpec): ResourceListeners {
+    return this.listeners.get(keyOf(spec)) ?? put(this.listeners, keyOf(spec), { levels: [], visits: [] });
+  }
+
+  private resourceOf(spec: ResourceSpec) {
+    return (
+      this.resources.get(keyOf(spec)) ?? put(this.resources, keyOf(spec), { spec, gauges: [], visits: [] })
+    );
   }
 
   /** Sets a quantity of a node or a group, such as its number of connections. */
@@ -72,269 +120,96 @@ export class SeriesRecorder {
   }
 
   measure(identity: Omit<Measure, 'cells'>): MeasureRecorder {
-    const measure = new MeasureRecorder(this.grid, identity);
-    this.measures.push(measure);
-    return measure;
+    return this.measures[this.measures.push(new MeasureRecorder(this, identity)) - 1]!;
   }
 
-  /** Adds a value to a counter, or to another measure that no model declares. */
-  add(group: string, name: string, unit: Measure['unit'], value: number): void {
+  /** Records a duration that no model declares. */
+  duration(group: string, name: string, value: Duration): void {
     const own = this.undeclared.get(group) ?? put(this.undeclared, group, new Map<string, MeasureRecorder>());
-    const measure = own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit }));
+    const measure =
+      own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit: 'duration' }));
     measure.add(this.clock.now, value);
+  }
+
+  counter(node: string, name: string): Track<{ sum: number }> {
+    const track = new Track(this, COUNT);
+    this.counters.push({ node, name, track });
+    return track;
   }
 
   /** Records an event. What holds at time 0 is the initial state, and not an event. */
   event(kind: RecordedEvent['kind'], of: string, name: string, value: string): void {
     const at = this.clock.now;
-    if (at === 0 || at >= this.grid.duration) return;
+    if (at === 0) return;
     const key = `${groupOfNode(of)} ${name}`;
-    const own = this.events.get(key) ?? put(this.events, key, []);
-
-    if (own.length < EVENTS_MAX) own.push({ at, kind, of, name, value });
-    else own.at(-1)!.omitted = (own.at(-1)!.omitted ?? 0) + 1;
+    const own = this.events.get(key) ?? put(this.events, key, { kept: [] });
+    if (own.kept.length < EVENTS_MAX) own.kept.push({ at, kind, of, name, value });
+    else own.omitted ??= new Track(this, COUNT);
+    if (own.omitted) own.omitted.at(at).sum++;
   }
 
   /** Records a scaling step. `before` is the number before this instant, because all changes at one instant are one step. */
   scaled(group: string, name: string, before: number, count: number): void {
     const own = this.events.get(`${group} ${name}`);
-    if (own?.at(-1)?.at === this.clock.now && !own.at(-1)!.omitted) own.pop();
+    if (own?.kept.at(-1)?.at === this.clock.now && !own.omitted) own.kept.pop();
     if (count !== before) this.event('scaling', group, name, `${before} to ${count}`);
     this.level(group, name, count);
   }
 
-  /** Returns the flows without changing them. The latest successes may be missing. */
-  flowsSoFar(): Pick<TimeSeries, 'flows' | 'grid'> {
-    return {
-      grid: this.grid,
-      flows: Array.from(this.flows.values(), ({ identity, cells }) => ({ ...identity, cells })),
-    };
+  /** Changes the cells of the future. */
+  replan(borders: readonly Instant[]): void {
+    this.provisionally(() => (this.borders = borders));
   }
 
-  /** Returns the record up to now. The periods of faults are known only after the run. */
-  finish(faults: readonly RecordedEvent[] = []): TimeSeries {
-    for (const flow of this.flows.values()) flow.flush();
+  /** Calls `reading`, which may record work in progress and read the result. Afterwards the record is as it was before. */
+  provisionally<T>(reading: () => T): T {
+    const restorers = this.tracks.map((track) => track.save());
+    const result = reading();
+    for (const restore of restorers) restore();
+    return result;
+  }
+
+  /**
+   * Returns the record up to now on a grid. The periods of faults are known only afterwards. If the run is to go on, call
+   * it within {@link provisionally}.
+   */
+  read(grid: Grid, faults: readonly RecordedEvent[] = []): TimeSeries {
     for (const allowance of this.allowances.values()) allowance.flush();
-    const resources = Array.from(this.resources.values(), ({ gauges, ...spec }) => {
-      for (const gauge of gauges) gauge.shift(0, 0, 0);
-      return { ...spec, members: gauges.map(({ node, capacity, cells }) => ({ node, capacity, cells })) };
+    const memberOf = (gauge: Gauge) => ({
+      node: gauge.node,
+      capacity: gauge.capacity,
+      cells: gauge.settle().on(grid),
     });
+    const flows = [...[...this.clients.values()].flatMap((each) => each.flows()), ...this.flows.values()];
+    const events = Array.from(this.events.values(), ({ kept, omitted: track }) => {
+      const omitted = track?.total({ from: 0, to: grid.duration }).sum;
+      return omitted
+        ? kept.with(-1, { ...kept.at(-1)!, omitted })
+        : kept.filter(({ at }) => at < grid.duration);
+    });
+    const resources = Array.from(this.resources.values(), ({ spec, gauges, visits }) => ({
+      ...spec,
+      members: gauges.map(memberOf),
+      visits: visits.map((each) => ({ jobClass: each.jobClass, cells: each.on(grid) })),
+    }));
     return {
-      ...this.flowsSoFar(),
-      end: Math.min(this.clock.now, this.grid.duration),
-
-      resources,
-      measures: this.measures.map(({ identity, cells }) => ({ ...identity, cells })),
-      events: faults.concat(...this.events.values()).sort((a, b) => a.at - b.at),
+      grid,
+      end: Math.min(this.clock.now, grid.duration),
+      flows: flows.map((each) => ({ ...each.identity, cells: each.on(grid) })),
+      resources: resources.filter(({ kind }) => kind !== 'unlisted'),
+      unlisted: resources.filter(({ kind }) => kind === 'unlisted'),
+      meters: Array.from(this.meters.values(), ({ gauges, keys, ...spec }) => ({
+        ...spec,
+        members: gauges.map(memberOf),
+        keys: keys.read(),
+      })),
+      measures: this.measures
+        .map((each) => ({ ...each.identity, cells: each.on(grid) }))
+        .filter(({ cells }) => cells.some((cell) => cell !== undefined)),
+      counters: this.counters.map(({ node, name, track }) => ({ node, name, cells: track.on(grid) })),
+      events: faults.concat(...events).sort((a, b) => a.at - b.at),
     };
   }
 }
 
-/** Records one flow. `due` is the instant at which the work was due. */
-export class FlowRecorder {
-  readonly cells: (FlowCell | undefined)[];
-  /** The latest cell and its period. */
-  private cell: FlowCell | undefined = undefined;
-  private from: Instant = Number.NEGATIVE_INFINITY;
-  private to: Instant = Number.NEGATIVE_INFINITY;
-  /** Most work begins and succeeds within the latest cell. For speed, it is counted here until {@link flush}. */
-  private started = 0;
-  private sentCount = 0;
-  private readonly latencies = [Number.NaN];
-  private size = 0;
-
-  constructor(
-    private readonly grid: Grid,
-    private readonly clock: Clock,
-    readonly identity: Omit<Flow, 'cells'>,
-  ) {
-    this.cells = emptyCells(grid);
-  }
-
-  /** Work is due now, and makes its first attempt. */
-  start(): void {
-    if (this.clock.now >= this.to) this.find(this.clock.now);
-    this.started++;
-  }
-
-  /** Like {@link succeeded}. It takes an object, because passing an instant would allocate memory. */
-  end({ dueAt }: { readonly dueAt: Instant }, isDegraded: boolean): void {
-    const { now } = this.clock;
-    if (isDegraded || dueAt < this.from || now >= this.to) this.succeeded(dueAt, isDegraded);
-    else {
-      this.latencies[this.size] = now - dueAt;
-      if (++this.size === BATCH_MAX) this.flush();
-    }
-  }
-
-  flush(): void {
-    const { cell, started, size } = this;
-    if (cell === undefined) return;
-    cell.due += started;
-    cell.attempts += started;
-    cell.sent += this.sentCount;
-    cell.completed += size;
-    if (size > 0) addBatch(cell, this.latencies, size);
-    this.started = 0;
-    this.sentCount = 0;
-    this.size = 0;
-  }
-
-  began(due: Instant, count = 1): void {
-    this.at(due).due += count;
-  }
-
-  attempted(due: Instant, count = 1): void {
-    this.at(due).attempts += count;
-  }
-
-  /** An attempt leaves its caller now. One that a breaker or a limit refuses never does. */
-  sent(): void {
-    if (this.clock.now >= this.to) this.find(this.clock.now);
-    this.sentCount++;
-  }
-
-  count(due: Instant, what: 'hedges' | 'fallbacks' | 'repeated'): void {
-    this.at(due)[what]++;
-  }
-
-  sentOneWay(): void {
-    this.start();
-    this.sent();
-    this.cell!.oneWay++;
-  }
-
-  attemptFailed(due: Instant, reason: string): void {
-    this.at(due).failedAttempts++;
-    addReason(this.at(due), reason, 1);
-  }
-
-  succeeded(due: Instant, isDegraded = false, count = 1): void {
-    const { now } = this.clock;
-    const cell = this.at(due);
-    addDurations(cell, Math.round(now - due), count);
-    if (isDegraded) cell.degraded += count;
-    this.at(now).completed += count;
-  }
-
-  /** An edge gives no reason here, because its attempts have one. */
-  failed(due: Instant, reason?: string, count = 1): void {
-    this.at(due).failed += count;
-    if (reason !== undefined) addReason(this.at(due), reason, count);
-  }
-
-  /** Records the age of work that is in progress at the end of the run. */
-  unfinished(due: Instant, count = 1): void {
-    this.at(due).unfinished += count;
-    addDurations(this.at(due), Math.round(this.clock.now - due), count);
-  }
-
-  /** Counts all work without an outcome as failed. It suits clients, for which the run waits as long as it can. */
-  failRemaining(reason: string): void {
-    this.flush();
-    for (const cell of this.cells) {
-      const open = cell === undefined ? 0 : cell.due - cell.failed - durationCount(cell);
-      if (open === 0) continue;
-      cell!.failed += open;
-      addReason(cell!, reason, open);
-    }
-  }
-
-  /** Records all work without an outcome as in progress, with the least age that it can have. */
-  leaveRemaining(): void {
-    this.flush();
-    for (const [i, cell] of this.cells.entries()) {
-      const open = cell === undefined ? 0 : cell.due - cell.failed - durationCount(cell);
-      if (open > 0)
-        this.unfinished(Math.min(this.clock.now, (this.grid.borders[i + 1] ?? Infinity) - 1), open);
-    }
-  }
-
-  private at(instant: Instant): FlowCell {
-    return instant >= this.from && instant < this.to ? this.cell! : this.find(instant);
-  }
-
-  private find(instant: Instant): FlowCell {
-    const { grid, cells } = this;
-    const index = cellAt(grid, instant);
-    cells[index] ??= {
-      histogram: undefined,
-      batch: [],
-      unfinished: 0,
-      due: 0,
-      failed: 0,
-      degraded: 0,
-      attempts: 0,
-      failedAttempts: 0,
-      hedges: 0,
-      fallbacks: 0,
-      repeated: 0,
-      oneWay: 0,
-      reasons: undefined,
-      sent: 0,
-      completed: 0,
-    };
-    if (instant >= this.to) {
-      this.flush();
-      this.cell = cells[index];
-      this.from = grid.borders[index]!;
-      this.to = instant < grid.duration ? grid.borders[index + 1]! : Infinity;
-    }
-    return cells[index];
-  }
-}
-
-function addReason(cell: FlowCell, reason: string, count: number): void {
-  cell.reasons ??= new Map();
-  const key = cell.reasons.size < REASONS_MAX || cell.reasons.has(reason) ? reason : 'other errors';
-  cell.reasons.set(key, (cell.reasons.get(key) ?? 0) + count);
-}
-
-export class MeasureRecorder {
-  readonly cells: (MeasureCell | undefined)[];
-  /** The cell of the last value, and its period. */
-  private cell: MeasureCell | undefined = undefined;
-  private from: Instant = Number.NEGATIVE_INFINITY;
-  private to: Instant = Number.NEGATIVE_INFINITY;
-
-  constructor(
-    private readonly grid: Grid,
-    readonly identity: Omit<Measure, 'cells'>,
-  ) {
-    this.cells = emptyCells(grid);
-  }
-
-  /** Records `count` equal values. With `isUnfinished`, a duration is the time so far. */
-  add(at: Instant, value: number, count = 1, isUnfinished = false): void {
-    const cell = at >= this.from && at < this.to ? this.cell! : this.find(at);
-    if (value === Infinity) {
-      cell.lost += count;
-      return;
-    }
-    cell.count += count;
-    cell.sum += count * value;
-    if (value > cell.max) cell.max = value;
-    if (this.identity.unit !== 'duration') return;
-    if (isUnfinished) cell.unfinished += count;
-    // A model may report any number, such as a negative offset of a clock, but a histogram takes only safe integers from 0.
-    addDurations(cell, value > 0 ? Math.min(Math.round(value), Number.MAX_SAFE_INTEGER) : 0, count);
-  }
-
-  private find(at: Instant): MeasureCell {
-    const { grid, cells } = this;
-    const index = cellAt(grid, at);
-    cells[index] ??= {
-      histogram: undefined,
-      batch: [],
-      unfinished: 0,
-      count: 0,
-      sum: 0,
-      max: -Infinity,
-      lost: 0,
-    };
-    this.cell = cells[index];
-    this.from = grid.borders[index]!;
-    this.to = at < grid.duration ? grid.borders[index + 1]! : Infinity;
-    return this.cell;
-  }
-}
+const keyOf = ({ kind, group, name }: ResourceSpec): string => `${kind} ${group} ${name}`;

@@ -30,7 +30,7 @@ function extremesOf(values: readonly number[]): Value | undefined {
 export function nodeSeries(record: TimeSeries, { group, members }: Resource): Series[] {
   const requests = seriesFor({ source: 'group', of: group, group, name: 'requests' });
   const nodes = seriesFor({ source: 'group', of: group, group, name: 'nodes' });
-  const clients = record.flows.filter(({ kind, isKeyClass }) => kind === 'client' && !isKeyClass);
+  const clients = record.flows.filter(({ kind }) => kind === 'client');
   const offered = (period: Period) => totalOf(record, members, period, 'offered');
   const operations = (period: Period) =>
     sumOf(clients, ({ cells }) => sumOf(cellsIn(record.grid, cells, period), ({ due }) => due));

@@ -3,14 +3,27 @@
  * read this one list.
  */
 
+import { cached } from '../../kernel/cached.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import { edgeName, formatQuantile } from '../format.js';
-import { statisticOf } from './durations.js';
+import { durationCount, statisticOf } from './durations.js';
+import type { FlowCount } from './flow.js';
 import { cellsIn, type Period } from './grid.js';
-import { quotient, rateIn, type Series, seriesFor } from './query.js';
+import { durationsIn } from './measure.js';
+import { quotient, rateIn, type Series, seriesFor, totalIn } from './query.js';
 import { nodeSeries, resourceSeries } from './resource-series.js';
-import type { Durations, Flow, FlowCell, Measure, TimeSeries } from './time-series.js';
+import {
+  type Counter,
+  type Durations,
+  type Flow,
+  type FlowCell,
+  groupOfNode,
+  type Measure,
+  type MeasureCell,
+  type TimeSeries,
+} from './time-series.js';
+import { COUNT } from './track.js';
 
 const QUANTILES = [0.5, 0.99];
 
@@ -23,6 +36,10 @@ export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []):
       (each.kind === 'nodes' ? nodeSeries : resourceSeries)(record, each),
     ),
     ...record.measures.flatMap((each) => measureSeries(record, each, wanted)),
+    ...Array.from(
+      groupedBy(record.counters, ({ node, name }) => `${groupOfNode(node)} ${name}`).values(),
+      (own) => counterSeries(record, own),
+    ),
   ];
 }
 
@@ -38,47 +55,44 @@ export interface Population {
 
 export function populationsOf({ flows, grid }: Pick<TimeSeries, 'flows' | 'grid'>): Population[] {
   const used = flows.filter(({ cells }) => cells.some((cell) => cell !== undefined));
-  const clients = groupedBy(
-    used.filter(({ kind, isKeyClass }) => kind === 'client' && !isKeyClass),
-    ({ group }) => group,
-  );
-  const population = (of: string, own: readonly Flow[], isPart: boolean): Population => ({
-    kind: own[0]!.kind,
-    of,
-    group: own[0]!.group,
-    isPart,
-    cellsIn: (period) => own.flatMap(({ cells }) => cellsIn(grid, cells, period)),
-  });
-  return [
-    ...Array.from(clients, ([group, own]) => population(group, own, false)),
-    ...used.map((flow) => {
-      const { kind, group, part } = flow;
-      const names = {
-        client: `${group}.${part}`,
-        edge: edgeName({ from: group, to: part }),
-        consumer: group,
+  const clients = new Set(used.flatMap(({ kind, group }) => (kind === 'client' ? group : [])));
+  const populations = (nameOf: (flow: Flow) => string | false | undefined) =>
+    [...groupedBy(used, nameOf)].flatMap(([of, own]): Population | [] => {
+      const { kind, group } = own[0]!;
+      if (!of) return [];
+      return {
+        kind,
+        of,
+        group,
+        isPart: clients.has(group) && of !== group,
+        cellsIn: (period) => own.flatMap(({ cells }) => cellsIn(grid, cells, period)),
       };
-      return population(names[kind], [flow], clients.has(group));
-    }),
+    });
+  return [
+    ...populations(({ kind, group }) => kind === 'client' && group),
+    ...populations(
+      ({ kind, group, part }) =>
+        ({ client: `${group}.${part}`, edge: edgeName({ from: group, to: part }), consumer: group })[kind],
+    ),
+    ...populations(({ group, keyClass }) => keyClass && `${group}.${keyClass}`),
   ];
 }
 
 export const FLOW_NAMES = { client: 'operations', edge: 'calls', consumer: 'jobs' } as const;
 
-type Count = Exclude<keyof FlowCell, 'histogram' | 'batch' | 'reasons'>;
-
 function flowSeries(record: TimeSeries, population: Population, quantiles: readonly number[]): Series[] {
   const { kind, of, group, isPart } = population;
   const name = FLOW_NAMES[kind];
   const series = seriesFor({ source: kind, of, group, name });
-  const total = (period: Period, count: Count) => sumOf(population.cellsIn(period), (cell) => cell[count]);
-  const rate = (count: Count) => (period: Period) => rateIn(record, period, total(period, count));
-  const share = (part: Count, whole: Count) => (period: Period) =>
+  const total = (period: Period, count: FlowCount) =>
+    sumOf(population.cellsIn(period), (cell) => cell[count]);
+  const rate = (count: FlowCount) => (period: Period) => rateIn(record, period, total(period, count));
+  const share = (part: FlowCount, whole: FlowCount) => (period: Period) =>
     quotient(total(period, part), total(period, whole));
   // One-way requests have no outcome.
   const awaited = (period: Period) => total(period, 'due') - total(period, 'oneWay');
   const outcomes =
-    (...counts: readonly Count[]) =>
+    (...counts: readonly FlowCount[]) =>
     (period: Period) =>
       quotient(
         sumOf(counts, (count) => total(period, count)),
@@ -137,6 +151,13 @@ const durationsOf = (
     },
   ]);
 
+function counterSeries(record: TimeSeries, ofNodes: readonly Counter[]): Series {
+  const { node, name } = ofNodes[0]!;
+  const group = groupOfNode(node);
+  const rate = (period: Period) => rateIn(record, period, totalIn(COUNT, record.grid, ofNodes, period).sum);
+  return seriesFor({ source: 'measure', of: group, group, name })('rate', name, '1/s', rate, 'counter');
+}
+
 function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly number[]): Series[] {
   const { group, name, description, unit } = measure;
   const series = seriesFor({ source: 'measure', of: group, group, name });
@@ -146,22 +167,12 @@ function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly
   const mean = (period: Period) => quotient(total(period, 'sum'), total(period, 'count'));
   const lost = (period: Period) => total(period, 'lost');
   switch (unit) {
-    case 'counter':
-      return [
-        series(
-          'rate',
-          description,
-          '1/s',
-          (period) => rateIn(record, period, total(period, 'sum')),
-          'counter',
-        ),
-      ];
     case 'share':
       return [series('mean', description, 'ratio', mean, 'measure')];
     case 'count': {
       const max = (period: Period) => {
         const found = mean(period);
-        return found && { ...found, value: Math.max(...cellsOf(period).map((cell) => cell.max)) };
+        return found && { ...found, value: Math.max(...cellsOf(period).map(maximumIn)) };
       };
       return [
         series('mean', `${description}, mean`, 'count', mean, 'measure'),
@@ -169,9 +180,11 @@ function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly
       ];
     }
     case 'duration': {
-      const lostShare = (period: Period) => quotient(lost(period), lost(period) + total(period, 'count'));
+      const durations = (period: Period) => cellsOf(period).map(durationsIn);
+      const lostShare = (period: Period) =>
+        quotient(lost(period), lost(period) + sumOf(durations(period), durationCount));
       return [
-        ...durationsOf(cellsOf, lost, quantiles).map(([statistic, read]) =>
+        ...durationsOf(durations, lost, quantiles).map(([statistic, read]) =>
           series(
             statistic,
             `${description}, ${statistic}`,
@@ -185,3 +198,9 @@ function measureSeries(record: TimeSeries, measure: Measure, quantiles: readonly
     }
   }
 }
+
+const maximumIn = cached(({ values, bins }: MeasureCell): number =>
+  values
+    .concat(Array.from(bins?.values() ?? [], ({ max }) => max))
+    .reduce((a, b) => Math.max(a, b), -Infinity),
+);

@@ -2,7 +2,7 @@
 
 import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { finiteCountOf, meanOf } from '../metrics/histogram.js';
+import { durationSum } from './durations.js';
 import type { Cells, GaugeCell, Resource, TimeSeries } from './time-series.js';
 
 export interface Stock {
@@ -60,14 +60,10 @@ export function stocksOf(
     return { group, name, kind, limit, grain, levels };
   };
   const ofClients = (group: string): Stock[] => {
-    const own = flows.filter((each) => each.kind === 'client' && !each.isKeyClass && each.group === group);
+    const own = flows.filter((each) => each.kind === 'client' && each.group === group);
     const due = totals(own, (cell) => cell.due);
     const failed = totals(own, (cell) => cell.failed);
-    const time = totals(
-      own,
-      ({ batch, histogram }) =>
-        sumOf(batch) + (histogram ? finiteCountOf(histogram) * (meanOf(histogram) ?? 0) : 0),
-    );
+    const time = totals(own, durationSum);
     const common = { group, name: 'operations', limit: Infinity, grain: 0 };
     return [
       { ...common, kind: 'failures', levels: quotients(failed, due) },

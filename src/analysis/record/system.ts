@@ -4,6 +4,7 @@ import { groupedBy, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { EdgeMetrics, NodeMetrics, ResourceMetrics } from '../results/system.js';
 import { statisticOf } from './durations.js';
+import type { FlowCount } from './flow.js';
 import { cellsIn, type Period } from './grid.js';
 import { rateIn } from './query.js';
 import { resourceSeries, totalOf } from './resource-series.js';
@@ -26,8 +27,7 @@ export const edgesIn = ({ flows }: TimeSeries): Flow[] =>
 /** The metrics of an edge that need no histogram. */
 export function edgeCounts(record: TimeSeries, flow: Flow, period: Period) {
   const cells = cellsIn(record.grid, flow.cells, period);
-  const total = (field: Exclude<keyof FlowCell, 'histogram' | 'batch' | 'reasons'>) =>
-    sumOf(cells, (cell) => cell[field]);
+  const total = (field: FlowCount) => sumOf(cells, (cell) => cell[field]);
   const rate = (count: number) => rateIn(record, period, count)?.value ?? 0;
   const share = (part: number, whole: number) => part / Math.max(1, whole);
   const calls = total('due') - total('oneWay');

@@ -5,8 +5,11 @@
  * (utilisation, saturation, errors; B. Gregg, "Thinking Methodically about Performance", 2012). Times are in ns.
  */
 
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Histogram } from '../metrics/histogram.js';
+import type { Outcomes } from '../metrics/metrics.js';
+import type { ResourceMetrics } from '../metrics/resource.js';
+import type { Bin } from '../metrics/sample.js';
 import type { Grid } from './grid.js';
 
 export interface TimeSeries {
@@ -15,12 +18,15 @@ export interface TimeSeries {
   readonly end: Instant;
   readonly flows: readonly Flow[];
   readonly resources: readonly Resource[];
+  readonly unlisted: readonly Resource[];
+  readonly meters: readonly MeterSeries[];
   readonly measures: readonly Measure[];
+  readonly counters: readonly Counter[];
   /** The events in time order. Only the first ones of each group and name are kept. */
   readonly events: readonly RecordedEvent[];
 }
 
-/** One entry for each cell of the grid. A cell in which nothing happened has none. */
+/** One entry for each cell of the grid, and one for the time after it. A cell in which nothing happened has none. */
 export type Cells<Cell> = readonly (Cell | undefined)[];
 
 /** Durations. A cell with few of them keeps them in `batch`, and needs no histogram. */
@@ -35,10 +41,11 @@ export interface Durations {
 export interface Flow {
   readonly kind: 'client' | 'edge' | 'consumer';
   readonly group: string;
-  /** For an edge, the called group. For a client, the name of the operation or the class of its key. */
+  /** For an edge, the called group. For a client, the name of the operation. */
   readonly part: string;
-  /** Set if `part` is a class of keys. The flows of the operations count the same work. */
-  readonly isKeyClass: boolean;
+  readonly keyClass?: string | undefined;
+  /** Set if the flow has the outcomes of the operations that overlap a fault. They are `due` in the flow without this mark. */
+  readonly isDuringFaults?: boolean;
   readonly cells: Cells<FlowCell>;
 }
 
@@ -63,6 +70,8 @@ export interface FlowCell extends Durations {
   /** The attempts that were sent, and the work that succeeded, in this cell, whenever the work was due. */
   sent: number;
   completed: number;
+  /** For clients, the other outcomes than `ok` of the operations that were due and that ended here, and how long the errors took. */
+  others: { readonly due: Outcomes; readonly ended: Outcomes; readonly failures: Durations } | undefined;
 }
 
 export interface ResourceSpec {
@@ -71,17 +80,62 @@ export interface ResourceSpec {
   /**
    * What `busy` counts. `units` are servers or slots, `rate` is completions per second, and `memory` is bytes. A `level` is
    * any other quantity. For `nodes`, it is 1 while the node runs, `offered` counts the requests from other groups, and
-   * `completed` counts all requests. For `burst`, it is the spent share of the tokens or credits of the emptiest key.
+   * `completed` counts all requests. For `burst`, it is the spent share of the tokens or credits of the emptiest key. A
+   * station without metrics is `unlisted`.
    */
-  readonly kind: 'units' | 'rate' | 'memory' | 'burst' | 'level' | 'nodes';
+  readonly kind: 'units' | 'rate' | 'memory' | 'burst' | 'level' | 'nodes' | 'unlisted';
   /** The longest queue that one member allows. */
   readonly queueLimit?: number | undefined;
   /** Set if the capacity of 1 stands for a whole, such as a bandwidth, and not for one server. */
   readonly isShare?: true | undefined;
+  /** Set if the resource serves jobs; see `StationMetrics`. */
+  readonly station?: { readonly nodes: number; readonly isHeld: boolean | undefined };
 }
 
 export interface Resource extends ResourceSpec {
   readonly members: readonly Member[];
+  readonly visits: readonly { readonly jobClass: string | undefined; readonly cells: Cells<VisitCell> }[];
+}
+
+/**
+ * A job belongs to the cell in which it arrived. The durations are the response times of the jobs that were served
+ * completely, and `unfinished` counts the jobs that are still present.
+ */
+export interface VisitCell extends Durations {
+  /** The waiting times that are not 0. */
+  readonly waits: Durations;
+  /** The served jobs that found all servers busy. */
+  delayed: number;
+  /** The admitted jobs that left without complete service, and those of them that found all servers busy. */
+  unserved: number;
+  unservedDelayed: number;
+  /** The time that these and the unfinished jobs have spent here. */
+  unservedTime: Duration;
+  queueFull: number;
+  /** The jobs that were refused or not served, by reason. */
+  dropped: Map<string, number> | undefined;
+}
+
+/** A resource that a model reports with `ctx.meter`. Its members are also among those of a {@link Resource}. */
+export interface MeterSeries
+  extends Pick<ResourceMetrics, 'group' | 'name' | 'capacity' | 'isRate' | 'keyClass' | 'queueLimit'> {
+  readonly nodes: number;
+  readonly isBatched: boolean;
+  readonly members: readonly Member[];
+  /** The busiest keys, if the capacity applies to each key. */
+  readonly keys: readonly KeyUse[];
+}
+
+export interface KeyUse {
+  readonly keyClass: string | undefined;
+  /** In pairs: the start of a cell, and the time integral of the key's units in use there. */
+  readonly areas: number[];
+}
+
+export interface Counter {
+  readonly node: string;
+  readonly name: string;
+  readonly cells: Cells<{ sum: number }>;
 }
 
 /** A resource at one node. A node has several if, for example, it has a pool for each callee. */
@@ -102,26 +156,32 @@ export interface GaugeCell {
   queueMax: number;
   /** For a resource whose capacity applies to each key, the largest part of `busy` that belongs to one key. */
   busiestKey: number;
+  /** The part of `busy` that stands for empty places in batches. */
+  spare: number;
   offered: number;
   completed: number;
   rejected: number;
 }
 
-/** A measure or a counter of a model. */
+/** A measure of a model. */
 export interface Measure {
   readonly group: string;
   readonly name: string;
   readonly description: string;
-  readonly unit: 'duration' | 'share' | 'count' | 'counter';
+  readonly unit: 'duration' | 'share' | 'count';
   readonly cells: Cells<MeasureCell>;
 }
 
 /** An elapsed time belongs to the cell in which it began. */
-export interface MeasureCell extends Durations {
-  /** The number, sum and maximum of the finite values. */
+export interface MeasureCell {
+  /** The finite values, as in `metrics/sample.ts`, with their number and sum. */
+  readonly values: number[];
+  bins: Map<number, Bin> | undefined;
   count: number;
   sum: number;
-  max: number;
+  /** The ages of the work in progress, and the latest values of the undecided cases. */
+  readonly ages: number[];
+  readonly undecided: number[];
   /** The number of infinite values, which stand for work that was lost. */
   lost: number;
 }

@@ -10,10 +10,11 @@
  * Source: the Chernoff bound on the binomial distribution (Arratia and Gordon, Bull. Math. Biol. 51, 1989), with a
  * Bonferroni correction for the number of windows.
  */
+
 import { log } from '../../kernel/math.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import { valuesNeeded } from '../metrics/histogram.js';
-import type { Slices } from '../metrics/slices.js';
+import type { Slices } from '../record/slices.js';
 
 export type WindowStatistic =
   | { readonly kind: 'quantile'; readonly quantile: number }
@@ -122,7 +123,7 @@ function measurer(slices: Slices, { statistic, bound, isUpper, failedMax }: Wind
       case 'rate':
         return exact((count * SECOND) / (to - from));
       case 'level':
-        return exact(sum / (to - from));
+        return exact(slices.levelIn?.(first, end) ?? sum / (to - from));
       case 'share':
         return exact(sum / count, isUpper ? isUnlikely(sum, bound) : isUnlikely(count - sum, 1 - bound));
       case 'mean':

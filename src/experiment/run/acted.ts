@@ -1,11 +1,13 @@
 /** Measures what the unstated values of a scenario did in one run. */
 
-import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { type Metrics, timeOf } from '../../analysis/metrics/metrics.js';
+import { nodesIn } from '../../analysis/metrics/of-record.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
 import { evidenceIn, isRecorded, resultOf } from '../../analysis/observed.js';
+import { measuredPeriod } from '../../analysis/record/grid.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
-import { sumOf } from '../../kernel/collect.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Unstated } from '../../scenario/defaults/unstated.js';
 import { SLOTS } from '../../sim/world/listener.js';
 import { TRAFFIC } from '../../sim/world/wire/traffic.js';
@@ -44,8 +46,11 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return { event: condition?.times ?? sumOf([...counters, ...observed], ({ value }) => value) };
     }
     case 'unlimited': {
-      const nodes = record.audits.filter((each) => each.resource === watch.resource && isOwn(each));
-      const busiest = nodes.reduce((most, { busy }) => Math.max(most, busy), 0);
+      const busiest =
+        (greatest(
+          nodesIn(record.timeSeries, group, watch.resource, measuredPeriod(metrics)),
+          ({ busy }) => busy,
+        )?.busy ?? 0) / Math.max(1, timeOf(metrics, 'always'));
       return watch.isHardware ? { 'used hardware': busiest } : { used: busiest };
     }
     case 'limit': {

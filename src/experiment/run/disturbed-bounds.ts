@@ -5,7 +5,7 @@
  * bound is therefore also measured in its `in every` form, but only in these periods.
  */
 
-import { WINDOWS_MAX } from '../../analysis/metrics/slices.js';
+import { WINDOWS_MAX } from '../../analysis/record/slices.js';
 import { neededBy } from '../../analysis/stats/sliding-windows.js';
 import { cached } from '../../kernel/cached.js';
 import { numbersFrom } from '../../kernel/collect.js';
@@ -114,7 +114,7 @@ const extentOf = (periods: readonly DisturbedPeriod[]) => ({
   to: periods.reduce((last, { to }) => Math.max(last, to), 0),
 });
 
-/** The part of a run that a windowed bound needs. It begins on the same grid of windows as the measured period. */
+/** The part of a run that a windowed bound needs. */
 export function recordedPeriod(
   { periods, window }: Windowed,
   { warmUp, duration }: Pick<Scenario, 'warmUp' | 'duration'>,
@@ -122,8 +122,8 @@ export function recordedPeriod(
   if (periods === undefined) return { from: warmUp, to: duration };
   const { from, to } = extentOf(periods);
   return {
-    from: warmUp + Math.max(0, Math.floor((from - warmUp) / window) - 1) * window,
-    to: Math.min(duration, to),
+    from: Math.max(warmUp, (Math.floor(from / window) - 1) * window),
+    to: Math.min(duration, Math.ceil(to / window) * window),
   };
 }
 

@@ -6,6 +6,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Follow, Spans, type Traced } from '../../sim/spans/index.js';
 import { gridOf } from './grid.js';
 import { isTraceable } from './is-system.js';
+import type { Nodes } from './node-names.js';
+import { isSameData } from './same-data.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 
 export interface FollowedRun extends Simulated {
@@ -15,22 +17,36 @@ export interface FollowedRun extends Simulated {
 /**
  * Like `simulate`, and returns the same record, but also traces spans. The mode `system` traces only scenarios in which
  * spans can follow the requests; the mode `spans` traces every scenario.
+ *
+ * @param execute may continue an open run. Spans cover only the period for which that was begun, so the result may then lack them.
  */
 export function simulateAndFollow(
   scenario: Scenario,
   models: Models,
   options: SimulateOptions,
   follow: Follow | undefined,
+  execute = simulate,
 ): FollowedRun {
-  if (follow === undefined || (follow === 'system' && !isTraceable(scenario, models)))
-    return simulate(scenario, models, options);
+  if (!needsSpans(scenario, models, follow)) return execute(scenario, models, options);
   let spans: Spans | undefined;
-  const run = simulate(scenario, models, {
+  const grid = gridOf(scenario);
+  const run = execute(scenario, models, {
     ...options,
-    spans: (world) => (spans = new Spans(world, gridOf(scenario), follow)),
+    spans: (world) => (spans = new Spans(world, grid, follow)),
   });
-  return { ...run, traced: spans!.conclude() };
+  if (spans) tracedOf.set(run.nodes, { inputs: [grid, follow], traced: spans.conclude() });
+  const known = tracedOf.get(run.nodes);
+  return isSameData(known?.inputs, [grid, follow]) ? { ...run, traced: known!.traced } : run;
 }
+
+/** The spans of the open runs. */
+const tracedOf = new WeakMap<Nodes, { readonly inputs: unknown; readonly traced: Traced }>();
+
+export const needsSpans = (
+  scenario: Scenario,
+  models: Models,
+  follow: Follow | undefined,
+): follow is Follow => follow === 'spans' || (follow === 'system' && isTraceable(scenario, models));
 
 /** Edges and nodes come from the record. Only what concerns the time of single requests needs spans. */
 export function systemOf(

@@ -1,15 +1,21 @@
 /** Plans the time grid of a run, so that its faults, bursts and bounded windows begin and end at the borders of cells. */
 
 import { formatInstant } from '../../analysis/format.js';
-import { windowStep } from '../../analysis/metrics/windows.js';
-import { createGrid, type Grid, type Period } from '../../analysis/record/grid.js';
+import { nextWindowBorder, windowStep } from '../../analysis/metrics/windows.js';
+import { cellAt, createGrid, type Grid, measuredPeriod, type Period } from '../../analysis/record/grid.js';
 import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
+import { cached } from '../../kernel/cached.js';
 import { numbersFrom } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { EarlierRun } from '../../scenario/stated-times.js';
+import { DURATION_MAX, earlierRun, startsOf } from '../../scenario/timing.js';
 import { disturbedFrom } from './course.js';
 import { burstsOf } from './disturbed-bounds.js';
+import { meteredPeriod } from './simulate/costs.js';
+import { WAIT_MAX } from './simulate/run-to-end.js';
 
 /** The bursts of load, including a rise after the first tenth of the measured period that stays. */
 export function risesOf(scenario: Scenario): Period[] {
@@ -25,18 +31,57 @@ export function risesOf(scenario: Scenario): Period[] {
   });
 }
 
-export function gridOf(scenario: Scenario, hasImpact = scenario.timing?.hasImpact === true): Grid {
-  const { expect, observe, warmUp, duration } = scenario;
-  const required = [...expect, ...observe]
-    .flatMap((each) => (each.kind === 'series' && each.window ? slidingWindows(each.window, scenario) : []))
-    .flatMap(({ from, to }) => [from, to])
-    .concat(hasImpact ? impactCuts(scenario) : []);
-  return createGrid({ warmUp, duration, required }, [
+/** The grid on which a run is read. In the time that an earlier run of the seed has recorded, phases are widened to its cells. */
+export function gridOf(
+  scenario: Scenario,
+  hasImpact = scenario.timing?.hasImpact === true,
+  seed?: string,
+): Grid {
+  const { warmUp, duration } = scenario;
+  const earlier = earlierRun(scenario, seed);
+  const cuts = [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
     ...risesOf(scenario).flatMap(({ from, to }) => [from, to]),
+    ...startsOf(scenario.timing?.plans),
     ...recoveryCuts(scenario),
-  ]);
+  ];
+  const required = requiredCuts(scenario).concat(hasImpact ? impactCuts(scenario) : []);
+  return createGrid(
+    { warmUp, duration, required },
+    cuts.map((at) => (earlier && at <= earlier.endedAt ? earlier.borders[cellAt(earlier, at)]! : at)),
+  );
 }
+
+/** The borders of the periods that metrics are asked about. */
+export function requiredCuts(scenario: Scenario): Instant[] {
+  const { expect, observe, clients, nodes, timing } = scenario;
+  return [
+    measuredPeriod(scenario),
+    timing?.outage ?? [],
+    nodes.flatMap(({ name, price }) => (price ? meteredPeriod(name, scenario) : [])),
+    [...expect, ...observe].flatMap((each) =>
+      each.kind === 'series' && each.window ? slidingWindows(each.window, scenario) : [],
+    ),
+  ]
+    .flat()
+    .flatMap(({ from, to }) => [from, to])
+    .concat(clients.map(({ until }) => until));
+}
+
+/** The cells that a run records. They also serve every longer run, and go on while the run waits for its last operations. */
+export const bordersOf = (scenario: Scenario, seed: string): readonly Instant[] =>
+  bordersAfter(scenario, earlierRun(scenario, seed));
+
+const bordersAfter = cached((scenario: Scenario, earlier: EarlierRun | undefined): readonly Instant[] => {
+  const borders = new Set([
+    ...(earlier?.borders ?? []),
+    ...gridOf(scenario, undefined, earlier?.seed).borders,
+  ]);
+  const end = Math.min(DURATION_MAX, WAIT_MAX * scenario.duration);
+  for (let at = earlier?.endedAt ?? 0; at < end; borders.add(at))
+    at = nextWindowBorder(at, earlier?.duration ?? scenario.duration);
+  return [...borders].sort((a, b) => a - b);
+});
 
 /** The time of a recovery is measured in steps of this share of the fault, up to three times its length. */
 const IMPACT_STEPS = 30;

@@ -71,7 +71,9 @@ const reachesLimit = (outcome: Outcome, { scenario }: Point): boolean =>
 
 function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
-  const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0 }, models];
+  // Whether a verdict looks beyond the measured period changes no run either.
+  const timing = scenario.timing && { ...scenario.timing, isContinued: true };
+  const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0, timing }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
     index < 0

@@ -1,73 +1,69 @@
 /**
  * Simulates one run: builds a world from a scenario and a seed, and returns a run record.
  *
- * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
+ * Pure and deterministic: the same scenario and seed give the same record, with any event queue, and whether or not
+ * the run was read on the way.
  */
 
 import type { ServedRead } from '../../analysis/history/version-order.js';
-import { LiveMetrics } from '../../analysis/metrics/live-metrics.js';
-import { emptyMetrics, type Metrics } from '../../analysis/metrics/metrics.js';
-import { createStationRecorders } from '../../analysis/metrics/station/recorder.js';
-import {
-  auditProblems,
-  type StationAudit,
-  type StationMetrics,
-  stationKey,
-} from '../../analysis/metrics/station.js';
-import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
+import { auditProblems, countersIn, metersIn, stationsIn } from '../../analysis/metrics/of-record.js';
+import type { StationMetrics } from '../../analysis/metrics/station.js';
+import { createGrid, type Grid, measuredPeriod, narrowed, widened } from '../../analysis/record/grid.js';
+import type { TimeSeries } from '../../analysis/record/time-series.js';
+import type { DeploymentRecord, FaultRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
-import { greatest, groupedBy, mapped } from '../../kernel/collect.js';
+import { mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Streams } from '../../kernel/random.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import type { Instant } from '../../kernel/time.js';
 import type { EventWatch } from '../../kernel/watched.js';
-import type { Classifier } from '../../language/keys/classes.js';
 import { isOwnKey } from '../../language/keys/own.js';
 import { forwards, pullsFrom, readsStoredValues } from '../../model/extensions.js';
 import type { NodeId } from '../../model/message.js';
 import { reachedFrom } from '../../scenario/called-groups.js';
+import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
+import { asSimulated, earlierRun } from '../../scenario/timing.js';
 import { Control } from '../../sim/deployments/control-plane.js';
+import { isInstant } from '../../sim/faults/index.js';
 import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
-import { recordPods } from '../../sim/pods/attach-memory.js';
 import { sampleConnections } from '../../sim/sessions/sampler.js';
 import { sessionsOf } from '../../sim/sessions/sessions.js';
-import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { addClients } from '../../sim/workload/clients.js';
 import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
-import { createRecorder, StreamingRecorder, type Watch } from '../../sim/workload/recorder.js';
+import { createRecorder, DigestRecorder } from '../../sim/workload/recorder.js';
 import { ScriptedClients } from '../../sim/workload/script.js';
 import { keyspacesOf } from '../../sim/workload/transactions.js';
 import type { WorldCore } from '../../sim/world/core.js';
 import { FamilyObservers, type Wanted } from '../../sim/world/family-observers.js';
 import type { Observer } from '../../sim/world/observer.js';
 import type { WorldView } from '../../sim/world/options.js';
-import type { WatchFor } from '../../sim/world/resource/watch.js';
 import { StoredValues } from '../../sim/world/stored-values.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
 import { trafficObserver } from '../../sim/world/wire/traffic.js';
 import type { World } from '../../sim/world/world.js';
 import { disturbedBounds } from './disturbed-bounds.js';
-import { faultEvents } from './grid.js';
+import { bordersOf, faultEvents, gridOf } from './grid.js';
 import type { Nodes } from './node-names.js';
+import { outageOf } from './outage.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
 import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
-import { missCounters } from './simulate/hopeless.js';
+import { stopIfHopeless } from './simulate/hopeless.js';
 import { momentsOf } from './simulate/moments.js';
 import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { preparationOf } from './simulate/preparation.js';
-import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
+import { awaitResponses, createRunDriver, type RunDriver } from './simulate/run-to-end.js';
 import { sampleMeasures } from './simulate/sampled-measures.js';
 import { recordScheduledRuns } from './simulate/scheduled-runs.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
-import { createSliceRecorder } from './simulate/slices.js';
 import { lineageOf, unpushedIn } from './simulate/stages.js';
+import { BoundedSubjects } from './simulate/subjects.js';
 import { withUnseenWriters } from './simulate/unseen-writers.js';
 
 export type { Models };
@@ -83,7 +79,7 @@ export interface SimulateOptions {
   readonly histories?: 'all' | 'needed';
   /** If false, a group without a whole history keeps no operations for a report either. */
   readonly isShown?: boolean;
-  /** Records the whole run as one window. This is faster, for a caller that reads no time series. */
+  /** Records the whole run as one window, and derives no metrics. This is faster, for a caller that reads none. */
   readonly hasOneWindow?: boolean;
   /** Also measures the bounds during faults and bursts; see `disturbed-bounds.ts`. */
   readonly watchesDisturbances?: boolean;
@@ -93,8 +89,6 @@ export interface SimulateOptions {
   readonly trace?: { readonly from: Instant; readonly to: Instant; readonly max?: number };
   /** Receives the steps of the nodes. A run with a journal has no trace. */
   readonly journal?: Journal;
-  /** Receives each operation as it happens. If a watcher is given, the run keeps no history. */
-  readonly watcher?: Watcher;
   /** A callback before each event. It slows the run down. */
   readonly onEvent?: EventWatch;
   /** Called for every message that a node sends over the network. */
@@ -107,14 +101,6 @@ export interface SimulateOptions {
   readonly preparation?: Preparation;
 }
 
-/** Receives operations as they happen. Instants in ns. */
-export interface Watcher {
-  /** Called with the intended start time of each operation. Returning true ends the run. */
-  began(intendedAt: Instant): boolean;
-  /** Called when an operation of that client group succeeds, or a customer of that station has been served. */
-  ended(of: string, latency: Duration, endedAt: Instant): void;
-}
-
 export interface Simulated {
   readonly record: RunRecord;
   readonly trace: Trace | undefined;
@@ -122,88 +108,280 @@ export interface Simulated {
 }
 
 /** Simulates the scenario once. `models` must contain every model that it names. */
-export function simulate(scenario: Scenario, models: Models, options: SimulateOptions): Simulated {
-  const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
-  const stations = createStationRecorders(scenario.duration);
-  const sliced = createSliceRecorder(
-    scenario,
-    options.watchesDisturbances ? disturbedBounds(scenario) : [],
-    scenario.stopsIfHopeless ? missCounters(scenario, (why) => world.giveUp(why)) : [],
-  );
-  const recorded = sliced?.stations(stations.watch) ?? stations.watch;
-  const watch = scenario.clients.length === 0 ? watched(recorded, options.watcher, () => world) : recorded;
+export const simulate = (scenario: Scenario, models: Models, options: SimulateOptions): Simulated =>
+  new Run(scenario, models, options).read(scenario, options);
+
+declare function structuredClone<T>(data: T): T;
+
+/** A run that can be read, and then continued or asked about another period. */
+export class Run {
+  readonly world: World;
+  readonly driver: RunDriver;
+  private readonly trace: Trace | undefined;
+  private readonly parts: ReturnType<typeof assemble>;
+  private readonly preparation: Preparation | undefined;
+  /** The scenario that is being simulated or read. */
+  private current: Scenario;
+  /** The state at the latest duration, before the run went on to wait for responses. */
+  private reached: ReturnType<typeof stateAt> | undefined = undefined;
+  /** The record for a report, which shares the results of observers with the run until that goes on. */
+  private shown: RunRecord | undefined = undefined;
+
+  constructor(
+    stated: Scenario,
+    private readonly models: Models,
+    private readonly options: SimulateOptions,
+  ) {
+    const scenario = asSimulated(stated, options.seed);
+    const needs = needsOf(scenario);
+    const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
+    const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
+    [this.current, this.trace, this.preparation] = [scenario, trace, preparation];
+    this.world = buildWorld(scenario, models, options, {
+      trace,
+      borders: this.bordersOf(stated),
+      needs,
+      preparation,
+    });
+    this.parts = assemble(this.world, () => this.current, models, options);
+    this.parts.subjects.plan(windowedIn(stated, options), stated);
+    this.driver = createRunDriver(() => this.current, this.world, needs);
+  }
+
+  /** Programs and real servers have state outside the run, which the next run resets. */
+  get canGoOn(): boolean {
+    return (
+      this.world.stopped === undefined &&
+      this.world.programs === undefined &&
+      this.current.timing !== undefined
+    );
+  }
+
+  /** Whether this run can give the record of a scenario that differs from its own only in its times. */
+  canReach(stated: Scenario, options: SimulateOptions): boolean {
+    const { kernel, recorder } = this.world;
+    const { duration, faults, maxEvents, stopsIfHopeless } = asSimulated(stated, options.seed);
+    const past = (borders: readonly Instant[]) => borders.filter((at) => at <= kernel.now).join();
+    return (
+      (duration === this.reached?.duration || duration > kernel.now) &&
+      kernel.events < maxEvents &&
+      (!stopsIfHopeless || kernel.now === earlierRun(stated, options.seed)?.endedAt) &&
+      past(recorder.borders) === past(this.bordersOf(stated)) &&
+      this.parts.faults.canExtend(faults) &&
+      this.parts.subjects.canPlan(windowedIn(stated, options), stated)
+    );
+  }
+
+  /** Runs to the duration of the scenario, and then until the work of that time has ended. */
+  advance(stated: Scenario, options = this.options): void {
+    const { world, driver, parts, shown } = this;
+    const scenario = asSimulated(stated, options.seed);
+    if (scenario.duration === this.reached?.duration) return;
+    if (shown)
+      Object.assign(
+        shown,
+        structuredClone({ observed: shown.observed, contents: shown.contents, orders: shown.orders }),
+      );
+    if (world.kernel.events > 0 || this.reached) {
+      world.recorder.replan(this.bordersOf(stated));
+      parts.subjects.plan(windowedIn(stated, options), stated);
+      parts.faults.extend(scenario.faults);
+    }
+    [this.current, this.shown] = [scenario, undefined];
+    let countsAfter = earlierRun(stated, options.seed)?.endedAt ?? -1;
+    if (stated.stopsIfHopeless) stopIfHopeless(world, stated, () => world.kernel.now > countsAfter);
+    driver.runTo(scenario.duration);
+    this.reached = stateAt(scenario.duration, world, options.seed);
+    awaitResponses(scenario, {
+      driver,
+      clients: parts.clients,
+      stations: world.stations,
+      sessions: parts.sessions,
+    });
+    for (const each of parts.deletes) awaitErasure(each, scenario, driver);
+    countsAfter = Infinity;
+  }
+
+  /** Returns the record of the scenario's measured period. The scenario is the run's own, or one that it {@link canReach}. */
+  read(stated: Scenario, options: SimulateOptions): Simulated {
+    const { world, trace } = this;
+    this.advance(stated, options);
+    world.meters.catchUp();
+    if (options.hasOneWindow)
+      return { record: this.recordOf(stated, oneWindowOf(stated), []), trace, nodes: world.nodes };
+    const grid = gridOf(stated, undefined, options.seed);
+    const outage = world.stopped === undefined ? outageOf(stated) : undefined;
+    const whole = world.recorder.provisionally(() =>
+      this.recordOf(stated, grid, windowedIn(stated, options)),
+    );
+    const duringOutage =
+      outage &&
+      world.recorder.provisionally(() =>
+        this.recordOf(outage, narrowed(grid, widened(grid, measuredPeriod(outage))), []),
+      );
+    const record = duringOutage ? { ...whole, duringOutage } : whole;
+    if (options.isShown !== false) this.shown = record;
+    return { record, trace, nodes: world.nodes };
+  }
+
+  private bordersOf(stated: Scenario): readonly Instant[] {
+    return this.options.hasOneWindow ? oneWindowOf(stated).borders : bordersOf(stated, this.options.seed);
+  }
+
+  private recordOf(scenario: Scenario, grid: Grid, windowed: readonly Windowed[]): RunRecord {
+    const { world, parts, models, preparation } = this;
+    const { kernel, recorder } = world;
+    const reached = this.reached!;
+    const period = measuredPeriod(grid);
+    this.current = scenario;
+    const faults = parts.faults.records(kernel.now, scenario.faults);
+    const sampled = this.driver.finish();
+    let reported!: ReturnType<typeof reportUnfinished>;
+    const query = { isPast: period.to < reached.duration, lastingFaultAt: lastingFaultAt(scenario) };
+    const measures = world.measures.read(grid, query, () => {
+      reported = reportUnfinished(world, parts, scenario, faults);
+    });
+    const deployments = parts.control.records(grid);
+    const timeSeries = recorder.read(grid, faultEvents(faults));
+    const pods = reached.pods.map((read) => read(timeSeries));
+    const pauses = pods.flatMap((each) => each.pauses ?? []);
+    const misfits = [
+      ...parts.control.misfits(reached.duration),
+      ...reached.moving,
+      ...(parts.sessions?.pushes.unaddressed() ?? []),
+    ];
+    const resources = this.options.hasOneWindow
+      ? { stations: [], meters: [] }
+      : {
+          stations: withModelFacts(timeSeries, deployments, scenario, models),
+          meters: [
+            ...metersIn(timeSeries, period, deployments),
+            ...pods.flatMap((each) => each.resource ?? []),
+          ],
+        };
+    const record: RunRecord = {
+      seed: this.options.seed,
+      digest: kernel.digest.hex(),
+      events: kernel.events,
+      endedAt: kernel.now,
+      ...(world.programs && troubleOf(world.programs)),
+      clients: mapped(parts.clients, (group) => {
+        const history = withUnseenWriters(group.record(), scenario, models, world.kinds);
+        const outages = recorder.operations(history.name).outagesIn(period);
+        return outages ? { ...history, outages } : history;
+      }),
+      faults,
+      timeSeries,
+      measures,
+      counters: countersIn(timeSeries, period),
+      violations: [
+        ...world.violations,
+        ...audited(world, timeSeries),
+        ...auditConservation(world, parts.clients),
+      ],
+      ...recordedBy(world),
+      ...sampled,
+      ...reported,
+      ...resources,
+      ...(parts.deletes.length > 0 && {
+        erasures: parts.deletes.map(({ watch }) => watch.record(period.to)),
+      }),
+      ...(pods.length > 0 && { pods: pods.map(({ use }) => use) }),
+      ...(pauses.length > 0 && { pauses }),
+      ...(deployments.length > 0 && { deployments }),
+      ...(misfits.length > 0 && { misfits }),
+      ...(preparation && { prepared: preparation.facts }),
+      ...parts.subjects.read(windowed, scenario, resources),
+    };
+    return parts.billing?.billed(record) ?? record;
+  }
+}
+
+const oneWindowOf = cached((scenario: Scenario) => createGrid(scenario, [], Number(scenario.duration)));
+
+const windowedIn = (
+  scenario: Scenario,
+  { watchesDisturbances, hasOneWindow }: SimulateOptions,
+): Windowed[] =>
+  hasOneWindow
+    ? []
+    : [
+        ...scenario.expect,
+        ...scenario.observe,
+        ...(watchesDisturbances ? disturbedBounds(scenario) : []),
+      ].filter((each) => each?.kind === 'in every');
+
+/** The start of the last fault that outlasts the run. */
+const lastingFaultAt = ({ faults, duration }: Scenario): Instant =>
+  faults
+    .filter(
+      (each) =>
+        each.at < duration && each.at + (each.duration ?? Infinity) >= duration && !isInstant(each.action),
+    )
+    .reduce((last, { at }) => Math.max(last, at), 0);
+
+/** Adds the clients, the faults and the observers to a world. `current` returns the scenario whose times apply now. */
+function assemble(world: World, current: () => Scenario, models: Models, options: SimulateOptions) {
+  const scenario = current();
   const needs = needsOf(scenario);
-  const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
-  const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
-  const control = deploy(world, scenario, models);
-  const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
-  const recording = { needs, sliced, faultySince, deletes: watchDeletes(world, scenario) };
-  const { clients, live, byClass } = addClientGroups(world, scenario, options, recording);
-  const endSampling = sampleMeasures(world, scenario, needs);
-  sliced?.measures(world.measures);
+  const control = new Control(world);
+  world.control = control;
+  control.deploy(deployedIn(scenario, models, world));
+  const faultySince =
+    scenario.faults.length === 0 || options.hasOneWindow
+      ? undefined
+      : (from: Instant) => faults.activeSince(from);
+  const deletes = watchDeletes(world, scenario);
+  const clients = addClientGroups(world, scenario, options, { needs, faultySince, deletes });
+  const sample = sampleMeasures(world, scenario, needs);
+  const subjects = new BoundedSubjects(world, scenario);
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   options.steer?.(world);
-  warmUpUntil(world, scenario.warmUp);
-  const billing = observe(world, scenario, needs);
-  const scheduledRuns = recordScheduledRuns(scenario, world);
-  const { kernel } = world;
-  const driver = createRunDriver(scenario, world, needs);
-  driver.runTo(scenario.duration);
-  endSampling?.();
-  const { audits, counters, pods, resources, pauses, sessions, moving } = endMeasuring(world, options.seed);
-  awaitResponses(scenario, { driver, clients, stations, sessions });
-  const sampled = { ...awaitErasure(recording.deletes, scenario, driver), ...driver.finish() };
-  const schedules = endWork(world, scheduledRuns);
-  const deployments = control.records();
+  const billing = observe(world, current, needs);
+  const schedulesIn = recordScheduledRuns(scenario, world);
+  const sessions = world.work.sessions && sessionsOf(world);
+  return { control, deletes, clients, sample, subjects, faults, billing, schedulesIn, sessions };
+}
 
-  const histories = mapped(clients, (group) => group.record());
-  const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
-  const meters = [...world.meters.results(), ...resources];
-  const timeSeries = world.recorder.finish(faultEvents(faults.records(kernel.now)));
-  const metrics = stationMetricsOf(stations.metrics(timeSeries), audits, deployments);
-  const misfits = [...control.misfits(), ...moving, ...(sessions?.pushes.unaddressed() ?? [])];
-  const record: RunRecord = {
-    seed: options.seed,
-    digest: kernel.digest.hex(),
-    events: kernel.events,
-    endedAt: kernel.now,
-    ...(world.programs && troubleOf(world.programs)),
-    clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
-    unrecorded: live.clients,
-    ...(byClass && { unrecordedByClass: byClass.clients }),
-    faults: faults.records(kernel.now),
-    counters,
-    ...recordedBy(world),
-    violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
-    ...sampled,
-    observed,
-    stations: metrics.length === 0 ? [] : withModelFacts(metrics, scenario, models),
-    meters,
-    timeSeries,
-    ...(pods.length > 0 && { pods }),
-    ...(pauses.length > 0 && { pauses }),
-    audits,
-    ...(deployments.length > 0 && { deployments }),
-    ...(schedules && { schedules }),
-    ...unpushedIn(scenario, world),
-    ...(misfits.length > 0 && { misfits }),
-    ...(preparation && { prepared: preparation.facts }),
-    ...sliced?.finish(histories, faults.records(kernel.now), kernel.now, world.isAtGuard),
-  };
-  return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
+const stateAt = (duration: Instant, world: World, seed: string) => ({
+  duration,
+  pods: world.podRecorders.map((note) => note(seed)),
+  moving: world.work.sessions ? sessionsOf(world).moving() : [],
+});
+
+/** Lets all parts of a run report the work that is in progress. None of them changes its own state. */
+function reportUnfinished(
+  world: World,
+  parts: ReturnType<typeof assemble>,
+  scenario: Scenario,
+  faults: readonly FaultRecord[],
+) {
+  const { callers, groups, kernel, lineage, recorder, work } = world;
+  const resumeLineage = lineage?.end();
+  const schedules = parts.schedulesIn?.(measuredPeriod(scenario));
+  parts.sample?.();
+  work.sessions?.finish(scenario.duration);
+  for (const each of [work, callers.calls.ledger, world.stations]) each.recordUnfinished();
+  for (const each of recorder.clients.values()) each.recordUnfinished(world.isAtGuard);
+  for (const { memory } of world.nodes) memory?.writeUntilNow();
+  for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);
+  lineage?.countUnfinished();
+  const observed = world.observers?.finish(faults) ?? NOTHING_OBSERVED;
+  const reported = { observed, ...(schedules && { schedules }), ...unpushedIn(scenario, world) };
+  resumeLineage?.();
+  return reported;
 }
 
 /** What the models and the call engine have reported during the run. */
 const recordedBy = (world: World) => ({
   stopped: world.stopped,
   ...(world.isAtGuard && { isAtGuard: true as const }),
-  series: world.series,
-  measures: world.measures.records(),
+  series: world.series.slice(),
   rules: rulesOf(world),
   conditions: world.conditions.records(),
   orders: [...world.orders.values()],
-  failedCalls: world.callers.failedCalls,
+  failedCalls: world.callers.failedCalls.map((each) => ({ ...each })),
 });
 
 /** What limits the conclusions from a run with programs. */
@@ -219,29 +397,13 @@ function troubleOf(
   };
 }
 
-/** Records the state at the end of the duration, before the run goes on to wait for responses. */
-function endMeasuring(world: World, seed: string) {
-  const audits = world.stations.audits();
-  const counters = countersOf(world);
-  const ofPods = recordPods(world, seed);
-  world.stations.endMeasuring();
-  const sessions = world.work.sessions && sessionsOf(world);
-  return { audits, counters, ...ofPods, sessions, moving: sessions?.moving() ?? [] };
-}
-
-function deploy(world: World, scenario: Scenario, models: Models): Control {
-  const control = new Control(world);
-  world.control = control;
-  control.deploy(deployedIn(scenario, models, world));
-  return control;
-}
-
 /** Attaches the observers that the expectations, the sessions, the sizes and the prices need. Returns the billing, if there are prices. */
-function observe(world: World, scenario: Scenario, needs: Needs) {
+function observe(world: World, current: () => Scenario, needs: Needs) {
+  const scenario = current();
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
   sampleConnections(world);
-  const billing = billingOf(scenario, world);
+  const billing = billingOf(current, world);
   const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
   const own = [billing?.observer, traffic].flatMap((observer) =>
     observer ? { observer, expectations: [] } : [],
@@ -251,94 +413,63 @@ function observe(world: World, scenario: Scenario, needs: Needs) {
     own.length === 0
       ? wanted
       : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
-  world.observers = recordings && observersOf(world, recordings);
+  world.observers = recordings && observersOf(world, recordings, current);
   world.lineage = lineageOf(scenario, world, needs);
   return billing;
-}
-
-/** Lets the schedules and monitors report the work that is unfinished at the end of the run. Returns the schedules' records. */
-function endWork(
-  { callers, groups, kernel, lineage, measures, work }: World,
-  endSchedules: ReturnType<typeof recordScheduledRuns>,
-) {
-  const schedules = endSchedules?.();
-  work.sessions?.finish();
-  work.finish();
-  callers.calls.ledger.recordUnfinished();
-  measures.isOver = true;
-  lineage?.end();
-  for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);
-  lineage?.countUnfinished();
-  return schedules;
 }
 
 /** What the run provides for recording the operations of clients. */
 interface Recording {
   readonly needs: ReturnType<typeof needsOf>;
-  readonly sliced: ReturnType<typeof createSliceRecorder>;
   readonly faultySince: FaultPlan['activeSince'] | undefined;
   readonly deletes: readonly WatchedDeletes[];
 }
 
-/** Adds the client groups. Operations that no history keeps are counted in `live`, and by class of key in `byClass`. */
 function addClientGroups(
   world: World,
   scenario: Scenario,
   options: SimulateOptions,
-  { needs, sliced, faultySince, deletes }: Recording,
+  { needs, faultySince, deletes }: Recording,
 ) {
   const positions = { next: 0 };
   let sessions = 0;
   const keyspaces = keyspacesOf(scenario.clients);
-  const live = emptyMetrics(scenario);
-  const byClass = scenario.keyClasses && emptyMetrics(scenario);
-  const clients = mapped(scenario.clients, (group) => {
+  const byClass = scenario.faults.length > 0 ? 'by name and class' : 'by name';
+  return mapped(scenario.clients, (group) => {
     const { name } = group;
     const { digest } = world.kernel;
-    const { watcher } = options;
-    const streaming = () => {
-      const into = (metrics: Metrics) => new LiveMetrics(metrics, name, faultySince, group.until);
-      const counted = byClass ? alsoByClass(into(live), into(byClass), world.keyClasses.of) : into(live);
-      const all = sliced?.clients(name, counted, faultySince) ?? counted;
-      return new StreamingRecorder(
-        name,
-        positions,
-        digest,
-        watchedClients(all, name, watcher, world),
-        () => world.isAtGuard,
-      );
-    };
-    const recorder =
-      !group.history || watcher !== undefined
-        ? streaming()
-        : options.histories === 'needed' && !needsHistory(scenario, group)
-          ? new ExcerptRecorder(
-              name,
-              positions,
-              excerptOf(scenario, options.isShown ?? true),
-              streaming(),
-              world.kinds,
-            )
-          : createRecorder(name, positions, digest, world.kinds);
+    const isExcerpt = group.history && options.histories === 'needed' && !needsHistory(scenario, group);
+    world.recorder.operations(name, { faultySince, outages: isExcerpt ? byClass : undefined });
+    const plain = new DigestRecorder(name, positions, digest);
+    const recorder = isExcerpt
+      ? new ExcerptRecorder(name, positions, excerptOf(scenario, options.isShown ?? true), plain, world.kinds)
+      : group.history
+        ? createRecorder(name, positions, digest, world.kinds)
+        : plain;
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
-    const active = group.until >= scenario.duration ? endless(group) : group;
     return addClients(
       world,
-      active,
+      group,
       withDeletes(recorder, name, deletes),
       () => sessions++,
       keyspaces.get(group.target),
       needs.measures.get(name),
     );
   });
-  return { clients, live, byClass };
 }
 
 const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
 
-function observersOf(world: World, wanted: Wanted): FamilyObservers {
+function observersOf(world: World, wanted: Wanted, current: () => Scenario): FamilyObservers {
   const { kernel, nodes, groups, kinds, callers, measures } = world;
-  const timing = measures.timing!;
+  const timing = {
+    get warmUp() {
+      return current().warmUp;
+    },
+    get duration() {
+      return current().duration;
+    },
+  };
   const measure = measures.note.bind(measures);
   const now = () => kernel.now;
   const operationSeedOf = (sender: NodeId, id: number) =>
@@ -350,157 +481,40 @@ function observersOf(world: World, wanted: Wanted): FamilyObservers {
   );
 }
 
-/**
- * Removes a client group's end time. It then keeps the load constant until the last measured operation has finished.
- */
-const endless = cached((group: ClientGroup): ClientGroup => ({ ...group, until: Infinity }));
-
 /** The seeds of `runs` runs, by {@link seedAt}. */
 export const seedsOf = (seed: string, runs: number): readonly string[] =>
   Array.from({ length: runs }, (_, i) => seedAt(seed, i));
 
-/** Records for each station which moments (mean, variance, …) of its times are finite, and whether its nodes own partitions. */
+/** The stations, each with its size, which moments (mean, variance, …) of its times are finite, and whether its nodes own partitions. */
 function withModelFacts(
-  stations: readonly StationMetrics[],
+  record: TimeSeries,
+  deployments: readonly DeploymentRecord[],
   scenario: Scenario,
   models: Models,
 ): readonly StationMetrics[] {
+  const resources = record.resources.filter(({ station }) => station);
+  if (resources.length === 0) return [];
   const known = momentsOf(scenario, models);
   const pulls = ({ group }: StationMetrics) =>
     scenario.nodes.some(({ name, model }) => name === group && pullsFrom.of(models.get(model)) !== undefined);
-  return stations.map((station) => ({
-    ...station,
+  return stationsIn(record, measuredPeriod(record.grid)).map((station, i) => ({
+    ...withChangingSize(station, resources[i]!.members.length, deployments),
     moments: known.get(station.group) ?? station.moments,
     ...(pulls(station) && { isPartitioned: true }),
   }));
 }
 
-const stationMetricsOf = (
-  stations: readonly StationMetrics[],
-  audits: readonly StationAudit[],
-  deployments: ReturnType<Control['records']>,
-) => withBusiest(stations, audits).map((each) => withChangingSize(each, audits, deployments));
-
-/** Adds to each station the load of its busiest node, and the highest number of arrivals at one node. */
-function withBusiest(
-  stations: readonly StationMetrics[],
-  audits: readonly StationAudit[],
-): readonly StationMetrics[] {
-  const byStation = groupedBy(audits, ({ node, resource }) =>
-    stationKey(node.slice(0, node.lastIndexOf('/')), resource),
+/** Reports inconsistent records of stations as violations. They indicate a bug in Foretell. */
+const audited = ({ stations, kernel }: World, record: TimeSeries): readonly ViolationRecord[] =>
+  record.resources.flatMap((each) =>
+    (each.station && !stations.isInconsistent ? auditProblems(record, each) : []).map((explanation) => ({
+      group: each.group,
+      rule: 'station-audit',
+      at: kernel.now,
+      node: each.members[0]!.node,
+      explanation,
+    })),
   );
-  return stations.map((station): StationMetrics => {
-    const nodes = byStation.get(stationKey(station.group, station.resource));
-    if (nodes === undefined) return station;
-    const busiest = greatest(nodes, ({ present }) => present)!;
-    return {
-      ...station,
-      busiest: busiest.present * station.time,
-      busiestBusy: busiest.busy * station.time,
-      busiestNodes: new Map([[busiest.node, 1]]),
-      idleNodes: nodes.filter(({ arrivals, busy }) => arrivals + busy === 0).length,
-      hottest: nodes.reduce((most, { arrivals }) => Math.max(most, arrivals), 0),
-    };
-  });
-}
-
-/** Reports inconsistent station counters as violations. They indicate a bug in Foretell. */
-function audited(world: World, audits: readonly StationAudit[]): readonly ViolationRecord[] {
-  return audits.flatMap((audit) =>
-    auditProblems(audit).map((explanation): ViolationRecord => {
-      const group = world.nodes.find(({ name }) => name === audit.node)!.group.name;
-      return { group, rule: 'station-audit', at: audit.to, node: audit.node, explanation };
-    }),
-  );
-}
-
-/** Schedules the start of measurement, for stations and counters, at the end of the warm-up. */
-function warmUpUntil(world: World, warmUp: Instant): void {
-  const { kernel } = world;
-  if (warmUp === 0) {
-    world.stations.beginMeasuring();
-    return;
-  }
-  const over = kernel.handler(() => {
-    world.stations.beginMeasuring();
-    for (const { counters } of world.nodes) counters.clear();
-  });
-  kernel.describe(over, { describe: () => 'the warm-up is over' });
-  kernel.schedule(warmUp, over, 0, 0, undefined);
-}
-
-/** If the scenario has no clients, reports the customers of all stations to the watcher. */
-function watched(watchFor: WatchFor, watcher: Watcher | undefined, world: () => World): WatchFor {
-  if (watcher === undefined) return watchFor;
-  return (clock, group, members, resource) => {
-    const watch = watchFor(clock, group, members, resource);
-    const name = `${group}.${resource}`;
-    return {
-      get window() {
-        return watch.window;
-      },
-      join: (...node) => watch.join(...node),
-      begin: () => watch.begin(),
-      end: () => watch.end(),
-      shift: (waiting, busy, present) => watch.shift(waiting, busy, present),
-      foundFull: () => watch.foundFull(),
-      refused: (why) => watch.refused(why),
-      arrived() {
-        watch.arrived();
-        if (watcher.began(clock.now)) world().giveUp(ENOUGH);
-      },
-      left(visit, why) {
-        watch.left(visit, why);
-        if (why === undefined) watcher.ended(name, clock.now - visit.arrivedAt, clock.now);
-      },
-    };
-  };
-}
-
-const ENOUGH = 'the watcher ended the run';
-
-/** Reports the operations of a client group to the watcher too. */
-function watchedClients(live: Watch, name: string, watcher: Watcher | undefined, world: World): Watch {
-  if (watcher === undefined) return live;
-  return {
-    began(intendedAt) {
-      if (watcher.began(intendedAt)) world.giveUp(ENOUGH);
-    },
-    ok(f, from, now, key) {
-      live.ok(f, from, now, key);
-      watcher.ended(name, now - from, now);
-    },
-    other: (operation, now) => live.other(operation, now),
-    flush: () => live.flush(),
-  };
-}
-
-/** Reports each operation to `watch`, and also to `byClass`, which receives the class as the name of the operation. */
-function alsoByClass(watch: Watch, byClass: LiveMetrics, classOf: Classifier): Watch {
-  return {
-    ok(f, from, now, key) {
-      watch.ok(f, from, now, key);
-      const name = classOf(key);
-      if (name !== undefined) byClass.ok(name, from, now);
-    },
-    other(operation, now) {
-      watch.other(operation, now);
-      const name = classOf(operation.key);
-      if (name !== undefined) byClass.other({ ...operation, f: name }, now);
-    },
-    flush() {
-      watch.flush();
-      byClass.flush();
-    },
-  };
-}
-
-function countersOf({ nodes }: World): RunRecord['counters'] {
-  const all = [];
-  for (const node of nodes)
-    for (const [name, value] of node.counters) all.push({ node: node.name, name, value });
-  return all;
-}
 
 function rulesOf({ groups }: World): RunRecord['rules'] {
   const all = [];

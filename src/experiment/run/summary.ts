@@ -7,15 +7,15 @@
 
 import type { Evaluation, LinearizabilityCheck } from '../../analysis/check/evaluation.js';
 import type { Disturbance } from '../../analysis/check/recovery.js';
-import { createMetrics } from '../../analysis/metrics/count.js';
-import { atBest, type Metrics, type Observed } from '../../analysis/metrics/metrics.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { operationsIn } from '../../analysis/metrics/of-record.js';
 import { longestOutage, outagesOf } from '../../analysis/metrics/outages.js';
 import { ALL_MOMENTS, stationKey } from '../../analysis/metrics/station.js';
+import { measuredPeriod } from '../../analysis/record/grid.js';
 import { type Stock, stocksOf, stocksUntil } from '../../analysis/record/stocks.js';
 import type { Outages, RunRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { classifier } from '../../language/keys/classes.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -149,14 +149,13 @@ export function summarise(
 }
 
 export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
-  const metrics = countOperations(scenario, record, record.unrecorded, (operation) => operation);
-  if (scenario.keyClasses !== undefined) {
-    const classOf = classifier(scenario.keyClasses);
-    metrics.byClass = countOperations(scenario, record, record.unrecordedByClass, (operation) => {
-      const name = classOf(operation.key);
-      return name === undefined ? undefined : { ...operation, name };
-    });
-  }
+  const query = [
+    record.timeSeries,
+    measuredPeriod(scenario),
+    { faults: record.faults, clients: scenario.clients },
+  ] as const;
+  const metrics = operationsIn(...query);
+  if (scenario.keyClasses !== undefined) metrics.byClass = operationsIn(...query, 'keyClass');
   for (const station of record.stations)
     metrics.stations.set(stationKey(station.group, station.resource), station);
   for (const meter of record.meters) metrics.meters.set(stationKey(meter.group, meter.name), meter);
@@ -164,25 +163,6 @@ export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
     const { sojourn } = record.stations.find(({ group }) => group === target)?.moments ?? ALL_MOMENTS;
     if (sojourn < Infinity) metrics.moments.set(name, sojourn);
   }
-  return metrics;
-}
-
-/**
- * Combines the operations in the histories (as `counted` returns them) with the metrics of groups without a history.
- */
-function countOperations(
-  { duration, warmUp, clients }: Scenario,
-  { endedAt, isAtGuard, faults, clients: histories }: RunRecord,
-  unrecorded: Metrics['clients'] | undefined,
-  counted: (operation: Observed) => Observed | undefined,
-): Metrics {
-  const { metrics, record } = createMetrics({ duration, warmUp, endedAt, faults, clients });
-  for (const { name, outages, operations } of histories)
-    for (const operation of outages === undefined ? operations : []) {
-      const own = counted(isAtGuard ? atBest(operation, endedAt) : operation);
-      if (own !== undefined) record(name, own);
-    }
-  for (const [client, operations] of unrecorded ?? []) metrics.clients.set(client, operations);
   return metrics;
 }
 

@@ -6,12 +6,17 @@
  * on the scenario and its seeds.
  */
 
+import { stationKey } from '../../analysis/metrics/station.js';
 import { type BatchSeries, createBatchSeries, recordObservation } from '../../analysis/stats/batch-series.js';
 import { commonTruncation } from '../../analysis/stats/warm-up.js';
+import { greatest, put } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Scenario, WarmUpFound } from '../../scenario/scenario.js';
-import { type Models, seedsOf, simulate } from './simulate.js';
+import { earlierOf, withEarlier } from './earlier.js';
+import type { RunOptions } from './job.js';
+import { withRun } from './open-runs.js';
+import { type Models, seedsOf } from './simulate.js';
 
 /** Number of pilot runs: enough for a smooth average. */
 export const PILOTS = 5;
@@ -29,39 +34,66 @@ export interface Pilot {
    */
   readonly reachedAt: Instant | undefined;
   readonly events: number;
+  readonly seed: string;
+  readonly endedAt: Instant;
 }
 
 /** Whether the scenario needs pilot runs. */
 export const needsPilots = ({ warmUpBy }: Scenario): boolean =>
   warmUpBy.kind !== 'time' && warmUpBy.found === 'not yet';
 
-export function pilot(scenario: Scenario, models: Models, seed: string): Pilot {
-  const { warmUpBy } = scenario;
-  const enough = warmUpBy.kind === 'operations' ? warmUpBy.count : Infinity;
+/** The run stays open, so that it can then be measured. Without clients, the customers of all stations count. */
+export function pilot(
+  scenario: Scenario,
+  models: Models,
+  seed: string,
+  options: RunOptions = { histories: 'needed' },
+): Pilot {
+  const { warmUpBy, clients } = scenario;
   const series = new Map<string, BatchSeries>();
-  let seen = 0;
-  let reachedAt: Instant | undefined;
-  const { record } = simulate(scenario, models, {
-    seed,
-    watcher: {
-      began(intendedAt) {
-        if (++seen < enough) return false;
-        reachedAt ??= intendedAt;
-        return true;
-      },
-      ended(of, latency, endedAt) {
-        const own = series.get(of) ?? createBatchSeries();
-        series.set(of, own);
-        recordObservation(own, latency, endedAt);
-      },
+  return withRun(
+    scenario,
+    models,
+    { ...options, seed, isShown: false, watchesDisturbances: true, isNew: true },
+    (run) => {
+      const { kernel, recorder } = run.world;
+      const watched = new Set<string>();
+      let seen = 0;
+      let reachedAt: Instant | undefined;
+      const ended = (name: string, since: Instant) =>
+        recorder.onArrival &&
+        recordObservation(
+          series.get(name) ?? put(series, name, createBatchSeries()),
+          kernel.now - since,
+          kernel.now,
+        );
+      for (const [name, { listeners }] of recorder.clients)
+        listeners.push(({ dueAt }, { outcome }) => outcome === 'ok' && ended(name, dueAt));
+      recorder.onArrival = (at) => {
+        if (at !== 'client' && clients.length > 0) return;
+        if (warmUpBy.kind === 'operations' && ++seen === warmUpBy.count) {
+          reachedAt = kernel.now;
+          run.driver.stop();
+        }
+        if (at === 'client') return;
+        const name = stationKey(at.group, at.name);
+        if (watched.has(name)) return;
+        watched.add(name);
+        recorder
+          .listenersOf(at)
+          .visits.push(({ arrivedAt }, fate) => fate === 'served' && ended(name, arrivedAt));
+      };
+      if (warmUpBy.kind === 'operations') run.driver.runTo(scenario.duration - 1);
+      else run.advance(scenario);
+      recorder.onArrival = undefined;
+      return { series, reachedAt, seed, events: kernel.events, endedAt: kernel.now };
     },
-  });
-  return { series, reachedAt, events: record.events };
+  );
 }
 
 /**
  * Returns the scenario with the warm-up that the pilot runs determine. `pilots` holds the runs of the first seeds, in
- * order, without lost runs.
+ * order, without lost runs. A warm-up that they have passed ends with a cell of their record.
  */
 export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scenario {
   const { warmUpBy, duration } = scenario;
@@ -70,7 +102,12 @@ export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scen
   const late = cut.at > duration / 2;
   const found: WarmUpFound = cut.found === 'found' && late ? 'late' : cut.found;
   const at = found === 'late' ? Math.floor(duration / 2) : cut.at;
-  return { ...scenario, warmUp: at, warmUpBy: { ...warmUpBy, found } as Scenario['warmUpBy'] };
+  const earlier = earlierOf({ scenario, evaluator: { runs: pilots } });
+  const warmUp = greatest(earlier, ({ endedAt }) => endedAt)?.borders.find((border) => border >= at) ?? at;
+  return withEarlier(
+    { ...scenario, warmUp, warmUpBy: { ...warmUpBy, found } as Scenario['warmUpBy'] },
+    earlier,
+  );
 }
 
 /** Like {@link settleWarmUp}, but first executes the pilot runs in this thread. */
@@ -91,7 +128,7 @@ interface Cut {
 function cutByCount(pilots: readonly Pilot[]): Cut {
   const instants = pilots.flatMap(({ reachedAt }) => reachedAt ?? []);
   if (instants.length === 0 || instants.length < pilots.length) return { at: 0, found: 'too few' };
-  return { at: instants.reduce((latest, at) => Math.max(latest, at), 0), found: 'found' };
+  return { at: instants.reduce((latest, at) => Math.max(latest, at + 1), 0), found: 'found' };
 }
 
 /** Ends the warm-up at the latest MSER truncation point of any client group or station. */

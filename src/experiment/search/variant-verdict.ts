@@ -3,7 +3,7 @@ import type { RunPeriod } from '../../analysis/results/follow-up.js';
 import type { Result } from '../../analysis/results/result.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { withTimes } from '../../scenario/timing.js';
+import { notContinued, withTimes } from '../../scenario/timing.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import type { Point } from '../run/job.js';
 import type { Runner } from '../run/runs.js';
@@ -41,7 +41,7 @@ export async function decideVariant(
   const isKept = varied.includes('duration');
   if (evaluator.runs.length === 0 || (isKept && outcomeOfPeriod(scenario, evaluator).verdict !== 'pass'))
     return undefined;
-  const limited = isKept ? withTimes(scenario, {}, { isContinued: false }) : scenario;
+  const limited = isKept ? notContinued(scenario) : scenario;
   const measured = { scenario: withVariedFaultsPinned(limited, varied), evaluator };
   return runProcedure(decide({ ...stated, hasFixedRuns: true }, measured), stated, runner);
 }

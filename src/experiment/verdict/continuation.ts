@@ -1,7 +1,7 @@
 /**
  * Continues one seed beyond the measured period, and checks its newest period of the same length.
  *
- * A run is deterministic, so a longer run of the same seed is its continuation.
+ * The periods that it passes over are queries of its record.
  */
 
 import { WHOLE_SYSTEM } from '../../analysis/cost.js';
@@ -20,7 +20,7 @@ import { groupOf, isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { dailyIn } from '../../scenario/time-of-day.js';
-import { DURATION_MAX, withTimes } from '../../scenario/timing.js';
+import { DURATION_MAX, notContinued, withTimes } from '../../scenario/timing.js';
 import { selectsKeyClasses } from '../evaluate/steadiness/classes.js';
 import { backlogReasons } from '../evaluate/steadiness/result.js';
 import { roundUp } from '../evaluate/steadiness.js';
@@ -28,6 +28,7 @@ import type { Drift } from '../evaluate/stocks.js';
 import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
 import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
+import { continuing, isQuery, lookingBack } from '../run/earlier.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, GROWTH, pendingIn } from './needs.js';
@@ -40,6 +41,7 @@ import {
   isSuspected,
   type Procedure,
   requirementsOf,
+  suspicionsOf,
   type Trial,
   trialOf,
 } from './trials.js';
@@ -93,14 +95,13 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
       const found = conclusionOf(measured, last, pending, wishes);
       return (found.unsettled.length === 0 && (yield* missedInLongRun(scenario, last, models))) || found;
     }
-    const next = yield* trialOf(laterPeriod(scenario, end), models, seeds);
+    const next = yield* trialOf(continuing(last, laterPeriod(scenario, end)), models, seeds);
     isStopped = !isComplete(next);
     if (isStopped && isMissed(next)) return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
     if (isStopped) continue;
     spent += costOf(next);
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
     const skipped = isMissed(next) ? undefined : yield* worstSkipped(scenario, duration, next, models);
-    if (skipped) spent += costOf(skipped);
     const suspect = skipped && isSuspected(skipped) ? skipped : next;
     if (isScouting && isMissed(suspect))
       return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
@@ -293,7 +294,9 @@ function* worstSkipped(
   const worst = greatest(peaks, ({ factor }) => factor);
   if (worst === undefined || longestCycle(scenario) > 0 || next.scenario.expect.length === 0)
     return undefined;
-  return yield* trialOf(laterPeriod(scenario, Math.round(worst.at + (duration - warmUp) / 2)), models, [
+  // The checks of histories have already seen that time.
+  const period = laterPeriod(scenario, Math.round(worst.at + (duration - warmUp) / 2));
+  return yield* trialOf(lookingBack(next, checking(period, period.expect.filter(isStatistical))), models, [
     next.evaluator.runs[0]!.seed,
   ]);
 }
@@ -316,7 +319,10 @@ function* missedInLongRun(
   const later = laterPeriod(scenario, Math.min(DURATION_MAX, factor * duration));
   const expect = later.expect.filter((each) => isMetric(each) && !boundedBy(each)!.isMaximum);
   if (expect.length === 0) return undefined;
-  const long = checking(withTimes(later, { warmUp: Math.floor(later.duration / 2) }), expect);
+  const long = continuing(
+    last,
+    checking(withTimes(later, { warmUp: Math.floor(later.duration / 2) }), expect),
+  );
   const suspect = yield* trialOf(long, models, [last.evaluator.runs[0]!.seed]);
   const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : suspect;
   return isMissed(missed)
@@ -391,9 +397,20 @@ const BISECTIONS_MAX = 5;
  * it misses one in the measured period. A growing backlog hides the values of bounds, so each period is evaluated without its future.
  */
 function* heldUntil(measured: Trial, last: Trial, failed: Trial, models: Models): Procedure<Instant> {
-  const scenario = withTimes(measured.scenario, {}, { isContinued: false });
+  const scenario = notContinued(measured.scenario);
+  const { reasons } = suspicionsOf(failed);
+  const missed = reasons.flatMap((each) => (each.kind === 'expectation' ? each.expectation.text : []));
   function* holdsAt(end: Instant): Procedure<boolean> {
-    const trial = yield* trialOf(laterPeriod(scenario, end), models, [failed.evaluator.runs[0]!.seed]);
+    const period = laterPeriod(scenario, end);
+    const bounded = checking(
+      period,
+      period.expect.filter((each) => isQuery(each) || missed.includes(each.text)),
+    );
+    const trial = yield* trialOf(
+      missed.length < reasons.length ? period : lookingBack(failed, bounded),
+      models,
+      [failed.evaluator.runs[0]!.seed],
+    );
     return isComplete(trial) && !isSuspected(trial);
   }
   if ((hasBacklog(measured) || isSuspected(measured)) && !(yield* holdsAt(scenario.duration))) return 0;

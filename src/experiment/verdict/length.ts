@@ -30,6 +30,8 @@ import { outcomeOf } from '../evaluate/reasons.js';
 import { roundUp } from '../evaluate/steadiness.js';
 import { BUDGET, CLEAR_FACTOR, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, endOf, hasLastingLoad, isCyclic, longestCycle, regularWork } from '../run/course.js';
+import { continuing } from '../run/earlier.js';
+import { bordersOf } from '../run/grid.js';
 import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
 import { unfinishedPlans } from '../run/plans.js';
@@ -155,19 +157,18 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
       // Near saturation, a precise value needs very long runs. A bound that is missed by far needs none.
       const steady = missesOf(trial).size > CLEAR_FACTOR - 1 ? 0 : spans(RUNS_FOR_SPREAD).steady;
       const wanted = isMeasured ? Math.max(rate && OPERATIONS.min / rate, steady) : 0;
-      return fixed(
-        stated,
-        warmUp,
-        warmUp + inCycles(Math.max(length, roundUp(Math.ceil(Math.min(wanted, reach - warmUp))))),
-      );
+      const end = warmUp + inCycles(Math.max(length, roundUp(Math.ceil(Math.min(wanted, reach - warmUp)))));
+      return isMeasured ? continuing(trial, fixed(stated, warmUp, end)) : fixed(stated, warmUp, end);
     }
     const next = Math.max(GROWTH * duration, due);
     if (isOverloaded(earlier, trial)) return earlier!.scenario;
     if (next > reach || staysMissed(earlier, trial)) return trial.scenario;
     earlier = trial;
-    trial = yield* trialOf(fixed(stated, isOpen ? roundUp(WARM_UP_SHARE * next) : guess, next), models, [
-      stated.seed,
-    ]);
+    trial = yield* trialOf(
+      continuing(trial, fixed(stated, isOpen ? roundUp(WARM_UP_SHARE * next) : guess, next)),
+      models,
+      [stated.seed],
+    );
     if (!isComplete(trial)) return earlier.scenario;
   }
 }
@@ -186,16 +187,13 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
   let trial: Trial | undefined;
   let reach: Instant | undefined;
   for (;;) {
-    const earlier = trial;
-    trial = yield* trialOf(
-      fixed(
-        stated,
-        warmUp,
-        Math.max(end, ...faults.filter(({ repeats }) => !repeats?.index).map(({ at }) => at + cycles)),
-      ),
-      models,
-      [stated.seed],
+    const earlier: Trial | undefined = trial;
+    const longer = fixed(
+      stated,
+      warmUp,
+      Math.max(end, ...faults.filter(({ repeats }) => !repeats?.index).map(({ at }) => at + cycles)),
     );
+    trial = yield* trialOf(earlier ? continuing(earlier, longer) : longer, models, [stated.seed]);
     if (!isComplete(trial) || cycles > 0) return (earlier ?? trial).scenario;
     reach ??= reachOf(trial);
     const { recoveredAt = last } = trial.evaluator.runs[0]!;
@@ -207,12 +205,15 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
         staysFailed(earlier, trial, end - last, models) ||
         (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
-      return withOutage(
-        recoveredAt + window > end && recoveredAt < end
-          ? fixed(stated, warmUp, roundUp(recoveredAt + window))
-          : trial.scenario,
+      return continuing(
         trial,
-        recoveredAt,
+        withOutage(
+          recoveredAt + window > end && recoveredAt < end
+            ? fixed(stated, warmUp, roundUp(recoveredAt + window))
+            : trial.scenario,
+          trial,
+          recoveredAt,
+        ),
       );
     end = next;
   }
@@ -285,7 +286,8 @@ function withOutage(
   );
   const ends = evaluator.runs[0]!.faults.map(({ from, to }) => (to < piloted.duration ? to : from));
   const { restoredAt = Infinity } = evaluator.runs[0]!;
-  const to = Math.min(duration, Math.max(Math.min(recoveredAt, restoredAt), ...ends));
+  const end = Math.max(Math.min(recoveredAt, restoredAt), ...ends);
+  const to = Math.min(duration, bordersOf(piloted, scenario.seed).find((at) => at >= end) ?? duration);
   const limited = { ...scenario, timing: { ...timing!, outage: { from, to: to > from ? to : duration } } };
   return from < duration && outageOf(limited) ? limited : scenario;
 }

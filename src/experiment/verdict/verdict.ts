@@ -8,11 +8,12 @@ import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
-import { DURATION_MAX, isMovable, timeSettings, withTimes } from '../../scenario/timing.js';
+import { DURATION_MAX, isMovable, notContinued, timeSettings, withTimes } from '../../scenario/timing.js';
 import type { EvaluatorOptions } from '../evaluate/evaluator.js';
 import { guardReasons, type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
 import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
+import { continuing } from '../run/earlier.js';
 import type { Collector } from '../run/job.js';
 import { seedsOf } from '../run/simulate.js';
 import { type Continuation, continueRun } from './continuation.js';
@@ -101,11 +102,7 @@ function* decideFromRuns(question: Question, first: Trial): Procedure<Decision> 
     if (isGrowing && staysGrowing) return decision(reasonsOf(question, measured));
     // The backlog was no overload, so the measured period counts as it is.
     if (isGrowing) {
-      const plain = yield* repeated(
-        question,
-        measured,
-        withTimes(measured.scenario, {}, { isContinued: false }),
-      );
+      const plain = yield* repeated(question, measured, notContinued(measured.scenario));
       measured = unsettled.length > 0 ? plain : yield* extended(question, plain);
       if (measured !== plain) followUp = { ...followUp, extendedFrom_s: first.scenario.duration / SECOND };
     }
@@ -203,7 +200,7 @@ function* extended(question: Question, first: Trial): Procedure<Trial> {
     const longer = yield* repeated(
       question,
       trial,
-      withTimes(scenario, { duration }, { isChosen: undefined }),
+      continuing(trial, withTimes(scenario, { duration }, { isChosen: undefined })),
     );
     if (!isComplete(longer)) break;
     trial = longer;

@@ -15,7 +15,7 @@ import {
 import { busiestOf, type Measure, measureBounded, withSuccessRate } from '../../analysis/metrics/measure.js';
 import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
 import { isUneven } from '../../analysis/metrics/resource.js';
-import { busiestNodeOf, imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
+import { busiestNodeOf, imbalanceOf, isUnevenlyLoaded, stationKey } from '../../analysis/metrics/station.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { invariant } from '../../kernel/invariant.js';
 import { type Compared, holds } from './holds.js';
@@ -116,7 +116,7 @@ function unevenText({ metric, of, station }: Bound, value: number, { stations, m
   const meter = meters.get(key);
   if (measured ? measured.isAveraged : meter?.isAveraged && !isUneven(meter))
     return ' (mean of the changing nodes)';
-  if (!measured || measured.nodes <= 1 || imbalanceOf(measured) === 1) return '';
+  if (!measured || measured.nodes <= 1 || !isUnevenlyLoaded(measured)) return '';
   const mean = formatRatio(value / imbalanceOf(measured), 2);
   return ` on ${busiestNodeOf(measured) ?? 'the busiest node'} (mean of ${Math.ceil(measured.nodes)} nodes: ${mean})`;
 }

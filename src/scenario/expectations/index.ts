@@ -41,7 +41,7 @@ import { METRICS, metricOf } from './metrics.js';
 import { nodeCount } from './nodes.js';
 import { rpo, rto } from './objectives.js';
 import { peakMemory, restarts } from './pods.js';
-import { type Known, misuseInWindows, readBound, resolveBound } from './read-bound.js';
+import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { isOfSeries, joinEdge, readSeries, resolveSeries, SERIES_SHORT_FORMS, series } from './series.js';
 import { staleness } from './staleness.js';
@@ -185,7 +185,7 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
   if (read.kind === 'bound' || read.kind === 'measured') return resolveBound(read, known);
   if (read.kind === 'in every') {
     const inner = resolveBound(read.inner, known);
-    return 'expected' in inner ? inner : (misuseInWindows(inner) ?? { ...read, inner });
+    return 'expected' in inner ? inner : { ...read, inner };
   }
   if (read.kind === 'series') return resolveSeries(read, known.groups);
   if (read.kind === 'worst-key') return resolveWorstKey(read, known);

@@ -442,28 +442,8 @@ function ofBandwidth(read: Bound | Measured, group: Group, known: Known): Bound 
     return { ...read, operation: undefined, station: { resource, statistic: 'sojourn' } };
   return {
     keyword: resource,
-    expected: 'the utilisation, over the whole run, of a group that has a bandwidth',
+    expected: 'the utilisation of a group that has a bandwidth',
     hint: `such as utilisation(${group.name}.${resource}) < 70%, with bandwidth: 1Gbps`,
-  };
-}
-
-/** Windows follow the jobs of one resource, so they cannot apply to the busiest of several, a CPU limit or a bandwidth. */
-export function misuseInWindows(bound: Bound | Measured): Misuse | undefined {
-  if (bound.kind !== 'bound' || bound.station === undefined) return undefined;
-  const { of, station } = bound;
-  const { among = [station.resource] } = station;
-  if (among.length === 1 && among[0] !== CPU_LIMIT && !isOfNetwork(among[0])) return undefined;
-  const examples = among.map((name) =>
-    name === CPU_LIMIT
-      ? `mean(${of}.${THROTTLED})`
-      : isOfNetwork(name)
-        ? `series(${of}, ${name}, busiest)`
-        : `utilisation(${of}.${name})`,
-  );
-  return {
-    keyword: of,
-    expected: 'one resource with servers in a bound on every window',
-    hint: `bound ${oneOf(examples)}`,
   };
 }
 

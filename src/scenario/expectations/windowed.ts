@@ -6,7 +6,7 @@
  */
 
 import { formatDuration, trimZeros } from '../../analysis/format.js';
-import { WINDOWS_MAX } from '../../analysis/metrics/slices.js';
+import { WINDOWS_MAX } from '../../analysis/record/slices.js';
 import type { WindowStatistic } from '../../analysis/stats/sliding-windows.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { andThen, quantityOf } from '../../language/arguments.js';

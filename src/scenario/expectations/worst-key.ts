@@ -8,7 +8,7 @@
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatBeside, formatCount, formatRatio } from '../../analysis/format.js';
 import { BEYOND_MIN } from '../../analysis/metrics/histogram.js';
-import { type KeyCounts, TALLIED_MAX, valueAtRank } from '../../analysis/metrics/key-tally.js';
+import { type KeyCounts, TALLIED_MAX, valueAtRank } from '../../analysis/record/key-tally.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { log } from '../../kernel/math.js';
@@ -138,7 +138,7 @@ function evaluate({ text, inner }: WorstKey, { record, scenario }: Evidence): Ev
 
 /** The number of a key's operations that failed or never finished. */
 const failedOf = ({ buckets }: KeyCounts): number =>
-  sumOf([...buckets!.values()], ({ count, max }) => (max === Infinity ? count : 0));
+  sumOf([...buckets.values()], ({ count, max }) => (max === Infinity ? count : 0));
 
 /** The value of a key's metric, and whether it meets the bound. */
 function measured(
@@ -152,10 +152,7 @@ function measured(
     return { value, isMet: holds(bound, value) };
   }
   const rank = Math.ceil(metric.quantile * count - ROUNDING);
-  const value = valueAtRank(counts, rank);
-  const isMet = rank <= count - bad;
-  // The percentile's histogram bucket may extend beyond the bound, so clamp the value if the key meets the bound.
-  return { value: isMet && !holds(bound, value) ? bound.bound - 1 : value, isMet };
+  return { value: valueAtRank(counts, rank), isMet: rank <= count - bad };
 }
 
 /** Chernoff bound: the probability of this many bad operations occurring by chance is at most `exp(-surprise)`. */

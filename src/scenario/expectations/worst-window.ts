@@ -1,4 +1,5 @@
 /** Evaluates a bound that applies to every time window, in one run. */
+
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import {
   formatBeside,
@@ -8,7 +9,7 @@ import {
   formatShare,
   trimZeros,
 } from '../../analysis/format.js';
-import type { Slices } from '../../analysis/metrics/slices.js';
+import type { Slices } from '../../analysis/record/slices.js';
 import type { WorstWindow } from '../../analysis/results/worst-window.js';
 import { neededBy, slidingWindows, type Window } from '../../analysis/stats/sliding-windows.js';
 import { greatest, sumOf } from '../../kernel/collect.js';

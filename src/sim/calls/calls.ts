@@ -173,7 +173,7 @@ export class Calls implements Engine {
 
   attempt(operation: Operation): void {
     operation.tries++;
-    if (operation.tries > 1) operation.flow?.attempted(operation.dueAt);
+    if (operation.tries > 1) operation.flow?.count(operation.dueAt, 'attempts');
     if (operation.edge.hasGates) passGates(this, operation);
     else this.start(operation);
   }

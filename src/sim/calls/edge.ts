@@ -5,8 +5,9 @@
  * The state is in the caller's memory, so a crash clears it. The three classes refer to each other: an attempt belongs
  * to an operation, an operation to an edge, and the edge's pool queues attempts.
  */
+
 import type { Allowance } from '../../analysis/record/allowance.js';
-import type { FlowRecorder } from '../../analysis/record/recorder.js';
+import type { FlowRecorder } from '../../analysis/record/flow.js';
 import { cached } from '../../kernel/cached.js';
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';

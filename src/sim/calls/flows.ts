@@ -1,5 +1,5 @@
 /** Records the calls that change their edge, and those that a model repeats. */
-import type { FlowRecorder } from '../../analysis/record/recorder.js';
+import type { FlowRecorder } from '../../analysis/record/flow.js';
 import type { Attempt, Operation } from './edge.js';
 
 /** When this many failed calls are remembered, all are forgotten. */
@@ -13,11 +13,11 @@ export function moveTo(flow: FlowRecorder, { operation, before }: Attempt): void
   const { flow: old, dueAt, tries, hedges } = operation;
   if (old === undefined) return;
   const isFirst = tries + hedges === 1;
-  old.attempted(dueAt, -1);
-  if (isFirst) old.began(dueAt, -1);
+  old.count(dueAt, 'attempts', -1);
+  if (isFirst) old.count(dueAt, 'due', -1);
   else if (before === undefined) old.failed(dueAt);
-  flow.began(dueAt);
-  flow.attempted(dueAt);
+  flow.count(dueAt, 'due');
+  flow.count(dueAt, 'attempts');
   operation.flow = flow;
 }
 

@@ -60,7 +60,7 @@ function hedgeAfterFailure(engine: Engine, operation: Operation, response: Respo
 function countHedge(engine: Engine, operation: Operation): void {
   operation.hedges++;
   operation.flow?.count(operation.dueAt, 'hedges');
-  operation.flow?.attempted(operation.dueAt);
+  operation.flow?.count(operation.dueAt, 'attempts');
   engine.port.count(operation.edge.caller, 'hedges');
 }
 

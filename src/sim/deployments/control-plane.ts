@@ -1,4 +1,5 @@
 /** Implements `ctx.controlPlane()`, and owns the groups that change size. It is created only in runs that need it. */
+import type { Grid } from '../../analysis/record/grid.js';
 import type { Misfit } from '../../analysis/results/machines.js';
 import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
@@ -86,16 +87,16 @@ export class Control implements ControlPlane, DeploymentPort {
     return listeners;
   }
 
-  records(): readonly DeploymentRecord[] {
-    return Array.from(this.deployments, ([name, each]) =>
-      each.sizes.record(name, each.created, each.keepsNodes()),
+  records(grid: Grid): readonly DeploymentRecord[] {
+    return Array.from(this.deployments.values(), (each) =>
+      each.sizes.record(grid, each.created, each.keepsNodes()),
     );
   }
 
-  misfits(): readonly Misfit[] {
+  misfits(duration: Instant): readonly Misfit[] {
     return [...this.deployments.values()].flatMap((each) => [
       ...each.misfits(),
-      ...each.unfinishedMove(),
+      ...each.unfinishedMove(duration),
       ...each.versions.dormant(),
     ]);
   }
@@ -135,10 +136,6 @@ export class Control implements ControlPlane, DeploymentPort {
 
   now(): Instant {
     return this.world.kernel.now;
-  }
-
-  endsAt(): Instant {
-    return this.world.measures.timing!.duration;
   }
 
   nodesOf(group: string): readonly NodeId[] {

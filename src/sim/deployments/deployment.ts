@@ -131,8 +131,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   /** A move that has lasted for the second half of the run. Shorter ones are the noise of a settled autoscaler. */
-  unfinishedMove(): readonly Misfit[] {
-    const { duration } = this.world.measures.timing!;
+  unfinishedMove(duration: Instant): readonly Misfit[] {
     if (this.move === undefined || this.move.since > duration / 2) return [];
     const { size, wanted, heldUntil } = this.move;
     // Half of a longer run should follow the move. If no window holds it back, its end is a guess.
@@ -143,10 +142,6 @@ export class GroupDeployment implements Deployment, GroupChanges {
 
   instances(): readonly Pod[] {
     return [...this.pods.values()];
-  }
-
-  meanSize(): number {
-    return this.sizes.meanUp();
   }
 
   keepsNodes(): boolean {

@@ -7,8 +7,9 @@
  */
 
 import type { FaultRecord, Leftovers } from '../../analysis/run-record.js';
-import { mapped } from '../../kernel/collect.js';
+import { mapped, sumOf } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
+import type { Kernel } from '../../kernel/kernel.js';
 import { onFirstUse, type Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordOf } from '../../language/keyword.js';
@@ -43,8 +44,11 @@ const POLL_TIMEOUT: Duration = 5 * SECOND;
 const NONE_ABSENT: Planned['absent'] = new Map();
 
 export interface FaultPlan {
-  /** One record per fault, in the order of the plan; `end` is the end of the run. */
-  records(end: Instant): readonly FaultRecord[];
+  /** One record for each of these faults, or of the whole plan; `end` is the end of the run. */
+  records(end: Instant, faults?: readonly Fault[]): readonly FaultRecord[];
+  /** Whether these are the faults of the plan with further repetitions, none of which is due yet. */
+  canExtend(faults: readonly Fault[]): boolean;
+  extend(faults: readonly Fault[]): void;
   /** Whether any fault was in effect at some time from `from` until now. */
   activeSince(from: Instant): boolean;
 }
@@ -53,58 +57,90 @@ export interface FaultPlan {
 export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPlan {
   const { kernel } = world;
   const admin = createAdministrator(world);
-  const plan = planned(world, faults);
-  const end = kernel.handler((i) => {
-    plan[i]!.active?.end();
-    if (plan[i]!.endedAt !== undefined) return;
-    ends(world, plan[i]!);
-    markFault(world, plan[i]!, 'end');
+  /** The occurrences of each entry of the file. Events name both, so their digest does not depend on the number of repetitions. */
+  const entries: { readonly occurrences: Planned[]; post?: Kernel['post'] }[] = [];
+  const begun: Planned[] = [];
+  const plannedAt = (i: number, k: number) => entries[i]!.occurrences[k]!;
+  const end = kernel.handler((i, k) => {
+    const planned = plannedAt(i, k);
+    planned.active?.end();
+    if (planned.endedAt !== undefined) return;
+    ends(world, planned);
+    markFault(world, planned, 'end');
   });
-  const tryToBegin = (i: number, until: Instant): void => {
-    const { duration, at } = plan[i]!.fault;
-    if (starts(world, plan[i]!, admin)) {
-      for (const each of plan) if (each.endedAt === undefined && each.active?.isOver?.()) ends(world, each);
-      if (duration !== undefined) kernel.schedule(kernel.now + duration, end, i, 0, undefined);
+  const tryToBegin = (i: number, k: number): void => {
+    const planned = plannedAt(i, k);
+    const { duration, at } = planned.fault;
+    if (starts(world, planned, admin)) {
+      begun.push(planned);
+      for (const each of begun) if (each.endedAt === undefined && each.active!.isOver?.()) ends(world, each);
+      if (duration !== undefined) kernel.schedule(kernel.now + duration, end, i, k, undefined);
       return;
     }
+    const until = pollDeadline(planned.fault);
     const step = Math.max(POLL_INTERVAL, Math.ceil((until - at) / MAX_POLLS));
-    if (kernel.now < until) kernel.schedule(kernel.now + step, begin, i, 0, until);
+    if (kernel.now < until) kernel.schedule(kernel.now + step, begin, i, k, undefined);
   };
-  const begin: number = kernel.handler((i, _, until) => tryToBegin(i, until as Instant));
-  kernel.describe(begin, { describe: (i) => `fault: ${plan[i]!.fault.text}` });
-  kernel.describe(end, { describe: (i) => `end of fault: ${plan[i]!.fault.text}` });
-  faults.forEach((fault, i) => {
-    const [keyword, action] = keywordOf(FAULTS, fault.action);
-    if (fault.at === 0 && keyword.precedesStart?.(action)) tryToBegin(i, pollDeadline(fault));
-    else kernel.schedule(fault.at, begin, i, 0, pollDeadline(fault));
-  });
+  const begin: number = kernel.handler(tryToBegin);
+  kernel.describe(begin, { describe: (i, k) => `fault: ${plannedAt(i, k).fault.text}` });
+  kernel.describe(end, { describe: (i, k) => `end of fault: ${plannedAt(i, k).fault.text}` });
+  const extend = (all: readonly Fault[]) =>
+    placesOf(all).forEach(([i, k], index) => {
+      entries[i] ??= { occurrences: [] };
+      const entry = entries[i];
+      if (k < entry.occurrences.length) return;
+      const fault = all[index]!;
+      entry.occurrences.push(planned(world, all, index));
+      const [keyword, action] = keywordOf(FAULTS, fault.action);
+      if (k > 0) entry.post!(fault.at, begin, i, k, undefined);
+      else if (fault.at === 0 && keyword.precedesStart?.(action)) tryToBegin(i, k);
+      else kernel.schedule(fault.at, begin, i, k, undefined);
+      if (fault.repeats) entry.post ??= kernel.reserve();
+    });
+  extend(faults);
   return {
-    records: (runEnd) => mapped(plan, (each) => recordOf(world, each, runEnd)),
-    activeSince: (from) =>
-      plan.some(({ active, endedAt = Infinity }) => {
-        if (active?.period === undefined) return active !== undefined && endedAt >= from;
-        const period = active.period();
-        return period !== undefined && (period.to ?? Infinity) >= from;
-      }),
+    extend,
+    canExtend(all) {
+      const known = placesOf(all).map(([i, k]) => entries[i]?.occurrences[k]?.fault);
+      return (
+        known.filter(Boolean).length === sumOf(entries, ({ occurrences }) => occurrences.length) &&
+        all.every(({ at, text }, i) => (known[i] ? known[i].text === text : at > kernel.now))
+      );
+    },
+    records: (runEnd, all = faults) =>
+      mapped(placesOf(all), ([i, k]) => recordOf(world, plannedAt(i, k), runEnd)),
+    activeSince(from) {
+      for (const { active, endedAt = Infinity } of begun) {
+        const period = active!.period?.();
+        if (active!.period === undefined ? endedAt >= from : period && (period.to ?? Infinity) >= from)
+          return true;
+      }
+      return false;
+    },
   };
 }
 
-/** Gives each fault a random stream named by its time and action, so that it is independent of other faults. */
-function planned(world: World, faults: readonly Fault[]): Planned[] {
-  return mapped(faults, (fault, i) => {
-    const draw = onFirstUse(() => world.stream(`faults/${nameOf(fault)}/${alikeBefore(faults, i)}`));
-    return {
-      fault,
-      draw,
-      active: undefined,
-      startedAt: undefined,
-      absent: NONE_ABSENT,
-      endedAt: undefined,
-      left: undefined,
-      syncedAt: 0,
-    };
+/** The entry and the occurrence of each fault. */
+function placesOf(faults: readonly Fault[]): (readonly [number, number])[] {
+  let place: readonly [number, number] = [-1, 0];
+  return faults.map(({ at, repeats }, i) => {
+    const isRepetition = repeats?.index && faults[i - 1]?.repeats && faults[i - 1]!.at < at;
+    place = isRepetition ? [place[0], place[1] + 1] : [place[0] + 1, 0];
+    return place;
   });
 }
+
+/** Gives a fault a random stream named by its time and action, so that it is independent of other faults. */
+const planned = (world: World, faults: readonly Fault[], i: number): Planned => ({
+  fault: faults[i]!,
+  draw: onFirstUse(() => world.stream(`faults/${nameOf(faults[i]!)}/${alikeBefore(faults, i)}`)),
+  active: undefined,
+  startedAt: undefined,
+  absent: NONE_ABSENT,
+  endedAt: undefined,
+  left: undefined,
+  syncedAt: 0,
+});
 
 /** The plan without the faults at these indices. The others keep their random streams. */
 export const withoutFaults = (faults: readonly Fault[], removed: ReadonlySet<number>): readonly Fault[] =>

@@ -1,7 +1,6 @@
 /** Gives the nodes of a group their memory and their restarts, and collects what these have recorded. */
-import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
-import type { PodUse } from '../../analysis/results/pods.js';
-import type { GcPause } from '../../analysis/run-record.js';
+
+import { measuredPeriod } from '../../analysis/record/grid.js';
 import { greatest } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import { scalable } from '../../model/control-plane.js';
@@ -13,7 +12,7 @@ import type { GroupHeaps } from './group-heaps.js';
 import { Headroom } from './headroom.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
-import { MemoryUsage } from './memory-usage.js';
+import { memoryCourse, memoryResource, peaksOf } from './memory-usage.js';
 import { bytesPerEntry, entryCounterOf, type MemoryUse } from './memory-use.js';
 import { type PodSpec, THREADS } from './resources.js';
 import { Restarts } from './restarts.js';
@@ -38,18 +37,20 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
     return { group: group.name, seed, ...restarts.record(), ...(crashLoop && { crashLoop }) };
   };
   if (use === undefined) {
-    world.podRecorders.push((seed) => ({ use: identity(seed) }));
+    world.podRecorders.push((seed) => {
+      const use = identity(seed);
+      return () => ({ use });
+    });
     return;
   }
   world.work.held ??= new HeldWork(world.callers.calls);
-  const usage = new MemoryUsage(world.measures.timing!);
   const event = kernel.handler((id) => (nodes[id]!.memory as Memory).onTimer());
   kernel.describe(event, { describe: (id) => `${nodes[id]!.name} may run out of memory` });
   const heapLimit = heaps?.spec.limit ?? Infinity;
   const isLimited = Math.min(limit, heapLimit) < Infinity;
   const threads = group.model!.resources?.(nodes[group.members[0]!]!.ctx.params)[THREADS];
   const settings = { ...use, limit, heapLimit, limitsThreads: Number.isFinite(threads?.servers) };
-  const headroom = isLimited && use.perRequest > 0 ? new Headroom(world.measures.timing!) : undefined;
+  const headroom = isLimited && use.perRequest > 0 ? new Headroom(world.recorder) : undefined;
   const all = group.members.map((id) => {
     const node = nodes[id]!;
     const gauge = world.recorder.gauge(
@@ -57,42 +58,49 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
       node.name,
       limit,
     );
-    const memory = new Memory(
-      { kernel, gauge, timer: kernel.timer(event, id, 0), usage, headroom },
-      node,
-      settings,
-    );
+    const memory = new Memory({ kernel, gauge, timer: kernel.timer(event, id, 0), headroom }, node, settings);
     node.memory = memory;
     return { node, memory };
   });
   countEntries(world, group, use);
   world.podRecorders.push((seed) => {
-    for (const { memory } of all) memory.advance();
-    for (const { node } of all) node.gc?.reportPause();
-    const leaking = leaksOf(all, restarts);
-    const first = greatest(leaking, ({ exhaustedAt, rate }) => (isLimited ? -exhaustedAt : rate));
-    const leak = first && {
-      node: first.node.name,
-      ...(spec.versions && { version: first.version }),
-      bytes_per_s: first.rate * SECOND,
-      exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
-    };
-    const room = headroom?.record();
-    const waiting = all.reduce((most, { memory }) => Math.max(most, memory.waitingMax), 0);
-    const memory = {
-      limit_bytes: limit < Infinity ? limit : null,
-      ...usage.course(),
-      ...(leak && { leak }),
-      ...(waiting > 0 && { waiting }),
-      ...(room && { room }),
-      ...(heaps && { heap: heaps.record() }),
-    };
-    return {
-      use: { ...identity(seed), memory },
-      ...(heaps && { pauses: heaps.pauses }),
-      ...(limit < Infinity && { resource: usage.resource(group.name, limit) }),
+    const state = identity(seed);
+    const leak = firstLeak(leaksOf(all, restarts), isLimited, spec);
+    const waiting = all.reduce((most, { memory }) => Math.max(most, memory.mostWaiting()), 0);
+    const heap = heaps?.record();
+    const pauses = heaps?.paused(
+      all.flatMap(({ node }) => node.gc?.pause() ?? []),
+      heaps.pauses.slice(),
+    );
+    return (record) => {
+      const room = headroom?.record(measuredPeriod(record.grid));
+      const memory = {
+        limit_bytes: limit < Infinity ? limit : null,
+        ...memoryCourse(record, group.name),
+        ...(leak && { leak }),
+        ...(waiting > 0 && { waiting }),
+        ...(room && { room }),
+        ...(heap && { heap: { ...heap, peaks: peaksOf(record, group.name, 'live heap') } }),
+      };
+      return {
+        use: { ...state, memory },
+        ...(pauses && { pauses }),
+        ...(limit < Infinity && { resource: memoryResource(record, group.name, limit) }),
+      };
     };
   });
+}
+
+function firstLeak(leaks: ReturnType<typeof leaksOf>, isLimited: boolean, { versions }: Spec) {
+  const first = greatest(leaks, ({ exhaustedAt, rate }) => (isLimited ? -exhaustedAt : rate));
+  return (
+    first && {
+      node: first.node.name,
+      ...(versions && { version: first.version }),
+      bytes_per_s: first.rate * SECOND,
+      exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
+    }
+  );
 }
 
 function countEntries({ nodes }: World, group: Group, use: MemoryUse): void {
@@ -118,17 +126,4 @@ function leaksOf(all: readonly { node: Node; memory: Memory }[], restarts: Resta
     const isDeployed = forecast !== undefined && (deployed.size === 0 || deployed.has(forecast.version));
     return isDeployed ? { node, ...forecast } : [];
   });
-}
-
-/** Call it once, when the measured time ends. */
-export function recordPods(
-  world: World,
-  seed: string,
-): { pods: PodUse[]; resources: ResourceMetrics[]; pauses: GcPause[] } {
-  const records = world.podRecorders.map((record) => record(seed));
-  return {
-    pods: records.map(({ use }) => use),
-    resources: records.flatMap(({ resource }) => resource ?? []),
-    pauses: records.flatMap(({ pauses = [] }) => pauses),
-  };
 }

@@ -21,7 +21,7 @@ export function attachPods(world: World, group: Group, spec: PodSpec, sharesCore
   const limits = { cpu: limit, memory: spec.resources?.limits.memory ?? Infinity };
   const heaps =
     heap &&
-    new GroupHeaps(heap, limits, measures.timing!, (node) =>
+    new GroupHeaps(heap, limits, world.kernel, (node) =>
       world.recorder.gauge({ group: group.name, name: 'live heap', kind: 'memory' }, node, heap.limit),
     );
   attachMemory(world, group, spec, heaps);

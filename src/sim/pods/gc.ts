@@ -7,6 +7,7 @@
  * A node that exists when the run begins stands for a process that has been running for long. Its heap has reached its
  * resident size, and is at a random point of its cycle. A process that starts later has an empty heap.
  */
+import type { GcPause } from '../../analysis/run-record.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import { pause, resume } from '../world/lifecycle.js';
 import type { Group, Node, NodeGc } from '../world/node.js';
@@ -95,9 +96,7 @@ class Gc implements NodeGc {
     const live = node.memory!.live();
     this.heap ??= this.firstHeap(live);
     this.heaps.holds(this.node.name, live);
-    // A kill in the warm-up would not count, and the next process could outlast the run.
-    if (this.isOutgrowing && this.world.kernel.now >= this.world.measures.timing!.warmUp)
-      this.touch(this.room() + 1);
+    if (this.isOutgrowing) this.touch(this.room() + 1);
     const youngSize = this.heap.youngSize(live);
     this.touch(live + this.heap.garbage + Math.min(this.allocated, youngSize));
     if (this.isDue || (this.allocated + needed <= youngSize && !isExhausted(this.spec, live))) return;
@@ -167,13 +166,12 @@ class Gc implements NodeGc {
     resume(world, node);
   }
 
-  reportPause(): void {
-    if (this.isPausing)
-      this.heaps.paused({ node: this.node.name, from: this.pausedAt, to: this.world.kernel.now });
+  pause(): readonly GcPause[] {
+    return this.isPausing ? [{ node: this.node.name, from: this.pausedAt, to: this.world.kernel.now }] : [];
   }
 
   private endPause(): void {
-    this.reportPause();
+    this.heaps.paused(this.pause());
     this.pausedBefore = this.pausedTime();
     this.throttledBefore = this.throttledTime();
     this.isPausing = false;

@@ -1,11 +1,11 @@
 /** What the heaps of one group share: their steady state, and the record of their live data and their pauses. */
-import { windowCount, windowOf } from '../../analysis/metrics/windows.js';
+
 import type { Gauge } from '../../analysis/record/gauge.js';
+import type { Clock } from '../../analysis/record/track.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { GcPause } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
-import type { Timing } from '../world/meters.js';
 import { type HeapSpec, isExhausted } from './heap.js';
 import { type HeapCycle, heapCycleOf, longestPauseIn } from './heap-cycle.js';
 
@@ -16,7 +16,6 @@ const LISTED_PAUSES_MAX = 10_000;
 export class GroupHeaps {
   readonly pauses: GcPause[] = [];
   private cycle: HeapCycle | undefined = undefined;
-  private readonly peaks: number[];
   private readonly gauges = new Map<string, Gauge>();
   private readonly working = new Set<string>();
   private count = 0;
@@ -27,11 +26,9 @@ export class GroupHeaps {
   constructor(
     readonly spec: HeapSpec,
     readonly limits: { readonly cpu: number; readonly memory: number },
-    private readonly timing: Timing,
+    private readonly clock: Clock,
     private readonly gaugeOf: (node: string) => Gauge,
-  ) {
-    this.peaks = Array.from({ length: windowCount(timing) }, () => 0);
-  }
+  ) {}
 
   /** The cycle for the live data of the first node that asks. */
   steadyCycle(live: number): HeapCycle {
@@ -45,8 +42,6 @@ export class GroupHeaps {
 
   holds(node: string, live: number): void {
     (this.gauges.get(node) ?? put(this.gauges, node, this.gaugeOf(node))).set(live);
-    const window = windowOf(this.timing, this.timing.clock.now);
-    if (live > this.peaks[window]!) this.peaks[window] = live;
   }
 
   served(count: number, live: number): void {
@@ -54,18 +49,20 @@ export class GroupHeaps {
     this.liveSum += count * live;
   }
 
-  paused(pause: GcPause): void {
-    if (pause.to - pause.from >= LISTED_PAUSE_MIN && this.pauses.length < LISTED_PAUSES_MAX)
-      this.pauses.push(pause);
+  /** Adds the pauses that are long enough to a list, and returns it. */
+  paused(pauses: readonly GcPause[], list = this.pauses): GcPause[] {
+    for (const pause of pauses)
+      if (pause.to - pause.from >= LISTED_PAUSE_MIN && list.length < LISTED_PAUSES_MAX) list.push(pause);
+    return list;
   }
 
-  record(): NonNullable<NonNullable<PodUse['memory']>['heap']> {
+  record(): Omit<NonNullable<NonNullable<PodUse['memory']>['heap']>, 'peaks'> {
     const { spec, count, working } = this;
-    const common = { limit_bytes: spec.limit, peaks: this.peaks.map((each) => Math.ceil(each) || null) };
+    const common = { limit_bytes: spec.limit };
     const live = this.liveSum / count;
     if (count === 0 || isExhausted(spec, live)) return common;
     const { length, everyBytes } = longestPauseIn(heapCycleOf(spec, live), this.limits.cpu);
-    const every = (this.timing.clock.now * everyBytes * working.size) / (count * spec.allocation);
+    const every = (this.clock.now * everyBytes * working.size) / (count * spec.allocation);
     return {
       ...common,
       longestPause: { pause_s: length / SECOND, every_s: every / SECOND, nodes: working.size },

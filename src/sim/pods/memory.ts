@@ -9,7 +9,6 @@ import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
 import type { MemoryHost, Node, NodeMemory } from '../world/node.js';
 import { type Headroom, NEAR } from './headroom.js';
-import type { MemoryUsage } from './memory-usage.js';
 import { leakPerRequest, leakRate, type MemoryUse } from './memory-use.js';
 import { THREADS } from './resources.js';
 
@@ -17,7 +16,6 @@ export interface MemoryPort {
   readonly kernel: Kernel;
   /** The timer that calls {@link Memory.onTimer}. */
   readonly timer: number;
-  readonly usage: MemoryUsage;
   readonly gauge: Gauge;
   /** Set if work needs memory under a limit. */
   readonly headroom: Headroom | undefined;
@@ -42,7 +40,7 @@ interface Forecast {
 export class Memory implements NodeMemory {
   readonly resource: string | undefined;
   /** The most work that has waited at one time. */
-  waitingMax = 0;
+  private waitingMax = 0;
   private isRunning = false;
   /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
   private open = 0;
@@ -238,11 +236,13 @@ export class Memory implements NodeMemory {
 
   /** Returns `undefined` if nothing leaks. */
   forecast(): Forecast | undefined {
-    const { at, node, settings } = this;
+    const { node, settings } = this;
+    const at = this.port.kernel.now;
+    const leaked = this.leaked + this.leakPerNs * (at - this.at);
     const rate = this.leakPerNs + (this.leakPerRequest * this.received) / Math.max(1, at - node.startedAt);
     if (!this.isRunning || rate === 0) return undefined;
     const limit = Math.min(settings.limit - this.overhead, settings.heapLimit) - this.entries.bytes;
-    return { version: node.version, rate, exhaustedAt: at + (limit - settings.base - this.leaked) / rate };
+    return { version: node.version, rate, exhaustedAt: at + (limit - settings.base - leaked) / rate };
   }
 
   /** The forecast of the last process that ended while it leaked, as if it continued now. */
@@ -252,19 +252,29 @@ export class Memory implements NodeMemory {
     return { ...forecast, exhaustedAt: forecast.exhaustedAt + this.port.kernel.now - at };
   }
 
-  /** Accounts for the time since the last change. */
-  advance(): void {
+  writeUntilNow(): void {
     if (!this.isRunning) return;
     const { now } = this.port.kernel;
     const grown = this.leakPerNs * (now - this.at);
     const before = Math.max(this.live() - grown, this.residentHeap) + this.overhead;
     const slope = grown === 0 ? 0 : (this.used() - before) / (now - this.at);
-    this.port.usage.add(this.at, now, before, slope);
     this.port.gauge.add(this.at, now, before, slope);
-    if (now > this.at) {
-      this.port.headroom?.holds(this.pieces());
-      this.waitingMax = Math.max(this.waitingMax, this.waiting());
-    }
+    if (now > this.at) this.port.headroom?.holds(this.pieces());
+  }
+
+  mostWaiting(): number {
+    return this.isRunning && this.port.kernel.now > this.at
+      ? Math.max(this.waitingMax, this.waiting())
+      : this.waitingMax;
+  }
+
+  /** Accounts for the time since the last change. */
+  advance(): void {
+    if (!this.isRunning) return;
+    const { now } = this.port.kernel;
+    const grown = this.leakPerNs * (now - this.at);
+    this.writeUntilNow();
+    this.waitingMax = this.mostWaiting();
     this.leaked += grown;
     this.at = now;
     if (grown > 0) this.updateHost();

@@ -6,7 +6,7 @@
  */
 import { killText } from '../../analysis/pod-text.js';
 import type { Kill, PodUse } from '../../analysis/results/pods.js';
-import { greatest } from '../../kernel/collect.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import { crash, start } from '../world/lifecycle.js';
@@ -50,7 +50,6 @@ export class Restarts implements GroupRestarts {
   private readonly counts = new Map<NodeId, number>();
   private readonly kills: Kill[] = [];
   private killCount = 0;
-  private measured = 0;
 
   /** @param hasEndpoints whether callers stop using a node of a group of fixed size while it waits for its restart */
   constructor(
@@ -70,7 +69,7 @@ export class Restarts implements GroupRestarts {
     if (!this.firstKills.has(version)) this.firstKills.set(version, now);
     this.count(node);
     const kill = { time_s: now / SECOND, node: node.name, cause, backOff_s: backOff / SECOND, ...memory };
-    if (now < world.measures.timing!.duration && this.killCount++ < KILLS_MAX) this.kills.push(kill);
+    if (this.killCount++ < KILLS_MAX) this.kills.push(kill);
     world.recorder.event('kill', node.name, 'process', killText(kill));
     crash(world, node, 0, cause === 'defect' ? 'crash' : 'out of memory');
     if (node.group.changes !== undefined) node.group.changes.restart(node, backOff);
@@ -78,10 +77,7 @@ export class Restarts implements GroupRestarts {
   }
 
   count({ id }: Node): void {
-    const { clock, duration } = this.world.measures.timing!;
     this.counts.set(id, this.countOf(id) + 1);
-    // A kill in the warm-up counts too, because its back-off can outlast the run.
-    if (clock.now < duration) this.measured++;
   }
 
   countOf(node: NodeId): number {
@@ -97,7 +93,8 @@ export class Restarts implements GroupRestarts {
   }
 
   record(): Pick<PodUse, 'restarts' | 'kills' | 'killCount'> {
-    return { restarts: this.measured, kills: [...this.kills], killCount: this.killCount };
+    // A kill in the warm-up counts too, because its back-off can outlast the run.
+    return { restarts: sumOf([...this.counts.values()]), kills: [...this.kills], killCount: this.killCount };
   }
 
   /** The node that is nearest to the longest back-off, if further kills would take it there and none has done so yet. */

@@ -228,7 +228,7 @@ export class Programs implements ProgramHooks, Platform {
     const key =
       active?.origin === undefined ? '' : ` for an operation on key ${JSON.stringify(active.origin.key)}`;
     this.aborted = 'hung';
-    world.stations.markInconsistent();
+    world.stations.isInconsistent = true;
     world.giveUp(`${active?.node.group.name} is in an endless loop${key}, or computes for seconds`);
     return 'stopped';
   }

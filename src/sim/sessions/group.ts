@@ -44,7 +44,7 @@ export class SessionGroup {
   readonly table: SessionTable;
   readonly routes: Routes;
   readonly transport: SessionTransport;
-  readonly measures: Readonly<Record<'connected' | 'reconnected' | 'delivery' | 'missed', NoteMany>>;
+  readonly measures: Readonly<Record<'reconnected' | 'delivery' | 'missed', NoteMany>>;
   private readonly clients: readonly Node[];
   /** For each client, the edge on which its sessions connect. */
   private readonly edges: readonly Edge[];
@@ -88,7 +88,6 @@ export class SessionGroup {
     world.measures.declare(name, SESSION_MEASURES);
     const note = (key: keyof typeof SESSION_MEASURES) => world.measures.inBulk(name, key);
     this.measures = {
-      connected: note('connected'),
       reconnected: note('reconnect-time'),
       delivery: note('delivery'),
       missed: note('missed'),
@@ -386,19 +385,20 @@ export class SessionGroup {
     this.working += working;
   }
 
-  /** Records the share of the sessions that were connected in the interval that began at `from`. */
-  sample(from: Instant): void {
+  /** The share of the sessions that were connected since the last call, or `NaN` if there were none. */
+  takeConnected(): number {
     this.count(0, 0);
-    if (this.presentArea > 0) this.measures.connected(from, this.workingArea / this.presentArea, 1);
+    const share = this.workingArea / this.presentArea;
     this.presentArea = this.workingArea = 0;
+    return share;
   }
 
   /** Returns the number of sessions that are trying to reconnect, and calls `ended` when each of them has. */
-  close(ended: () => void): number {
-    const { table, world, group } = this;
+  close(ended: () => void, duration: Instant): number {
+    const { table, group } = this;
     const sessions = new Set<number>();
     for (let session = 0; session < table.count && group.reconnect.kind !== 'none'; session++)
-      if (this.lostAt(session) < world.measures.timing!.duration) sessions.add(session);
+      if (this.lostAt(session) < duration) sessions.add(session);
     this.awaited = { sessions, ended };
     return sessions.size;
   }

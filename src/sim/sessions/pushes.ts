@@ -282,8 +282,7 @@ export class Pushes {
   }
 
   /** Ends the measured period. Returns the number of messages that are being delivered, and calls `ended` for each. */
-  close(ended: () => void): number {
-    const { duration } = this.world.measures.timing!;
+  close(ended: () => void, duration: Instant): number {
     const all = new Set([...this.delivering].filter(({ since }) => since < duration));
     this.awaited = { all, ended };
     return all.size;
@@ -293,9 +292,8 @@ export class Pushes {
    * Records the messages that have not reached their receivers by the end of the run. One that has been on its way for
    * the whole duration, as at a node that hangs, is missed. A younger one is undecided in both measures.
    */
-  finish(): void {
+  finish(duration: Instant): void {
     const { now } = this.world.kernel;
-    const { duration } = this.world.measures.timing!;
     const outstanding = (push: Push, count: number) => {
       const { group, since, sentAt } = push;
       if (now - sentAt >= duration) return missed(push, count);

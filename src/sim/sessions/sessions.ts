@@ -91,8 +91,8 @@ export class Sessions implements SessionHooks {
     if (node.listener !== undefined) for (const group of this.groups.values()) group.crashed(node);
   }
 
-  finish(): void {
-    this.pushes.finish();
+  finish(duration: Instant): void {
+    this.pushes.finish(duration);
     for (const group of this.groups.values()) group.finish();
   }
 

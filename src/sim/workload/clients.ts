@@ -7,10 +7,15 @@
 
 import type { Reported } from '../../analysis/history/history.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
-import type { FlowRecorder } from '../../analysis/record/recorder.js';
+import {
+  isFailure,
+  OK,
+  type OpenOperation,
+  type OperationRecorder,
+} from '../../analysis/record/operations.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
-import { mapped, put, sumOf } from '../../kernel/collect.js';
+import { mapped, sumOf } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
@@ -50,10 +55,7 @@ interface PendingOperation extends OutgoingRequest {
   readonly recorded: number;
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
-  readonly dueAt: Instant;
-  /** Where the operation is recorded by its name, and by the class of its key. */
-  readonly flow: FlowRecorder;
-  readonly classFlow: FlowRecorder | undefined;
+  readonly open: OpenOperation;
   /** In a group with `sessions`, the number of the session on whose connection it travels. */
   readonly connection: number;
 }
@@ -65,7 +67,7 @@ export interface Clients {
   close(ended: () => void): number;
   /** Returns the counts for the audit that checks that no operation is lost. */
   balance(): Balance;
-  /** The group's results, at the end of the run. */
+  /** The group's history so far. */
   record(): ClientRecord;
 }
 
@@ -87,13 +89,10 @@ export function addClients(
     close: (ended) => driver.close(ended),
     balance: () => driver.balance(),
     record() {
-      driver.regions?.finish();
-      for (const flow of [...driver.flows.values(), ...driver.classFlows.values()])
-        if (world.isAtGuard) flow.leaveRemaining();
-        else flow.failRemaining('no response by the end of the run');
-      recorder.end(world.kernel.now);
-      const record = { ...recorder.record(), clientOfProcess: driver.sessions.clients };
-      return driver.regions === undefined ? record : { ...record, sessionsByRegion: driver.regions.sessions };
+      const record = { ...recorder.record(), clientOfProcess: new Map(driver.sessions.clients) };
+      return driver.regions === undefined
+        ? record
+        : { ...record, sessionsByRegion: driver.regions.sessions() };
     },
   };
 }
@@ -134,11 +133,9 @@ class Driver {
   private readonly ownKeys: readonly number[] | undefined;
   private readonly transactions: Transactions | undefined;
   readonly sessions: Sessions;
-  readonly flows = new Map<string, FlowRecorder>();
-  readonly classFlows = new Map<string, FlowRecorder>();
+  private readonly operations: OperationRecorder;
   /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
   private readonly firstOperationSeed: number;
-  private lastFlow: FlowRecorder | undefined = undefined;
   private inFlight = 0;
   /** The callback passed to `close` is called only for operations whose ordinal is below this value. */
   private awaitedBelow = 0;
@@ -168,6 +165,7 @@ class Driver {
     this.group = { name, count, arrivals, from, until, maxOperations, maxInFlight, priority };
     this.isClosed = arrivals.kind === 'closed';
     this.nodes = world.addGroup({ name, count, placement: group.placement, calls: callsOf(group) });
+    this.operations = world.recorder.operations(name);
     this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     const { members } = this.nodes;
     const targets = world.groups.get(target)!.members;
@@ -210,7 +208,7 @@ class Driver {
       of: `operations of ${this.group.name}`,
       entered: this.started,
       ended,
-      pending: this.recorder.pending(),
+      pending: this.operations.inProgress().length,
     };
   }
 
@@ -274,19 +272,14 @@ class Driver {
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, recordedRequest(request, transaction), now, intendedAt);
     world.work.onArrival?.(world.nodes[world.groups.get(group.name)!.members[client]!]!, 1);
-    this.regions?.began(client, session.number, intendedAt);
+    this.regions?.began(client, session.number);
 
     world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);
-    const keyClass = world.keyClasses.of(request.key);
-    if (this.lastFlow?.identity.part !== drawn.f) this.lastFlow = this.flowOf(drawn.f, false);
-    const flow = this.lastFlow!;
-    const classFlow = keyClass === undefined ? undefined : this.flowOf(keyClass, true);
-    flow.start();
-    classFlow?.start();
+    const open = this.operations.begin(drawn.f, request.key, world.keyClasses.of(request.key), client);
+    world.recorder.onArrival?.('client');
     if (this.inFlight >= group.maxInFlight) {
-      for (const each of [flow, classFlow]) each?.failed(intendedAt, SHED);
+      this.operations.end(open, { outcome: 'fail', error: SHED });
       world.lineage?.actionEnded(operationSeed, false);
-      this.regions?.ended(client, intendedAt, false);
       world.spans?.calls.shed(this.edges[client]!, request.f);
       recorder.complete(recorded, 'fail', null, now, undefined, SHED);
       this.finish(client, session, true);
@@ -308,9 +301,7 @@ class Driver {
       recorded,
       ordinal,
       transaction,
-      dueAt: intendedAt,
-      flow,
-      classFlow,
+      open,
       connection,
     };
     const edge = this.edges[client]!;
@@ -328,14 +319,6 @@ class Driver {
       : payloads.marked(this.group.name, request, operationSeed);
   }
 
-  private flowOf(part: string, isKeyClass: boolean): FlowRecorder {
-    const flows = isKeyClass ? this.classFlows : this.flows;
-    return (
-      flows.get(part) ??
-      put(flows, part, this.world.recorder.flow('client', this.group.name, part, isKeyClass))
-    );
-  }
-
   private readonly responseHandler = this.onResponse.bind(this);
 
   private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Operation): void {
@@ -346,9 +329,7 @@ class Driver {
       recorded,
       ordinal,
       transaction,
-      dueAt: intendedAt,
-      flow,
-      classFlow,
+      open,
     } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
@@ -360,15 +341,13 @@ class Driver {
       if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, response)) return;
     }
     this.inFlight--;
-    if (outcome === 'fail' || outcome === 'info')
-      for (const each of [flow, classFlow]) each?.failed(intendedAt, reasonOf(response, 'error'));
-    else {
-      flow.end(outgoing as PendingOperation, degraded === true);
-      classFlow?.end(outgoing as PendingOperation, degraded === true);
-    }
+    const isTimeout = outcome === 'info' && code === 'timeout' && node === undefined;
+    this.operations.end(
+      open,
+      outcome === 'ok' ? OK : { outcome, code, error, isTimeout, reason: reasonOf(response, 'error') },
+    );
     world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
-    this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - intendedAt);
-    this.regions?.ended(client, intendedAt, outcome !== 'fail' && outcome !== 'info');
+    this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - open.dueAt);
     if (ordinal < this.awaitedBelow) this.awaited();
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);
@@ -388,6 +367,7 @@ class Driver {
     const edge = this.edges[client]!;
     const at = transactions.restartAt(transaction, kernel.now);
     if (at === undefined) return false;
+    this.operations.end(aborted.open, { outcome: 'restarted', code });
     recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error, code);
     // Record the invocation before the pause, so that the restart is counted even if the run ends during the pause.
     const request = transactions.nextRequest(transaction);
@@ -450,16 +430,13 @@ function clientPicker(
 
 interface RegionMetrics {
   /** The numbers of the sessions in each region. */
-  readonly sessions: ReadonlyMap<string, ReadonlySet<number>>;
-  began(client: number, session: number, intendedAt: Instant): void;
-  ended(client: number, intendedAt: Instant, isSuccess: boolean): void;
-  /** Counts the operations that are still in progress as failed. */
-  finish(): void;
+  sessions(): ReadonlyMap<string, ReadonlySet<number>>;
+  began(client: number, session: number): void;
 }
 
 /** Returns `undefined` unless the group is in several regions. `bounded` are the measures that expectations name. */
 function regionMetrics(
-  { topology, measures, nodes, kernel }: World,
+  { topology, measures, nodes, kernel, recorder }: World,
   { name: group, members }: Group,
   placement: Placement | undefined,
   bounded: readonly string[],
@@ -467,32 +444,22 @@ function regionMetrics(
   const names = placement === undefined ? [] : regionsOf(placement, topology!.regions);
   if (names.length < 2) return undefined;
   measures.declare(group, partMeasures(names, bounded, 'clients in '));
-  const { warmUp, duration } = measures.timing!;
   const regions = names.map((name) => ({
     ...measuresOfPart(name),
     name,
-    pending: 0,
     sessions: new Set<number>(),
   }));
   const ofClient = members.map((id) => regions.find(({ name }) => name === nodes[id]!.site!.region)!);
-  const isMeasured = (at: Instant) => at >= warmUp && at < duration;
-  const record = (region: (typeof regions)[number], latency: number): void => {
-    region.pending--;
-    measures.note(group, region.latency, latency);
-    measures.note(group, region.errors, latency === Infinity);
-    if (bounded.includes(region.availability)) measures.note(group, region.availability, latency < Infinity);
-  };
+  recorder.operations(group).listeners.push(({ client, dueAt }, ending) => {
+    if (ending.outcome === 'restarted') return;
+    const { latency, errors, availability } = ofClient[client]!;
+    const hasFailed = isFailure(ending);
+    measures.noteSince(group, latency, dueAt, hasFailed ? Infinity : kernel.now - dueAt);
+    measures.noteSince(group, errors, dueAt, Number(hasFailed));
+    if (bounded.includes(availability)) measures.noteSince(group, availability, dueAt, Number(!hasFailed));
+  });
   return {
-    sessions: new Map(regions.map(({ name, sessions }) => [name, sessions])),
-    began(client, session, intendedAt) {
-      ofClient[client]!.sessions.add(session);
-      if (isMeasured(intendedAt)) ofClient[client]!.pending++;
-    },
-    ended(client, intendedAt, isSuccess) {
-      if (isMeasured(intendedAt)) record(ofClient[client]!, isSuccess ? kernel.now - intendedAt : Infinity);
-    },
-    finish() {
-      for (const region of regions) while (region.pending > 0) record(region, Infinity);
-    },
+    sessions: () => new Map(regions.map(({ name, sessions }) => [name, new Set(sessions)])),
+    began: (client, session) => ofClient[client]!.sessions.add(session),
   };
 }

@@ -17,7 +17,7 @@ import { watchSteps } from '../world/step-watch.js';
 import type { World } from '../world/world.js';
 import type { Recorder } from './recorder.js';
 
-type Delete = { -readonly [K in keyof DeleteRecord]: DeleteRecord[K] };
+type Delete = { -readonly [K in keyof DeleteRecord]: DeleteRecord[K] } & { readonly beganAt: Instant };
 
 interface Key {
   readonly key: Json;
@@ -51,19 +51,16 @@ const LOOKUPS_MAX = 32;
 export class DeleteWatch {
   private readonly keys = new Map<Json, Key>();
   private readonly deletedKeys: Key[] = [];
-  /** The measured deletes whose value was found in a copy. */
-  private readonly deletes = new Set<Delete>();
-  private readonly holders = new Set<Group>();
+  /** The deletes whose value was found in a copy. */
+  private deletes = new Set<Delete>();
+  private holders = new Set<Group>();
   private readonly copies: Copy[] = [];
-  /** The acknowledgement of the latest measured delete. */
-  lastAt: Instant = -Infinity;
+  private readonly acknowledged: Delete[] = [];
 
-  /** @param until deletes that begin later are not measured */
   constructor(
     private readonly world: World,
     readonly client: string,
     private readonly groups: readonly Group[],
-    private readonly until: Instant,
   ) {
     for (const group of groups.filter((each) => this.hasEntries(each) || each.model!.contents)) {
       const own = new Map(
@@ -92,27 +89,28 @@ export class DeleteWatch {
         onAcknowledged.delete(id);
         recorder.complete(id, reported, ...rest);
       },
-      pending: () => recorder.pending(),
-      end: (now) => recorder.end(now),
       record: () => recorder.record(),
     };
   }
 
-  /** Whether a node holds a deleted value now. */
-  isAnyHeld(): boolean {
-    for (const copy of this.copies) this.examine(copy, this.deletedKeys);
-    return this.copies.some(({ stays }) => stays.size > 0);
+  /** The last acknowledgement of a delete that began by `until`. */
+  lastAt(until: Instant): Instant {
+    return this.acknowledged.findLast(({ beganAt }) => beganAt <= until)?.at ?? -Infinity;
   }
 
-  /** Call it once, when the run has ended. */
-  record(): ErasureRecord {
-    for (const copy of this.copies) this.examine(copy, this.deletedKeys);
-    for (const { node, stays } of this.copies)
+  /** What has become of the deletes that began by `until`. It looks at all keys, but leaves the watch as it is. */
+  record(until: Instant): ErasureRecord {
+    const { deletes, holders, acknowledged } = this;
+    const before = acknowledged.map(({ last }) => last);
+    [this.deletes, this.holders] = [new Set(deletes), new Set(holders)];
+    const copies = this.copies.map((copy) => ({ ...copy, stays: new Map(copy.stays) }));
+    for (const copy of copies) this.examine(copy, this.deletedKeys);
+    for (const { node, stays } of copies)
       for (const { of, from } of stays.values())
         of.last = { node: node.name, from, to: this.world.kernel.now, isOpen: true };
-    return {
+    const record = {
       client: this.client,
-      deletes: [...this.deletes],
+      deletes: [...this.deletes].flatMap(({ beganAt, ...each }) => (beganAt <= until ? each : [])),
       copies: this.groups.map((group) => ({
         group: group.name,
         model: group.model!.name,
@@ -121,6 +119,9 @@ export class DeleteWatch {
         isReadable: this.hasEntries(group) || this.holders.has(group),
       })),
     };
+    for (const [i, last] of before.entries()) acknowledged[i]!.last = last;
+    [this.deletes, this.holders] = [deletes, holders];
+    return record;
   }
 
   private hasEntries({ model, members }: Group): boolean {
@@ -147,7 +148,7 @@ export class DeleteWatch {
     const { kernel } = this.world;
     const beganAt = kernel.now;
     const known = this.keys.get(mapKeyOf(key));
-    if (known === undefined || beganAt > this.until) return undefined;
+    if (known === undefined) return undefined;
     const { written, deleted } = known;
     const values = new Set([...written].flatMap(([value, { open }]) => (open === 0 ? [value] : [])));
     const holding = this.copies.filter(({ node }) =>
@@ -157,8 +158,8 @@ export class DeleteWatch {
     return () => {
       const removed = [...values].filter((value) => (written.get(value)?.lastBeganAt ?? Infinity) < beganAt);
       if (removed.length === 0) return;
-      const done: Delete = { key, at: kernel.now, last: undefined };
-      this.lastAt = kernel.now;
+      const done: Delete = { key, beganAt, at: kernel.now, last: undefined };
+      this.acknowledged.push(done);
       if (holding.length > 0) this.deletes.add(done);
       if (deleted.size === 0) this.deletedKeys.push(known);
       for (const value of removed) {

@@ -7,6 +7,7 @@
 
 import type { Reported } from '../../analysis/history/history.js';
 import { STATEMENT } from '../../analysis/history/transaction.js';
+import type { OpenOperation, OperationRecorder } from '../../analysis/record/operations.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
@@ -44,6 +45,23 @@ interface Connection {
   open: { readonly id: Json; readonly recorded: number; hasEnded: boolean } | undefined;
 }
 
+/** Lines and transactions count as operations in the metrics. */
+function alsoRecorded(history: Recorder, operations: OperationRecorder): Recorder {
+  const open: OpenOperation[] = [];
+  return {
+    invoke(session, request, ...times) {
+      const id = history.invoke(session, request, ...times);
+      open[id] = operations.begin(request.f);
+      return id;
+    },
+    complete(id, outcome, value, now, node, error, code) {
+      operations.end(open[id]!, { outcome, error, code });
+      history.complete(id, outcome, value, now, node, error, code);
+    },
+    record: () => history.record(),
+  };
+}
+
 export class ScriptedClients implements Clients {
   private readonly connections = new Map<string, Connection>();
   /** The steps of each transaction, keyed by the transaction's number in the history. */
@@ -52,6 +70,7 @@ export class ScriptedClients implements Clients {
   private readonly lines: readonly Line[];
   private readonly ids: readonly number[];
   private readonly edge: Edge;
+  private readonly recorder: Recorder;
   private readonly silence: number;
   private started = 0;
   private completed = 0;
@@ -61,11 +80,12 @@ export class ScriptedClients implements Clients {
   constructor(
     private readonly world: World,
     group: ClientGroup,
-    private readonly recorder: Recorder,
+    history: Recorder,
     private readonly allocate: () => number,
   ) {
     const { name, count, target, script = [] } = group;
     const { kernel } = world;
+    this.recorder = alsoRecorded(history, world.recorder.operations(name));
     const policy = { ...policyOf(group), attempts: Infinity };
     const { members } = world.addGroup({
       name,

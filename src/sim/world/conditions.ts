@@ -10,7 +10,7 @@ interface Condition {
   readonly group: string;
   readonly condition: string;
   times: number;
-  readonly during: string[];
+  during: readonly string[];
 }
 
 export type DiskEvent = (typeof DISK_EVENTS)[number];
@@ -36,8 +36,7 @@ export class Conditions {
     found.times += 1;
     for (const kind of this.active) {
       if (found.during.includes(kind)) continue;
-      found.during.push(kind);
-      found.during.sort();
+      found.during = [...found.during, kind].sort();
     }
   }
 
@@ -61,7 +60,7 @@ export class Conditions {
 
   records(): readonly ConditionRecord[] {
     const records: ConditionRecord[] = [];
-    return records.concat(...this.groups.values());
+    return records.concat(...this.groups.values()).map((each) => ({ ...each }));
   }
 }
 

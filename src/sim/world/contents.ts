@@ -17,7 +17,7 @@ import type { World } from './world.js';
 export interface ContentsSampler {
   /** Takes a sample. */
   sample(): void;
-  /** Returns the record at the end of the run. `every` is the interval between samples. */
+  /** Returns the samples so far and one of the present. `every` is the interval between samples. */
   record(every: Duration): ContentsRecord;
 }
 
@@ -28,13 +28,13 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
   }));
   const requested = { at: 0 };
   noteRequests(world, group, requested);
+  const sampled = ({ id, series }: (typeof members)[number]) => {
+    const digest = digestOf(contentsOf(world, world.nodes[id]!));
+    return series.length > 0 && series.at(-1)!.digest === digest ? [] : [{ at: world.kernel.now, digest }];
+  };
   return {
     sample() {
-      const at = world.kernel.now;
-      for (const { id, series } of members) {
-        const digest = digestOf(contentsOf(world, world.nodes[id]!));
-        if (series.length === 0 || series.at(-1)!.digest !== digest) series.push({ at, digest });
-      }
+      for (const member of members) member.series.push(...sampled(member));
     },
     record(every) {
       const cutOff = cutOffFromOthers(world, group.members);
@@ -54,7 +54,12 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
                 : replicas.has(id)
                   ? cut
                   : 'no replica';
-            return { node: node.name, series, out, last: contentsOf(world, node) };
+            return {
+              node: node.name,
+              series: series.concat(sampled({ id, series })),
+              out,
+              last: contentsOf(world, node),
+            };
           }),
       };
     },

@@ -40,7 +40,7 @@ import { NodeTimers } from './node-timers.js';
 import { Pipes } from './pipes.js';
 import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
-import { track } from './track.js';
+import { count, track } from './track.js';
 import type { Work } from './work.js';
 
 /** What a `ctx` needs from the world. */
@@ -350,9 +350,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   count(name: string, by = 1): void {
-    const { counters } = this.node;
-    counters.set(name, (counters.get(name) ?? 0) + by);
-    this.world.recorder.add(this.node.group.name, name, 'counter', by);
+    count(this.world, this.node, name, by);
   }
 
   measure(measure: string, value: number | boolean, options?: MeasureOptions): void {

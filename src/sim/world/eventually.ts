@@ -17,15 +17,14 @@ export function watchCondition(world: World, group: string, condition: string): 
   const holds = monitor?.eventually?.[condition];
   if (monitor === undefined || holds === undefined)
     throw new UsageError(`the monitor of ${model!.name} must define the function eventually['${condition}']`);
-  const periods: Period[] = [];
+  let periods: readonly Period[] = [];
   let unmet: Omit<Period, 'to'> | undefined;
   let checked = 0;
-  const close = (to: Instant) => {
-    if (unmet === undefined) return;
+  const until = (to: Instant): readonly Period[] => {
+    if (unmet === undefined) return periods;
+    const length = to - unmet.from;
     // Only the longest period after some instant matters, so a period supersedes the shorter ones before it.
-    while (periods.length > 0 && periods.at(-1)!.to - periods.at(-1)!.from < to - unmet.from) periods.pop();
-    periods.push({ ...unmet, to });
-    unmet = undefined;
+    return [...periods.filter((each) => each.to - each.from > length), { ...unmet, to }];
   };
   const after = monitor.after?.bind(monitor);
   const watching: typeof after = (node, own, now) => {
@@ -36,7 +35,7 @@ export function watchCondition(world: World, group: string, condition: string): 
     });
     const result = holds(running);
     checked += 1;
-    if (result === true) close(now);
+    if (result === true) [periods, unmet] = [until(now), undefined];
     else
       unmet = {
         from: unmet?.from ?? now,
@@ -46,8 +45,5 @@ export function watchCondition(world: World, group: string, condition: string): 
     return violation;
   };
   monitor.after = watching;
-  return () => {
-    close(world.kernel.now);
-    return { group, condition, checked, periods };
-  };
+  return () => ({ group, condition, checked, periods: until(world.kernel.now) });
 }

@@ -63,7 +63,6 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   world.pipes?.started(node);
   world.step(node, () => {
     if (node.stations === undefined) world.stations.open(node, model.resources?.(node.ctx.params) ?? {});
-    else for (const station of node.stations) station.restart();
     node.state = model.init(node.persisted, node.ctx, prepared);
     startTasks(world, node);
   });

@@ -6,6 +6,8 @@
  * of each request that delivers it. Models therefore pass nothing on. Only a run that bounds this measure,
  * or pushes messages to sessions, has a lineage.
  */
+import type { Period } from '../../analysis/record/grid.js';
+import { COUNT, Track } from '../../analysis/record/track.js';
 import type { UnpushedRecord } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
@@ -44,8 +46,8 @@ interface Tally {
 
 /** The pushes to one client group. */
 interface Pushed {
-  /** The number of those in the measured period. */
-  measured: number;
+  /** Their number, by the start of the action. */
+  readonly count: Track<{ sum: number }>;
   /** Whether the cause of any push is unknown. */
   hasUntraced: boolean;
   /** The attempts at messages that have pushed. */
@@ -57,7 +59,10 @@ interface Pushed {
 /** A run with more messages is stopped. A message takes about 300 bytes. */
 const MESSAGES_MAX = 4_000_000;
 
-type LineagePort = Pick<WorldCore, 'kernel' | 'kinds' | 'nodes' | 'measures' | 'spans' | 'guard'>;
+type LineagePort = Pick<
+  WorldCore,
+  'kernel' | 'kinds' | 'nodes' | 'measures' | 'spans' | 'guard' | 'recorder'
+>;
 
 export class Lineage implements LineageHooks {
   /** The causes of the requests that have no response yet, by id. */
@@ -73,7 +78,7 @@ export class Lineage implements LineageHooks {
   /** The nodes that run those of the actions that are not operations of clients. */
   private readonly runners = new Map<number, Node>();
   /** By `Cause.source`. */
-  private readonly tallies = new Map<string, Tally>();
+  private tallies = new Map<string, Tally>();
   /** By client group. */
   private readonly pushes = new Map<string, Pushed>();
   private readonly stages: ReadonlyMap<string, Stage>;
@@ -106,7 +111,7 @@ export class Lineage implements LineageHooks {
     this.actions.delete(seed);
     this.runners.delete(seed);
     const tally = this.tallies.get(cause.source)!;
-    this.count(tally, cause.since, [cause], isOk ? 'finished' : this.isOver ? 'pending' : 'lost');
+    this.count(tally, cause.since, [cause], isOk ? 'finished' : 'lost');
   }
 
   /** A scheduled job that no node has started never finishes, like one that has failed. */
@@ -204,8 +209,13 @@ export class Lineage implements LineageHooks {
     const cause = this.open.get(request);
     const all =
       this.pushes.get(sessions) ??
-      put(this.pushes, sessions, { measured: 0, hasUntraced: false, causes: new Set(), bySource: new Map() });
-    if (this.isMeasured(cause?.since ?? this.world.kernel.now)) all.measured++;
+      put(this.pushes, sessions, {
+        count: new Track(this.world.recorder, COUNT),
+        hasUntraced: false,
+        causes: new Set(),
+        bySource: new Map(),
+      });
+    all.count.at(cause?.since ?? this.world.kernel.now).sum++;
     all.hasUntraced ||= cause === undefined;
     if (cause?.message !== undefined) all.causes.add(cause);
     for (let by = cause; by?.message !== undefined; by = by.message.publishedBy)
@@ -219,9 +229,10 @@ export class Lineage implements LineageHooks {
    *
    * @param upstream the groups that push to these sessions, and those from which work can reach them
    */
-  unpushed(sessions: string, upstream: ReadonlySet<string>): UnpushedRecord[] {
+  unpushed(sessions: string, upstream: ReadonlySet<string>, period: Period): UnpushedRecord[] {
     const all = this.pushes.get(sessions);
-    if (all === undefined || all.measured === 0) return [];
+    const measured = all?.count.total(period).sum;
+    if (all === undefined || !measured) return [];
     const { now } = this.world.kernel;
     const hasLedOn = (cause: Cause) =>
       all.causes.has(cause) || cause.published.some((store) => upstream.has(store));
@@ -237,17 +248,14 @@ export class Lineage implements LineageHooks {
       // The messages that got through show that this stage does not lead to a push.
       if (passed > 0 && pushes === 0 && !all.hasUntraced) return [];
       const messages = stuck.flatMap(({ since, state }) =>
-        this.isMeasured(since) ? { since, age: state === 'pending' ? now - since : Infinity } : [],
+        since >= period.from && since < period.to
+          ? { since, age: state === 'pending' ? now - since : Infinity }
+          : [],
       );
       // The stuck messages may be just those that push, so each counts at least once.
-      const weight = Math.max(1, pushes / Math.max(1, passed)) / all.measured;
+      const weight = Math.max(1, pushes / Math.max(1, passed)) / measured;
       return messages.length === 0 ? [] : { sessions, stage, weight, messages };
     });
-  }
-
-  private isMeasured(since: Instant): boolean {
-    const { warmUp, duration } = this.world.measures.timing!;
-    return since >= warmUp && since < duration;
   }
 
   /** A batch stands for the member whose action is oldest. */
@@ -264,11 +272,23 @@ export class Lineage implements LineageHooks {
     this.open.delete(request);
   }
 
-  /** From now on, the stages report the messages that remain. */
-  end(): void {
+  /** From now on, the stages report the messages that remain. Returns the function that takes this back, so that the run can go on. */
+  end(): () => void {
+    const { tallies } = this;
+    this.tallies = new Map(
+      Array.from(tallies, ([source, own]) => [
+        source,
+        { ...own, unfinished: own.unfinished.slice(), descendants: new Map(own.descendants) },
+      ]),
+    );
     this.isOver = true;
-    for (const seed of this.actions.keys()) this.actionEnded(seed, false);
+    for (const cause of this.actions.values())
+      this.count(this.tallies.get(cause.source)!, cause.since, [cause], 'pending');
     for (const only of this.onlyAttempts.values()) this.finished(...only, 0);
+    return () => {
+      this.tallies = tallies;
+      this.isOver = false;
+    };
   }
 
   /**

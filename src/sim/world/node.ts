@@ -4,7 +4,9 @@
  * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
  */
 
+import type { Track } from '../../analysis/record/track.js';
 import type { Kill } from '../../analysis/results/pods.js';
+import type { GcPause } from '../../analysis/run-record.js';
 import type { Fifo } from '../../kernel/fifo.js';
 import type { Json } from '../../kernel/json.js';
 import type { Handle } from '../../kernel/kernel.js';
@@ -77,10 +79,6 @@ export interface GroupChanges {
   crashed(node: Node): void;
   /** Starts the process of a node again after a back-off, unless its instance has ended by then. */
   restart(node: Node, backOff: Duration): void;
-  /** The mean number of nodes that have existed since the warm-up. */
-  meanSize(): number;
-  /** Whether the group has one version, and no node has been added or removed. A restart keeps the node. */
-  keepsNodes(): boolean;
 }
 
 /** Implemented in `sim/pods/restarts.ts`. */
@@ -189,7 +187,7 @@ export interface Node {
   workedAt: Instant;
   /** Jobs whose completion or timeout event occurred while the node was paused. */
   readonly frozen: Job[];
-  readonly counters: Map<string, number>;
+  readonly counters: Map<string, Track<{ sum: number }>>;
   readonly tracked: Map<string, number | string>;
   /** The last value passed to `ctx.persist`. Each assignment and each read makes a copy; see `snapshot.ts`. */
   persisted: unknown;
@@ -247,6 +245,8 @@ export interface NodeMemory {
   live(): number;
   /** The live bytes and the overhead, which together count against the limit. */
   used(): number;
+  /** Records the time since the last change. */
+  writeUntilNow(): void;
   /**
    * Sets the memory that the process holds outside its heap, and the part of the heap that stays resident however little is
    * live. A new process begins with neither. Above its limit, the process is killed in a later event at the same instant.
@@ -285,8 +285,8 @@ export interface NodeGc {
   began(count: number): void;
   ended(count: number): void;
   crashed(): void;
-  /** Records the pause that is in progress when the run ends, if there is one. */
-  reportPause(): void;
+  /** The pause in progress, up to now. */
+  pause(): readonly GcPause[];
 }
 
 /**

@@ -36,7 +36,7 @@ export interface ObservedRun {
   /** The parsed expectations that need this observer. */
   readonly expectations: readonly object[];
   now(): Instant;
-  /** The end of the warm-up, and the end of the measured time. */
+  /** The measured period. Read it in `finish`, because it changes when a run is continued or asked about another period. */
   readonly timing: { readonly warmUp: Instant; readonly duration: Instant };
   /** Records a value of a measure of a node group, as `ctx.measure` does; see `StepKeyword.measured`. */
   measure(group: string, key: string, value: number | boolean, options?: MeasureOptions): void;
@@ -60,9 +60,12 @@ export interface Observation<Result> {
   emitted?(node: ObservedNode, channel: Channel<unknown>, event: unknown): void;
   /** A node has crashed or been removed, has been paused, or has resumed. */
   changed?(node: ObservedNode): void;
-  /** Called once, after the run. Counts the events of `DefaultRules.events` that a model does not record itself. */
+  /** Called before `finish`. Counts the events of `DefaultRules.events` that a model does not record itself. */
   evidence?(): readonly { readonly group: string; readonly name: string; readonly value: number }[];
-  /** Called once, after the run. Returns plain data, which expectations and charts read with `resultOf`. */
+  /**
+   * Returns plain data, which expectations and charts read with `resultOf`. The run may go on afterwards and call it
+   * again, so it must not change the observer's state.
+   */
   finish(faults: readonly FaultRecord[]): Result;
 }
 

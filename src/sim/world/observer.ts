@@ -106,7 +106,7 @@ export interface SessionHooks {
   /** The node is being removed, and has stopped accepting connections. */
   drain(node: Node): void;
   /** Records what is unfinished at the end of the run. */
-  finish(): void;
+  finish(duration: Instant): void;
 }
 
 /** What the world reports about the work that occupies memory. Implemented in `sim/pods/held-work.ts`. */

@@ -1,8 +1,8 @@
 /** The options for creating a world, including its observers. */
 
-import type { Grid } from '../../analysis/record/grid.js';
 import type { EventQueue } from '../../kernel/queue.js';
 import type { Streams } from '../../kernel/random.js';
+import type { Instant } from '../../kernel/time.js';
 import type { EventWatch } from '../../kernel/watched.js';
 import type { KeyClass } from '../../language/keys/classes.js';
 import type { DeclaredOperations } from '../../model/operations.js';
@@ -10,7 +10,6 @@ import type { Topology } from '../places/regions.js';
 import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
-import type { WatchFor } from './resource/watch.js';
 import type { Tracer } from './trace.js';
 import type { GroupSizes } from './wire/sizes.js';
 import type { Bandwidths } from './wire/transfers.js';
@@ -23,8 +22,8 @@ export interface WorldOptions {
   /** Replaces the random streams that the seed would give. */
   readonly streams?: Streams | undefined;
   readonly queue: EventQueue;
-  /** The grid of the time series. Without one, nothing is recorded. */
-  readonly grid?: Grid | undefined;
+  /** The start of each cell of the record. By default it has one. */
+  readonly borders?: readonly Instant[] | undefined;
   readonly link: CompiledLink;
   /** The sizes of every group. Without them, messages carry no payload. */
   readonly sizes?: ReadonlyMap<string, GroupSizes> | undefined;
@@ -42,8 +41,6 @@ export interface WorldOptions {
   readonly trace?: Tracer | undefined;
   readonly onEvent?: EventWatch | undefined;
   readonly spans?: ((world: WorldView) => Observer) | undefined;
-  /** Creates the observers of resources. If omitted, resources are not observed. */
-  readonly watch?: WatchFor | undefined;
   /** Whether jobs without a class are measured by the operation that they belong to. */
   readonly byOperation?: boolean;
 }

@@ -6,33 +6,27 @@
  * jobs late.
  */
 
-import { copyOf, mapped, objectList } from '../../kernel/collect.js';
+import { copyOf, objectList, sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
+import type { Instant } from '../../kernel/time.js';
 import type { Resource } from '../../model/model.js';
 import type { Node } from './node.js';
-import type { StationAudit } from './resource/counters.js';
 import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
 import type { StationPort } from './resource/port.js';
 import { Station } from './resource/station.js';
-import { asWaiting, NO_WATCH, type StationWatch, type WatchFor } from './resource/watch.js';
 
 /** What stations need from the world. */
 export type WorldPort = Omit<StationPort, 'event'>;
 
 export class Stations {
   private readonly port: StationPort;
-  private readonly watches = new Map<string, Map<string, StationWatch>>();
   /** All resources, in the order in which their nodes started, which is the order of node ids. */
   private readonly all = objectList<Station>();
-  private measuring = false;
-  private isInconsistent = false;
+  /** Set if an exception has ended the run during an event, so that the counts may not balance. */
+  isInconsistent = false;
 
-  constructor(
-    world: WorldPort,
-    nodes: readonly Node[],
-    private readonly watchFor: WatchFor | undefined,
-  ) {
+  constructor(world: WorldPort, nodes: readonly Node[]) {
     // Use one handler for all resources. Handler numbers are part of the digest, so they must not vary.
     const event = world.kernel.handler((id, which, payload) => {
       const node = nodes[id]!;
@@ -47,10 +41,7 @@ export class Stations {
   open(node: Node, specs: Readonly<Record<string, Resource>>): void {
     invariant(node.stations === undefined, 'stations open once');
     node.stations = Object.entries(specs).map(([name, spec], index) => {
-      const shared = spec.hasMetrics === false ? NO_WATCH : this.watchOf(node, name);
-      const watch = spec.isQueue === true ? asWaiting(shared) : shared;
-      const station = new Station(this.port, node, name, index, spec, watch);
-      if (this.measuring) station.beginMeasuring();
+      const station = new Station(this.port, node, name, index, spec);
       this.all.push(station);
       return station;
     });
@@ -90,44 +81,15 @@ export class Stations {
     for (const station of node.stations ?? []) station.crash();
   }
 
-  /** Starts measuring, after the warm-up. */
-  beginMeasuring(): void {
-    invariant(!this.measuring, 'the warm-up ends once');
-    this.measuring = true;
-    for (const watches of this.watches.values()) for (const watch of watches.values()) watch.begin();
-    for (const station of this.all) station.beginMeasuring();
+  /** Like `Station.awaitJobs`, for the resources with metrics of these groups or of all. */
+  awaitJobs(before: Instant, left: () => void, groups?: ReadonlySet<string>): number {
+    return sumOf(this.all, (each) =>
+      each.series && groups?.has(each.series.group) !== false ? each.awaitJobs(before, left) : 0,
+    );
   }
 
-  /** Records that an exception ended the run during an event, so the counters may be inconsistent. */
-  markInconsistent(): void {
-    this.isInconsistent = true;
-  }
-
-  /** Ends the measured window: later arrivals are not counted. */
-  endMeasuring(): void {
-    this.measuring = false;
-    for (const watches of this.watches.values()) for (const watch of watches.values()) watch.end();
-    for (const station of this.all) station.endMeasuring();
-  }
-
-  /**
-   * The counters of all stations, in the order of nodes and resources; empty if an exception left them inconsistent.
-   */
-  audits(): readonly StationAudit[] {
-    if (this.isInconsistent) return [];
-    return mapped(this.all, (station) => station.audit());
-  }
-
-  private watchOf(node: Node, resource: string): StationWatch {
-    if (this.watchFor === undefined) return NO_WATCH;
-    const { name, members } = node.group;
-    const watches = this.watches.get(name) ?? new Map<string, StationWatch>();
-    this.watches.set(name, watches);
-    const known = watches.get(resource);
-    if (known !== undefined) return known;
-    const watch = this.watchFor(this.port.kernel, name, members, resource);
-    if (this.measuring) watch.begin();
-    watches.set(resource, watch);
-    return watch;
+  /** Records the jobs that are present when the run is read. */
+  recordUnfinished(): void {
+    if (!this.isInconsistent) for (const station of this.all) station.recordUnfinished();
   }
 }

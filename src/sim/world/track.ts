@@ -1,5 +1,7 @@
 /** Series: values that a model tracks, such as a node's role, recorded when they change. */
+
 import { IN_CHARGE } from '../../analysis/results/roles.js';
+import { put } from '../../kernel/collect.js';
 import type { NodeId } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 
@@ -16,13 +18,24 @@ export function track(
   value: number | string,
 ): void {
   const { kernel, trace, recorder } = world;
-  const { name, tracked, counters } = world.nodes[id]!;
+  const { name, tracked } = world.nodes[id]!;
   if (tracked.get(series) === value) return;
   if (!GENERATIONS.includes(series)) record(recorder, world.nodes[id]!, series, value);
   tracked.set(series, value);
   if (world.series.length < MAX_SERIES) world.series.push({ node: name, series, at: kernel.now, value });
-  else counters.set(LOST_POINTS, (counters.get(LOST_POINTS) ?? 0) + 1);
+  else count(world, world.nodes[id]!, LOST_POINTS, 1);
   trace?.mark(id, kernel.now, typeof value === 'number' ? `${series} ${value}` : value);
+}
+
+/** Implements `ctx.count`. */
+export function count(
+  { recorder }: Pick<WorldCore, 'recorder'>,
+  node: WorldCore['nodes'][number],
+  name: string,
+  by: number,
+): void {
+  const counter = node.counters.get(name) ?? put(node.counters, name, recorder.counter(node.name, name));
+  counter.at(recorder.clock.now).sum += by;
 }
 
 /** A number is a level, and a text is an event. A crash sets each series of its node to `down`. */

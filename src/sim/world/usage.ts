@@ -1,4 +1,7 @@
 /** Meters what the nodes of a group are billed for: requests, their execution time, and the bytes that they send. */
+
+import type { Period } from '../../analysis/record/grid.js';
+import { numbers, Track } from '../../analysis/record/track.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId, Reply } from '../../model/message.js';
 import { CANCEL } from '../calls/request.js';
@@ -20,8 +23,6 @@ export interface Metered {
   readonly group: string;
   readonly hasExecution: boolean;
   readonly hasTransfer: boolean;
-  /** When the metering of this group begins. */
-  readonly from: Instant;
 }
 
 interface Arrival {
@@ -32,15 +33,19 @@ interface Arrival {
 /** The maximum number of unanswered requests of a group. Beyond it, the older half is forgotten and not billed. */
 const UNANSWERED_MAX = 1_000_000;
 
+const USAGE = numbers(
+  (): Usage => ({ requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 }),
+);
+
 /**
- * Returns an observer whose result is the usage of each group until `end`. The execution of a request ends when
+ * Returns an observer whose result is the usage of each group in its period. The execution of a request ends when
  * the node answers or forwards it, when its sender cancels it, or when the node ends. One that a process is still working on when the
  * run ends counts until then. Any other has no execution time.
  */
 export const usageObserver = (
   world: World,
   groups: readonly Metered[],
-  end: Instant,
+  periodOf: (group: string) => Period,
 ): FamilyObserver<ReadonlyMap<string, Usage>> =>
   defineObserver('usage', ({ now }) => {
     const { nodes } = world;
@@ -49,23 +54,26 @@ export const usageObserver = (
         each.group,
         {
           ...each,
-          usage: { requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 },
+          usage: new Track(world.recorder, USAGE),
           arrivals: new Map<number, Arrival>(),
         },
       ]),
     );
     const byNode = nodes.map(({ group }) => meters.get(group.name));
-    const isMeasured = ({ from }: Metered) => now() >= from && now() < end;
+    const bill = (usage: Track<Usage>, { at }: Arrival) =>
+      usage.spread(at, now(), (cell, from, to) => {
+        cell.execution += to - from;
+      });
     const finish = (meter: ReturnType<typeof meters.get>, id: number) => {
       const arrival = meter?.arrivals.get(id);
       if (meter === undefined || arrival === undefined) return;
       meter.arrivals.delete(id);
-      meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival.at, meter.from));
+      bill(meter.usage, arrival);
     };
     const begin = ({ id: node }: ObservedNode, id: number, count: number) => {
       const meter = byNode[node];
       if (meter === undefined) return;
-      if (isMeasured(meter)) meter.usage.requests += count;
+      meter.usage.at(now()).requests += count;
       if (!meter.hasExecution || meter.arrivals.has(id)) return;
       if (meter.arrivals.size === UNANSWERED_MAX)
         meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
@@ -91,9 +99,10 @@ export const usageObserver = (
         if (meter === undefined || node.mode === 'down') return;
         if (meter.hasExecution && (kind === 'reply' || kind === 'request'))
           finish(meter, (message as Reply).id);
-        if (!meter.hasTransfer || from === to || !isMeasured(meter)) return;
+        if (!meter.hasTransfer || from === to) return;
         const bytes = bytesOf(world, node, nodes[to]!, message);
-        meter.usage.bytes += bytes;
+        const usage = meter.usage.at(now());
+        usage.bytes += bytes;
         const here = node.site;
         const there = nodes[to]!.site;
         if (
@@ -103,16 +112,13 @@ export const usageObserver = (
           nodes[to]!.group.model === undefined
         )
           return;
-        if (here.region !== there.region) meter.usage.betweenRegions += bytes;
-        else if (here.zone !== undefined && there.zone !== undefined) meter.usage.betweenZones += bytes;
+        if (here.region !== there.region) usage.betweenRegions += bytes;
+        else if (here.zone !== undefined && there.zone !== undefined) usage.betweenZones += bytes;
       },
       finish() {
-        for (const meter of meters.values())
-          for (const id of inProgress(meter.arrivals, world)) finish(meter, id);
-        return new Map(Array.from(meters, ([group, { usage }]) => [group, usage]));
+        for (const { usage, arrivals } of meters.values())
+          for (const each of arrivals.values()) if (nodes[each.node]!.processes?.requests) bill(usage, each);
+        return new Map(Array.from(meters, ([group, { usage }]) => [group, usage.total(periodOf(group))]));
       },
     };
   });
-
-const inProgress = (arrivals: ReadonlyMap<number, Arrival>, { nodes }: World): number[] =>
-  [...arrivals].flatMap(([id, { node }]) => (nodes[node]!.processes?.requests ? id : []));

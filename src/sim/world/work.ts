@@ -6,8 +6,8 @@
  * faults, monitoring, autoscalers, prices and traces learn of work only here, so they treat all kinds alike.
  */
 
+import type { FlowRecorder } from '../../analysis/record/flow.js';
 import type { Gauge } from '../../analysis/record/gauge.js';
-import type { FlowRecorder } from '../../analysis/record/recorder.js';
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { isSuccess } from '../../model/control-plane.js';
@@ -159,7 +159,7 @@ export class Work {
   }
 
   /** Records the jobs that are in progress at the end of the run. */
-  finish(): void {
+  recordUnfinished(): void {
     for (const { node, since, count } of this.jobs.values()) this.flowOf(node).unfinished(since, count);
   }
 
@@ -167,7 +167,7 @@ export class Work {
     if (this.jobs.has(request)) return;
     const since = this.world.recorder.clock.now;
     this.jobs.set(request, { node, since, count });
-    this.flowOf(node).began(since, count);
+    this.flowOf(node).count(since, 'due', count);
   }
 
   private endJob(request: Request | number, error: string | undefined): void {

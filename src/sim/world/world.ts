@@ -7,8 +7,8 @@
 
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { createGrid } from '../../analysis/record/grid.js';
 import { SeriesRecorder } from '../../analysis/record/recorder.js';
+import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { GcPause, SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
 import { numbersFrom, objectList } from '../../kernel/collect.js';
@@ -87,8 +87,8 @@ export class World implements WorldCore {
   twins: Twins | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
   control: WorldControl | undefined = undefined;
-  /** Each returns what a group has recorded about its memory and restarts in the run with this seed. */
-  readonly podRecorders: ((seed: string) => {
+  /** Each notes the restarts and leaks of a group in the run with this seed, and returns the query for its memory. */
+  readonly podRecorders: ((seed: string) => (record: TimeSeries) => {
     use: PodUse;
     resource?: ResourceMetrics;
     pauses?: readonly GcPause[];
@@ -102,7 +102,7 @@ export class World implements WorldCore {
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
-  readonly measures = new MeasureRegistry();
+  readonly measures: MeasureRegistry;
   readonly meters: Meters;
   readonly recorder: SeriesRecorder;
   readonly orders = new Map<string, OrderRecord>();
@@ -137,9 +137,9 @@ export class World implements WorldCore {
     const settings = { queue, digest, shuffleTies };
     this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
     const { kernel, nodes } = this;
-    this.recorder = new SeriesRecorder(options.grid ?? createGrid({ warmUp: 0, duration: 0 }), kernel);
+    this.recorder = new SeriesRecorder(options.borders ?? [0], kernel);
     this.meters = new Meters(this.recorder);
-    this.measures.recorder = this.recorder;
+    this.measures = new MeasureRegistry(this.recorder, this.keyClasses);
     // Events that a node schedules carry its incarnation, so that they can be ignored after a crash.
     this.event = {
       deliver: kernel.handler((to, from, message) => {
@@ -175,7 +175,7 @@ export class World implements WorldCore {
       stream: (purpose: string) => this.stream(purpose),
       asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
     };
-    this.stations = new Stations(stations, nodes, options.watch);
+    this.stations = new Stations(stations, nodes);
     this.network = networkOf(this, this.event.deliver, options);
     this.callers = new Callers(this);
     this.payloads =
@@ -237,7 +237,7 @@ export class World implements WorldCore {
 
   private thrown(error: unknown): void {
     const { current } = this;
-    this.stations.markInconsistent();
+    this.stations.isInconsistent = true;
     if (current === undefined || error instanceof UsageError) throw error;
     this.violate(current, 'no-exception', `${current.name} threw ${describeThrown(error)}`);
     this.stopped = 'a model threw an exception';
@@ -525,7 +525,7 @@ function startSync(
   if (freeze === true) deepFreeze(done);
   const at = node.disk.startSync(kernel.now, node.slowness);
   if (at === Infinity) return;
-  if (at > kernel.now) recorder.add(node.group.name, 'disk sync', 'duration', at - kernel.now);
+  if (at > kernel.now) recorder.duration(node.group.name, 'disk sync', at - kernel.now);
   if (!isGroupCommit && node.disk.busyUntil > kernel.now) meters.of(node, DISK).scheduled(at);
   if (node.slowness !== 1) noteSlowed(node);
   kernel.post(at, event, node.id, node.incarnation, { upTo: node.disk.writes(), done });

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { Evaluation, LinearizabilityCheck } from '../../../src/analysis/check/evaluation.js';
-import { createMetrics } from '../../../src/analysis/metrics/count.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import type { Expectation } from '../../../src/scenario/expectations/index.js';
 import { evaluate } from '../../../src/scenario/expectations/index.js';

@@ -1,7 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
-import { createMetrics } from '../../../src/analysis/metrics/count.js';
-import { LiveMetrics } from '../../../src/analysis/metrics/live-metrics.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { createStreams } from '../../../src/kernel/random.js';
 

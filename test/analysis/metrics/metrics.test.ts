@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createMetrics } from '../../../src/analysis/metrics/count.js';
 import { countOf, finiteCountOf, maxOf, minOf, quantileOf } from '../../../src/analysis/metrics/histogram.js';
 import {
   emptyMetrics,

@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, meanOf, minOf } from '../../../src/analysis/metrics/histogram.js';
-import { createStationRecorders } from '../../../src/analysis/metrics/station/recorder.js';
 import { emptyStation, mergeStation, type StationMetrics } from '../../../src/analysis/metrics/station.js';
 import { windowCount, windowStep } from '../../../src/analysis/metrics/windows.js';
 import { createGrid } from '../../../src/analysis/record/grid.js';

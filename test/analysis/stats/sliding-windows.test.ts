@@ -1,6 +1,7 @@
 /** The statistics of the worst window, on independent values whose true percentile is known. */
+
 import { expect, test } from 'vitest';
-import { Slices } from '../../../src/analysis/metrics/slices.js';
+import { Slices } from '../../../src/analysis/record/slices.js';
 import { meanInterval } from '../../../src/analysis/stats/interval.js';
 import { slidingWindows } from '../../../src/analysis/stats/sliding-windows.js';
 import { createStreams } from '../../../src/kernel/random.js';

@@ -1,6 +1,5 @@
 /** Intervals of quantiles are computed from the tails of all runs, and barely change when runs are merged. */
 import { describe, expect, test } from 'vitest';
-import { createMetrics } from '../../../src/analysis/metrics/count.js';
 import type { MetricSubject } from '../../../src/analysis/metrics/measure.js';
 import { measure } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, mergeMetrics } from '../../../src/analysis/metrics/metrics.js';

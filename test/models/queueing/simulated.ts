@@ -6,14 +6,13 @@
  */
 
 import { builtinModels } from '../../../models/index.js';
-import type { Visit } from '../../../src/analysis/metrics/station/recorder.js';
+import type { Visit } from '../../../src/analysis/record/visits.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
 import { studentQuantile } from '../../../src/analysis/stats/student.js';
 import { compileParams } from '../../../src/experiment/run/simulate/params.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import type { ParamSpec } from '../../../src/model/params.js';
-import type { StationWatch, TimeSource } from '../../../src/sim/world/resource/watch.js';
 import type { World } from '../../../src/sim/world/world.js';
 import { createWorld } from '../../support/world.js';
 import { callers } from './callers.js';

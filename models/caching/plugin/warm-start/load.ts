@@ -46,6 +46,12 @@ export function flowsOf(scenario: Scenario): readonly Flow[] {
   });
 }
 
+/** The operations that a pilot run needs for each key. With few keys, the state of a cache soon forgets its start. */
+const OPERATIONS_PER_KEY = 50;
+
+export const operationsFor = (flows: readonly Flow[]): number =>
+  OPERATIONS_PER_KEY * Math.max(1, ...flows.map(({ bands }) => bands?.at(-1)?.end ?? 0));
+
 const isTransaction = ({ transactions = {} }: ClientGroup, f: string): boolean =>
   Object.hasOwn(transactions, f);
 

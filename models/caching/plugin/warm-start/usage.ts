@@ -2,7 +2,7 @@
 import { groupedBy, type NodeGroup, type Pilot, type Scenario, sumOf } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import type { Behaviour, Sample } from '../../start.js';
-import type { Flow } from './load.js';
+import { type Flow, operationsFor } from './load.js';
 import { flowOfKey, type Probed, probe, type Visit } from './pilots.js';
 
 /** How one flow uses one space of a cache group. The lists give the uses per operation at each node that holds the key. */
@@ -48,9 +48,9 @@ export function usagesOf(original: Scenario, pilot: Pilot, flows: readonly Flow[
   const scenario = withCertainRatios(original);
   const few = flows.map(() => FEW);
   const short = probe(scenario, pilot, flows, few);
-  // Only random behaviour needs a long pilot run. Its size is capped by the size of a run of the scenario.
+  // Only random behaviour needs a long pilot run.
   const total = sumOf(flows, ({ rate }) => rate);
-  const many = Math.min(MANY, total * scenario.duration);
+  const many = Math.min(MANY, operationsFor(flows));
   const counts = flows.map(({ rate }) => Math.max(FEW, Math.round((many * rate) / total)));
   const groups = original.nodes.filter(({ name }) => short.behaviours.has(name));
   const isExact = groups.every((group) => isCertain(short, group));

@@ -71,13 +71,15 @@ export function withLosses(group: Group, monitorOf: (group: Group) => Monitor<Da
       return own.after(node, state, now);
     },
     ended(now) {
+      const before = longest;
       own.ended?.(now);
       if (history.dropped) group.measure('write-outage', now - history.dropped.at, { isUndecided: true });
       // While a recovery is still possible, the loss is unknown.
-      if (history.dropped !== undefined && standby !== undefined && standby.contents.dropped === undefined)
-        return;
-      history.loseTable();
-      if (longest !== undefined) group.measure('data-loss', longest);
+      if (history.dropped === undefined || standby === undefined || standby.contents.dropped !== undefined) {
+        history.loseTable();
+        if (longest !== undefined) group.measure('data-loss', longest);
+      }
+      longest = before;
     },
   };
 }
@@ -114,11 +116,11 @@ class History {
   }
 
   loseTable(): void {
-    this.sumUp(this.recent.length);
-    if (this.dropped === undefined || this.totals.size === 0) return;
+    if (this.dropped === undefined || this.totals.size + this.recent.length === 0) return;
     const { drop, at } = this.dropped;
-    const { count, firstAt } = this.totals.get(drop.table) ?? { count: 0, firstAt: at };
-    this.lose(count, at - firstAt);
+    const recent = this.recent.filter(({ tables }) => tables.includes(drop.table));
+    const { count = 0, firstAt = recent[0]?.at ?? at } = this.totals.get(drop.table) ?? {};
+    this.lose(count + recent.length, at - firstAt);
   }
 
   private sumUp(count: number): void {

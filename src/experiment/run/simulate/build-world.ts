@@ -1,11 +1,11 @@
 /** Builds the world of a run from a scenario. */
 
-import { createGrid } from '../../../analysis/record/grid.js';
 import { mapped, numbersFrom } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { createFastQueue } from '../../../kernel/queue/fast.js';
 import { createReferenceQueue } from '../../../kernel/queue/reference.js';
 import type { EventQueue } from '../../../kernel/queue.js';
+import type { Instant } from '../../../kernel/time.js';
 import type { NodeId } from '../../../model/message.js';
 import { conditionsOf } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
@@ -15,7 +15,6 @@ import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
 import { bandwidthsIn, sizesIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
-import { isInstant } from '../../../sim/faults/index.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
 import { attachPods } from '../../../sim/pods/attach.js';
@@ -24,11 +23,9 @@ import { CONNECTION_MEASURES, OPEN_CONNECTIONS } from '../../../sim/sessions/spe
 import { compileLink, type LinkRule } from '../../../sim/world/network.js';
 import type { WorldOptions } from '../../../sim/world/options.js';
 import { partMeasures, wholeMeasures } from '../../../sim/world/part-measures.js';
-import type { WatchFor } from '../../../sim/world/resource/watch.js';
 import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
-import { gridOf } from '../grid.js';
 import { slotsIn } from './deployments.js';
 import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
@@ -40,20 +37,19 @@ export function buildWorld(
   options: Pick<WorldOptions, 'seed' | 'streams' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'> & {
     readonly queue?: 'fast' | 'heap';
     readonly journal?: Journal;
-    readonly hasOneWindow?: boolean;
   },
   observers: {
     readonly trace: Trace | undefined;
-    readonly watch: WatchFor;
+    readonly borders: readonly Instant[];
     readonly needs: Needs;
     readonly preparation: Preparation | undefined;
   },
 ): World {
-  const { trace, watch, needs, preparation } = observers;
+  const { trace, borders, needs, preparation } = observers;
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const settings: WorldOptions = {
     seed: options.seed,
-    grid: options.hasOneWindow ? createGrid(scenario, [], Number(scenario.duration)) : gridOf(scenario),
+    borders,
     streams: options.streams,
     onEvent: options.onEvent,
     spans: options.spans,
@@ -70,20 +66,9 @@ export function buildWorld(
     freeze: options.freeze ?? false,
     shuffleTies: options.shuffleTies ?? false,
     trace,
-    watch,
     byOperation: needs.byOperation,
   };
   const world: World = options.journal ? new JournalledWorld(settings, options.journal) : new World(settings);
-  const { duration } = scenario;
-  world.measures.timing = world.meters.timing;
-  world.measures.keyClasses = world.keyClasses;
-  world.measures.lastingFaultAt = scenario.faults
-    .filter(
-      (each) =>
-        each.at < duration && each.at + (each.duration ?? Infinity) >= duration && !isInstant(each.action),
-    )
-    .reduce((last, { at }) => Math.max(last, at), 0);
-
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
   const numbers = numberNodes(scenario.nodes, slots);

@@ -1,8 +1,10 @@
 /** Computes the bill of a run from the prices of its node groups. A run without prices meters nothing. */
+
 import { type CostRecord, SECONDS_PER_MONTH } from '../../../analysis/cost.js';
 import { resultOf } from '../../../analysis/observed.js';
+import { measuredPeriod, type Period } from '../../../analysis/record/grid.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
-import { type Instant, SECOND } from '../../../kernel/time.js';
+import { SECOND } from '../../../kernel/time.js';
 import type { Money } from '../../../scenario/money.js';
 import { billedAmountsOf, currencyIn } from '../../../scenario/price.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
@@ -19,20 +21,23 @@ export interface Billing {
   billed(record: RunRecord): RunRecord;
 }
 
-/** Returns `undefined` if the scenario has no prices. */
-export function billingOf(scenario: Scenario, world: World): Billing | undefined {
-  const { nodes, warmUp, duration } = scenario;
+/** Returns `undefined` if the scenario has no prices. `current` returns the scenario that is being read. */
+export function billingOf(current: () => Scenario, world: World): Billing | undefined {
+  const { nodes } = current();
   if (currencyIn(nodes) === undefined) return undefined;
   const metered = nodes.flatMap(({ name: group, price }) => {
     const { request, execution } = price ?? {};
     const transfer = price?.transfer ?? price?.betweenZones ?? price?.betweenRegions;
     const has = { hasExecution: execution !== undefined, hasTransfer: transfer !== undefined };
-    return (request ?? execution ?? transfer) ? { group, ...has, from: meteredFrom(group, scenario) } : [];
+    return (request ?? execution ?? transfer) ? { group, ...has } : [];
   });
-  const observer = metered.length > 0 && usageObserver(world, metered, duration);
+  const observer =
+    metered.length > 0 && usageObserver(world, metered, (group) => meteredPeriod(group, current()));
   return {
     observer,
     billed(record) {
+      const scenario = current();
+      const { warmUp, duration } = scenario;
       const to = Math.min(record.endedAt, duration);
       const period = to - warmUp;
       if (period <= 0) return record;
@@ -40,7 +45,7 @@ export function billingOf(scenario: Scenario, world: World): Billing | undefined
       const costs = nodes.flatMap((group) => {
         const sizes = record.deployments?.find((each) => each.group === group.name)?.measured;
         const size = sizes === undefined ? group.count : sizes.billed / period;
-        const from = metered.find((each) => each.group === group.name)?.from ?? warmUp;
+        const from = usage?.has(group.name) ? meteredPeriod(group.name, scenario).from : warmUp;
         const jobs = loading(group.name, record.schedules ?? [], scenario);
         return itemsOf(group, size, usage?.get(group.name), Math.max(1, to - from) / SECOND).map((cost) => {
           const isOfSize = OF_SIZE.includes(cost.item);
@@ -60,13 +65,13 @@ const OF_SIZE: readonly CostRecord['item'][] = ['nodes', 'cores', 'memory'];
  * The usage of a group that does scheduled work is metered over the last whole cycles of the schedules, which contain
  * the right share of all work that the operations cause. If the load changes, no part of it may be left out.
  */
-function meteredFrom(group: string, scenario: Scenario): Instant {
+export function meteredPeriod(group: string, scenario: Scenario): Period {
   const { warmUp, duration } = scenario;
   const jobs = loading(group, schedulesOf(scenario), scenario);
-  if (jobs.length === 0 || (changeOf(scenario)?.last ?? 0) > warmUp) return warmUp;
+  if (jobs.length === 0 || (changeOf(scenario)?.last ?? 0) > warmUp) return measuredPeriod(scenario);
   const cycle = cycleOf(jobs);
   const cycles = Math.floor((duration - Math.max(warmUp, ...jobs.map(settledAt))) / cycle);
-  return cycles < 1 ? warmUp : duration - cycles * cycle;
+  return { from: cycles < 1 ? warmUp : duration - cycles * cycle, to: duration };
 }
 
 /** The costs that are known without a run: the prices of nodes, cores and memory in groups of a fixed size. */

@@ -1,5 +1,5 @@
 /** Sets up the groups that change size, and corrects their metrics for the changing number of nodes. */
-import type { StationAudit, StationMetrics } from '../../../analysis/metrics/station.js';
+import type { StationMetrics } from '../../../analysis/metrics/station.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
 import type { ParamSpec } from '../../../model/params.js';
@@ -37,26 +37,23 @@ export const deployedIn = ({ nodes }: Scenario, models: Models, world: World): r
 
 /**
  * If the number of running nodes has changed, replaces it and that of the servers by means over time. If nodes were
- * added or removed, none is the busiest.
+ * added or removed, none is the busiest. `opened` is the number of nodes that have ever run.
  */
 export function withChangingSize(
   station: StationMetrics,
-  audits: readonly StationAudit[],
+  opened: number,
   deployments: readonly DeploymentRecord[],
 ): StationMetrics {
   const deployment = deployments.find(({ group }) => group === station.group);
   if (deployment === undefined) return station;
-  const opened = audits.filter(
-    ({ node, resource }) => resource === station.resource && node.startsWith(`${station.group}/`),
-  );
-  const each = station.servers / opened.length;
+  const each = station.servers / opened;
   const windows = station.windows.map((window, i) => ({
     ...window,
     capacity: each * deployment.windows[i]!.up || 0,
   }));
   const { hasChanged, meanUp, usage, keepsNodes } = deployment;
-  if (!hasChanged && usage === undefined && Math.round(meanUp) === opened.length)
-    return { ...station, nodes: opened.length, windows };
+  if (!hasChanged && usage === undefined && Math.round(meanUp) === opened)
+    return { ...station, nodes: opened, windows };
   // A group that never had a node has no load, so any positive capacity gives the right utilisation.
   const nodes = meanUp || 1;
   const resized = { ...station, changesSize: true as const, nodes, servers: each * nodes, windows };

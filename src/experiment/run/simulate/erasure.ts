@@ -1,5 +1,3 @@
-/** Finds the groups that may hold copies of deleted records, and continues a run until its deletes are decided. */
-import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, END_OF_TIME } from '../../../kernel/time.js';
@@ -22,7 +20,7 @@ export interface WatchedDeletes {
 }
 
 export function watchDeletes(world: World, scenario: Scenario): readonly WatchedDeletes[] {
-  const { nodes, clients, expect, observe, duration } = scenario;
+  const { nodes, clients, expect, observe } = scenario;
   return boundsByClient(expect, observe).map(([client, bounds]) => {
     const stores = nodes
       .filter((group) => mayHoldCopies(group, world.groups.get(group.name)!.model!))
@@ -40,7 +38,7 @@ export function watchDeletes(world: World, scenario: Scenario): readonly Watched
       )
       .map(({ name }) => world.groups.get(name)!);
     const deadline = Math.max(...bounds.map(({ bound }) => bound));
-    return { watch: new DeleteWatch(world, client, copies, duration), sharing, deadline };
+    return { watch: new DeleteWatch(world, client, copies), sharing, deadline };
   });
 }
 
@@ -51,26 +49,21 @@ export const withDeletes = (recorder: Recorder, client: string, all: readonly Wa
     recorder,
   );
 
-/** Ends the watches when their deletes are decided, and returns what they have found. */
-export function awaitErasure(
-  all: readonly WatchedDeletes[],
-  scenario: Scenario,
-  driver: RunDriver,
-): Pick<RunRecord, 'erasures'> {
-  for (const each of all) awaitDeadline(each, scenario, driver);
-  return all.length === 0 ? {} : { erasures: all.map(({ watch }) => watch.record()) };
-}
-
 /**
  * Continues the run to the deadline of its last delete, but at most for its duration, to see whether a value returns.
  * It then goes on while a node holds a value that can still be erased in time.
  */
-function awaitDeadline({ watch, deadline }: WatchedDeletes, { duration }: Scenario, driver: RunDriver): void {
-  const last = Math.min(watch.lastAt + deadline + 1, WAIT_MAX * duration, END_OF_TIME);
-  for (let until = watch.lastAt; until < last; ) {
+export function awaitErasure(
+  { watch, deadline }: WatchedDeletes,
+  { duration }: Scenario,
+  driver: RunDriver,
+): void {
+  const lastAt = watch.lastAt(duration);
+  const last = Math.min(lastAt + deadline + 1, WAIT_MAX * duration, END_OF_TIME);
+  for (let until = lastAt; until < last; ) {
     until = Math.min(until + duration, last);
     driver.runTo(until);
-    if (!watch.isAnyHeld()) return;
+    if (!watch.record(duration).deletes.some((each) => each.last?.isOpen)) return;
   }
 }
 

@@ -12,35 +12,31 @@ import { withoutWindow } from '../../../scenario/expectations/index.js';
 import { allowedBy, isBadFor } from '../../../scenario/expectations/worst-key.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import type { World } from '../../../sim/world/world.js';
 import { rateOf } from '../load.js';
-
-/** Receives the value of each operation under a bound, with the time at which the operation began. */
-export interface MissCounter {
-  readonly bound: Bound;
-  readonly slices: { add(at: Instant, value: number): void };
-}
+import { listen } from './subjects.js';
 
 /** A run that misses by less is completed, because its metrics help to choose the next value. */
 const EXCESS = 20;
 const MISSES_MIN = 200;
 const RATE_SAMPLES = 200;
 
-/** Returns a counter for each bound on open-loop clients. They call `stop` when a bound cannot be met any more. */
-export function missCounters(
+/** Stops the run when a bound on open-loop clients cannot be met any more. Operations count if they end while `isCounting` says so. */
+export function stopIfHopeless(
+  world: World,
   { expect, clients, warmUp, duration }: Scenario,
-  stop: (why: string) => void,
-): MissCounter[] {
-  return expect.map(withoutWindow).flatMap((bound) => {
-    if (bound.kind !== 'bound' || !limitsMisses(bound)) return [];
+  isCounting: () => boolean,
+): void {
+  for (const bound of expect.map(withoutWindow)) {
+    if (bound.kind !== 'bound' || !limitsMisses(bound)) continue;
     const group = clients.find(({ name }) => name === bound.of);
-    if (group === undefined) return [];
+    if (group === undefined) continue;
     let left = Math.max(MISSES_MIN, EXCESS * allowedBy(bound) * plannedOperations(group, warmUp, duration));
-    const add = (at: Instant, value: number) => {
-      if (at >= warmUp && at < duration && isBadFor(bound, value) && --left < 0)
-        stop(`cannot meet ${bound.text}`);
-    };
-    return { bound, slices: { add } };
-  });
+    listen(world, bound, (at, value) => {
+      if (at >= warmUp && at < duration && isBadFor(bound, value) && isCounting() && --left < 0)
+        world.giveUp(`cannot meet ${bound.text}`);
+    });
+  }
 }
 
 /** The expected number of arrivals in a period. It is infinite if the clients state no rate. */

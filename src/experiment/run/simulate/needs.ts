@@ -2,7 +2,6 @@
 
 import { explainersOf } from '../../../analysis/check/explainer.js';
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
-import { outageClassifier } from '../../../analysis/metrics/outages.js';
 import { keyOf, type Recording } from '../../../analysis/observed.js';
 import { cached } from '../../../kernel/cached.js';
 import { greatest } from '../../../kernel/collect.js';
@@ -65,14 +64,8 @@ export const needsHistory = ({ expect, observe, plugins, clients }: Scenario, gr
   });
 
 /** What is kept of the operations of a group that needs no history. */
-export const excerptOf = (
-  { expect, observe, faults, keyClasses, warmUp, duration }: Scenario,
-  isShown: boolean,
-): Excerpt => ({
-  warmUp,
-  duration,
+export const excerptOf = ({ expect, observe, faults }: Scenario, isShown: boolean): Excerpt => ({
   around: isShown ? (firstFaultAt(faults) ?? 0) : undefined,
-  classOf: outageClassifier({ keyClasses, faults }),
   hasTimings: [...expect, ...observe].some(({ kind }) => kind === 'recovers'),
 });
 

@@ -1,6 +1,8 @@
 /** Asks the families for the state in which the nodes of a scenario begin. All runs of the scenario share the answer. */
+
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import type { Preparation, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { isSameData } from '../same-data.js';
@@ -22,6 +24,9 @@ export const preparationOf = cached(
     // The initial state does not depend on these parts, so control runs and other fault plans can share it.
     const scenario = {
       ...whole,
+      warmUp: preparedAt(whole),
+      warmUpBy: { kind: 'time' } as const,
+      duration: preparedAt(whole) + PILOT_LENGTH_MAX,
       faults: [],
       expect: [],
       observe: [],
@@ -29,20 +34,32 @@ export const preparationOf = cached(
       unstated: [],
       timing: undefined,
     };
-    const content = [{ ...scenario, stopsIfHopeless: false }, models];
+    const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0 }, models];
     const known = recent.find((each) => isSameData(each.content, content));
-    const preparation = known?.preparation ?? prepare(scenario, models, simulate);
+    const preparation = known?.preparation ?? prepare(scenario, models, simulate, whole.duration);
     if (!known && preparation && recent.push({ content, preparation }) > RECENT_MAX) recent.shift();
     return preparation;
   },
 );
 
-function prepare(scenario: Scenario, models: Models, simulate: Simulate): Preparation | undefined {
+/** The longest that a pilot run needs to be, in place of the duration. */
+const PILOT_LENGTH_MAX: Duration = 600 * SECOND;
+
+/** The initial state suits the clients that are active when the measurement begins. They have been since this instant. */
+export const preparedAt = ({ clients, warmUp }: Scenario): Instant =>
+  Math.max(0, ...clients.flatMap(({ from, until }) => [from, until]).filter((at) => at <= warmUp));
+
+function prepare(
+  scenario: Scenario,
+  models: Models,
+  simulate: Simulate,
+  duration: Instant,
+): Preparation | undefined {
   const outer = clockListener();
   const pilot = (variant: Scenario, seed: string, initial: Preparation['initial']) =>
     withClockListener(
       // The scenario's own run has not begun. The listener may still abandon a pilot run.
-      () => outer?.({ now: 0, duration: scenario.duration }),
+      () => outer?.({ now: 0, duration }),
       () => simulate(variant, models, { seed, preparation: { initial, facts: new Map() } }).record,
     );
   const all = scenario.families.flatMap(({ preparations }) =>

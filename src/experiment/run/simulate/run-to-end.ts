@@ -3,11 +3,9 @@
  * liveness conditions if an expectation needs them.
  */
 
-import type { StationRecorders } from '../../../analysis/metrics/station/recorder.js';
 import { statisticOf } from '../../../analysis/record/durations.js';
 import type { Period } from '../../../analysis/record/grid.js';
-import { populationsOf } from '../../../analysis/record/series.js';
-import type { TimeSeries } from '../../../analysis/record/time-series.js';
+import type { SeriesRecorder } from '../../../analysis/record/recorder.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { END_OF_TIME, type Instant, SECOND } from '../../../kernel/time.js';
@@ -16,13 +14,14 @@ import type { Sessions } from '../../../sim/sessions/sessions.js';
 import type { Clients } from '../../../sim/workload/clients.js';
 import { createCheckpoints } from '../../../sim/world/contents.js';
 import { watchCondition } from '../../../sim/world/eventually.js';
+import type { Stations } from '../../../sim/world/stations.js';
 import type { World } from '../../../sim/world/world.js';
 import { type ClockListener, clockListener, type RunClock } from './clock-listener.js';
 import { type Needs, needsOf } from './needs.js';
 
 /** Number of samples within the shortest convergence time limit. */
 const CHECKPOINTS_WITHIN = 20;
-/** The maximum number of samples per run, over all replicas. Each replica still gets at least `CHECKPOINTS_MIN`. */
+/** The most samples over all replicas at the interval that a run has reached. Each replica still gets at least `CHECKPOINTS_MIN`. */
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
 
@@ -52,30 +51,32 @@ export function awaitResponses(
     readonly driver: RunDriver;
     readonly clients: readonly Clients[];
     readonly sessions: Sessions | undefined;
-    readonly stations: StationRecorders;
+    readonly stations: Stations;
   },
 ): void {
   const { duration, clients: groups } = scenario;
   const wait = (limit: number, close: (ended: () => void) => number) => {
     let open = close(() => {
-      open--;
-      if (open === 0) driver.stop();
+      if (--open === 0) driver.stop();
     });
     if (open > 0) driver.runTo(Math.min(limit * duration, END_OF_TIME));
+    // What ends later must not stop a run that goes on.
+    open = 0;
   };
   wait(WAIT_MAX, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
-  if (sessions !== undefined) wait(WAIT_MAX, (ended) => sessions.pushes.close(ended));
+  if (sessions !== undefined) wait(WAIT_MAX, (ended) => sessions.pushes.close(ended, duration));
   for (const [name, group] of sessions?.groups ?? [])
     if (needsOf(scenario).measures.get(name)?.includes('reconnect-time'))
-      wait(WAIT_MAX_WITH_STATIONS, (ended) => group.close(ended));
-  if (groups.length === 0) wait(WAIT_MAX, stations.close);
-  else wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
+      wait(WAIT_MAX_WITH_STATIONS, (ended) => group.close(ended, duration));
+  if (groups.length === 0) wait(WAIT_MAX, (ended) => stations.awaitJobs(duration, ended));
+  else
+    wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.awaitJobs(duration, ended, needsOf(scenario).stations));
 }
 
 export interface RunDriver {
   /**
    * Runs until the instant `until`, which may already have passed. If replicas are sampled, the run advances in steps.
-   * Does nothing if the world or a watcher has ended the run.
+   * Does nothing if the world has ended the run.
    */
   runTo(until: Instant): void;
   /** Ends {@link runTo} after the current event. */
@@ -92,31 +93,31 @@ function reporterOf(
   { warmUp, duration }: Scenario,
   listener: ClockListener | undefined,
 ): () => void {
-  let nextReport = listener ? EVENTS_PER_REPORT : Infinity;
-  let nextReading = EVENTS_PER_READING;
+  let nextReport = listener ? kernel.events + EVENTS_PER_REPORT : Infinity;
+  let nextReading = kernel.events + EVENTS_PER_READING;
   let soFar: RunClock['soFar'];
   return () => {
     if (kernel.events < nextReport) return;
     nextReport = kernel.events + EVENTS_PER_REPORT;
     if (kernel.events >= nextReading) {
       nextReading += EVENTS_PER_READING;
-      soFar = valuesOf(recorder.flowsSoFar(), { from: warmUp, to: duration });
+      soFar = valuesOf(recorder, { from: warmUp, to: duration });
     }
     listener!({ now: Math.min(kernel.now, duration), duration, ...(soFar && { soFar }) });
   };
 }
 
-function valuesOf(record: Pick<TimeSeries, 'flows' | 'grid'>, period: Period): RunClock['soFar'] {
-  const clients = populationsOf(record).filter(({ kind, isPart }) => kind === 'client' && !isPart);
-  const busiest = greatest(clients, ({ cellsIn }) => sumOf(cellsIn(period), ({ due }) => due));
-  const cells = busiest?.cellsIn(period) ?? [];
+function valuesOf({ clients }: SeriesRecorder, period: Period): RunClock['soFar'] {
+  const groups = Array.from(clients.values(), (each) => each.flows().map((flow) => flow.total(period)));
+  const cells = greatest(groups, (own) => sumOf(own, ({ due }) => due)) ?? [];
   const failed = sumOf(cells, (cell) => cell.failed);
   const { value: p99, population = 0 } = statisticOf(cells, 0, 0.99) ?? {};
   return failed + population === 0 ? undefined : { p99, errors: failed / (failed + population) };
 }
 
-export function createRunDriver(scenario: Scenario, world: World, needs: Needs): RunDriver {
-  const { duration, maxEvents } = scenario;
+/** `current` returns the scenario whose times apply now. */
+export function createRunDriver(current: () => Scenario, world: World, needs: Needs): RunDriver {
+  const scenario = current();
   const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
   let members = 0;
   for (const name of needs.contents) {
@@ -125,26 +126,24 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
     members += group.members.length;
   }
   const most = Math.max(CHECKPOINTS_MIN, Math.floor(CHECKPOINTS_MAX / members));
-  const every = Math.max(
-    1,
-    Math.ceil(needs.convergesWithin / CHECKPOINTS_WITHIN),
-    Math.ceil(duration / most),
-  );
+  const every = () =>
+    Math.max(1, Math.ceil(needs.convergesWithin / CHECKPOINTS_WITHIN), Math.ceil(world.kernel.now / most));
   const liveness = [...scenario.expect, ...scenario.observe].flatMap((each) =>
     each.kind === 'eventually' ? watchCondition(world, each.group, each.condition) : [],
   );
   const { kernel } = world;
-  let nextCheckpoint = checkpoints.length === 0 ? Infinity : every;
+  let nextCheckpoint = checkpoints.length === 0 ? Infinity : every();
   let arrived = false;
   let over = false;
-  const listener = clockListener();
-  const step =
-    listener && world.programs
-      ? Math.max(STEP_WITH_PROGRAMS, Math.ceil(duration / LISTENED_STEPS))
-      : Infinity;
-  const report = reporterOf(world, scenario, listener);
   return {
     runTo(until) {
+      const { duration, maxEvents } = current();
+      const listener = clockListener();
+      const step =
+        listener && world.programs
+          ? Math.max(STEP_WITH_PROGRAMS, Math.ceil(duration / LISTENED_STEPS))
+          : Infinity;
+      const report = reporterOf(world, current(), listener);
       arrived = false;
       while (kernel.now < until && !arrived && !over) {
         const done = world.run(Math.min(until, nextCheckpoint, kernel.now + step), maxEvents, report);
@@ -152,7 +151,7 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
         report();
         if (!done || kernel.now < nextCheckpoint) continue;
         for (const each of checkpoints) each.sample();
-        nextCheckpoint += every;
+        nextCheckpoint += every();
       }
     },
     stop() {
@@ -160,8 +159,7 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
       kernel.stop();
     },
     finish() {
-      for (const each of checkpoints) each.sample();
-      const contents = checkpoints.map((each) => each.record(every));
+      const contents = checkpoints.map((each) => each.record(every()));
       return { contents, ...(liveness.length > 0 && { unmet: liveness.map((finish) => finish()) }) };
     },
   };

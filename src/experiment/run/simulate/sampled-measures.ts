@@ -1,7 +1,8 @@
 /** Records the backlog and the request rate of the groups for which an expectation bounds them. */
-import { MEAN_VALUES_MIN } from '../../../analysis/stats/sliding-windows.js';
+import { windowStep } from '../../../analysis/metrics/windows.js';
+import type { MeasureRecorder } from '../../../analysis/record/measure.js';
 import { pushTo } from '../../../kernel/collect.js';
-import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { count, overTime } from '../../../model/params.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { backlogReader } from '../../../sim/deployments/backlog.js';
@@ -14,14 +15,17 @@ interface Probe {
   /** The groups whose arrivals it receives. */
   readonly groups: readonly Group[];
   arrived(count: number): void;
-  /** Records one value for the interval that ends now. */
-  sample(from: Instant): void;
+  readonly series: MeasureRecorder;
+  /** The value of the interval that ends now, if there is one. */
+  valueSince(from: Instant): number | undefined;
+  reset(): void;
 }
 
-/** The number of intervals in a run, unless the windows of a bound need more. */
-const INTERVALS = 1000;
+/** An interval is about a thousandth of the time so far, but not shorter than this unless the windows of a bound need that. */
+const INTERVAL_MIN: Duration = 10 * MILLISECOND;
+const INTERVALS_PER_WINDOW = 20;
 
-/** Returns the function that records the last interval, or `undefined` if there is nothing to record. */
+/** Returns the function that records the interval in progress, or `undefined` if there is nothing to record. */
 export function sampleMeasures(world: World, scenario: Scenario, needs: Needs): (() => void) | undefined {
   const probes = [...needs.measures].flatMap(([name, keys]) => [
     ...(keys.includes(BACKLOG) ? [backlogProbe(world, world.groups.get(name)!)] : []),
@@ -35,33 +39,36 @@ export function sampleMeasures(world: World, scenario: Scenario, needs: Needs): 
     for (const probe of byGroup.get(group) ?? []) probe.arrived(arrivals);
   };
   work.onArrival = onArrival;
-  const interval = intervalOf(scenario);
+  // A bounded window has at least twice the values that a mean needs.
+  const longest = Math.min(
+    ...[...scenario.expect, ...scenario.observe].flatMap((each) =>
+      each.kind === 'in every' ? windowStep(0.6 * each.window) : [],
+    ),
+  );
+  const unit = Math.min(INTERVAL_MIN, longest);
   let from = 0;
   const sample = () => {
-    if (kernel.now > from) for (const probe of probes) probe.sample(from);
-    from = kernel.now;
+    for (const { series, valueSince } of probes) {
+      const value = valueSince(from);
+      if (value !== undefined) series.addSince(from, value, unit);
+    }
   };
   const event = kernel.handler(() => {
     sample();
-    if (from + interval < scenario.duration) kernel.post(from + interval, event, 0, 0, undefined);
+    for (const probe of probes) probe.reset();
+    from = kernel.now;
+    const interval = Math.min(longest, Math.max(unit, windowStep(from / INTERVALS_PER_WINDOW)));
+    kernel.post(from + interval - (from % interval), event, 0, 0, undefined);
   });
   kernel.describe(event, { describe: () => 'metrics are sampled' });
-  kernel.post(scenario.warmUp % interval, event, 0, 0, undefined);
+  kernel.post(unit, event, 0, 0, undefined);
   return sample;
-}
-
-/** Divides the measured period evenly, so that the mean of the rates is the mean rate. */
-function intervalOf({ expect, observe, warmUp, duration }: Scenario): Duration {
-  const windows = [...expect, ...observe].flatMap((each) => (each.kind === 'in every' ? each.window : []));
-  const longest = Math.min(duration / INTERVALS, ...windows.map((each) => each / (2 * MEAN_VALUES_MIN)));
-  return Math.ceil((duration - warmUp) / Math.ceil((duration - warmUp) / longest));
 }
 
 /** A backlog peaks when work has arrived, so it is also read then. Arrivals at one instant share one reading. */
 function backlogProbe(world: World, group: Group): Probe {
   const { kernel, measures } = world;
   measures.declare(group.name, { [BACKLOG]: overTime(count('backlog')) });
-  const note = measures.inBulk(group.name, BACKLOG);
   const reader = backlogReader(world, group);
   let peak = -Infinity;
   let isPosted = false;
@@ -77,9 +84,12 @@ function backlogProbe(world: World, group: Group): Probe {
       if (!isPosted) kernel.post(kernel.now + 1, event, 0, 0, undefined);
       isPosted = true;
     },
-    sample(from) {
-      read();
-      if (peak >= 0) note(from, peak, 1);
+    series: measures.seriesOf(group.name, BACKLOG)!,
+    valueSince() {
+      const most = Math.max(peak, reader.read() ?? peak);
+      return most >= 0 ? most : undefined;
+    },
+    reset() {
       peak = -Infinity;
     },
   };
@@ -88,7 +98,6 @@ function backlogProbe(world: World, group: Group): Probe {
 /** The rate of a client group covers only the time in which the group is active. That of a script is not measured. */
 function rateProbe({ kernel, measures }: World, group: Group, { clients }: Scenario): Probe {
   measures.declare(group.name, { [REQUEST_RATE]: overTime(count('requests per second')) });
-  const note = measures.inBulk(group.name, REQUEST_RATE);
   const { from: start = 0, until = Infinity, script } = clients.find(({ name }) => name === group.name) ?? {};
   let total = 0;
   return {
@@ -96,9 +105,12 @@ function rateProbe({ kernel, measures }: World, group: Group, { clients }: Scena
     arrived(arrivals) {
       total += arrivals;
     },
-    sample(from) {
-      if (script === undefined && start < kernel.now && from < until)
-        note(from, (total * SECOND) / (kernel.now - from), 1);
+    series: measures.seriesOf(group.name, REQUEST_RATE)!,
+    valueSince: (from) =>
+      script === undefined && start < kernel.now && from < until
+        ? (total * SECOND) / (kernel.now - from)
+        : undefined,
+    reset() {
       total = 0;
     },
   };

@@ -1,7 +1,10 @@
 /** Records how long the runs of scheduled operations take, and how many of them fail. */
 
+import { addCounts } from '../../../analysis/metrics/station.js';
+import type { Period } from '../../../analysis/record/grid.js';
+import { type CellKind, Track } from '../../../analysis/record/track.js';
 import type { ScheduleRecord } from '../../../analysis/run-record.js';
-import { numbersFrom } from '../../../kernel/collect.js';
+import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keywordOf } from '../../../sim/steps/keywords.js';
@@ -20,40 +23,45 @@ interface Run {
 }
 
 interface Job extends Scheduled {
-  /** Set if only some nodes pass a step. It tells for each period whether any node may have done the work. */
-  readonly periods: Map<number, boolean> | undefined;
+  /** Set if only some nodes pass a step. All runs of a period then count as one. */
+  readonly isGuarded: boolean;
   /** The number of runs that have started in each period. */
   readonly started: Map<number, number>;
-  /** The number of those that have succeeded, or are still in progress. */
-  readonly succeeded: Map<number, number>;
-  longest: Duration;
-  ended: number;
-  failed: number;
+  readonly outcomes: Track<RunOutcomes>;
 }
 
-/** Returns a function that ends the recording, or `undefined` if the scenario has no schedule. */
+/** The runs that began in a cell: how many of each period have succeeded, have failed, or are in progress. */
+type RunOutcomes = Record<'ok' | 'failed' | 'open', Map<number, number>> & { longest: Duration };
+
+const OUTCOMES: CellKind<RunOutcomes> = {
+  create: () => ({ ok: new Map(), failed: new Map(), open: new Map(), longest: 0 }),
+  merge(into, from) {
+    for (const outcome of ['ok', 'failed', 'open'] as const) addCounts(into[outcome], from[outcome]);
+    into.longest = Math.max(into.longest, from.longest);
+  },
+};
+
+/** Returns a function that reads the runs of a period, or `undefined` if the scenario has no schedule. */
 export function recordScheduledRuns(scenario: Scenario, world: World) {
-  const { work, kernel } = world;
-  const jobs = schedulesOf(scenario).map((each): Job => {
-    const periods = isGuarded(each, scenario) ? new Map() : undefined;
-    return {
+  const { work, kernel, recorder } = world;
+  const jobs = schedulesOf(scenario).map(
+    (each): Job => ({
       ...each,
-      periods,
+      isGuarded: isGuarded(each, scenario),
       started: new Map(),
-      succeeded: new Map(),
-      longest: 0,
-      ended: 0,
-      failed: 0,
-    };
-  });
+      outcomes: new Track(recorder, OUTCOMES),
+    }),
+  );
   if (jobs.length === 0) return undefined;
   const running = new Map<number, Run>();
-  const count = ({ job, startedAt, period }: Run, outcome: 'ok' | 'failed' | 'open') => {
-    if (outcome !== 'failed') increment(job.succeeded, period);
-    if (startedAt < scenario.warmUp || startedAt >= scenario.duration) return;
-    job.periods?.set(period, outcome !== 'failed' || job.periods.get(period) === true);
-    if (outcome !== 'open') job.ended++;
-    if (outcome === 'failed') job.failed++;
+  const count = (
+    { job, startedAt, period }: Run,
+    outcome: 'ok' | 'failed' | 'open',
+    time = kernel.now - startedAt,
+  ) => {
+    const cell = job.outcomes.at(startedAt);
+    increment(cell[outcome], period);
+    cell.longest = Math.max(cell.longest, time);
   };
   work.own = {
     began(node, { id, f, value }) {
@@ -67,22 +75,18 @@ export function recordScheduledRuns(scenario: Scenario, world: World) {
       const run = running.get(id);
       if (run === undefined) return;
       running.delete(id);
-      run.job.longest = Math.max(run.job.longest, kernel.now - run.startedAt);
       count(run, isOk ? 'ok' : 'failed');
     },
   };
-  return (): readonly ScheduleRecord[] => {
-    for (const run of running.values()) {
-      const { job, node, incarnation, startedAt } = run;
-      const hasCrashed = node.incarnation !== incarnation || node.mode === 'down';
-      if (!hasCrashed) job.longest = Math.max(job.longest, kernel.now - startedAt);
-      count(run, hasCrashed ? 'failed' : 'open');
-    }
+  return (measured: Period): readonly ScheduleRecord[] => {
+    for (const run of running.values())
+      if (run.node.incarnation !== run.incarnation || run.node.mode === 'down') count(run, 'failed', 0);
+      else count(run, 'open');
     return jobs.map((job) => {
-      const due = duePeriods(job, scenario.warmUp, Math.min(kernel.now, scenario.duration));
+      const due = duePeriods(job, measured.from, Math.min(kernel.now, measured.to));
       const missed = due.filter((period) => !job.started.has(period));
       if (world.lineage) reportLosses(job, missed, world.lineage);
-      return recordOf(job, due.length, missed.length);
+      return { ...recordOf(job, measured), due: due.length, missed: missed.length };
     });
   };
 }
@@ -97,12 +101,14 @@ function increment(counts: Map<number, number>, period: number): void {
  */
 function reportLosses(job: Job, missed: readonly number[], lineage: Lineage): void {
   const { group, operation, started } = job;
-  const done = new Map(job.periods ? job.succeeded : started);
+  const { ok, open } = job.outcomes.total();
+  addCounts(ok, open);
+  const done = job.isGuarded ? ok : new Map(started);
   const usual = [...done.values()].reduce((most, runs) => Math.max(most, runs), 1);
-  if (job.periods)
+  if (job.isGuarded)
     for (const since of lineage.excuseFailures(group, operation))
       increment(done, Math.round(since / job.period));
-  for (const period of job.periods ? [...started.keys(), ...missed] : missed)
+  for (const period of job.isGuarded ? [...started.keys(), ...missed] : missed)
     for (let runs = done.get(period) ?? 0; runs < usual; runs++)
       lineage.actionMissed(group, operation, period * job.period);
 }
@@ -126,10 +132,12 @@ function duePeriods({ period }: Job, from: Instant, to: Instant): readonly numbe
   return numbersFrom(first, Math.max(0, Math.floor(to / period - 0.5) - first + 1));
 }
 
-function recordOf({ periods, started, succeeded, ...job }: Job, due: number, missed: number): ScheduleRecord {
-  const byPeriod = periods && {
-    ended: periods.size,
-    failed: [...periods.values()].filter((isDone) => !isDone).length,
-  };
-  return { ...job, ...byPeriod, due, missed };
+function recordOf({ isGuarded, started, outcomes, ...job }: Job, measured: Period) {
+  const { ok, failed, open } = outcomes.total(measured);
+  const done = new Set([...ok.keys(), ...open.keys()]);
+  const lost = isGuarded
+    ? [...failed.keys()].filter((period) => !done.has(period)).length
+    : sumOf([...failed.values()]);
+  const ended = lost + (isGuarded ? done.size : sumOf([...ok.values()]));
+  return { ...job, longest: outcomes.total().longest, ended, failed: lost };
 }

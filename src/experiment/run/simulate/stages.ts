@@ -1,4 +1,5 @@
 /** Sets up the lineage of a run that bounds the time from end to end, or pushes messages to sessions. */
+import { measuredPeriod } from '../../../analysis/record/grid.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
 import { pulledBy, upstreamOf } from '../../../scenario/called-groups.js';
@@ -40,7 +41,11 @@ export function unpushedIn(scenario: Scenario, { lineage }: World): Pick<RunReco
     const pushers = scenario.nodes.filter((group) =>
       pushesOf(group).some(({ sessions }) => sessions === name),
     );
-    return lineage.unpushed(name, new Set(pushers.flatMap((group) => [...upstreamOf(scenario, group.name)])));
+    return lineage.unpushed(
+      name,
+      new Set(pushers.flatMap((group) => [...upstreamOf(scenario, group.name)])),
+      measuredPeriod(scenario),
+    );
   });
   return unpushed.length === 0 ? {} : { unpushed };
 }

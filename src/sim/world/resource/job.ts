@@ -98,10 +98,6 @@ export class Job {
   since: Instant = 0;
   /** Whether all servers were busy when it arrived. */
   delayed = false;
-  /** Whether it arrived after the warm-up. */
-  counted = false;
-  /** Time window of its arrival. */
-  window = 0;
   /** Neighbours in a queue that is a linked list. */
   before: Job | undefined = undefined;
   behind: Job | undefined = undefined;

@@ -1,16 +1,16 @@
 /** A resource as its node sees it. Implemented in `station.ts`. */
+import type { Gauge } from '../../../analysis/record/gauge.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { ResourceUsage } from '../../../model/control-plane.js';
 import type { Occupancy, ServeOptions, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
-import type { Counters } from './counters.js';
 import type { JobCompletion } from './job.js';
 
 export type JobOptions = ServeOptions<Message>;
 
 export interface NodeResource {
   readonly name: string;
-  readonly counters: Pick<Counters, 'busyTime'>;
+  readonly gauge: Gauge;
 
   // ---- called by models; see the methods of `Context` with the same names
 
@@ -42,5 +42,4 @@ export interface NodeResource {
   changeSpeed(): void;
   /** The node crashed: drops all jobs. */
   crash(): void;
-  restart(): void;
 }

@@ -1,21 +1,22 @@
 /**
  * One resource of one node, modelled as a queueing station. It admits, serves and counts jobs.
  *
- * The queue orders the waiting jobs, and the servers do the work. `Counters` and `StationWatch` record statistics.
+ * The queue orders the waiting jobs, and the servers do the work. The gauge and the visits record it.
  */
 
 import type { Gauge } from '../../../analysis/record/gauge.js';
+import type { ResourceSpec } from '../../../analysis/record/time-series.js';
+import type { VisitRecorder } from '../../../analysis/record/visits.js';
 import type { Discipline } from '../../../kernel/discipline.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Kernel } from '../../../kernel/kernel.js';
-import { type Duration, wholeNs } from '../../../kernel/time.js';
+import { type Duration, type Instant, wholeNs } from '../../../kernel/time.js';
 import type { Occupancy, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Resource } from '../../../model/model.js';
 import type { CpuJobs, Node, NodeCpu, NodeMemory } from '../node.js';
 import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
-import { Counters, type StationAudit } from './counters.js';
 import {
   AWAY,
   applyOptions,
@@ -38,18 +39,25 @@ import type { StationPort } from './port.js';
 import { createJobQueue } from './queue.js';
 import type { Servers } from './servers.js';
 import { SharedServers } from './shared.js';
-import type { StationWatch } from './watch.js';
 
 export class Station implements NodeResource, JobOwner {
-  readonly counters: Counters;
+  readonly gauge: Gauge;
   private readonly kernel: Kernel;
   private readonly jobs = new Jobs(this, () => this.port.onNewJob());
   private readonly waiting: JobQueue;
   private readonly servers: Servers;
   private readonly orbit: Orbit;
   private readonly spans: JobObserver | undefined;
-  private readonly gauge: Gauge | undefined;
+  /** The resource in the record, unless it has no metrics. */
+  readonly series: ResourceSpec | undefined;
+  /** The recorders of the classes of jobs that have been here. */
+  private readonly visits: VisitRecorder[] = [];
+  /** `awaited` is called for each job that arrived before this instant, when it leaves. */
+  private awaitedBefore: Instant = Number.NEGATIVE_INFINITY;
+  private awaited: (() => void) | undefined = undefined;
   private readonly count: number;
+  /** In a queue that a model manages itself, all jobs wait. */
+  private readonly isQueue: boolean;
   /** The maximum number of jobs in service. `room` is the maximum including the waiting jobs. */
   private readonly slots: number;
   private readonly room: number;
@@ -73,14 +81,13 @@ export class Station implements NodeResource, JobOwner {
     readonly name: string,
     index: number,
     private readonly spec: Resource,
-    private readonly watch: StationWatch,
   ) {
     invariant(spec.servers >= 1 && spec.queueLimit >= 0, 'a resource has servers and a queue limit');
     const cpu = name === node.cpu?.resource ? node.cpu : undefined;
     const discipline = cpu?.isTimeSliced === true ? 'processor-sharing' : (spec.discipline ?? 'fifo');
     this.kernel = port.kernel;
-    this.counters = new Counters(port.kernel);
     this.count = spec.servers;
+    this.isQueue = spec.isQueue === true;
     this.slots = discipline === 'processor-sharing' ? Number.POSITIVE_INFINITY : spec.servers;
     this.room = spec.servers + spec.queueLimit;
     this.fullSpeed = spec.pace === undefined;
@@ -94,13 +101,19 @@ export class Station implements NodeResource, JobOwner {
     if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers | ServersOnCpu);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
-    if (spec.hasMetrics !== false)
-      this.gauge = port.recorder.gauge(
-        { group: node.group.name, name, kind: 'units', queueLimit: spec.queueLimit },
-        node.name,
-        spec.servers,
-      );
-    watch.join(spec.servers, spec.isHeld, spec.queueLimit);
+    const station = { nodes: node.group.members.length, isHeld: spec.isHeld };
+    const series = {
+      group: node.group.name,
+      name,
+      kind: 'units',
+      queueLimit: spec.queueLimit,
+      station,
+    } as const;
+    this.series = spec.hasMetrics === false ? undefined : series;
+    this.gauge = this.series
+      ? port.recorder.gauge(series, node.name, spec.servers)
+      : port.recorder.gauge({ group: series.group, name, kind: 'unlisted' }, node.name);
+    this.visitsOf(undefined);
   }
 
   private jobsOnCpu(servers: SharedServers | ServersOnCpu): CpuJobs {
@@ -112,7 +125,6 @@ export class Station implements NodeResource, JobOwner {
         const busy = Math.min(this.counted, this.count);
         this.isStalled = isStalled;
         this.shift(sign * this.counted, -sign * busy, 0);
-        this.counters.shift(0, -sign * busy);
         this.spans?.stalled?.(isStalled);
       },
     };
@@ -140,18 +152,12 @@ export class Station implements NodeResource, JobOwner {
     job.work = wholeNs(work);
     job.left = job.work;
     job.served = 0;
-    job.delayed = this.inService >= this.count;
-    job.counted = this.counters.measuring;
-    if (this.gauge !== undefined) this.gauge.current().offered++;
-    if (job.counted === true) {
-      this.counters.arrivals++;
-      this.watch.arrived();
-    }
+    job.delayed = this.inService >= this.count || this.isQueue;
+    this.arrive();
     if (this.ordered === true) job.order = this.order++;
     if (options !== undefined) applyOptions(job, options);
     if (full) this.enterOrbit(job, options!);
     else this.admit(job, options?.queueTimeout);
-    job.window = this.watch.window;
     return job.ticket;
   }
 
@@ -170,15 +176,9 @@ export class Station implements NodeResource, JobOwner {
   }
 
   recordRejection(why: string): void {
-    if (this.gauge !== undefined) {
-      this.gauge.current().offered++;
-      this.gauge.current().rejected++;
-    }
-    if (!this.counters.measuring) return;
-    this.counters.arrivals++;
-    this.counters.dropped++;
-    this.watch.arrived();
-    this.watch.refused(why);
+    this.arrive();
+    this.gauge.current().rejected++;
+    this.visitsOf(undefined)?.refused(why);
   }
 
   occupancy(): Occupancy {
@@ -221,12 +221,7 @@ export class Station implements NodeResource, JobOwner {
     this.servers.changeSpeed(this.jobs.present());
   }
 
-  restart(): void {
-    this.watch.resize?.(this.count);
-  }
-
   crash(): void {
-    this.watch.resize?.(-this.count);
     for (const job of this.orbit.jobs()) this.leaveOrbit(job, 'crash');
     const there = this.allJobs();
     this.waiting.clear();
@@ -240,35 +235,45 @@ export class Station implements NodeResource, JobOwner {
     invariant(this.present === 0 && this.inService === 0, 'no job remains after a crash');
   }
 
-  /** Starts measuring, after the warm-up. */
-  beginMeasuring(): void {
-    this.counters.begin();
-  }
-
-  endMeasuring(): void {
-    this.counters.end();
+  /** Returns the number of present jobs that arrived before an instant, and calls `left` as each of them leaves. */
+  awaitJobs(before: Instant, left: () => void): number {
+    this.awaitedBefore = before;
+    this.awaited = left;
+    return this.allJobs().filter(({ arrivedAt }) => arrivedAt < before).length;
   }
 
   usage() {
-    return { servers: this.count, ...this.counters.totals() };
+    const { busy, present } = this.gauge.settle().total();
+    return { servers: this.count, busy, present };
   }
 
   queueLength(): number {
-    return this.spec.isQueue === true ? this.present : this.present - this.inService;
+    return this.isQueue ? this.present : this.present - this.inService;
   }
 
   backlog(): number {
     if (this.spec.isInternal) return 0;
-    return this.spec.isQueue || this.isStalled
+    return this.isQueue || this.isStalled
       ? this.present
       : this.present - Math.min(this.inService, this.count);
   }
 
-  audit(): StationAudit {
-    return this.counters.audit(this.node.name, this.name, this.allJobs());
+  recordUnfinished(): void {
+    for (const job of this.allJobs()) this.visitsOf(undefined)?.unfinished(job);
   }
 
   // ---- internals
+
+  private arrive(): void {
+    this.gauge.current().offered++;
+    if (this.series !== undefined) this.port.recorder.onArrival?.(this.series);
+  }
+
+  private visitsOf(jobClass: string | undefined): VisitRecorder | undefined {
+    const { visits, series } = this;
+    for (let i = 0; i < visits.length; i++) if (visits[i]!.jobClass === jobClass) return visits[i];
+    return series && visits[visits.push(this.port.recorder.visits(series, jobClass)) - 1];
+  }
 
   /** Admits a job when the queue has room. */
   private admit(job: Job, queueTimeout: Duration | undefined): void {
@@ -283,7 +288,7 @@ export class Station implements NodeResource, JobOwner {
 
   /** Moves a job that found the queue full to the orbit, where it waits to retry. */
   private enterOrbit(job: Job, { retry, queueTimeout = Number.POSITIVE_INFINITY }: JobOptions): void {
-    this.watch.foundFull();
+    this.visitsOf(undefined)?.foundFull();
     this.orbit.enter(job, retry!, this.kernel.now + queueTimeout);
     this.spans?.waits(job);
     this.changeAway(1);
@@ -304,7 +309,7 @@ export class Station implements NodeResource, JobOwner {
       this.changeAway(-1);
       this.admit(job, queueTimeout === Number.POSITIVE_INFINITY ? undefined : queueTimeout);
     } else {
-      this.watch.foundFull();
+      this.visitsOf(undefined)?.foundFull();
       if (this.orbit.again(job)) return;
       const refused = this.leaveOrbit(job, 'full');
       if (refused !== undefined) this.port.done(this.node, refused);
@@ -360,7 +365,7 @@ export class Station implements NodeResource, JobOwner {
   }
 
   private endServicePeriod(job: Job): void {
-    job.served += this.kernel.now - job.begunAt;
+    if (!this.isQueue) job.served += this.kernel.now - job.begunAt;
     this.inService--;
   }
 
@@ -404,11 +409,15 @@ export class Station implements NodeResource, JobOwner {
 
   /** Removes a job. `why` is the reason if the job leaves before its service is complete. */
   private depart(job: Job, why: string | undefined): void {
-    this.counters.left(job, why === undefined);
-    this.watch.left(job, why);
-    const cell = this.gauge?.current();
-    if (cell !== undefined && why === undefined) cell.completed++;
-    else if (cell !== undefined && why !== 'cancelled' && why !== 'crash') cell.rejected++;
+    const visits = this.visitsOf(job.class);
+    if (visits !== undefined && why === undefined) {
+      visits.served(job);
+      this.gauge.current().completed++;
+    } else if (visits !== undefined) {
+      visits.dropped(job, why!);
+      if (why !== 'cancelled' && why !== 'crash') this.gauge.current().rejected++;
+    }
+    if (job.arrivedAt < this.awaitedBefore) this.awaited!();
     this.spans?.left(job, why);
     this.jobs.release(job);
   }
@@ -416,7 +425,6 @@ export class Station implements NodeResource, JobOwner {
   /** Changes the number of retrying jobs, which wait but do not occupy the queue. */
   private changeAway(away: number): void {
     this.shift(away, 0, away);
-    this.counters.shift(away, 0);
   }
 
   /** Changes the numbers of waiting jobs and of jobs in service. */
@@ -430,13 +438,11 @@ export class Station implements NodeResource, JobOwner {
     const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
     const busy = idle || this.isStalled ? 0 : serving;
     this.shift(this.isStalled ? present : waiting, busy, present);
-    this.counters.shift(present, busy);
   }
 
   private shift(waiting: number, busy: number, present: number): void {
-    this.watch.shift(waiting, busy, present);
-    if (this.spec.isQueue === true) this.gauge?.shift(present, 0, present);
-    else this.gauge?.shift(waiting, busy, present);
+    if (this.isQueue) this.gauge.shift(present, 0, present);
+    else this.gauge.shift(waiting, busy, present);
   }
 
   /** All jobs, in the queue and in service. */

@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ExpectedCountingChecker } from '../../../../src/analysis/history/counting-names.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
-import { createMetrics } from '../../../../src/analysis/metrics/count.js';
 import { evaluate } from '../../../../src/scenario/expectations/index.js';
 import { clientGroup, content, record, scenario } from '../../../experiment/runs.js';
 import { MS, operation } from '../../operations.js';

@@ -1,8 +1,8 @@
 /** The audit of a station accepts correct counters and detects broken resources. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { auditProblems, type StationAudit } from '../../../../src/analysis/metrics/station.js';
-import type { Counters } from '../../../../src/sim/world/resource/counters.js';
+import { auditProblems } from '../../../../src/analysis/metrics/of-record.js';
 import type { Job, JobQueue } from '../../../../src/sim/world/resource/job.js';
 import type { Servers } from '../../../../src/sim/world/resource/servers.js';
 import { drive } from './drive.js';

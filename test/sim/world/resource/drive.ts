@@ -1,8 +1,7 @@
 /** Drives one resource directly with a list of jobs, and records the outcome and time of each, to the nanosecond. */
 
-import { createStationRecorders } from '../../../../src/analysis/metrics/station/recorder.js';
+import { auditProblems } from '../../../../src/analysis/metrics/of-record.js';
 import type { StationMetrics } from '../../../../src/analysis/metrics/station.js';
-import { auditProblems } from '../../../../src/analysis/metrics/station.js';
 import { createGrid } from '../../../../src/analysis/record/grid.js';
 import type { AnyModel, Resource } from '../../../../src/model/index.js';
 import { type Ctx, modelOf, pair } from '../../../support/world.js';

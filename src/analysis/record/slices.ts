@@ -1,5 +1,5 @@
 /**
- * Records one metric in short time slices, which are later combined into sliding windows.
+ * One metric in short time slices, which are later combined into sliding windows.
  *
  * Memory depends on the number of slices, which is limited, and not on the number of values. Counts, sums and extremes
  * are exact, and they alone decide whether a window meets its bound. The histograms supply only the value of a
@@ -23,7 +23,7 @@ const BITS_MAX = 7;
 const COUNTERS_MAX = 16 * 1024 * 1024;
 
 export interface SliceOptions {
-  /** The measured period. */
+  /** The period. Slices are counted from the start of the run, so its first and its last may be incomplete. */
   readonly from: Instant;
   readonly to: Instant;
   readonly window: Duration;
@@ -34,6 +34,16 @@ export interface SliceOptions {
    * histogram.
    */
   readonly around: number | undefined;
+}
+
+/** How finely a metric is recorded if it is measured for this long, and for how long that fits into the memory. */
+export function resolutionOf(window: Duration, length: Duration) {
+  const perWindow = Math.max(1, Math.min(PER_WINDOW, Math.floor((SLICES_MAX * window) / length)));
+  const reachWith = (bits: number) =>
+    (Math.min(SLICES_MAX, COUNTERS_MAX / (OCTAVES << bits)) * window) / perWindow;
+  let bits = BITS_MAX;
+  while (bits > 0 && length > reachWith(bits)) bits--;
+  return { perWindow, bits, reach: Math.ceil(reachWith(bits)) };
 }
 
 export class Slices {
@@ -47,7 +57,13 @@ export class Slices {
   readonly sum: Float64Array;
   readonly min: Float64Array;
   readonly max: Float64Array;
+  /** For a level, the part of `sum` that belongs to each member of the resource. */
+  readonly members: Float64Array[] = [];
+  /** Replaces the mean of a level in the slices from `first` up to `end`. */
+  levelIn: ((first: number, end: number) => number) | undefined = undefined;
   private readonly step: number;
+  /** The number of slices between the start of the run and the first one. */
+  private readonly skipped: number;
   private readonly bits: number;
   private readonly buckets: number;
   private readonly lowestOctave: number;
@@ -56,17 +72,18 @@ export class Slices {
   private lowest = Infinity;
   private highest = -1;
 
-  constructor(readonly options: SliceOptions) {
+  constructor(
+    readonly options: SliceOptions,
+    { perWindow, bits } = resolutionOf(options.window, options.to - options.from),
+  ) {
     const { from, to, window, around } = options;
-    const fitting = Math.floor((SLICES_MAX * window) / (to - from));
-    this.perWindow = Math.max(1, Math.min(PER_WINDOW, fitting));
-    this.step = window / this.perWindow;
-    this.length = Math.ceil((this.perWindow * (to - from)) / window);
+    this.perWindow = perWindow;
+    this.step = window / perWindow;
+    this.skipped = this.numberOf(from);
+    this.length = to > from ? this.numberOf(to - 1) + 1 - this.skipped : 0;
     const column = () => new Float64Array(this.length);
     [this.count, this.failed, this.beyond, this.sum] = [column(), column(), column(), column()];
     [this.min, this.max] = [column().fill(Infinity), column().fill(-Infinity)];
-    let bits = BITS_MAX;
-    while (bits > 0 && this.length * (OCTAVES << bits) > COUNTERS_MAX) bits--;
     this.bits = bits;
     this.buckets = around === undefined ? 0 : OCTAVES << bits;
     this.lowestOctave = (highWord(Math.abs(around || 1)) >> 20) - OCTAVES / 2;
@@ -75,32 +92,62 @@ export class Slices {
 
   /** The start of a slice, or the end of the measured period for the slice after the last. */
   startOf(slice: number): Instant {
-    return Math.min(this.options.to, this.options.from + Math.round(slice * this.step));
+    const { from, to } = this.options;
+    return Math.max(from, Math.min(to, Math.round((this.skipped + slice) * this.step)));
   }
 
   /** The slice of an instant, or -1 outside the measured period. */
   sliceOf(at: Instant): number {
     const { from, to } = this.options;
-    return at < from || at >= to ? -1 : Math.min(this.length - 1, Math.floor((at - from) / this.step));
+    return at < from || at >= to ? -1 : this.numberOf(at) - this.skipped;
   }
 
-  /** Records a value. `Infinity` stands for work that failed or never finished. */
-  add(at: Instant, value: number): void {
+  private sumsOf(member: number): Float64Array {
+    this.members[member] ??= new Float64Array(this.length);
+    return this.members[member];
+  }
+
+  private numberOf(at: Instant): number {
+    return Math.floor((at + 0.49) / this.step);
+  }
+
+  /** Adds the slices of another period with the same resolution, as far as the two overlap. */
+  merge(other: Slices): void {
+    const { buckets, length } = this;
+    const shift = other.skipped - this.skipped;
+    for (let i = Math.max(0, -shift); i < Math.min(other.length, length - shift); i++) {
+      const own = i + shift;
+      for (const column of ['count', 'failed', 'beyond', 'sum'] as const)
+        this[column][own]! += other[column][i]!;
+      this.min[own] = Math.min(this.min[own]!, other.min[i]!);
+      this.max[own] = Math.max(this.max[own]!, other.max[i]!);
+      other.members.forEach((sums, member) => {
+        this.sumsOf(member)[own]! += sums[i]!;
+      });
+      for (let bucket = other.lowest; bucket <= other.highest; bucket++)
+        this.counters[own * buckets + bucket]! += other.counters[i * buckets + bucket]!;
+    }
+    this.lowest = Math.min(this.lowest, other.lowest);
+    this.highest = Math.max(this.highest, other.highest);
+  }
+
+  /** Records `count` equal values. `Infinity` stands for work that failed or never finished. */
+  add(at: Instant, value: number, count = 1): void {
     const slice = this.sliceOf(at);
     if (slice < 0) return;
-    this.count[slice]!++;
-    if (this.options.isBeyond(value)) this.beyond[slice]!++;
+    this.count[slice]! += count;
+    if (this.options.isBeyond(value)) this.beyond[slice]! += count;
     if (value === Infinity) {
-      this.failed[slice]!++;
+      this.failed[slice]! += count;
       return;
     }
-    this.sum[slice]! += value;
+    this.sum[slice]! += count * value;
     if (value < this.min[slice]!) this.min[slice] = value;
     if (value > this.max[slice]!) this.max[slice] = value;
     if (this.buckets === 0) return;
     const key = (highWord(value) >> (20 - this.bits)) - (this.lowestOctave << this.bits);
     const bucket = Math.max(0, Math.min(this.buckets - 1, key));
-    this.counters[slice * this.buckets + bucket]!++;
+    this.counters[slice * this.buckets + bucket]! += count;
     if (bucket < this.lowest) this.lowest = bucket;
     if (bucket > this.highest) this.highest = bucket;
   }
@@ -112,11 +159,12 @@ export class Slices {
   }
 
   /** Adds the time integral of a level that was constant from `from` to `to`, such as a queue length. */
-  addLevel(from: Instant, to: Instant, level: number): void {
+  addLevel(from: Instant, to: Instant, level: number, member?: number): void {
     let at = Math.max(from, this.options.from);
     for (let slice = this.sliceOf(at); slice >= 0 && slice < this.length && at < to; slice++) {
       const end = Math.min(to, this.startOf(slice + 1));
       this.sum[slice]! += level * (end - at);
+      if (member !== undefined) this.sumsOf(member)[slice]! += level * (end - at);
       at = end;
     }
   }

@@ -1,0 +1,192 @@
+/** Records the operations of a client group in its flows. The definitions are in `metrics/metrics.ts`. */
+import { put } from '../../kernel/collect.js';
+import { type ErrorCode, isAbort } from '../../kernel/error-code.js';
+import type { Json } from '../../kernel/json.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Outages } from '../run-record.js';
+import { addDuration } from './durations.js';
+import { FlowRecorder, othersIn } from './flow.js';
+import type { Period } from './grid.js';
+import { OutageRecorder } from './outages.js';
+import type { Timeline } from './track.js';
+
+/** An operation in progress. The recorder reuses the object when the operation has ended. */
+export class OpenOperation {
+  dueAt: Instant = Number.NaN;
+  key: Json | undefined = undefined;
+  /** The number of its client in the group. */
+  client = 0;
+  part: Part | undefined = undefined;
+  /** Its number in each of `part.outages`. */
+  readonly numbers: number[] = [];
+}
+
+/** The operations with one name and one class of keys. */
+interface Part {
+  readonly name: string;
+  readonly keyClass: string | undefined;
+  readonly flow: FlowRecorder;
+  readonly duringFaults: FlowRecorder;
+  readonly outages: readonly OutageRecorder[];
+}
+
+export interface Ending {
+  /** A restarted transaction goes on. An operation that a guard has cut short is `assumed` to succeed at once. */
+  readonly outcome: 'ok' | 'no' | 'degraded' | 'fail' | 'info' | 'restarted' | 'assumed';
+  readonly code?: ErrorCode | undefined;
+  readonly error?: string | undefined;
+  /** The error as the table of failures names it. */
+  readonly reason?: string;
+  /** Set if the client gave up. A timeout error that a server returns does not count. */
+  readonly isTimeout?: boolean;
+}
+
+export const OK: Ending = { outcome: 'ok' };
+const ASSUMED: Ending = { outcome: 'assumed' };
+const CUT_OFF: Ending = { outcome: 'info', reason: 'no response by the end of the run', isTimeout: true };
+
+export const isFailure = ({ outcome }: Ending): boolean => outcome === 'fail' || outcome === 'info';
+
+export const isAborted = ({ outcome, code }: Ending): boolean =>
+  outcome === 'restarted' || (outcome === 'fail' && isAbort(code));
+
+export type OperationListener = (operation: OpenOperation, ending: Ending, isDuringFaults: boolean) => void;
+
+export interface OperationOptions {
+  /** Whether a fault has been active at any time since an instant. Runs without faults omit it. */
+  readonly faultySince?: ((from: Instant) => boolean) | undefined;
+  /** Set if no history will show the outages. */
+  readonly outages?: 'by name' | 'by name and class' | undefined;
+}
+
+export class OperationRecorder {
+  readonly listeners: OperationListener[] = [];
+  private readonly parts: Part[] = [];
+  private readonly all: OpenOperation[] = [];
+  private readonly free: OpenOperation[] = [];
+  private readonly outages = new Map<string | undefined, OutageRecorder>();
+
+  constructor(
+    private readonly timeline: Timeline,
+    readonly group: string,
+    private readonly options: OperationOptions,
+  ) {
+    if (options.outages) this.outagesOf(undefined);
+  }
+
+  /** An operation is due now. */
+  begin(name: string, key?: Json, keyClass?: string, client = 0): OpenOperation {
+    const part = this.partOf(name, keyClass);
+    const operation = this.free.pop() ?? this.all[this.all.push(new OpenOperation()) - 1]!;
+    operation.dueAt = this.timeline.clock.now;
+    operation.key = key;
+    operation.client = client;
+    operation.part = part;
+    for (let i = 0; i < part.outages.length; i++) operation.numbers[i] = part.outages[i]!.begin();
+    part.flow.start();
+    return operation;
+  }
+
+  end(operation: OpenOperation, ending: Ending): void {
+    this.write(operation, ending);
+    if (ending.outcome === 'restarted') return;
+    const { outages } = operation.part!;
+    for (let i = 0; i < outages.length; i++) outages[i]!.end(operation.numbers[i]!, !isFailure(ending));
+    operation.part = undefined;
+    this.free.push(operation);
+  }
+
+  inProgress(): OpenOperation[] {
+    return this.all.filter(({ part }) => part !== undefined);
+  }
+
+  /**
+   * Records the operations in progress as timed out, because a run waits for them as long as it can. At a guard they get
+   * their best possible outcome instead: a bound that is missed even so is missed by the system, and not because of the guard.
+   */
+  recordUnfinished(isAtGuard: boolean): void {
+    for (const operation of this.inProgress()) this.write(operation, isAtGuard ? ASSUMED : CUT_OFF);
+  }
+
+  flows(): FlowRecorder[] {
+    return [...new Set(this.parts.flatMap(({ flow, duringFaults }) => [flow, duringFaults]))];
+  }
+
+  /** The longest outage of all operations, of each name, and then of each class of keys. */
+  outagesIn(period: Period): Outages[] | undefined {
+    if (this.options.outages === undefined) return undefined;
+    const names = [undefined, ...this.parts.map(({ name }) => name), ...this.outages.keys()];
+    const active = this.parts
+      .filter(({ flow }) => flow.in(period).length > 0)
+      .flatMap(({ name, keyClass }) => [undefined, name, keyClass]);
+    return Array.from(new Set(names), (operation) => {
+      const { outages, startUp } = this.outages.get(operation)!.longestIn(period);
+      return {
+        client: this.group,
+        operation,
+        startUp,
+        outages: outages.length > 0 || active.includes(operation) ? outages : undefined,
+      };
+    });
+  }
+
+  private write(operation: OpenOperation, ending: Ending): void {
+    const { flow: outside, duringFaults } = operation.part!;
+    const { faultySince } = this.options;
+    const isDuringFaults = faultySince?.(operation.dueAt) === true;
+    const flow = isDuringFaults ? duringFaults : outside;
+    for (const listener of this.listeners) listener(operation, ending, isDuringFaults);
+    if (ending !== OK && !this.countOutcome(flow, operation, ending)) return;
+    flow.end(operation, ending.outcome === 'degraded');
+    // A throughput counts a response by the time of its arrival.
+    if (!isDuringFaults || faultySince!(this.timeline.clock.now)) return;
+    flow.current().completed--;
+    outside.current().completed++;
+  }
+
+  /** Returns whether the operation has a response. */
+  private countOutcome(flow: FlowRecorder, { dueAt }: OpenOperation, ending: Ending): boolean {
+    const { outcome } = ending;
+    if (outcome === 'assumed') flow.unfinished(dueAt);
+    if (outcome === 'assumed' || outcome === 'ok') return outcome === 'ok';
+    const { due: outcomes, failures } = othersIn(flow.at(dueAt));
+    for (const each of [outcomes, othersIn(flow.current()).ended]) {
+      each[outcome]++;
+      if (isAborted(ending)) each.aborted++;
+      if (isAborted(ending) && ending.code === 'deadlock') each.deadlocks++;
+    }
+    if (!isFailure(ending)) return outcome !== 'restarted';
+    const time = this.timeline.clock.now - dueAt;
+    flow.failed(dueAt, ending.reason ?? ending.error);
+    if (ending !== CUT_OFF) addDuration(failures, time);
+    if (ending.isTimeout) {
+      outcomes.timedOut++;
+      outcomes.shortestTimeout = Math.min(outcomes.shortestTimeout, time);
+    } else if (typeof ending.error === 'string') outcomes.error ??= ending.error;
+    return false;
+  }
+
+  private partOf(name: string, keyClass: string | undefined): Part {
+    for (const part of this.parts) if (part.name === name && part.keyClass === keyClass) return part;
+    return this.addPart(name, keyClass);
+  }
+
+  private addPart(name: string, keyClass: string | undefined): Part {
+    const { group, timeline, options, parts } = this;
+    const flowOf = (isDuringFaults: boolean) =>
+      new FlowRecorder(timeline, { kind: 'client', group, part: name, keyClass, isDuringFaults });
+    const flow = flowOf(false);
+    const watched = [
+      undefined,
+      name,
+      ...(keyClass && options.outages === 'by name and class' ? [keyClass] : []),
+    ];
+    const outages = options.outages ? watched.map((each) => this.outagesOf(each)) : [];
+    parts.push({ name, keyClass, flow, duringFaults: options.faultySince ? flowOf(true) : flow, outages });
+    return parts.at(-1)!;
+  }
+
+  private outagesOf(name: string | undefined): OutageRecorder {
+    return this.outages.get(name) ?? put(this.outages, name, new OutageRecorder(this.timeline));
+  }
+}

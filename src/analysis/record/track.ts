@@ -1,0 +1,145 @@
+/**
+ * The cells of one series while a run writes them.
+ *
+ * A run can be read and then go on. What a reading returns must not change afterwards, and what it adds about work in
+ * progress must not stay. Cells are therefore shared with the reading, and copied when they are next written.
+ */
+import type { Instant } from '../../kernel/time.js';
+import { ALL_TIME, cellAt, cellsIn, type Grid, type Period } from './grid.js';
+import type { Cells } from './time-series.js';
+
+/** Provides the current time. Passing the time as an argument of each call would allocate memory. */
+export interface Clock {
+  readonly now: Instant;
+}
+
+/** What the tracks of a run share. */
+export interface Timeline {
+  readonly clock: Clock;
+  /** The start of each cell. The last cell has no end. */
+  readonly borders: readonly Instant[];
+  readonly tracks: Pick<Track<unknown>, 'save'>[];
+}
+
+/** How cells of one type are created and added up. `merge` must not share mutable data between the two cells. */
+export interface CellKind<Cell> {
+  create(period: Period): Cell;
+  merge(into: Cell, from: Cell): void;
+}
+
+const NONE: readonly never[] = [];
+
+export class Track<Cell> {
+  private cells: (Cell | undefined)[] = [];
+  private shared: Cells<Cell> = NONE;
+  /** The latest cell and its period. Most observations belong to it, and need no search. */
+  protected cell!: Cell;
+  protected from: Instant = Number.NEGATIVE_INFINITY;
+  protected to: Instant = Number.NEGATIVE_INFINITY;
+  protected readonly clock: Clock;
+
+  constructor(
+    protected readonly timeline: Timeline,
+    private readonly kind: CellKind<Cell>,
+  ) {
+    this.clock = timeline.clock;
+    timeline.tracks.push(this);
+  }
+
+  /** Returns the cell of an instant for writing. The instant must not be in the future. */
+  at(instant: Instant): Cell {
+    if (instant >= this.from && instant < this.to) return this.cell;
+    const { borders } = this.timeline;
+    const index = cellAt(this.timeline, instant);
+    const period = { from: borders[index]!, to: borders[index + 1] ?? Infinity };
+    let cell = this.cells[index];
+    if (cell === undefined || cell === this.shared[index])
+      cell = this.cells[index] = merged(this.kind, [cell], period);
+    if (instant >= this.to) {
+      this.cell = cell;
+      this.from = period.from;
+      this.to = period.to;
+    }
+    return cell;
+  }
+
+  /** Calls `write` with each cell that a past interval touches, and with the part of the interval in it. */
+  spread(from: Instant, to: Instant, write: (cell: Cell, from: Instant, to: Instant) => void): void {
+    for (let at = Math.max(0, from); at < to; ) {
+      const cell = this.at(at);
+      const end = cell === this.cell ? this.to : this.timeline.borders[cellAt(this.timeline, at) + 1]!;
+      write(cell, at, Math.min(to, end));
+      at = end;
+    }
+  }
+
+  /** The cells that overlap a period. */
+  in(period: Period): Cell[] {
+    return cellsIn(this.timeline, this.cells, period);
+  }
+
+  total(period: Period = ALL_TIME): Cell {
+    return merged(this.kind, this.in(period), period);
+  }
+
+  /** Folds the cells into those of a grid, whose borders must be among those of the timeline. */
+  on({ borders }: Grid): Cells<Cell> {
+    const own = this.timeline.borders;
+    if (borders === own) return this.cells;
+    let next = 0;
+    return borders.map((from, i) => {
+      const to = borders[i + 1] ?? Infinity;
+      const first = next;
+      while (next < this.cells.length && own[next]! < to) next++;
+      if (next === first + 1) return this.cells[first];
+      const cells = this.cells.slice(first, next).filter((cell) => cell !== undefined);
+      return cells.length > 1 ? merged(this.kind, cells, { from, to }) : cells[0];
+    });
+  }
+
+  /** Frees the cells that have ended before an instant. */
+  forget(before: Instant): void {
+    this.cells.fill(undefined, 0, cellAt(this.timeline, before));
+  }
+
+  /** Begins a reading. Returns the function that takes back its writes, also those to the fields of a subclass. */
+  save(): () => void {
+    this.shared = this.cells.slice();
+    this.from = this.to = Number.NEGATIVE_INFINITY;
+    const saved = { ...this, cells: this.cells.slice() };
+    return () => Object.assign(this, saved);
+  }
+}
+
+/** Adds cells up in a new one. */
+export function merged<Cell>(kind: CellKind<Cell>, cells: Cells<Cell>, period = ALL_TIME): Cell {
+  const total = kind.create(period);
+  for (const cell of cells) if (cell !== undefined) kind.merge(total, cell);
+  return total;
+}
+
+/** The kind of cells that consist of numbers. They are added up, unless `others` says how to combine them. */
+export function numbers<Cell extends Record<keyof Cell, number>>(
+  create: () => Cell,
+  others: { readonly [K in keyof Cell]?: (a: number, b: number) => number } = {},
+): CellKind<Cell> {
+  const keys = Object.keys(create()) as (keyof Cell)[];
+  return {
+    create,
+    merge(into: Record<keyof Cell, number>, from) {
+      for (const key of keys) into[key] = others[key]?.(into[key], from[key]) ?? into[key] + from[key];
+    },
+  };
+}
+
+export const COUNT = numbers(() => ({ sum: 0 }));
+
+/** A list of sums, such as one for each node. */
+export const SUMS: CellKind<number[]> = {
+  create: () => [],
+  merge(into, from) {
+    from.forEach((value, i) => {
+      into[i] = (into[i] ?? 0) + value;
+    });
+  },
+};

@@ -1,0 +1,91 @@
+/**
+ * Keeps a few runs of this thread open, so that a longer run or another period of the same seed need not begin at zero.
+ *
+ * No result depends on this: a run that is not open is replayed, and gives the same record.
+ */
+
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../../scenario/source.js';
+import { asSimulated, entriesOf } from '../../scenario/timing.js';
+import { isSameData } from './same-data.js';
+import { preparationOf, preparedAt } from './simulate/preparation.js';
+import { Run, type SimulateOptions, simulate } from './simulate.js';
+
+/** The number of open runs, and of those of one scenario. Its first seeds stay, because they are the ones that go on. */
+const RUNS_MAX = 8;
+export const OPEN_SEEDS_MAX = 5;
+/** Above this size of the heap, the open runs are closed before another one begins. */
+const HEAP_BYTES_MAX = 512 * 2 ** 20;
+
+interface Entry {
+  readonly system: unknown;
+  readonly options: SimulateOptions;
+  readonly run: Run;
+  readonly isFirst: boolean;
+}
+
+/** The most recently used run is last. */
+let entries: Entry[] = [];
+
+/** Calls `use` with a run that can give the record of the scenario: an open one if possible, or else a new one. */
+export function withRun<T>(
+  scenario: Scenario,
+  models: Models,
+  options: SimulateOptions & { readonly isNew?: true },
+  use: (run: Run) => T,
+): T {
+  const { seed, queue = 'fast', shuffleTies = false, histories = 'all', isShown = true, trace } = options;
+  const system = [identityOf(scenario, models, seed), models, queue, shuffleTies, histories];
+  const alike = entries.filter((each) => isSameData(each.system, system));
+  const known = alike.findLast(
+    ({ options: own, run }) =>
+      own.seed === seed &&
+      !options.isNew &&
+      (!isShown || (own.isShown !== false && isSameData(own.trace, trace))) &&
+      run.canReach(scenario, options),
+  );
+  if (known === undefined && heapBytes() > HEAP_BYTES_MAX) closeRuns();
+  // A run that throws is in an unknown state, so it is not open while it is in use.
+  entries = entries.filter((each) => each !== known);
+  const isFirst = alike.every((each) => !each.isFirst || each.options.seed === seed);
+  const entry = known ?? { system, options, isFirst, run: new Run(scenario, models, options) };
+  const result = use(entry.run);
+  if (
+    entry.run.canGoOn &&
+    (known || isFirst || alike.length < OPEN_SEEDS_MAX) &&
+    entries.push(entry) > RUNS_MAX
+  )
+    entries.splice(
+      Math.max(
+        0,
+        entries.findIndex((each) => !each.isFirst && each.system !== system && !alike.includes(each)),
+      ),
+      1,
+    );
+  return result;
+}
+
+/** Like `simulate`, and with the same result. */
+export const simulateOrContinue: typeof simulate = (scenario, models, options) =>
+  withRun(scenario, models, options, (run) => run.read(scenario, options));
+
+export function closeRuns(): void {
+  entries = [];
+}
+
+/** All that decides the course of a run and what it records, which does not include its times. */
+function identityOf(stated: Scenario, models: Models, seed: string): unknown {
+  const scenario = asSimulated(stated, seed);
+  const { warmUp, warmUpBy, duration, timing, stopsIfHopeless, maxEvents, faults, ...rest } = scenario;
+  return [rest, entriesOf(faults), preparationOf(scenario, models, simulate) && preparedAt(scenario)];
+}
+
+/** Node and Chromium tell the size of the heap. Elsewhere only the latest run stays open. */
+function heapBytes(): number {
+  const { process, performance } = globalThis as {
+    process?: { memoryUsage?: () => { heapUsed: number; arrayBuffers: number } };
+    performance?: { memory?: { usedJSHeapSize: number } };
+  };
+  const usage = process?.memoryUsage?.();
+  return usage ? usage.heapUsed + usage.arrayBuffers : (performance?.memory?.usedJSHeapSize ?? Infinity);
+}
