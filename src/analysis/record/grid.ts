@@ -98,5 +98,6 @@ export function cellsIn<Cell>(
   cells: readonly (Cell | undefined)[],
   { from, to }: Period,
 ): Cell[] {
+  if (to <= 0) return [];
   return cells.slice(cellAt(grid, from), cellAt(grid, to - 1) + 1).filter((cell) => cell !== undefined);
 }

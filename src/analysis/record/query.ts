@@ -59,6 +59,7 @@ export function totalIn<Cell>(
   period: Period,
 ): Cell {
   const total = kind.create(period);
+  if (period.to <= 0) return total;
   const last = cellAt(grid, period.to - 1);
   for (let i = cellAt(grid, period.from); i <= last; i++)
     for (const { cells } of all) if (cells[i] !== undefined) kind.merge(total, cells[i]!);
