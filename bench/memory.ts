@@ -12,6 +12,7 @@ import { runInNewContext } from 'node:vm';
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
+import type { World } from '../src/sim/world/world.js';
 import { broker, THROUGH_SERVICE } from './beside/scenarios.js';
 
 const MILLION = 1e6;
@@ -43,7 +44,12 @@ const endless = {
   duration: 1e15,
   maxEvents: Infinity,
   operations: {},
-  clients: scenario.clients.map((clients) => ({ ...clients, until: Infinity, maxOperations: Infinity })),
+  clients: scenario.clients.map((clients) => ({
+    ...clients,
+    until: Infinity,
+    maxOperations: Infinity,
+    history: false,
+  })),
 };
 
 console.log(
@@ -51,12 +57,11 @@ console.log(
 );
 let started = 0;
 const began = performance.now();
-const watcher = {
-  began() {
-    started++;
-    if (marks[0] === started) report(marks.shift()! / MILLION, (performance.now() - began) / 1000);
-    return marks.length === 0;
-  },
-  ended() {},
+const steer = (world: World) => {
+  world.recorder.onArrival = (at) => {
+    if (at !== 'client') return;
+    if (marks[0] === ++started) report(marks.shift()! / MILLION, (performance.now() - began) / 1000);
+    if (marks.length === 0) world.giveUp('the last mark is reached');
+  };
 };
-simulate(endless, models, { seed: 'memory', watcher });
+simulate(endless, models, { seed: 'memory', steer });

@@ -8,6 +8,7 @@ import { runInNewContext } from 'node:vm';
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
+import type { World } from '../src/sim/world/world.js';
 import { median, usedMs } from './measure.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
@@ -82,15 +83,13 @@ clients:
   users: { target: front, arrivals: poisson(0.1/s), keys: uniform(10), operations: { read: 100% }, timeout: 10s, history: false }`);
   const heaps: string[] = [];
   let started = 0;
-  const watcher = {
-    began() {
-      if (started++ % PER_DAY !== 0) return false;
+  const steer = ({ recorder }: World) => {
+    recorder.onArrival = (at) => {
+      if (at !== 'client' || started++ % PER_DAY !== 0) return;
       collect();
       heaps.push((process.memoryUsage().heapUsed / 2 ** 20).toFixed(1).padStart(7));
-      return false;
-    },
-    ended() {},
+    };
   };
-  const { created } = simulate(scenario, models, { seed: '1', watcher }).record.deployments![0]!;
+  const { created } = simulate(scenario, models, { seed: '1', steer }).record.deployments![0]!;
   console.log(`  ${name.padEnd(12)}${heaps.join('')}${String(created).padStart(9)}`);
 }

@@ -1,5 +1,6 @@
 /** The conservation audit passes under faults, and fails if an operation, call or message is unaccounted for. */
 import { afterEach, expect, test, vi } from 'vitest';
+import { OperationRecorder } from '../../src/analysis/record/operations.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { Kernel } from '../../src/kernel/kernel.js';
 import { Calls } from '../../src/sim/calls/calls.js';
@@ -40,7 +41,7 @@ test('all work is accounted for under loss, duplication, crashes and overload', 
 });
 
 test('an operation whose end is not recorded fails the audit', () => {
-  vi.spyOn(StreamingRecorder.prototype, 'complete').mockImplementationOnce(() => {});
+  vi.spyOn(OperationRecorder.prototype, 'end').mockImplementationOnce(() => {});
   expect(problems()).toEqual([unbalanced('operations of app')]);
 });
 

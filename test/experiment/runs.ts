@@ -1,8 +1,6 @@
 /** Builders of scenarios and run records for tests. Fields that a test omits get simple defaults. */
 
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
-import { createGrid } from '../../src/analysis/record/grid.js';
-import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/analysis/run-record.js';
 import { type Aggregate, createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
@@ -11,6 +9,7 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';
 import type { ClientGroup } from '../../src/sim/workload/client-group.js';
 import { type Brief, MS, operation } from '../analysis/operations.js';
+import { recordOperations } from '../support/record.js';
 import { scenario as neutralScenario } from '../support/scenario.js';
 
 export const clientGroup = (name: string, target = 'db'): ClientGroup => ({
@@ -47,18 +46,22 @@ export const scenario = (expect: readonly Expectation[] = [], parts: Partial<Sce
 export const record = (
   seed: string,
   briefs: readonly Brief[],
-  parts: Partial<RunRecord> = {},
+  {
+    clients = [{ name: 'app', operations: briefs.map(operation) }],
+    faults = [],
+    endedAt = 1000 * MS,
+    ...parts
+  }: Partial<RunRecord> = {},
 ): RunRecord => ({
   observed: new Map(),
   meters: [],
   seed,
   digest: /^\d+$/.test(seed) ? seed.padStart(16, '0') : 'f'.repeat(16),
   events: 100,
-  endedAt: 1000 * MS,
+  endedAt,
   stopped: undefined,
-  clients: [{ name: 'app', operations: briefs.map(operation) }],
-  unrecorded: new Map(),
-  faults: [],
+  clients,
+  faults,
   series: [],
   orders: [],
   counters: [],
@@ -68,8 +71,7 @@ export const record = (
   conditions: [],
   contents: [],
   stations: [],
-  audits: [],
-  timeSeries: new SeriesRecorder(createGrid({ warmUp: 0, duration: 0 }), { now: 0 }).finish(),
+  timeSeries: recordOperations(clients, { warmUp: 0, duration: 1000 * MS, faults, endedAt }),
   ...parts,
 });
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Evaluation, LinearizabilityCheck } from '../../../src/analysis/check/evaluation.js';
+import { operationsIn } from '../../../src/analysis/metrics/of-record.js';
+import { measuredPeriod } from '../../../src/analysis/record/grid.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import type { Expectation } from '../../../src/scenario/expectations/index.js';
 import { evaluate } from '../../../src/scenario/expectations/index.js';
@@ -16,6 +18,7 @@ import {
   scenario,
   violation,
 } from '../../experiment/runs.js';
+import { recordOperations } from '../../support/record.js';
 import { MS, operation } from '../operations.js';
 
 function evaluated(
@@ -24,9 +27,9 @@ function evaluated(
   check: LinearizabilityCheck = content,
   of: Scenario = scenario(),
 ): Evaluation {
-  const recorder = createMetrics({ duration: 1000 * MS, warmUp: 0, faults: run.faults });
-  for (const { name, operations } of run.clients) for (const each of operations) recorder.record(name, each);
-  return evaluate(expectation, { scenario: of, record: run, metrics: recorder.metrics, linearizable: check });
+  const times = { duration: 1000 * MS, warmUp: 0, faults: run.faults };
+  const metrics = operationsIn(recordOperations(run.clients, times), measuredPeriod(times), times);
+  return evaluate(expectation, { scenario: of, record: run, metrics, linearizable: check });
 }
 const p = (quantile: number) => ({ kind: 'quantile', quantile }) as const;
 

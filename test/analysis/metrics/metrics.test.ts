@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { countOf, finiteCountOf, maxOf, minOf, quantileOf } from '../../../src/analysis/metrics/histogram.js';
+import {
+  countOf,
+  finiteCountOf,
+  maxOf,
+  meanOf,
+  minOf,
+  quantileOf,
+} from '../../../src/analysis/metrics/histogram.js';
 import {
   emptyMetrics,
   failuresOf,
@@ -12,17 +19,15 @@ import {
   windowsOf,
 } from '../../../src/analysis/metrics/metrics.js';
 import { windowStep } from '../../../src/analysis/metrics/windows.js';
+import { sumOf } from '../../../src/kernel/collect.js';
+import { createStreams } from '../../../src/kernel/random.js';
+import { metricsOfOperations, type RunTimes } from '../../support/record.js';
 import { type Brief, MS, operation, operations } from '../operations.js';
 
 const OPTIONS = { duration: 1000 * MS, warmUp: 100 * MS, faults: [{ from: 400 * MS, to: 600 * MS }] };
 
-const metricsOf = (briefs: readonly Brief[], options = OPTIONS): Metrics => {
-  const recorder = createMetrics(options);
-  briefs.forEach((brief, i) => {
-    recorder.record('app', operation(brief, i));
-  });
-  return recorder.metrics;
-};
+const metricsOf = (briefs: readonly Brief[], options: RunTimes = OPTIONS): Metrics =>
+  metricsOfOperations(briefs.map(operation), options);
 const outcomes = (metrics: Metrics, share: 'always' | 'outside faults' | 'during faults', f?: string) => {
   const { ok, fail, info } = statsOf(metrics, 'app', f, share);
   return { ok, fail, info };
@@ -92,13 +97,13 @@ describe('phases of a run', () => {
     expect(outcomes(metrics, 'outside faults')).toEqual({ ok: 2, fail: 0, info: 0 });
   });
 
-  test('warm-up is left out by the intended start', () => {
+  test('warm-up is left out by the intended start, but windows count every outcome', () => {
     const metrics = metricsOf([
       { at: 99.9, invokedAt: 150, took: 100 },
       { at: 100, took: 1 },
     ]);
     expect(outcomes(metrics, 'always').ok).toBe(1);
-    expect(windowsOf(metrics, 'app', undefined).reduce((sum, window) => sum + window.ok, 0)).toBe(1);
+    expect(windowsOf(metrics, 'app', undefined).reduce((sum, window) => sum + window.ok, 0)).toBe(2);
   });
 
   test('measured time is split by the union of the faults', () => {
@@ -115,14 +120,13 @@ describe('phases of a run', () => {
   });
 
   test('a stopped run is measured up to the stop, where its operations are cut off', () => {
-    const recorder = createMetrics({ ...OPTIONS, endedAt: 350 * MS });
-    recorder.record('app', operation({ at: 340, open: true }));
-    expect(timeOf(recorder.metrics, 'always')).toBe(250 * MS);
-    expect(timeOf(recorder.metrics, 'during faults')).toBe(0);
-    expect(outcomes(recorder.metrics, 'outside faults')).toEqual({ ok: 0, fail: 0, info: 1 });
+    const metrics = metricsOf([{ at: 340, open: true }], { ...OPTIONS, endedAt: 350 * MS });
+    expect(timeOf(metrics, 'always')).toBe(250 * MS);
+    expect(timeOf(metrics, 'during faults')).toBe(0);
+    expect(outcomes(metrics, 'outside faults')).toEqual({ ok: 0, fail: 0, info: 1 });
   });
 
-  test('the search for a fault agrees with a linear scan', () => {
+  test('the operations during any faults agree with a linear scan', () => {
     const faults = fc.array(
       fc.record({ from: fc.integer({ min: 0, max: 900 }), length: fc.integer({ min: 0, max: 200 }) }),
       { maxLength: 12 },
@@ -130,18 +134,46 @@ describe('phases of a run', () => {
     fc.assert(
       fc.property(faults, operations(1000), (list, some) => {
         const spans = list.map(({ from, length }) => ({ from: from * MS, to: (from + length) * MS }));
-        const recorder = createMetrics({ duration: 1000 * MS, warmUp: 0, faults: spans });
-        for (const each of some) recorder.record('app', each);
+        const metrics = metricsOfOperations(some, { duration: 1000 * MS, warmUp: 0, faults: spans });
         const hit = some.filter((each) =>
           spans.some((span) => each.intendedAt! <= span.to && each.completedAt! >= span.from),
         );
         const measured = hit.filter((each) => each.intendedAt! < 1000 * MS);
-        expect(requestsOf(statsOf(recorder.metrics, 'app', undefined, 'during faults'))).toBe(
-          measured.length,
-        );
+        expect(requestsOf(statsOf(metrics, 'app', undefined, 'during faults'))).toBe(measured.length);
       }),
     );
   });
+});
+
+test.each([59_000, 61_000])('the metrics of many operations match a history that ends at %d', (endedAt) => {
+  const draw = createStreams('1').named('operations');
+  const history = Array.from(
+    { length: endedAt / 2 },
+    (_, i) =>
+      ({
+        invokedAt: Math.max(0, 2 * i - Math.floor(draw() * 300)),
+        completedAt: 2 * i,
+        f: draw() < 0.7 ? 'read' : 'write',
+        outcome: draw() < 0.9 ? 'ok' : 'fail',
+      }) as const,
+  );
+  const faults = [{ from: 20_100, to: 23_400 }];
+  const metrics = metricsOfOperations(history, { duration: 59_500, warmUp: 2500, faults, endedAt });
+  const measured = history.filter(({ invokedAt }) => invokedAt >= 2500 && invokedAt < 59_500);
+  const during = measured.filter(
+    ({ invokedAt, completedAt }) => invokedAt <= 23_400 && completedAt >= 20_100,
+  );
+  for (const [share, all] of [
+    ['always', measured],
+    ['during faults', during],
+  ] as const)
+    for (const f of ['read', 'write']) {
+      const own = all.filter((each) => each.f === f);
+      const times = own.flatMap((each) => (each.outcome === 'ok' ? each.completedAt - each.invokedAt : []));
+      const { ok, fail, latency } = statsOf(metrics, 'app', f, share);
+      expect([ok, ok + fail, countOf(latency)]).toEqual([times.length, own.length, own.length]);
+      expect(meanOf(latency)).toBe(sumOf(times) / times.length);
+    }
 });
 
 describe('windows', () => {
@@ -170,11 +202,7 @@ describe('windows', () => {
 });
 
 describe('merging', () => {
-  const recorded = (list: ReturnType<typeof operation>[]) => {
-    const recorder = createMetrics(OPTIONS);
-    for (const each of list) recorder.record('app', each);
-    return recorder.metrics;
-  };
+  const recorded = (list: ReturnType<typeof operation>[]) => metricsOfOperations(list, OPTIONS);
   const statistics = (metrics: Metrics) =>
     (['always', 'outside faults', 'during faults'] as const).flatMap((share) =>
       [undefined, 'read', 'write'].map((f) => statsOf(metrics, 'app', f, share)),

@@ -7,6 +7,8 @@ import {
   sizeOf,
   sorted,
 } from '../../../src/analysis/metrics/sample.js';
+import { createGrid } from '../../../src/analysis/record/grid.js';
+import { SeriesRecorder } from '../../../src/analysis/record/recorder.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { count } from '../../../src/model/index.js';
 import { MeasureRegistry } from '../../../src/sim/world/measures.js';
@@ -15,10 +17,11 @@ test('a long run keeps count, mean and maximum exactly, and quantiles within 0.8
   const random = createStreams('1').named('values');
   // The range of the values grows over time, so keeping only the first values would give different statistics.
   const all = Array.from({ length: 3 * EXACT_MAX }, (_, i) => (random() - 0.2) * i);
-  const metrics = new MeasureRegistry();
+  const grid = createGrid({ warmUp: 0, duration: 1 });
+  const metrics = new MeasureRegistry(new SeriesRecorder(grid.borders, { now: 0 }));
   metrics.declare('db', { length: count('a length') });
   for (const value of all) metrics.note('db', 'length', value);
-  const sample = sorted(metrics.records()[0]!);
+  const sample = sorted(metrics.read(grid)[0]!);
   const exact = sorted({ values: all });
 
   expect(sample.values.length + sample.bins!.length).toBeLessThan(EXACT_MAX + 5000);

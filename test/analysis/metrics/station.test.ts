@@ -2,10 +2,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, meanOf, minOf } from '../../../src/analysis/metrics/histogram.js';
+import { stationsIn } from '../../../src/analysis/metrics/of-record.js';
 import { emptyStation, mergeStation, type StationMetrics } from '../../../src/analysis/metrics/station.js';
 import { windowCount, windowStep } from '../../../src/analysis/metrics/windows.js';
-import { createGrid } from '../../../src/analysis/record/grid.js';
+import { measuredPeriod } from '../../../src/analysis/record/grid.js';
 import { drive, type Job } from '../../sim/world/resource/drive.js';
+import { recordOf, stationsOf } from '../../support/record.js';
 import { type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
 
 const UNTIL = 600;
@@ -125,8 +127,7 @@ test('under processor sharing all customers are in service, and busy servers nev
 });
 
 test('the nodes of a group share one recorder, each of their resources has its own', () => {
-  const recorders = createStationRecorders(100 * MS);
-  const world = createWorld({ watch: recorders.watch, grid: createGrid({ warmUp: 0, duration: 100 * MS }) });
+  const world = createWorld();
   const model = modelOf(
     {
       go(_s: unknown, _m: unknown, ctx: Ctx) {
@@ -143,25 +144,23 @@ test('the nodes of a group share one recorder, each of their resources has its o
   );
   world.addGroup({ name: 'web', count: 3, model });
   world.addGroup({ name: 'db', count: 1, model });
-  world.stations.beginMeasuring();
   world.run(100 * MS, 1000);
-  const seen = recorders
-    .metrics(world.recorder.finish())
-    .map((station) => [
-      `${station.group} ${station.resource}`,
-      station.nodes,
-      station.servers,
-      station.completed,
-      station.areas.busy / MS,
-      station.dropped.get('balked') ?? 0,
-    ]);
+  const record = recordOf(world);
+  const seen = stationsIn(record, measuredPeriod(record.grid)).map((station) => [
+    `${station.group} ${station.resource}`,
+    station.nodes,
+    station.servers,
+    station.completed,
+    station.areas.busy / MS,
+    station.dropped.get('balked') ?? 0,
+  ]);
   expect(seen).toEqual([
     ['web cpu', 3, 6, 3, 30, 0],
     ['web disk', 3, 3, 3, 60, 3],
     ['db cpu', 1, 2, 1, 10, 0],
     ['db disk', 1, 1, 1, 20, 1],
   ]);
-  expect(world.stations.audits().map(({ node, resource }) => `${node} ${resource}`)).toHaveLength(8);
+  expect(stationsOf(record).flatMap(({ members }) => members)).toHaveLength(8);
 });
 
 describe('merging', () => {

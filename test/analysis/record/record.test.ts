@@ -10,15 +10,17 @@ import { Meters } from '../../../src/sim/world/meters.js';
 const S = 1e9;
 
 /** A run of 60 s, with windows of 1 s and a cut at 10.5 s. */
+const GRID = createGrid({ warmUp: 0, duration: 60 * S }, [10.5 * S]);
+
 function rig() {
   const clock = { now: 0 };
-  const recorder = new SeriesRecorder(createGrid({ warmUp: 0, duration: 60 * S }, [10.5 * S]), clock);
+  const recorder = new SeriesRecorder(GRID.borders, clock);
   const at = (seconds: number) => {
     clock.now = seconds * S;
   };
   const read = (name: string, statistic: string, from = 0, to = 60) => {
     at(60);
-    const series = seriesOf(recorder.finish()).find(
+    const series = seriesOf(recorder.read(GRID)).find(
       (each) => each.name === name && each.statistic === statistic,
     )!;
     return series.valueIn({ from: from * S, to: to * S });
@@ -43,17 +45,19 @@ test('the number of cells and of events is bounded for any duration', () => {
   const { recorder, at } = rig();
   at(1);
   for (let i = 0; i < EVENTS_MAX + 7; i++) recorder.event('state', 'api/1', 'mode', `${i}`);
-  const { events } = recorder.finish();
+  const { events } = recorder.read(GRID);
   expect([events.length, events.at(-1)!.omitted]).toEqual([EVENTS_MAX, 7]);
 });
 
 test('work counts where it was due, even if it never ends, and goodput where it ended', () => {
   const { recorder, at, read } = rig();
-  const flow = recorder.flow('client', 'users', 'read');
-  flow.began(10.25 * S, 2);
+  const users = recorder.operations('users');
+  at(10.25);
+  const first = users.begin('read');
+  users.begin('read');
   at(30.25);
-  flow.succeeded(10.25 * S);
-  flow.failRemaining('no response');
+  users.end(first, { outcome: 'ok' });
+  users.recordUnfinished(false);
   expect(read('operations', 'errors', 0, 10.5)).toEqual({ value: 0.5, population: 2 });
   expect(read('operations', 'p50', 0, 10.5)!.value).toBe(20_000);
   expect(read('operations', 'p99', 0, 10.5)!.value).toBe(Infinity);
@@ -105,7 +109,7 @@ test('a measure counts values in bulk, lost work, and the age of unfinished work
   const { recorder, read } = rig();
   const lag = recorder.measure({ group: 'worker', name: 'lag', description: 'lag', unit: 'duration' });
   lag.add(0, S, 900);
-  lag.add(S, 11 * S, 100, true);
+  for (let i = 0; i < 100; i++) lag.addAge(S, 11 * S);
   lag.add(2 * S, Infinity, 1000);
   expect(read('lag', 'mean', 0, 2)).toMatchObject({ value: 2000, population: 1000 });
   expect([read('lag', 'p50', 0, 2)!.isLowerBound, read('lag', 'p99', 0, 2)!.isLowerBound]).toEqual([

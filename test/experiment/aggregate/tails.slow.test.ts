@@ -6,6 +6,7 @@ import { emptyMetrics, mergeMetrics } from '../../../src/analysis/metrics/metric
 import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
 import { exponential, stream, times } from '../../analysis/stats/experiments.js';
 import { once } from '../../support/once.js';
+import { metricsOfOperations, type Timed } from '../../support/record.js';
 
 const MS = 1e6;
 const p = (quantile: number): MetricSubject => ({
@@ -18,12 +19,11 @@ const p = (quantile: number): MetricSubject => ({
 
 /** One run with the given number of exponential latencies, in ms. */
 function run(draw: () => number, count: number) {
-  const recorder = createMetrics({ duration: 1000 * MS, warmUp: 0, faults: [] });
-  for (let i = 0; i < count; i++) {
+  const operations = times(count, (): Timed => {
     const completedAt = Math.round(1 + 100 * MS * exponential(draw));
-    recorder.record('app', { f: 'read', outcome: 'ok', invokedAt: 0, intendedAt: 0, completedAt });
-  }
-  return recorder.metrics;
+    return { f: 'read', outcome: 'ok', invokedAt: 0, completedAt };
+  });
+  return metricsOfOperations(operations, { duration: 1000 * MS, warmUp: 0, faults: [] });
 }
 
 describe('with independent samples', () => {

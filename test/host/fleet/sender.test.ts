@@ -16,11 +16,11 @@ const point = {
 
 /** Builds the reply for a completed chunk in which each run took 10 ms. */
 function done(seeds: readonly string[], bytes = 0): Reply {
-  const pilot = { series: new Map(), events: 0, reachedAt: 0 };
+  const pilot = { series: new Map(), events: 0, reachedAt: 0, endedAt: 0 };
   const outcomes = seeds.map((seed) => ({
     kind: 'pilot' as const,
     seed,
-    pilot,
+    pilot: { ...pilot, seed },
     ballast: new Uint8Array(bytes),
   }));
   return { kind: 'done', result: packOutcomes({ outcomes, took: 10 * seeds.length }) };

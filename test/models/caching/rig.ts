@@ -3,6 +3,7 @@
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { parseScenario } from '../../../src/host/builtin.js';
+import { arrivalsByNode } from '../../support/record.js';
 import { models } from '../../support/small-scenario.js';
 
 export type Place = 'server' | 'program' | 'aside';
@@ -91,10 +92,7 @@ export function run(parts: Parts) {
     writes: writes?.map(({ outcome }) => outcome),
     total,
     lost: record.measures.find(({ key }) => key === 'lost')?.values,
-    arrivalsAt: (group: string) =>
-      record.audits
-        .filter(({ node, resource }) => node.startsWith(group) && resource === 'threads')
-        .map(({ arrivals }) => arrivals),
+    arrivalsAt: (group: string) => arrivalsByNode(record.timeSeries, group, 'threads'),
     explanation: () => runOne(result.scenario, models, '1').summary.informational[0]!.reason,
   };
 }

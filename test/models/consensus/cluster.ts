@@ -10,7 +10,6 @@ import type { RaftMessage } from '../../../models/kit/raft/messages.js';
 import { monitor } from '../../../models/kit/raft/monitor.js';
 import type { State } from '../../../models/kit/raft/state.js';
 import type { Ctx, Params } from '../../../models/kit/raft/types.js';
-import { createGrid } from '../../../src/analysis/record/grid.js';
 import { SeriesRecorder } from '../../../src/analysis/record/recorder.js';
 import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
 import { OperationKinds } from '../../../src/model/operations.js';
@@ -145,7 +144,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       emit: absent,
       controlPlane: absent,
       meter: () =>
-        new Meters(new SeriesRecorder(createGrid({ warmUp: 0, duration: 0 }), { now: 0 })).of(
+        new Meters(new SeriesRecorder([0], { now: 0 })).of(
           { name: '', id: 0, group: { name: 'raft', members: [] } },
           { name: 'unread' },
         ),

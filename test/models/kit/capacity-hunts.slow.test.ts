@@ -8,6 +8,7 @@ import type { AnyModel } from '../../../src/model/index.js';
 import { huntingOf } from '../../../src/scenario/read/hunt.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { effort } from '../../support/effort.js';
+import { jobsIn } from '../../support/record.js';
 import { models as builtin, scenarioOf } from '../../support/small-scenario.js';
 
 const SEEDS = effort(15, 200);
@@ -38,7 +39,7 @@ function problemsOf(file: string, more: Record<string, string>, models: Models =
       `${seed}`,
     );
     const heldAfter = (seconds: number) =>
-      simulate(drained(scenario, seconds), models, { seed: scenario.seed }).record.audits.filter(
+      jobsIn(simulate(drained(scenario, seconds), models, { seed: scenario.seed }).record.timeSeries).filter(
         ({ resource, inSystem }) => resource === 'connections' && inSystem > 0,
       );
     // A backlog of retried requests can take minutes to drain. A leaked connection is never freed.
@@ -47,7 +48,7 @@ function problemsOf(file: string, more: Record<string, string>, models: Models =
     const failures = runCase(scenario, models).failures.filter(
       ({ signature }) => !/^converges/.test(signature),
     );
-    return [...failures.map(({ signature }) => signature), ...held.map(({ node }) => `${node} leaks`)].map(
+    return [...failures.map(({ signature }) => signature), ...held.map(({ group }) => `${group} leaks`)].map(
       (problem) => `seed ${seed}: ${problem}`,
     );
   }).flat();

@@ -4,6 +4,7 @@ import { parsed as scenarioOf } from '../../experiment/queues.js';
 import { decided } from '../../support/decided.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';
+import { jobsIn } from '../../support/record.js';
 
 const system = (model: string, count: number, params: string, more = '') => `duration: 4s
 nodes:
@@ -99,9 +100,9 @@ describe('connections', () => {
       'clients.app.operations': '{ read: 50%, write: 50% }',
       'clients.app.keys': 'uniform(3)',
     });
-    const audits = record.audits.filter(({ resource }) => resource === 'connections');
-    expect(audits.length).toBeGreaterThan(0);
-    expect(audits.filter(({ inSystem }) => inSystem > 0)).toEqual([]);
+    const pools = jobsIn(record.timeSeries).filter(({ resource }) => resource === 'connections');
+    expect(pools.length).toBeGreaterThan(0);
+    expect(pools.filter(({ inSystem }) => inSystem > 0)).toEqual([]);
   });
 });
 

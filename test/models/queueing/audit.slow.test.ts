@@ -5,10 +5,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
+import { GAUGE } from '../../../src/analysis/record/gauge.js';
+import { measuredPeriod } from '../../../src/analysis/record/grid.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
+import { jobsIn, problemsIn, stationsOf } from '../../support/record.js';
 import { birthDeath, expectation } from './markov.js';
 import { misfits } from './simulated.js';
 
@@ -110,18 +113,9 @@ ${fault === 'none' ? '  []' : `  - { ${fault}: ${at}, at: 150ms, for: 60ms${{ sl
 `,
   );
 
-function unbalanced({ audits, violations, stopped }: RunRecord): readonly string[] {
-  const bad = audits.filter(
-    ({ arrivals: arrived, completed, dropped, inSystem, numberInSystem, lambdaTimesW }) =>
-      arrived !== completed + dropped + inSystem ||
-      Math.abs(numberInSystem - lambdaTimesW) > 1e-9 * Math.max(1, lambdaTimesW),
-  );
+function unbalanced({ timeSeries, violations, stopped }: RunRecord): readonly string[] {
   const thrown = violations.map(({ node, explanation }) => `${node}: ${explanation}`);
-  return [
-    ...bad.map((audit) => JSON.stringify(audit)),
-    ...thrown,
-    ...(stopped === undefined ? [] : [stopped]),
-  ];
+  return [...problemsIn(timeSeries), ...thrown, ...(stopped === undefined ? [] : [stopped])];
 }
 
 test('the counters of every station balance for any workload', () => {
@@ -132,9 +126,9 @@ test('the counters of every station balance for any workload', () => {
       const record = run(text, String(seed));
       expect([text, unbalanced(record)]).toEqual([text, []]);
       expect(run(text, String(seed), 'heap').digest).toBe(record.digest);
-      for (const audit of record.audits) {
-        customers += audit.arrivals;
-        dropped += audit.dropped;
+      for (const jobs of jobsIn(record.timeSeries)) {
+        customers += jobs.arrivals;
+        dropped += jobs.dropped;
       }
     }),
     { numRuns: 60, seed: 1 },
@@ -145,8 +139,10 @@ test('the counters of every station balance for any workload', () => {
 
 test('control: counters with one customer too many do not balance', () => {
   const record = run('nodes: { q: { model: queueing/station } }', '1');
-  const audits = [{ ...record.audits[0]!, arrivals: 1 }];
-  expect(unbalanced({ ...record, audits }).length).toBe(1);
+  const [station] = stationsOf(record.timeSeries);
+  const cells = [{ ...GAUGE.create(measuredPeriod(record.timeSeries.grid)), offered: 1 }];
+  const resources = [{ ...station!, members: [{ ...station!.members[0]!, cells }] }];
+  expect(unbalanced({ ...record, timeSeries: { ...record.timeSeries, resources } }).length).toBe(1);
 });
 
 test('a finite population is modelled by clients with think time, and their results are recorded', () => {

@@ -1,6 +1,8 @@
 /** Random, round-robin, load-based and redundant dispatch, against Markov chains and closed forms. */
 import { describe, expect, test } from 'vitest';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { chiSquare } from '../../kernel/goodness.js';
+import { arrivalsByNode, jobsIn, recordOf } from '../../support/record.js';
 import { shortest } from './markov.js';
 import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
@@ -65,8 +67,7 @@ describe('one server per request', () => {
   test('ties between servers are broken uniformly', () => {
     const nodes = farm(4, '1ms', 'balance: least-connections', '2ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 8 }, (world) => {
-      const audits = world.stations.audits().filter(({ node }) => node.startsWith('q/'));
-      const arrivals = audits.map(({ arrivals }) => arrivals);
+      const arrivals = arrivalsByNode(recordOf(world), 'q', 'servers');
       expect(chiSquare(arrivals, [0.25, 0.25, 0.25, 0.25])).toBeGreaterThan(LEVEL);
     });
   });
@@ -179,17 +180,14 @@ test.each(['never', 'on-start', 'on-completion'])(
   (cancel) => {
     const nodes = farm(4, 'exponential(2.5ms)', `balance: redundant, choices: 3, cancel: ${cancel}`, '4ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 4 }, (world) => {
-      const audits = world.stations.audits();
-      const inSystem = (group: string) =>
-        audits
-          .filter(({ node }) => node.startsWith(`${group}/`))
-          .reduce((sum, each) => sum + each.inSystem, 0);
+      const jobs = jobsIn(recordOf(world));
+      const inSystem = (group: string) => sumOf(jobs, (each) => (each.group === group ? each.inSystem : 0));
       const { underWay, revocable } = world.callers.held();
       // Each client has one call to the dispatcher in flight, and the dispatcher has one for each uncancelled copy.
       const copies = cancel === 'never' ? 3 * inSystem('users') : inSystem('q');
       expect(underWay).toBe(inSystem('users') + copies);
       expect(revocable).toBe(cancel === 'never' ? 0 : inSystem('q'));
-      expect(audits.find(({ node }) => node === 'users/1')!.completed).toBeGreaterThan(900);
+      expect(jobs.find(({ group }) => group === 'users')!.completed).toBeGreaterThan(900);
     });
   },
 );

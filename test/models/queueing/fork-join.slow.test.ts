@@ -1,5 +1,6 @@
 /** Fork-join latency is that of the slowest required leaf. Also hedging, cancellation, refusals and timeouts. */
 import { describe, expect, test } from 'vitest';
+import { arrivalsByNode, jobsIn, recordOf, useOfNodes } from '../../support/record.js';
 import { average, metrics, misfits, share, simulated } from './simulated.js';
 
 const tree = (params: string, leaf: string, count: number, pause = 'exponential(1ms)') => `
@@ -49,11 +50,8 @@ describe('leaves without queues: order statistics of exponentials', () => {
 
   test('leaves are chosen uniformly', () => {
     const nodes = tree('fanOut: 3', endless, 4);
-    const drawn = simulated(nodes, { seed: '1', warmUp: 0, duration: 2 }, ({ stations }) => {
-      const arrivals = stations
-        .audits()
-        .filter(({ node }) => node.startsWith('leaf'))
-        .map(({ arrivals }) => arrivals);
+    const drawn = simulated(nodes, { seed: '1', warmUp: 0, duration: 2 }, (world) => {
+      const arrivals = arrivalsByNode(recordOf(world), 'leaf', 'servers');
       const each = arrivals.reduce((a, b) => a + b, 0) / 4;
       // Three of four, without replacement: the variance of each count is n * 3/4 * 1/4; 4.4 sigma for one in 1e5.
       for (const n of arrivals) expect(Math.abs(n - each)).toBeLessThan(4.4 * Math.sqrt(each / 4));
@@ -104,7 +102,9 @@ describe('hedging', () => {
   slow: { model: queueing/station, params: { service: 5ms } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true }, (world) => {
       const root = world.nodes.find(({ name }) => name === 'root/1')!;
-      expect([...root.counters]).toEqual([['hedges', 99]]);
+      expect(Array.from(root.counters, ([name, track]) => [name, track.total().sum])).toEqual([
+        ['hedges', 99],
+      ]);
     });
     expect(new Set(outcome('root.join').sojourns)).toEqual(new Set([0.003])); // by the hedge
   });
@@ -119,7 +119,7 @@ describe('hedging', () => {
         { seed: '1', warmUp: 0, duration: 1, freeze: true },
         (world) => {
           for (const { name, counters } of world.nodes)
-            for (const [counter, value] of counters) seen[`${name} ${counter}`] = value;
+            for (const [counter, value] of counters) seen[`${name} ${counter}`] = value.total().sum;
         },
       );
       const leaf = outcome('leaf.servers');
@@ -139,13 +139,13 @@ test('the root and the leaves free completed requests', () => {
     '4ms',
   );
   simulated(nodes, { seed: '1', warmUp: 0, duration: 4 }, (world) => {
-    const audits = world.stations.audits();
-    const of = (name: string) => audits.filter(({ node }) => node.startsWith(name));
-    const waiting = of('leaf').reduce((sum, { inSystem }) => sum + inSystem, 0);
+    const record = recordOf(world);
+    const waiting = jobsIn(record).find(({ group }) => group === 'leaf')!.inSystem;
     expect(world.callers.held()).toEqual({ underWay: waiting, revocable: waiting });
-    for (const { completed, dropped } of of('leaf')) {
+    for (const { offered, completed } of useOfNodes(record, 'leaf', 'servers')) {
       expect(completed).toBeGreaterThan(600);
-      expect(dropped).toBeGreaterThan(100);
+      // At least this many jobs were dropped.
+      expect(offered - completed - waiting).toBeGreaterThan(100);
     }
   });
 });

@@ -1,6 +1,7 @@
 /** Networks of stations: open with feedback, and closed with think time. The last station responds to the caller. */
 import { describe, expect, test } from 'vitest';
 import { chiSquare } from '../../kernel/goodness.js';
+import { arrivalsByNode, recordOf } from '../../support/record.js';
 import { birthDeath, expectation, stationary } from './markov.js';
 import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
@@ -104,7 +105,7 @@ test('served requests are routed to each group by its share, evenly over members
   c: { model: queueing/station, params: { reply: false, service: 0s } }
   d: { model: queueing/station, params: { reply: false, service: 0s } }`;
   simulated(nodes, { seed: '1', warmUp: 0, duration: 1 }, (world) => {
-    const arrivals = world.stations.audits().map(({ arrivals }) => arrivals);
+    const arrivals = [...'abcd'].flatMap((group) => arrivalsByNode(recordOf(world), group, 'servers'));
     const [all, first, second, c, d] = arrivals as [number, number, number, number, number];
     const cells = [first, second, c, d, all - first - second - c - d];
     expect(chiSquare(cells, [0.15, 0.15, 0.2, 0.1, 0.4])).toBeGreaterThan(LEVEL);

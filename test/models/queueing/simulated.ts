@@ -1,12 +1,13 @@
 /**
  * Small networks of stations, written as scenario files, run with several seeds and measured at their resources.
  *
- * This file builds the world and counts events itself, so that the comparison with theory covers
+ * This file builds the world and collects the times of customers itself, so that the comparison with theory covers
  * only the models and the simulator. Metrics are checked over independent runs.
  */
 
 import { builtinModels } from '../../../models/index.js';
-import type { Visit } from '../../../src/analysis/record/visits.js';
+import { stationsIn } from '../../../src/analysis/metrics/of-record.js';
+import type { ResourceSpec } from '../../../src/analysis/record/time-series.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
 import { studentQuantile } from '../../../src/analysis/stats/student.js';
 import { compileParams } from '../../../src/experiment/run/simulate/params.js';
@@ -14,6 +15,7 @@ import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import type { ParamSpec } from '../../../src/model/params.js';
 import type { World } from '../../../src/sim/world/world.js';
+import { problemsIn, recordOf, stationsOf } from '../../support/record.js';
 import { createWorld } from '../../support/world.js';
 import { callers } from './callers.js';
 
@@ -59,15 +61,12 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
   });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, null, 1));
   const { scenario } = parsed;
-  const recorders = new Map<string, Recorder>();
+  // `world.run` includes the events at its end, so those belong to the warm-up.
+  const period = { from: run.warmUp * S + 1, to: (run.warmUp + run.duration) * S + 1 };
   const world = createWorld({
     seed: run.seed,
     freeze: run.freeze ?? false,
-    watch: (clock, group, _members, resource) => {
-      const watch = new Recorder(clock);
-      recorders.set(`${group}.${resource}`, watch);
-      return watch;
-    },
+    borders: [0, period.from],
     link: { latency: { kind: 'constant', value: 0 } },
   });
   let next = 0;
@@ -80,99 +79,45 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
     world.addGroup({ ...group, model, params });
   }
   world.run(run.warmUp * S, 1e8);
-  world.stations.beginMeasuring();
+  const customers = stationsOf(recordOf(world)).map((each) => customersOf(world, each, period.from));
   world.run((run.warmUp + run.duration) * S, 1e8);
-  for (const watch of recorders.values()) watch.end();
   if (world.violations.length > 0 || world.stopped !== undefined)
     throw new Error(world.stopped ?? JSON.stringify(world.violations));
-  for (const audit of world.stations.audits()) balance(audit);
+  const record = recordOf(world);
+  const problems = problemsIn(record);
+  if (problems.length > 0) throw new Error(problems.join('\n'));
   see(world);
+  const stations = stationsIn(record, period);
+  const names = stations.map(({ group, resource }) => `${group}.${resource}`);
   return (resource) => {
-    const watch = recorders.get(resource);
-    if (watch === undefined) throw new Error(`no ${resource} among ${[...recorders.keys()].join(', ')}`);
-    return watch.stats;
+    const i = names.indexOf(resource);
+    if (i < 0) throw new Error(`no ${resource} among ${names.join(', ')}`);
+    const { arrivals, queueFull, dropped, areas, time } = stations[i]!;
+    return {
+      ...customers[i]!,
+      arrivals,
+      queueFull,
+      dropped,
+      present: areas.present / time,
+      busy: areas.busy / time,
+    };
   };
 }
 
-/** Checks that every arrival is accounted for, and that L = lambda W. */
-function balance(audit: ReturnType<World['stations']['audits']>[number]): void {
-  const { arrivals, completed, dropped, inSystem, numberInSystem, lambdaTimesW } = audit;
-  const flow = arrivals === completed + dropped + inSystem;
-  if (!flow || Math.abs(numberInSystem - lambdaTimesW) > 1e-9 * Math.max(1, lambdaTimesW))
-    throw new Error(`the counters do not balance: ${JSON.stringify(audit)}`);
-}
+type Customers = Pick<ResourceStats, 'sojourns' | 'waits' | 'delayed' | 'classes'>;
 
-class Recorder implements StationWatch {
-  readonly window = 0;
-  readonly stats: ResourceStats = {
-    arrivals: 0,
-    queueFull: 0,
-    dropped: new Map(),
-    sojourns: [],
-    waits: [],
-    delayed: [],
-    classes: [],
-    present: 0,
-    busy: 0,
-  };
-  private began = 0;
-  private at = 0;
-  private present = 0;
-  private busy = 0;
-
-  constructor(private readonly clock: TimeSource) {}
-
-  join(): void {}
-
-  begin(): void {
-    this.began = this.clock.now;
-    this.shift(0, 0, 0);
-    this.stats.present = 0;
-    this.stats.busy = 0;
-    this.stats.queueFull = 0;
-  }
-
-  shift(_waiting: number, busy: number, present: number): void {
-    const { now } = this.clock;
-    this.stats.present += this.present * (now - this.at);
-    this.stats.busy += this.busy * (now - this.at);
-    this.at = now;
-    this.present += present;
-    this.busy += busy;
-  }
-
-  arrived(): void {
-    this.stats.arrivals++;
-  }
-
-  foundFull(): void {
-    this.stats.queueFull++;
-  }
-
-  refused(why: string): void {
-    const { dropped } = this.stats;
-    dropped.set(why, (dropped.get(why) ?? 0) + 1);
-  }
-
-  left(visit: Visit, why: string | undefined): void {
-    if (!visit.counted) return;
-    if (why !== undefined) {
-      this.refused(why);
-      return;
-    }
-    const { stats, clock } = this;
-    const sojourn = clock.now - visit.arrivedAt;
-    stats.sojourns.push(sojourn / S);
-    stats.waits.push((sojourn - visit.served) / S);
-    stats.delayed.push(visit.delayed);
-    stats.classes.push(visit.class);
-  }
-
-  end(): void {
-    this.shift(0, 0, 0);
-    this.stats.present /= this.clock.now - this.began;
-    this.stats.busy /= this.clock.now - this.began;
-  }
+/** Returns lists that fill with the served customers who arrive from an instant on. */
+function customersOf({ recorder, kernel }: World, station: ResourceSpec, from: number): Customers {
+  const customers: Customers = { sojourns: [], waits: [], delayed: [], classes: [] };
+  recorder.listenersOf(station).visits.push((visit, fate) => {
+    if (fate !== 'served' || visit.arrivedAt < from) return;
+    const sojourn = kernel.now - visit.arrivedAt;
+    customers.sojourns.push(sojourn / S);
+    customers.waits.push((sojourn - visit.served) / S);
+    customers.delayed.push(visit.delayed);
+    customers.classes.push(visit.class);
+  });
+  return customers;
 }
 
 /** Metrics of several runs, by name. Each list is in seed order. */

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { evaluated } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';
+import { arrivalsByNode } from '../../support/record.js';
 import { S } from '../../support/scenario.js';
 import { api, problemsOf, resized, users, verdictsOf } from './members.js';
 
@@ -23,10 +24,7 @@ const failuresIn = (text: string) =>
   evaluated(text).record.clients[0]!.operations.filter(({ outcome }) => outcome !== 'ok').length;
 
 /** The number of requests that each node of `api` has received. */
-const arrivalsIn = (text: string) =>
-  evaluated(text).record.audits.flatMap(({ node, resource, arrivals }) =>
-    node.startsWith('api/') && resource === 'threads' ? arrivals : [],
-  );
+const arrivalsIn = (text: string) => arrivalsByNode(evaluated(text).record.timeSeries, 'api', 'threads');
 
 describe('a load balancer', () => {
   const ALGORITHMS = ['round-robin', 'least-connections', 'random', 'power-of-d', 'hash', 'consistent-hash'];

@@ -4,8 +4,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../../src/host/builtin.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { problemsOf, run, scenarioOf } from '../../sim/places/support.js';
+import { arrivalsByNode, useOfNodes } from '../../support/record.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 import { expectWithin } from './rig.js';
 
@@ -129,10 +131,7 @@ clients:
   users: { target: lb, arrivals: 'trace([1s, 1.05s, 2s, 3s, 6s, 7s])', connection: tcp }`;
 
   /** The number of requests that each server has received. */
-  const arrivals = (set: Settings) =>
-    run(BOUND, set)
-      .record.audits.filter(({ node, resource }) => node.startsWith('api/') && resource === 'threads')
-      .map((audit) => audit.arrivals);
+  const arrivals = (set: Settings) => arrivalsByNode(run(BOUND, set).record.timeSeries, 'api', 'threads');
   const H2 = { 'clients.users.connection': 'tcp(streams=100)' };
 
   test.each<[Settings, number[]]>([
@@ -238,9 +237,9 @@ clients: { users: { target: web, arrivals: constant(4/s), from: 0.01s } }`;
     const runs = [6, 30, 100].map(runTo);
     const counts = runs.map(({ record }) =>
       [1, 2, 3, 4].map((i) =>
-        record.audits
-          .filter(({ node, resource }) => node === `api/${i}` && resource === 'threads')
-          .reduce((sum, { arrivals }) => sum + arrivals, 0),
+        sumOf(useOfNodes(record.timeSeries, 'api', 'threads'), ({ node, offered }) =>
+          node === `api/${i}` ? offered : 0,
+        ),
       ),
     );
     const used = (i: number) =>

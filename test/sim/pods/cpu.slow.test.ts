@@ -6,6 +6,7 @@ import { createStreams } from '../../../src/kernel/random.js';
 import { defineModel } from '../../../src/model/index.js';
 import { Machine } from '../../../src/sim/pods/cpu.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
+import { meanBusy } from '../../support/record.js';
 import { MS } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 import { bruteForce, type Pod } from './brute-force.js';
@@ -218,7 +219,7 @@ test('throttling is reported as waiting, and the utilisation of the limit as CPU
   ]);
   const { busy, time } = record.meters.find(({ name }) => name === 'CPU limit')!;
   expect(busy / time).toBeCloseTo(0.05 / 0.2, 2);
-  expect(record.audits.find(({ resource }) => resource === 'cores')!.busy).toBeCloseTo(0.05, 3);
+  expect(meanBusy(record.timeSeries, 'api', 'cores')).toBeCloseTo(0.05, 3);
 });
 
 test.each([

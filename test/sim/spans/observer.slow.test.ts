@@ -9,6 +9,7 @@ import { simulate } from '../../../src/experiment/run/simulate.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { Spans } from '../../../src/sim/spans/index.js';
 import { effort } from '../../support/effort.js';
+import { meanBusy, stationsOf } from '../../support/record.js';
 import { models } from '../../support/small-scenario.js';
 import { followed, scenarioWith, service, station } from './followed.js';
 
@@ -77,8 +78,9 @@ test.each(Array.from({ length: effort(3, 200) }, (_, i) => `${i}`))(
       const periods = spans.flatMap(({ critical }) => critical);
       expect(sumOf(periods, ({ duration_ms }) => duration_ms)).toBeCloseTo(spans[0]!.duration_ms, 6);
     }
-    const audit = record.audits.find(({ node }) => node === 'c/1')!;
-    expect(nodes.find(({ name }) => name === 'c')!.resources[0]!.utilisation).toBeCloseTo(audit.busy, 6);
+    const station = stationsOf(record.timeSeries).find(({ group }) => group === 'c')!;
+    const busy = meanBusy(record.timeSeries, 'c', station.name);
+    expect(nodes.find(({ name }) => name === 'c')!.resources[0]!.utilisation).toBeCloseTo(busy, 6);
   },
 );
 

@@ -1,8 +1,9 @@
 /** Meters add up what nodes report: counts, areas, time windows, and the busiest node or key. */
 
 import { expect, test } from 'vitest';
+import { metersIn } from '../../../src/analysis/metrics/of-record.js';
 import { utilisationOf } from '../../../src/analysis/metrics/resource.js';
-import { createGrid } from '../../../src/analysis/record/grid.js';
+import { createGrid, measuredPeriod } from '../../../src/analysis/record/grid.js';
 import { SeriesRecorder } from '../../../src/analysis/record/recorder.js';
 import type { MeterSpec } from '../../../src/model/meter.js';
 import { Meters } from '../../../src/sim/world/meters.js';
@@ -12,9 +13,9 @@ const S = 1e9;
 /** Creates meters for two nodes in a run of 10 s, with a warm-up of 2 s and windows of 5 s. */
 function rig(spec: Omit<MeterSpec, 'name'>) {
   const clock = { now: 0 };
-  const meters = new Meters(
-    new SeriesRecorder(createGrid({ duration: 10 * S, warmUp: 2 * S }, [], 5 * S), clock),
-  );
+  const grid = createGrid({ duration: 10 * S, warmUp: 2 * S }, [], 5 * S);
+  const recorder = new SeriesRecorder(grid.borders, clock);
+  const meters = new Meters(recorder);
   const group = { name: 'g', members: [0, 1] };
   return {
     meters,
@@ -24,7 +25,8 @@ function rig(spec: Omit<MeterSpec, 'name'>) {
     },
     result(seconds = 12) {
       clock.now = seconds * S;
-      return meters.results()[0]!;
+      meters.catchUp();
+      return metersIn(recorder.read(grid), measuredPeriod(grid))[0]!;
     },
   };
 }

@@ -1,9 +1,13 @@
 /** Work on a slow node takes longer by a factor, whenever it began. Timers and clocks are not affected. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { meanOf } from '../../../src/analysis/metrics/histogram.js';
+import { stationsIn } from '../../../src/analysis/metrics/of-record.js';
+import { measuredPeriod } from '../../../src/analysis/record/grid.js';
 import type { Discipline } from '../../../src/kernel/discipline.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { pause, resume, slowDown, speedUp } from '../../../src/sim/world/lifecycle.js';
+import { problemsIn, recordOf } from '../../support/record.js';
 import { type Ctx, MS, modelOf, pair } from '../../support/world.js';
 
 const effect = (factor: number) => ({ factor, affected: 0 });
@@ -23,7 +27,6 @@ function startJobs(discipline: Discipline, services: readonly number[]) {
     resources: () => ({ cpu: { servers: 1, queueLimit: 99, discipline } }),
   } as AnyModel;
   const made = pair(model);
-  made.world.stations.beginMeasuring();
   made.world.send(1, 0, { kind: 'work' });
   return { ...made, done };
 }
@@ -126,8 +129,10 @@ describe('a slow node', () => {
           expect(done.filter((instant) => instant !== undefined).length).toBe(jobs.length);
           // Each change of speed and each departure may round by a ns of virtual time.
           expect(Math.abs(Math.max(...done) - at)).toBeLessThanOrEqual(8 * (script.length + jobs.length));
-          for (const { numberInSystem, lambdaTimesW } of world.stations.audits())
-            expect(numberInSystem).toBeCloseTo(lambdaTimesW, 12);
+          const record = recordOf(world);
+          expect(problemsIn(record)).toEqual([]);
+          for (const { areas, time, completed, all } of stationsIn(record, measuredPeriod(record.grid)))
+            expect(areas.present / time).toBeCloseTo((completed / time) * meanOf(all.sojourn)!, 12);
         }),
         { numRuns: 100, seed: 1 },
       );

@@ -4,6 +4,7 @@ import type { ExpectedCountingChecker } from '../../../../src/analysis/history/c
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
 import { evaluate } from '../../../../src/scenario/expectations/index.js';
 import { clientGroup, content, record, scenario } from '../../../experiment/runs.js';
+import { metricsOfOperations } from '../../../support/record.js';
 import { MS, operation } from '../../operations.js';
 
 type Step = readonly [f: string, input: Json, output: Json];
@@ -24,7 +25,7 @@ function evaluated(
 ) {
   const clients = Object.entries(groups).map(([name, operations]) => ({ name, operations }));
   const of = scenario([], { clients: clients.map(({ name }) => clientGroup(name)) });
-  const { metrics } = createMetrics({ duration: 1000 * MS, warmUp: 0, faults: [] });
+  const metrics = metricsOfOperations([], { duration: 1000 * MS, warmUp: 0, faults: [] });
   const expectation = { kind: checker, text: `${checker}(${client})`, client };
   return evaluate(expectation, {
     scenario: of,

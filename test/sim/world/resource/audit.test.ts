@@ -2,16 +2,21 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { meanOf } from '../../../../src/analysis/metrics/histogram.js';
 import { auditProblems } from '../../../../src/analysis/metrics/of-record.js';
+import type { Gauge } from '../../../../src/analysis/record/gauge.js';
+import type { VisitRecorder } from '../../../../src/analysis/record/visits.js';
 import type { Job, JobQueue } from '../../../../src/sim/world/resource/job.js';
 import type { Servers } from '../../../../src/sim/world/resource/servers.js';
+import { jobsIn, recordOf, stationsOf, useOfNodes } from '../../../support/record.js';
 import { drive } from './drive.js';
 
 /** The internals of a station that a test may tamper with. */
 interface Parts {
   waiting: JobQueue;
   servers: Servers;
-  readonly counters: Counters;
+  readonly gauge: Gauge;
+  readonly visits: readonly [VisitRecorder];
   inService: number;
 }
 
@@ -30,12 +35,10 @@ test('correct counters pass for any end time and warm-up', () => {
       fc.nat(40).map((n) => 5 * n + 1),
       fc.nat(200),
       (warmUp, until) => {
-        const { world, metrics } = drive({ servers: 1, queueLimit: 2 }, JOBS, { warmUp, until });
-        const [audit] = world.stations.audits();
-        expect(audit!.arrivals).toBe(
-          until < warmUp ? 0 : JOBS.filter(({ at }) => at > warmUp && at <= until).length,
-        );
-        expect([metrics.arrivals, metrics.completed]).toEqual([audit!.arrivals, audit!.completed]);
+        const { fates, metrics } = drive({ servers: 1, queueLimit: 2 }, JOBS, { warmUp, until });
+        const measured = fates.filter((_, n) => JOBS[n]!.at > warmUp && JOBS[n]!.at < until);
+        expect(metrics.arrivals).toBe(measured.length);
+        expect(metrics.completed).toBe(measured.filter(([how]) => how === 'done').length);
       },
     ),
     { numRuns: 100, seed: 7 },
@@ -49,23 +52,15 @@ test('L and lambda W match a hand calculation with two completed jobs, one unfin
     { at: 40, work: 40 },
     { at: 60, work: 40 },
   ];
-  const { world } = drive({ servers: 1, queueLimit: 9 }, jobs, { warmUp: 10, until: 110 });
-  expect(world.stations.audits()).toEqual([
-    {
-      node: 'db/1',
-      resource: 'cpu',
-      from: 10,
-      to: 110,
-      arrivals: 3,
-      completed: 2,
-      dropped: 0,
-      inSystem: 1,
-      present: 1.5,
-      busy: 1,
-      numberInSystem: (30 + 50) / 100,
-      lambdaTimesW: (30 + 50) / 100,
-    },
+  const { world, metrics } = drive({ servers: 1, queueLimit: 9 }, jobs, { warmUp: 10, until: 110 });
+  expect(metrics).toMatchObject({ time: 100, arrivals: 3, completed: 2, areas: { present: 150, busy: 100 } });
+  expect(meanOf(metrics.all.sojourn)).toBe((30 + 50) / 2);
+  // The audit covers the whole run.
+  const record = recordOf(world);
+  expect(jobsIn(record)).toEqual([
+    { group: 'db', resource: 'cpu', arrivals: 4, completed: 3, dropped: 0, inSystem: 1 },
   ]);
+  expect(useOfNodes(record, 'db', 'cpu')).toMatchObject([{ node: 'db/1', present: 30 + 30 + 50 + 50 }]);
 });
 
 describe('a resource that', () => {
@@ -88,26 +83,30 @@ describe('a resource that', () => {
   });
 
   test('does not record a departure is caught', () => {
-    const forget = ({ counters }: Parts) => {
-      const left = counters.left.bind(counters);
+    const forget = ({ visits: [visits] }: Parts) => {
+      const served = visits.served.bind(visits);
       let calls = 0;
-      counters.left = (job, served) => (++calls === 5 ? undefined : left(job, served));
+      visits.served = (job) => (++calls === 5 ? undefined : served(job));
     };
-    expect(() => tampered(forget)).toThrow(/L is .*, but lambda W is/);
+    expect(() => tampered(forget)).toThrow("Little's law is violated");
+  });
+
+  test('misses a change in the number of jobs is caught', () => {
+    expect(() => tampered(({ gauge }) => gauge.shift(0, 0, 1))).toThrow("Little's law is violated");
   });
 
   test('counts a customer twice is caught', () => {
-    const twice = ({ counters }: Parts) => {
-      const left = counters.left.bind(counters);
+    const twice = ({ visits: [visits] }: Parts) => {
+      const served = visits.served.bind(visits);
       let calls = 0;
-      counters.left = (job, served) => {
-        left(job, served);
-        if (++calls === 5) left(job, served);
+      visits.served = (job) => {
+        served(job);
+        if (++calls === 5) served(job);
       };
     };
     expect(() => tampered(twice)).toThrow('20 arrived, but 21 completed');
-    const admit = ({ counters }: Parts) => {
-      counters.arrivals++;
+    const admit = ({ gauge }: Parts) => {
+      gauge.current().offered++;
     };
     expect(() => tampered(admit)).toThrow('21 arrived, but 20 completed');
   });
@@ -120,7 +119,7 @@ describe('a resource that', () => {
         push(job);
       };
     };
-    expect(() => tampered(stamp)).toThrow(/L is .*, but lambda W is/);
+    expect(() => tampered(stamp)).toThrow("Little's law is violated");
   });
 
   test('serves too early is caught', () => {
@@ -152,26 +151,19 @@ describe('a resource that', () => {
 });
 
 test('problems are described in text, including values that are not numbers', () => {
-  const sound: StationAudit = {
-    node: 'web/1',
-    resource: 'cpu',
-    from: 0,
-    to: 100,
-    arrivals: 5,
-    completed: 3,
-    dropped: 1,
-    inSystem: 1,
-    present: 0.7,
-    busy: 0.7,
-    numberInSystem: 0.7,
-    lambdaTimesW: 0.7,
+  const problems = (slip: { offered?: number; present?: number }, work = 10) => {
+    const jobs = [0, 5, 20, 40, 90].map((at) => ({ at, work: at === 90 ? 2 * work : work }));
+    const record = recordOf(drive({ servers: 1, queueLimit: 0 }, jobs, { until: 100 }).world);
+    const [station] = stationsOf(record);
+    const cells = [{ ...useOfNodes(record, 'db', 'cpu')[0]!, ...slip }];
+    return auditProblems(record, { ...station!, members: [{ ...station!.members[0]!, cells }] });
   };
-  expect(auditProblems(sound)).toEqual([]);
-  expect(auditProblems({ ...sound, lambdaTimesW: 0.7 * (1 + 5e-10) })).toEqual([]);
-  expect(auditProblems({ ...sound, numberInSystem: 0, lambdaTimesW: 0 })).toEqual([]);
-  expect(auditProblems({ ...sound, arrivals: 6 })).toEqual([
-    "web/1's cpu: 6 arrived, but 3 completed, 1 were dropped and 1 are still present",
+  expect(problems({})).toEqual([]);
+  expect(problems({ present: 40 * (1 + 5e-10) })).toEqual([]);
+  expect(problems({ present: 0 }, 0)).toEqual([]);
+  expect(problems({ offered: 6 })).toEqual([
+    "db's cpu: 6 arrived, but 3 completed, 1 were dropped and 1 are still present",
   ]);
-  expect(auditProblems({ ...sound, lambdaTimesW: 0.7 * (1 + 2e-9) })).toHaveLength(1);
-  expect(auditProblems({ ...sound, lambdaTimesW: Number.NaN })).toHaveLength(1);
+  expect(problems({ present: 40 * (1 + 2e-9) })).toHaveLength(1);
+  expect(problems({ present: Number.NaN })).toHaveLength(1);
 });

@@ -47,7 +47,6 @@ export function driven(spec: Partial<Resource>, options: object = {}): Driven {
       when(ms * MS, () => world.send(0, 0, { kind: 'act', n } as never));
     },
     run(ms) {
-      world.stations.beginMeasuring();
       world.run(ms * MS, 1_000_000);
       if (world.violations.length > 0) throw new Error(JSON.stringify(world.violations));
       return log;

@@ -1,9 +1,10 @@
 /** Drives one resource directly with a list of jobs, and records the outcome and time of each, to the nanosecond. */
 
-import { auditProblems } from '../../../../src/analysis/metrics/of-record.js';
+import { stationsIn } from '../../../../src/analysis/metrics/of-record.js';
 import type { StationMetrics } from '../../../../src/analysis/metrics/station.js';
-import { createGrid } from '../../../../src/analysis/record/grid.js';
+import { createGrid, measuredPeriod } from '../../../../src/analysis/record/grid.js';
 import type { AnyModel, Resource } from '../../../../src/model/index.js';
+import { problemsIn, recordOf } from '../../../support/record.js';
 import { type Ctx, modelOf, pair } from '../../../support/world.js';
 
 export interface Job {
@@ -55,11 +56,10 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
     },
     { resources: () => ({ cpu: spec }) },
   );
-  const recorders = createStationRecorders(until);
+  const grid = createGrid({ warmUp: options.warmUp ?? 0, duration: until });
   const { seed = '1', heap = false, shuffleTies = false } = options;
   const whole = pair(model as AnyModel, {
-    watch: recorders.watch,
-    grid: createGrid({ warmUp: options.warmUp ?? 0, duration: until }),
+    borders: grid.borders,
     seed,
     heap,
     shuffleTies,
@@ -86,13 +86,10 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
         fates[n] = ['cancelled', at + cancel];
       });
   });
-  if (options.warmUp === undefined) world.stations.beginMeasuring();
-  else when(options.warmUp, () => world.stations.beginMeasuring());
   world.run(until, 1_000_000_000);
   if (world.violations.length > 0) throw new Error(JSON.stringify(world.violations));
-  for (const audit of world.stations.audits()) {
-    const problems = auditProblems(audit);
-    if (problems.length > 0) throw new Error(problems.join('\n'));
-  }
-  return { fates, metrics: recorders.metrics(world.recorder.finish())[0]!, world };
+  const record = recordOf(world, grid);
+  const problems = problemsIn(record);
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+  return { fates, metrics: stationsIn(record, measuredPeriod(grid))[0]!, world };
 }

@@ -1,5 +1,6 @@
 /** The resource API for models: tickets, rejections, queue timeouts, release, and processes that hold a server. */
 import { describe, expect, test } from 'vitest';
+import { jobsIn, recordOf } from '../../../support/record.js';
 import { type Ctx, MS } from '../../../support/world.js';
 import { done, driven, notifying } from './bench.js';
 
@@ -20,7 +21,7 @@ describe('serve', () => {
       '20 done 3',
     ]);
     expect(tickets).toEqual([1, 2, 3, undefined, { waiting: 1, inService: 2 }]);
-    expect(station.world.stations.audits()).toEqual([
+    expect(jobsIn(recordOf(station.world))).toEqual([
       expect.objectContaining({ arrivals: 4, completed: 3, dropped: 1, inSystem: 0 }),
     ]);
   });
@@ -65,7 +66,7 @@ describe('release', () => {
     station.at(6, (ctx) => log.push(ctx.release('cpu', 3, 'finished')));
     expect(station.run(100)).toEqual(['0 began 1', '4 began 3', '6 began 4', '16 done 4']);
     expect(log).toEqual([true, true, false, false, true]);
-    expect(station.world.stations.audits()).toEqual([
+    expect(jobsIn(recordOf(station.world))).toEqual([
       expect.objectContaining({ arrivals: 4, completed: 2, dropped: 2, inSystem: 0 }),
     ]);
   });
@@ -85,7 +86,7 @@ test('rejected customers are counted', () => {
   const station = driven({});
   station.at(0, (ctx) => ctx.recordRejection('cpu', 'balked'));
   station.run(10);
-  expect(station.world.stations.audits()).toEqual([
+  expect(jobsIn(recordOf(station.world))).toEqual([
     expect.objectContaining({ arrivals: 1, completed: 0, dropped: 1, inSystem: 0 }),
   ]);
 });
@@ -118,7 +119,7 @@ test('a pace that is not a number ends the run with a model error and no counter
     const station = driven({ pace });
     station.at(0, (ctx) => ctx.serve('cpu', 1, done(1)));
     expect(() => station.run(1)).toThrow('the pace of 1 jobs in service is');
-    expect(station.world.stations.audits()).toEqual([]);
+    expect(station.world.stations.isInconsistent).toBe(true);
   }
 });
 
