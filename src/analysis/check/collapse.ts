@@ -11,6 +11,7 @@ import { formatCount, formatDuration, formatRatio, trimZeros } from '../format.j
 import { countOf, finiteCountOf } from '../metrics/histogram.js';
 import { type Metrics, windowsOf } from '../metrics/metrics.js';
 import { queueLengthsOf, type ResourceMetrics, resourcesIn } from '../metrics/resource.js';
+import { endOfOutage, levelSignal, type Signal } from '../record/recovery.js';
 import type { MeasureRecord } from '../run-record.js';
 import { mean } from '../stats/interval.js';
 import { type Evaluation, evaluation } from './evaluation.js';
@@ -66,13 +67,16 @@ const AMPLIFIED = 1.3;
  */
 const PROLONGED = { share: 1 / 2, errors: 2 };
 
-/** Splits values by time window into the parts of a run. `tail` omits the first quarter of `after`. */
-type Split = <T>(windows: readonly T[]) => Record<'before' | 'after' | 'tail' | 'end', readonly T[]>;
+/** Splits values by time window into the parts of a run. `since` begins with the trigger, and `tail` omits the first quarter of `after`. */
+type Split = <T>(
+  windows: readonly T[],
+) => Record<'before' | 'since' | 'after' | 'tail' | 'end', readonly T[]>;
 
 /** Classifies one run. If no window precedes the trigger, the system is compared with one without failures and queues. */
 export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermath {
   const { metrics } = run;
   const { step, warmUp, duration } = metrics;
+  const start = Math.floor(began / step);
   const first = Math.ceil(over / step);
   const last = Math.floor(duration / step);
   const undecided = (why: string): Aftermath => ({ outcome: 'unknown', within: duration - over, why });
@@ -80,7 +84,8 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
   const split: Split = (windows) => {
     const after = windows.slice(first, last);
     return {
-      before: windows.slice(Math.ceil(warmUp / step), Math.floor(began / step)),
+      before: windows.slice(Math.ceil(warmUp / step), start),
+      since: windows.slice(start, last),
       after,
       tail: after.slice(Math.floor(after.length / 4)),
       end: after.slice(-Math.ceil(after.length / 3)),
@@ -95,12 +100,13 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
   const isAmplified = queues.some((each) => each.isAmplified);
   // What waited for a paused node arrives at the very end of the trigger.
   const isProlonged = queues.some((each) => prolongs(each, queues, load, Number(first * step === over)));
+  const recovered = start + Math.max(...[...queues, ...groups].map(({ signal }) => endOfOutage(signal)));
   if (standing.length + failing.length === 0)
     return {
       isAmplified,
       isProlonged,
       outcome: 'recovers',
-      within: timeOf(windowsToRecover([...queues, ...groups], last - first)),
+      within: timeOf(Math.max(1, recovered - first)),
       why: undefined,
     };
   const worst = greatest(failing, ({ excess }) => excess);
@@ -144,22 +150,12 @@ export function aftermathOf(run: Observed, { began, over }: Disturbed): Aftermat
 }
 
 /** The state of a client group or of a queue after the trigger. */
-interface Signal {
+interface State {
   readonly endsNormal: boolean;
-  /** Whether it is normal in this window after the trigger. */
-  isNormalAt(window: number): boolean;
-  /** The last window in which most operations failed. */
-  readonly lastOutage?: number;
+  readonly signal: Signal;
   /** Whether the failures, or the speed at which the queue changes, are significantly lower late in the run. */
   readonly isEasing: boolean;
   readonly text: string;
-}
-
-/** The recovery is complete when everything is first normal after the last outage. Lesser excursions are not due to the trigger. */
-function windowsToRecover(signals: readonly Signal[], windows: number): number {
-  const from = Math.max(0, ...signals.map(({ lastOutage = 0 }) => lastOutage));
-  const first = numbersFrom(0, windows).find((i) => i >= from && signals.every((each) => each.isNormalAt(i)));
-  return Math.max(1, first ?? windows);
 }
 
 interface Outcomes {
@@ -169,6 +165,7 @@ interface Outcomes {
 
 const shareOf = (windows: readonly Outcomes[]): number =>
   Math.min(1, sumOf(windows, ({ failed }) => failed) / Math.max(1, operationsIn(windows)));
+const sharesOf = (windows: readonly Outcomes[]): number[] => windows.map((window) => shareOf([window]));
 const operationsIn = (windows: readonly Outcomes[]): number => sumOf(windows, ({ operations }) => operations);
 
 /** `excess` is the share of a group's operations that fail at the end, beyond the share before the trigger. */
@@ -187,18 +184,14 @@ function clientsIn({ metrics, measures }: Observed, split: Split) {
     ...all.filter(({ end }) => operationsIn(end) > 0),
     ...parts.filter(({ end }) => operationsIn(end) >= OPERATIONS_MIN),
     ...measures.flatMap((each) => (each.key === 'connected' ? sessionsOf(each, metrics, split) : [])),
-  ].map(({ loss, before, after, tail, end }): Signal & { readonly excess: number } => {
+  ].map(({ loss, before, since, tail, end }): State & { readonly excess: number } => {
     const usual = operationsIn(before) > 0 ? usualOf(before) : pooled;
-    const isNormal = (windows: readonly Outcomes[]) => {
-      const noise = SIGNIFICANT * Math.sqrt(Math.max(usual, NOTICEABLE) / operationsIn(windows));
-      return shareOf(windows) <= usual + Math.min(usual, DOWN) + NOTICEABLE + noise;
-    };
+    const noise = SIGNIFICANT * Math.sqrt(Math.max(usual, NOTICEABLE) / operationsIn(end));
     return {
-      endsNormal: isNormal(end),
-      isNormalAt: (i) => isNormal(after.slice(i, i + 1)) && isNormal(after.slice(i, i + 3)),
-      lastOutage: after.findLastIndex((window) => !isNormal([window]) && shareOf([window]) > 1 / 2),
+      endsNormal: shareOf(end) <= usual + Math.min(usual, DOWN) + NOTICEABLE + noise,
+      signal: levelSignal(sharesOf(since), sharesOf(before), NOTICEABLE),
       excess: shareOf(end) - usual,
-      isEasing: isFalling(tail.map((window) => shareOf([window]))),
+      isEasing: isFalling(sharesOf(tail)),
       text: `${formatRatio(shareOf(end))} of ${loss}`,
     };
   });
@@ -250,7 +243,7 @@ function sessionsOf({ group, windows = [] }: MeasureRecord, { step, duration }: 
   return { ...split(outcomes), loss: `the sessions of ${group} are disconnected` };
 }
 
-interface Queue extends Signal {
+interface Queue extends State {
   /** A queue is `held` if extra work keeps it at a length that something limits. */
   readonly trend: 'grows' | 'overflows' | 'held' | 'drains' | 'flat';
   /** The share of its work that it drops at the end, beyond that before the trigger. */
@@ -271,14 +264,14 @@ interface Queue extends Signal {
 function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: Split): Queue {
   const lengths = queueLengthsOf(resource, step);
   // Windows are missing at the end if nothing happened in them.
-  const { before, after, tail, end } = split(
+  const { before, since, after, tail, end } = split(
     Array.from({ length: Math.floor(duration / step) }, (_, i) => {
       const { customers = 0, dropped = 0, offered = customers + dropped } = resource.windows[i] ?? {};
       const length = lengths[i] ?? 0;
       return { length, change: length - (lengths[i - 1] ?? 0), operations: offered, failed: dropped };
     }),
   );
-  const normal = 2 * (mean(before.map(({ length }) => length)) || 0) + SLACK;
+  const normal = 2 * (mean(lengthsOf(before)) || 0) + SLACK;
   const peak = after.indexOf(greatest(after.slice(0, -end.length), ({ length }) => length)!);
   const back = after.findIndex(({ length }, i) => i >= peak && length <= normal);
   const { length } = after.at(-1)!;
@@ -302,7 +295,7 @@ function queueOf(resource: ResourceMetrics, { step, duration }: Metrics, split: 
   }[trend];
   return {
     endsNormal: isShort && !(trend === 'overflows' && lost >= DOWN),
-    isNormalAt: (i) => after[i]!.length <= normal,
+    signal: levelSignal(lengthsOf(since), lengthsOf(before), 1),
     trend,
     length,
     usual,
@@ -375,10 +368,12 @@ function trendOf(
   if (isPositive(changes.map((change) => -change))) return { trend: 'drains' };
   if (halvesOf(tail).every((half) => dropsMore(half, before))) return { trend: 'overflows' };
   // Without a limit, the length would wander by more than the square root of the arrivals.
-  const lengths = tail.map(({ length }) => length);
+  const lengths = lengthsOf(tail);
   const isLimited = Math.max(...lengths) - Math.min(...lengths) < Math.sqrt(operationsIn(tail)) / 2;
   return { trend: isLimited && operationsIn(tail) > AMPLIFIED * usual * tail.length ? 'held' : 'flat' };
 }
+
+const lengthsOf = (windows: readonly QueueWindow[]): number[] => windows.map(({ length }) => length);
 
 const dropsMore = (windows: readonly Outcomes[], before: readonly Outcomes[]): boolean =>
   shareOf(windows) > 2 * shareOf(before) + NOTICEABLE;

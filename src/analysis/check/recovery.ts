@@ -1,19 +1,13 @@
 /**
- * Recovery: after its last fault or load peak, a run performs as well as the same run without faults and peaks.
- *
- * The check compares the operations of both runs, from a given time after the disturbance until the end. The run has
- * recovered if two conditions hold. First, its success rate is not lower. Second, its p99 latency is at most 1.5 times
- * the undisturbed p99, with failed operations counting as infinitely slow. Both comparisons allow for random variation
- * (see `stats/shares.ts`). They must also hold in the first half of that period, its first quarter and so on, because a
- * long healthy time would otherwise dilute a late recovery.
+ * Checks that no outage remains a given time after the last fault or load peak. The same run without them is normal.
  *
  * With fewer than 500 operations in either run there is no p99, so the check can fail but cannot pass.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatRatio, trimZeros } from '../format.js';
 import { hasResponse } from '../history/history.js';
+import { endOfOutage, lateLimitOf, operationSignals, type Signal } from '../record/recovery.js';
 import type { RunRecord } from '../run-record.js';
-import { hasMore } from '../stats/shares.js';
 import { type Evaluation, evaluation } from './evaluation.js';
 
 /** The last fault or load peak of a run, with access to an undisturbed version of the run for comparison. */
@@ -38,16 +32,6 @@ export interface RecoveryEvidence {
 
 /** The minimum number of operations for a p99. */
 const OPERATIONS_MIN = 500;
-const SLOWER = 1.5;
-/** Fewer operations than this can hardly differ significantly. */
-const PERIOD_OPERATIONS_MIN = 50;
-
-/** The latencies from the time limit until `to`, in the run and in the baseline. */
-interface Period {
-  readonly to: Instant;
-  readonly now: readonly Duration[];
-  readonly usual: readonly Duration[];
-}
 
 export function evaluateRecovery(
   { client, within }: { readonly client: string; readonly within: Duration },
@@ -66,22 +50,23 @@ export function evaluateRecovery(
   const without = disturbance.without();
   const stopped = record.stopped ?? without.stopped;
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
-  const periods = periodsOf(from, duration, (to) => ({
-    now: latenciesOf(record, client, from, to),
-    usual: latenciesOf(without, client, from, to),
-  }));
-  const { now, usual } = periods.at(-1)!;
-  const first = periods.findIndex((each) => failsMore(each, usual) || isSlower(each, usual));
-  if (first >= 0) {
-    const shown = periods.slice(first).find((each) => each.now.length >= OPERATIONS_MIN) ?? periods.at(-1)!;
-    const p99 = p99Of(shown.now);
+  const now = latenciesOf(record, client, from, duration);
+  const usual = latenciesOf(without, client, from, duration);
+  const limit = usual.length < OPERATIONS_MIN ? Infinity : lateLimitOf(usual);
+  const baseline = operationSignals(usual, usual, limit);
+  const [failing = 0, late = 0] = operationSignals(now, usual, limit).map(({ excess, significant }, i) =>
+    // The baseline shows which bursts the system has of its own.
+    endOfOutage({ excess, significant: significant + 2 * highestPeakOf(baseline[i]!) }),
+  );
+  if (failing + late > 0) {
+    const outage = now.slice(0, failing || late);
     const difference =
-      failsMore(periods[first]!, usual) || p99 === Infinity
-        ? `${successText(shown.now)} of the operations of ${client} succeed, against ${successText(shown.usual)}`
-        : `the p99 latency of ${client} is ${formatDuration(p99)}, against ${formatDuration(p99Of(shown.usual))}`;
-    const over = `measured over ${formatDuration(shown.to - from, 2)}`;
+      failing > 0 || p99Of(outage) === Infinity
+        ? `${successText(outage)} of the operations of ${client} succeed, against ${successText(usual)}`
+        : `the p99 latency of ${client} is ${formatDuration(p99Of(outage))}, against ${formatDuration(p99Of(usual))}`;
+    const over = `measured over ${formatCount(outage.length, 'operation')}`;
     const reason = `${later}, ${difference} without the ${disturbance.kind} (${over})`;
-    return evaluation('fail', observedText(shown.now), now.length, { reason });
+    return evaluation('fail', observedText(outage), now.length, { reason });
   }
   const count = Math.min(now.length, usual.length);
   if (count >= OPERATIONS_MIN) return evaluation('pass', observedText(now), now.length);
@@ -91,19 +76,12 @@ export function evaluateRecovery(
   );
 }
 
-/** The period from `from` to `end`, its first half, its first quarter and so on, the shortest first. */
-function periodsOf(
-  from: Instant,
-  end: Instant,
-  until: (to: Instant) => Omit<Period, 'to'>,
-): readonly Period[] {
-  const periods = [{ to: end, ...until(end) }];
-  for (let span = (end - from) / 2; span >= 1; span /= 2) {
-    const period = { to: from + span, ...until(from + span) };
-    if (Math.min(period.now.length, period.usual.length) < PERIOD_OPERATIONS_MIN) break;
-    periods.unshift(period);
-  }
-  return periods;
+function highestPeakOf({ excess }: Signal): number {
+  let sum = 0;
+  return excess.reduce((peak, each) => {
+    sum = Math.max(0, sum + each);
+    return Math.max(peak, sum);
+  }, 0);
 }
 
 /** Creates the evaluation for a run that shows neither recovery nor a failure to recover. */
@@ -130,23 +108,6 @@ function latenciesOf(
     latencies.push(hasResponse(each) ? completedAt - intendedAt : Infinity);
   }
   return latencies;
-}
-
-const beyond = (all: readonly Duration[], limit: Duration) => all.map((latency) => latency > limit);
-
-/**
- * A period must be worse than the whole baseline, which shows how much bursts vary, and than the same period of the
- * baseline, which may contain a burst of its own.
- */
-const exceeds = ({ now, usual }: Period, whole: readonly Duration[], limit: Duration, limitBefore = limit) =>
-  hasMore(beyond(now, limit), beyond(whole, limitBefore)) &&
-  (usual === whole || hasMore(beyond(now, limit), beyond(usual, limitBefore)));
-
-const failsMore = (period: Period, whole: readonly Duration[]) => exceeds(period, whole, Number.MAX_VALUE);
-
-function isSlower(period: Period, whole: readonly Duration[]): boolean {
-  const p99 = p99Of(whole);
-  return whole.length >= OPERATIONS_MIN && exceeds(period, whole, SLOWER * p99, p99);
 }
 
 function observedText(latencies: readonly Duration[]): string {

@@ -92,6 +92,10 @@ export function stocksUntil(record: TimeSeries, end: Instant): Stock[] {
   return stocksOf({ ...record, grid: { ...grid, borders } }, firstCells);
 }
 
+/** The usual levels of a stock. A fault also hits the work in progress, which the last periods before it count. */
+export const usualLevels = ({ levels }: Stock, disturbedAt: number): number[] =>
+  levels.slice(Math.floor(disturbedAt / 4), Math.floor((3 * disturbedAt) / 4));
+
 /** A period without operations keeps the level of the one before. */
 function quotients(parts: readonly number[], counts: readonly number[]): number[] {
   const first = counts.findIndex((count) => count > 0);

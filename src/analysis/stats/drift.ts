@@ -3,7 +3,7 @@
  *
  * A positive test never fails a bound. It makes a run longer, and a longer run removes what was only chance.
  */
-import { median, numbersFrom, sumOf } from '../../kernel/collect.js';
+import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import { mean } from './interval.js';
 import { mser } from './warm-up.js';
 
@@ -55,29 +55,6 @@ export function shiftOf(other: readonly number[], settled: readonly number[], gr
 export function transientOf(levels: readonly number[], grain: number): number {
   const cut = mser(levels)?.discarded ?? 0;
   return shiftOf(levels.slice(0, cut), levels.slice(cut), grain) === 0 ? 0 : cut;
-}
-
-/** A disturbance is over when this share of its peak is left, as in the settling time of control theory. */
-const SETTLING_BAND = 0.1;
-
-/**
- * The number of periods of `levels` until they are back near `usual`. It is 0 if they never clearly exceed it, and
- * `Infinity` if they do not return.
- */
-export function settlingOf(levels: readonly number[], usual: readonly number[], grain: number): number {
-  const centre = usual.length === 0 ? 0 : median(usual);
-  // A few usual levels understate the noise. The typical step between later ones shows it too, whatever their height.
-  const late = levels.slice(Math.floor((2 * levels.length) / 3));
-  const jitter =
-    late.length > BATCHES ? median(late.slice(1).map((level, i) => Math.abs(level - late[i]!))) : 0;
-  const noise = Math.max(grain, SHIFT_MIN * centre, jitter, ...usual.map((level) => level - centre));
-  const peak = Math.max(...levels) - centre;
-  if (peak <= ERRORS_MIN * noise) return 0;
-  const lastHigh = levels.findLastIndex((level) => level - centre > peak / 2);
-  const back = levels.findIndex(
-    (level, i) => i > lastHigh && level - centre <= Math.max(noise, SETTLING_BAND * peak),
-  );
-  return back < 0 ? Infinity : back;
 }
 
 function deviationOf(levels: readonly number[]): number {

@@ -1,8 +1,9 @@
 /** What the only fault of a run did. All values are queries of the record. */
 
 import { statisticOf } from '../../analysis/record/durations.js';
-import { type Grid, type Period, widened } from '../../analysis/record/grid.js';
+import { cellAt, type Grid, type Period, widened } from '../../analysis/record/grid.js';
 import type { Series } from '../../analysis/record/query.js';
+import { significantAmong, stepsToRecover } from '../../analysis/record/recovery.js';
 import { populationsOf, seriesOf } from '../../analysis/record/series.js';
 import { type FlowCell, groupOfNode, type TimeSeries } from '../../analysis/record/time-series.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -32,7 +33,7 @@ export interface Impact {
   readonly failover: Duration | undefined;
 }
 
-/** A bound without a window holds again if it does so for this long, and over the rest of the run. */
+/** A bound without a window is read over this time, because a cell may have too little work to miss it. */
 const WINDOW: Duration = 10 * SECOND;
 
 /** Fewer completions do not show the usual rate. */
@@ -76,10 +77,7 @@ export function impactOf(
           ? []
           : { name: of, share: (completedIn(during) * (from - warmUp)) / before / duration! };
       }),
-    recoveries: bounded.map(
-      (series, i) =>
-        series && withWait(heldAgainAt(expect[i]!, series, record, from), from, series, record) - from,
-    ),
+    recoveries: bounded.map((series, i) => series && recoveryTimeOf(expect[i]!, series, record, during)),
     failover: failover && failover.at - from,
   };
 }
@@ -103,9 +101,7 @@ export function restoredAt(
   // A failure mode has finer cells, but must get the same times as its replay.
   const grid = gridOf(scenario, false);
   if (bounds.every(({ each, series }) => testOf(each, series!, grid)({ from, to }))) return undefined;
-  return Math.max(
-    ...bounds.map(({ each, series }) => heldAgainAt(each, series!, { grid, end: record.end }, from)),
-  );
+  return Math.max(...bounds.map(({ each, series }) => recoveryOfBound(each, series!, grid, { from, to })));
 }
 
 function testOf(expectation: Expectation, series: Series, grid: Grid): (period: Period) => boolean {
@@ -119,36 +115,29 @@ function testOf(expectation: Expectation, series: Series, grid: Grid): (period: 
   };
 }
 
-function heldAgainAt(
-  expectation: Expectation,
-  series: Series,
-  { grid, end }: Pick<TimeSeries, 'grid' | 'end'>,
-  start: Instant,
-): Instant {
-  const window = expectation.kind === 'in every' ? expectation.window : WINDOW;
-  const holdsIn = testOf(expectation, series, grid);
-  const holdsAt = (from: Instant) => holdsIn({ from, to: Math.min(end, from + window) });
-  const starts = grid.borders.filter((at) => at >= start && at < end);
-  const missedAt = starts.find((from) => !holdsAt(from));
-  if (missedAt === undefined) return start;
-  const from = starts.find(
-    (at) =>
-      at > missedAt && holdsIn({ from: at, to: at + 1 }) && holdsAt(at) && holdsIn({ from: at, to: end }),
+/** A cell is in excess if it or the rest of the run misses the bound. It shows nothing if only its window does. */
+function recoveryOfBound(bound: Expectation, series: Series, grid: Grid, fault: Period): Instant {
+  const window = bound.kind === 'in every' ? bound.window : WINDOW;
+  const holdsIn = testOf(bound, series, grid);
+  const starts = grid.borders.slice(cellAt(grid, fault.from), -1);
+  const held = starts.map((from) => holdsIn({ from, to: from + window }));
+  const excess = starts.map((from, i) =>
+    holdsIn({ from, to: from + 1 }) && holdsIn({ from, to: grid.duration }) ? -Number(held[i]) : 1,
   );
-  return from ?? Infinity;
+  const signal = { excess, significant: significantAmong(starts.length), isStrict: held.includes(false) };
+  return starts[stepsToRecover([signal], cellAt(grid, fault.to) - cellAt(grid, fault.from))] ?? Infinity;
 }
 
-/** Work counts from when it was due, but the first work that meets the bound may still wait for the recovery. */
-function withWait(from: Instant, start: Instant, series: Series, record: TimeSeries): Instant {
-  if (from === start || from === Infinity) return from;
-  const times =
-    series.unit === 'ms'
-      ? series
-      : seriesOf(record).find(
-          ({ of, name, statistic }) => of === series.of && name === series.name && statistic === 'p50',
-        );
+/** The time until the first work that meets the bound again has ended. It may have been due long before. */
+function recoveryTimeOf(bound: Expectation, series: Series, record: TimeSeries, fault: Period): Duration {
+  const from = recoveryOfBound(bound, series, record.grid, fault);
+  if (from === fault.from) return 0;
+  if (from >= record.end) return Infinity;
+  const isMedian = ({ of, name, statistic }: Series) =>
+    of === series.of && name === series.name && statistic === 'p50';
+  const times = series.unit === 'ms' ? series : seriesOf(record).find(isMedian);
   const wait = times?.valueIn(widened(record.grid, { from, to: from + 1 }))?.value ?? 0;
-  return from + (wait < Infinity ? wait * MILLISECOND : 0);
+  return from - fault.from + (wait < Infinity ? wait * MILLISECOND : 0);
 }
 
 /** Converts the unit of a series to that of a bound. */

@@ -2,14 +2,15 @@
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { cellAt } from '../../analysis/record/grid.js';
-import { stocksOf } from '../../analysis/record/stocks.js';
+import { levelSignal, stepsToRecover } from '../../analysis/record/recovery.js';
+import { stocksOf, usualLevels } from '../../analysis/record/stocks.js';
 import type { RunRecord } from '../../analysis/run-record.js';
-import { isDraining, settlingOf, transientOf } from '../../analysis/stats/drift.js';
+import { isDraining, transientOf } from '../../analysis/stats/drift.js';
 import { cached } from '../../kernel/cached.js';
 import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { disturbedFrom } from './course.js';
+import { changesOf, disturbedFrom } from './course.js';
 import { canBeDiluted } from './disturbed-bounds.js';
 import { gridOf } from './grid.js';
 
@@ -47,25 +48,25 @@ export const evaluationsOf = (
  * When failures, latencies and queues are back at their levels from before the first disturbance, or have settled at
  * others. Returns `Infinity` if the run does not show that. Failures never count as settled, because a failover may end them.
  */
-export function recoveryOf(scenario: Scenario, { timeSeries }: RunRecord): Instant {
+export function recoveryOf(scenario: Scenario, { timeSeries }: RunRecord, plansEndAt: Instant): Instant {
   // A failure mode has finer cells, but must get the same times as its replay.
   const grid = gridOf(scenario, false);
   const start = cellAt(grid, disturbedFrom(scenario));
+  const disturbed = cellAt(grid, Math.max(plansEndAt, ...changesOf(scenario))) - start;
   const cells = stocksOf(
     timeSeries,
     grid.borders.map((at) => cellAt(timeSeries.grid, at)),
   )
     .filter(({ kind }) => kind !== 'use')
-    .map(({ kind, levels, grain }) => {
+    .map((stock) => {
+      const { kind, levels, grain } = stock;
       const after = levels.slice(start);
-      // The fault also hits the work that was in progress, which the last cells before it count.
-      const usual = levels.slice(Math.floor(start / 4), Math.floor((3 * start) / 4));
-      const back = settlingOf(after, usual, grain);
+      const stepsTo = (normal: number[]) => stepsToRecover([levelSignal(after, normal, grain)], disturbed);
+      const back = stepsTo(usualLevels(stock, start));
       if (back < Infinity || kind === 'failures' || (kind === 'queue' && isDraining(after))) return back;
-      const settled = transientOf(after, grain);
       // Without a queue, a latency only fades, as while a cache refills. Waiting for that would dilute the outage.
-      const unsettled = kind === 'queue' ? Infinity : 0;
-      return 2 * settled > after.length ? unsettled : settled;
+      if (2 * transientOf(after, grain) > after.length) return kind === 'queue' ? Infinity : 0;
+      return stepsTo(after.slice(Math.floor(after.length / 2)));
     });
-  return grid.borders[start + Math.max(0, ...cells)] ?? Infinity;
+  return Math.max(plansEndAt, grid.borders[start + Math.max(0, ...cells)] ?? Infinity);
 }

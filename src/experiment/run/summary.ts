@@ -133,7 +133,7 @@ export function summarise(
     stocks: record.isAtGuard ? stocksUntil(record.timeSeries, endedAt) : stocksOf(record.timeSeries),
     ...(scenario.timing?.isChosen &&
       stopped === undefined && {
-        recoveredAt: Math.max(recoveryOf(scenario, record), endOfPlans(scenario, record)),
+        recoveredAt: recoveryOf(scenario, record, endOfPlans(scenario, record)),
       }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
     collected,

@@ -1,6 +1,6 @@
 /** The tests on the levels of a stock, with exact shapes and with M/M/1 queues. */
 import { describe, expect, test } from 'vitest';
-import { driftOf, settlingOf, shiftOf, transientOf } from '../../../src/analysis/stats/drift.js';
+import { driftOf, shiftOf, transientOf } from '../../../src/analysis/stats/drift.js';
 import { stream, times } from './experiments.js';
 import { late, levels } from './queue-levels.js';
 
@@ -62,13 +62,4 @@ test('a shift counts only beyond the grain, the noise and 5 % of the level', () 
 test('a transient ends where the level is reached, and a settled stock has none', () => {
   expect(transientOf([...around(5, 10), ...around(50, 50)], 1)).toBe(10);
   expect(transientOf(around(50, 60), 1)).toBe(0);
-});
-
-test.each([
-  ['a decay', [110, 60, 30, 15, 10], 3],
-  ['a relapse', [110, 10, 90, 30, 10], 4],
-  ['a lasting rise', [110, 60, 50, 50, 50], Infinity],
-  ['noise', [12, 9, 13, 10, 11], 0],
-])('the settling time of %s', (_, disturbed, periods) => {
-  expect(settlingOf(disturbed, around(10), 1)).toBe(periods);
 });
