@@ -1,6 +1,6 @@
 /** Formats a table for a terminal. If it is too wide, text is wrapped and the columns with the lowest weight are omitted. */
 import { formatCount } from '../../src/analysis/format.js';
-import type { Cell, Column, Table } from './page.js';
+import { type Cell, type Column, isOfPhases, type Table } from './page.js';
 import { printable } from './printable.js';
 import { type Paint, toneOf, wrap } from './terminal-text.js';
 
@@ -30,17 +30,16 @@ interface Printed {
 }
 
 /** Formats a table as lines of text. `rest` tells the reader where to find the lines that are omitted. */
-export function tableLines(
-  { columns, rows, isWhole }: Table,
-  width: number,
-  paint: Paint,
-  rest: string,
-): readonly string[] {
+export function tableLines(table: Table, width: number, paint: Paint, rest: string): readonly string[] {
+  const { columns, rows, isWhole } = table;
   const shown = isWhole ? rows : rows.slice(0, ROWS_MAX);
   if (shown.length === 0) return [];
   const withCells = columns.map((column, i) => ({ column, cells: shown.map((row) => row[i]!) }));
   const all = withCells.filter(({ column }) => column.weight > 0).flatMap(printed);
-  const { kept, widths } = fitting(all, width - INDENT.length);
+  const room = width - INDENT.length;
+  // Without one of its phases the table would mislead, so its labels give way first.
+  const isTight = isOfPhases(table) && widthOf(all) > room;
+  const { kept, widths } = fitting(isTight ? all.map((column) => measured(column, TEXT_MIN / 2)) : all, room);
   const line = (cells: readonly string[], tone: (column: Printed) => (text: string) => string) => {
     const texts = cells.map((text, i) => wrap(text, widths[i]!));
     const height = Math.max(...texts.map(({ length }) => length));
@@ -105,27 +104,28 @@ function textOf({ text, brief, small }: Cell): string {
   return printable(small === undefined || brief !== undefined ? shown : `${shown} ${small}`);
 }
 
-function measured(column: Omit<Printed, 'min' | 'max'>): Printed {
+function measured(column: Omit<Printed, 'min' | 'max'>, textMin = TEXT_MIN): Printed {
   const { title, texts, align } = column;
   const longest = (all: readonly string[]) => Math.max(1, ...all.map(({ length }) => length));
   const widest = longest([...texts, column.subtitle ?? '']);
   const head = title.length <= TITLE_MAX ? title.length : longest(title.split(' '));
   const word = Math.min(WORD_MAX, longest(texts.flatMap((text) => text.split(' '))));
-  const least = align === 'left' ? Math.min(widest, Math.max(TEXT_MIN, word)) : widest;
+  const least = align === 'left' ? Math.min(widest, Math.max(textMin, word)) : widest;
   return { ...column, min: Math.max(head, least), max: Math.max(widest, title.length) };
 }
+
+const widthOf = (all: readonly Printed[]): number => all.reduce((sum, { min }) => sum + min + GAP, -GAP);
 
 /** Selects the columns that fit and assigns their widths. Each column gets its full width if there is room. */
 function fitting(all: readonly Printed[], width: number) {
   let kept = all;
-  const needed = () => kept.reduce((sum, { min }) => sum + min + GAP, -GAP);
-  while (kept.length > 1 && needed() > width) {
+  while (kept.length > 1 && widthOf(kept) > width) {
     const lightest = kept.reduce((least, column) => (column.weight <= least.weight ? column : least));
     kept = kept.filter((column) => column !== lightest);
   }
   const widths = kept.map(({ min }) => Math.min(min, width));
   // Distribute the remaining space, starting with the columns that need the least to reach their full width.
-  let room = Math.max(0, width - needed());
+  let room = Math.max(0, width - widthOf(kept));
   const lacks = kept
     .map(({ min, max }, i) => ({ i, by: max - min }))
     .sort((a, b) => a.by - b.by || a.i - b.i);

@@ -45,15 +45,10 @@ const row = record('One series.', {
 });
 
 export const phase = record('A period of the run. Work belongs to the period in which it was due.', {
-  kind: oneOf('The kind of phase. A change is a release or a migration.', [
-    'before',
-    'fault',
-    'burst',
-    'change',
-    'after',
-    'whole run',
-    'worst window',
-  ]),
+  kind: oneOf(
+    'The kind of phase. A change is a release or a migration. The phase after is absent if the system did not recover.',
+    ['before', 'fault', 'burst', 'change', 'recovery', 'after', 'whole run', 'worst window'],
+  ),
   from_s: number('Its start.'),
   to_s: number('Its end.'),
 });

@@ -43,7 +43,7 @@ test('an observation from one of several runs is labelled with its seed', async 
     expect: ['p90(users) < 200ms'],
   });
 
-  expect(screen).toMatch(/^ +Seed 1 +before +fault +after$/m);
+  expect(screen).toMatch(/^ +Seed 1 +before +fault +recovery +after$/m);
   expect(screen).toMatch(/^ +c +threads \(1\) used +0 % +100 %/m);
   // The name of a group is not an article.
   expect(lines.Failed).toMatch(/^a → b, /);

@@ -101,10 +101,11 @@ test('a client that sends one operation is not called a load peak, unlike one th
     );
   };
   const single = await run({ arrivals: 'closed(think=0s)', maxOperations: 1 });
-  expect(single.slice(1)).toEqual(['fault 5-6', 'after 6-20']);
+  expect(single.slice(1)).toEqual(['fault 5-6', 'recovery 6-6.5', 'after 6.5-20']);
   expect((await run({ arrivals: 'constant(50/s)', until: '8s' })).slice(1)).toEqual([
     'fault 4-8',
-    'after 8-20',
+    'recovery 8-12.5',
+    'after 12.5-20',
   ]);
 });
 

@@ -38,7 +38,7 @@ test('the usual latency of one slow query is not shown as an outage', async () =
       faults: '[{ at: 1s, for: 2s, crash: db }]',
     }),
   );
-  expect(screen).toMatch(/^ +analyst +operations .*\n +p99 +– +5.00 s +–\n\n/m);
+  expect(screen).toMatch(/^ +analyst +operations .*\n +p99 +– +5.00 s +– +–\n\n/m);
   expect(screen).toMatch(/^ +app +failed +0 % +100 % /m);
 });
 

@@ -1,12 +1,15 @@
 /**
  * Divides a run into the columns of the table of phases.
  *
- * They are the times before, during and after a disturbance, which is a fault, a burst, a planned change, or several that overlap. Of
- * several disturbances, the table takes the last one that begins before a violation, or else before the end of the
- * worst window. If that leaves fewer than three columns, the worst window is added.
+ * They are the times before and during a disturbance, the recovery, and the time after that. A disturbance is a fault, a burst,
+ * a planned change, or several that overlap. Of several, the table takes the last one that begins before a violation, or else
+ * before the end of the worst window. If that leaves fewer than three columns, the worst window is added.
  */
 
-import { type Period, widened } from '../../../analysis/record/grid.js';
+import { cellAt, type Period, widened } from '../../../analysis/record/grid.js';
+import { levelSignal, stepsToRecover } from '../../../analysis/record/recovery.js';
+import { populationsOf } from '../../../analysis/record/series.js';
+import { stocksOf, usualLevels } from '../../../analysis/record/stocks.js';
 import type { TimeSeries } from '../../../analysis/record/time-series.js';
 import type { Phase } from '../../../analysis/results/phases.js';
 import { joined } from '../../../kernel/collect.js';
@@ -73,11 +76,36 @@ export function columnsOf(
                 : 'burst',
             ...during,
           },
-          { kind: 'after', from: during.to, to: all[index + 1]?.from ?? end },
+          ...columnsAfter(record, all, index),
         ];
   const columns = phases.filter(({ from, to }) => from < to);
   const isNew = columns.every(({ from, to }) => from !== worst.from || to !== worst.to);
   return columns.length < 3 && isNew ? [...columns, { kind: 'worst window', ...worst }] : columns;
+}
+
+/** The recovery from one of the disturbances, and the time from then until the next. Either can be empty. */
+function columnsAfter(record: TimeSeries, all: readonly Period[], index: number): Column[] {
+  const { grid, end } = record;
+  const [during, next] = [all[index]!, all[index + 1]];
+  const to = next?.from ?? end;
+  const first = cellAt(grid, all[0]!.from);
+  const start = cellAt(grid, during.from);
+  // The next fault also hits the work of the cell before it.
+  const last = cellAt(grid, next ? to - 1 : to);
+  const senders = populationsOf(record)
+    .filter(({ cellsIn }) => cellsIn({ from: during.to, to }).some(({ due }) => due > 0))
+    .map(({ of }) => of);
+  const signals = stocksOf(record, [...grid.borders.keys()])
+    .filter(({ kind, group }) => kind === 'queue' || (kind !== 'use' && senders.includes(group)))
+    // Without a time before, no queue and no failure is usual, but the usual latency is unknown.
+    .filter((stock) => stock.kind !== 'latency' || usualLevels(stock, first).length > 0)
+    .map((stock) => levelSignal(stock.levels.slice(start, last), usualLevels(stock, first), stock.grain));
+  const steps = stepsToRecover(signals, cellAt(grid, during.to) - start);
+  const recoveredAt = Math.max(during.to, grid.borders[start + steps] ?? to);
+  return [
+    { kind: 'recovery', from: during.to, to: recoveredAt },
+    { kind: 'after', from: recoveredAt, to },
+  ];
 }
 
 /** The window with the worst value of the first subject. Later subjects break ties, and then the latest window wins. */

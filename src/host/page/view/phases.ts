@@ -33,9 +33,8 @@ function compared(table: Table, kept: Table): Table {
     const before = kept.rows.find(([of, label]) => of!.text === row[0]!.text && label!.text === row[1]!.text);
     return row.map((cell, i) => {
       const { title, subtitle } = table.columns[i]!;
-      return before && subtitle && kept.columns[i]?.title === title
-        ? { ...cell, small: before[i]!.text }
-        : cell;
+      const same = before?.[kept.columns.findIndex((column) => column.title === title)];
+      return same && subtitle ? { ...cell, small: same.text } : cell;
     });
   });
   return { ...table, rows };

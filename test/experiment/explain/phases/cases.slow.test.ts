@@ -149,11 +149,19 @@ describe('the columns', () => {
 
   test.each([
     ['no fault', '', ['whole run 2-20', WORST]],
-    ['a fault', '{ at: 5.03s, for: 2s, pause: db }', ['before 2-5.03', 'fault 5.03-7.03', 'after 7.03-20']],
+    [
+      'a fault',
+      '{ at: 5.03s, for: 2s, pause: db }',
+      ['before 2-5.03', 'fault 5.03-7.03', 'recovery 7.03-8', 'after 8-20'],
+    ],
     ['a permanent fault', '{ at: 5s, crash: db }', ['before 2-5', 'fault 5-20', WORST]],
-    ['an instant fault', '{ at: 5s, request: db, f: drop-table }', ['before 2-5', 'after 5-20', WORST]],
-    ['a worse first fault', pauses('2s', '1s'), ['before 2-5', 'fault 5-7', 'after 7-12']],
-    ['a worse second fault', pauses('1s', '2s'), ['before 6-12', 'fault 12-14', 'after 14-20']],
+    ['an instant fault', '{ at: 5s, request: db, f: drop-table }', ['before 2-5', 'recovery 5-20', WORST]],
+    ['a worse first fault', pauses('2s', '1s'), ['before 2-5', 'fault 5-7', 'recovery 7-8', 'after 8-12']],
+    [
+      'a worse second fault',
+      pauses('1s', '2s'),
+      ['before 6-12', 'fault 12-14', 'recovery 14-15', 'after 15-20'],
+    ],
     [
       'overlapping faults',
       '{ at: 5s, for: 2s, pause: db }, { at: 6s, for: 3s, slow: db, by: 2 }',
@@ -182,7 +190,7 @@ test('the screen of a failure is the same with and without a report', () => {
       '',
     );
   const screen = screenWith();
-  expect(screen).toMatch(/^FAIL.*before +fault +after.*Events:.*Time:.*Cause:/s);
+  expect(screen).toMatch(/^FAIL.*before +fault +recovery +after.*Events:.*Time:.*Cause:/s);
   expect(screenWith('--no-report')).toBe(screen);
-  expect(screenWith('--no-report', '--verbose')).toMatch(/before +fault +after/);
+  expect(screenWith('--no-report', '--verbose')).toMatch(/before +fault +recovery +after/);
 });
