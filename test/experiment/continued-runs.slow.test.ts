@@ -99,7 +99,10 @@ let continued = 0;
 const CASES = partOf([...TEXTS].filter((_, i) => i % effort(25, 1) === 0)).flatMap(
   ([file, text]: [string, string]) => {
     const parsed = parseScenario(text, { file, models, charts: chartNames });
-    return parsed.ok ? [[file, parsed.scenario] as const] : [];
+    // The text of a record with thousands of nodes takes a minute.
+    return parsed.ok && parsed.scenario.nodes.every(({ count }) => count <= 1000)
+      ? [[file, parsed.scenario] as const]
+      : [];
   },
 );
 

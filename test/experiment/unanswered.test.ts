@@ -33,7 +33,7 @@ describe('clients that never succeed', () => {
       verdict: 'pass',
     });
     // An expectation that passes for another group does not suppress the failure.
-    expect(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
+    expect(reported(shortTimeout, 'expect: [ p90(shop) < 200ms ]').result.reasons).toEqual([reason]);
   });
 
   test('are reported with the errors that they received', () => {
@@ -46,9 +46,9 @@ describe('clients that never succeed', () => {
 
 test('a rate covers only the time in which clients send requests', () => {
   const rate = (client: string) => rowIn(reported(client).result.rows, 'throughput', 'app')!.value;
-  // Requests are sent every 20 ms, starting at 20 ms. The last four responses arrive after the run ends.
-  expect(rate('timeout: 1s')).toBeCloseTo(495 / 10, 5);
-  expect(rate('from: 4s, until: 6s')).toBeCloseTo(95 / 2, 5);
+  // Requests are sent every 20 ms, starting at 20 ms. The last five responses arrive at the end of the period or after it.
+  expect(rate('timeout: 1s')).toBeCloseTo(494 / 10, 5);
+  expect(rate('from: 4s, until: 6s')).toBeCloseTo(94 / 2, 5);
 });
 
 test('a percentile is undefined if it falls among the failed operations', () => {

@@ -32,6 +32,7 @@ export interface RecoveryEvidence {
 
 /** The minimum number of operations for a p99. */
 const OPERATIONS_MIN = 500;
+const SLOWER = 1.5;
 
 export function evaluateRecovery(
   { client, within }: { readonly client: string; readonly within: Duration },
@@ -52,11 +53,12 @@ export function evaluateRecovery(
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
-  const limit = usual.length < OPERATIONS_MIN ? Infinity : lateLimitOf(usual);
-  const baseline = operationSignals(usual, usual, limit);
-  const [failing = 0, late = 0] = operationSignals(now, usual, limit).map(({ excess, significant }, i) =>
-    // The baseline shows which bursts the system has of its own.
-    endOfOutage({ excess, significant: significant + 2 * highestPeakOf(baseline[i]!) }),
+  const limit = usual.length < OPERATIONS_MIN ? Infinity : lateLimitOf(usual, SLOWER);
+  const baseline = operationSignals(usual, usual, limit, false);
+  const [failing = 0, late = 0] = operationSignals(now, usual, limit, false).map(
+    ({ excess, significant }, i) =>
+      // The baseline shows which bursts the system has of its own.
+      endOfOutage({ excess, significant: significant + 2 * highestPeakOf(baseline[i]!) }),
   );
   if (failing + late > 0) {
     const outage = now.slice(0, failing || late);

@@ -93,20 +93,26 @@ const RESIDUAL = { share: 0.01, burst: 5 };
 /** The share of successes that may be late, because latency distributions have a tail. */
 const LATE_SHARE = 0.02;
 
-/** A success is late above twice the p99 of the usual successes. Here and below, the latency of a failure is `Infinity`. */
-export function lateLimitOf(usual: readonly Duration[]): Duration {
+/** A success is late above a multiple of the p99 of the usual successes. Here and below, the latency of a failure is `Infinity`. */
+export function lateLimitOf(usual: readonly Duration[], factor = 2): Duration {
   const sorted = new Float64Array(usual).filter(Number.isFinite).sort();
-  return 2 * (sorted[Math.floor(0.99 * (sorted.length - 1))] ?? 0);
+  return factor * (sorted[Math.floor(0.99 * (sorted.length - 1))] ?? 0);
 }
 
-/** The signals of operations in order of time. A success that takes longer than `limit` is weighted by its latency. */
+/**
+ * The signals of operations in order of time. A success that takes longer than `limit` is weighted by its latency.
+ *
+ * @param mayLast whether a few failures may remain, as after a failover
+ */
 export function operationSignals(
   latencies: readonly Duration[],
   usual: readonly Duration[],
   limit: Duration,
+  mayLast = true,
 ): readonly [failures: Signal, delays: Signal] {
   const share = sumOf(usual, (each) => Number(each === Infinity)) / usual.length;
-  const normal = share > 0 ? Math.min(2 * share + 3 / usual.length, (1 + share) / 2) : RESIDUAL.share;
+  const normal =
+    share > 0 || !mayLast ? Math.min(2 * share + 3 / usual.length, (1 + share) / 2) : RESIDUAL.share;
   const significant = significantAmong(latencies.length);
   const delayOf = (latency: Duration) => (latency > limit ? latency / Math.max(1, limit) : 0);
   return [

@@ -99,7 +99,7 @@ export function restoredAt(
   );
   if (to >= record.end || bounds.some(({ series }) => series === undefined)) return undefined;
   // A failure mode has finer cells, but must get the same times as its replay.
-  const grid = gridOf(scenario, false);
+  const grid = gridOf(scenario, false, scenario.seed);
   if (bounds.every(({ each, series }) => testOf(each, series!, grid)({ from, to }))) return undefined;
   return Math.max(...bounds.map(({ each, series }) => recoveryOfBound(each, series!, grid, { from, to })));
 }

@@ -48,9 +48,13 @@ export const evaluationsOf = (
  * When failures, latencies and queues are back at their levels from before the first disturbance, or have settled at
  * others. Returns `Infinity` if the run does not show that. Failures never count as settled, because a failover may end them.
  */
-export function recoveryOf(scenario: Scenario, { timeSeries }: RunRecord, plansEndAt: Instant): Instant {
+export function recoveryOf(
+  scenario: Scenario,
+  { timeSeries, seed }: RunRecord,
+  plansEndAt: Instant,
+): Instant {
   // A failure mode has finer cells, but must get the same times as its replay.
-  const grid = gridOf(scenario, false);
+  const grid = gridOf(scenario, false, seed);
   const start = cellAt(grid, disturbedFrom(scenario));
   const disturbed = cellAt(grid, Math.max(plansEndAt, ...changesOf(scenario))) - start;
   const cells = stocksOf(

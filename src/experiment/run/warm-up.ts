@@ -14,9 +14,8 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Scenario, WarmUpFound } from '../../scenario/scenario.js';
 import { earlierOf, withEarlier } from './earlier.js';
-import type { RunOptions } from './job.js';
 import { withRun } from './open-runs.js';
-import { type Models, seedsOf } from './simulate.js';
+import { type Models, type SimulateOptions, seedsOf } from './simulate.js';
 
 /** Number of pilot runs: enough for a smooth average. */
 export const PILOTS = 5;
@@ -47,7 +46,7 @@ export function pilot(
   scenario: Scenario,
   models: Models,
   seed: string,
-  options: RunOptions = { histories: 'needed' },
+  options: Omit<SimulateOptions, 'seed'> = { histories: 'needed' },
 ): Pilot {
   const { warmUpBy, clients } = scenario;
   const series = new Map<string, BatchSeries>();
@@ -69,7 +68,7 @@ export function pilot(
         );
       for (const [name, { listeners }] of recorder.clients)
         listeners.push(({ dueAt }, { outcome }) => outcome === 'ok' && ended(name, dueAt));
-      recorder.onArrival = (at) => {
+      const onArrival: typeof recorder.onArrival = (at) => {
         if (at !== 'client' && clients.length > 0) return;
         if (warmUpBy.kind === 'operations' && ++seen === warmUpBy.count) {
           reachedAt = kernel.now;
@@ -83,6 +82,7 @@ export function pilot(
           .listenersOf(at)
           .visits.push(({ arrivedAt }, fate) => fate === 'served' && ended(name, arrivedAt));
       };
+      recorder.onArrival = onArrival;
       if (warmUpBy.kind === 'operations') run.driver.runTo(scenario.duration - 1);
       else run.advance(scenario);
       recorder.onArrival = undefined;

@@ -1,3 +1,4 @@
+/** Finds the groups that may hold copies of deleted records, and continues a run until its deletes are decided. */
 import { cached } from '../../../kernel/cached.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, END_OF_TIME } from '../../../kernel/time.js';

@@ -208,11 +208,11 @@ function utilisationIn(
       return busy && (imbalance * busy * station.nodes) / (time * station.servers * nodes);
     };
   });
-  slices.levelIn = (first, end) => {
+  const levelIn = (first: number, end: number) => {
     const total = (column: Float64Array) => column.subarray(first, end).reduce((a, b) => a + b);
     return Math.max(...readers.map((read) => read(total, slices.startOf(end) - slices.startOf(first))));
   };
-  return slices;
+  return Object.assign(slices, { levelIn });
 }
 
 /**
