@@ -103,6 +103,7 @@ export function withConstantRates<S extends Timed>(scenario: S): S {
 
 /** The time of day at which the combined rate is highest. */
 function busiestTime(all: readonly Daily[]): Duration {
+  if (all.every(({ at }) => at === all[0]!.at)) return all[0]!.at % DAY;
   const fromMidnight = all.map((each) => ({ ...each, day: DAY, start: 0 }));
   return greatest(instantsToCompare(fromMidnight, 0, DAY), (at) => totalRate(fromMidnight, at))! % DAY;
 }

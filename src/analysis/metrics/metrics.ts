@@ -220,12 +220,8 @@ export function timeOf(metrics: Metrics, share: Share, client?: string): Duratio
   return share === 'outside faults' ? outside : during;
 }
 
-export const createOperationStats = (): OperationStats => ({
-  ...createOutcomes(),
-  latency: createHistogram(),
-  ok: 0,
-  responses: 0,
-});
+export const createOperationStats = (): OperationStats =>
+  Object.assign(createOutcomes(), { latency: createHistogram(), ok: 0, responses: 0 });
 
 export function createOutcomes(): Outcomes {
   return {

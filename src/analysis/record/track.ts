@@ -107,7 +107,11 @@ export class Track<Cell> {
     this.shared = this.cells.slice();
     this.from = this.to = Number.NEGATIVE_INFINITY;
     const saved = { ...this, cells: this.cells.slice() };
-    return () => Object.assign(this, saved);
+    return () => {
+      // V8 recompiles the code that reads a field when that is first assigned.
+      for (const key in saved)
+        if (this[key as never] !== saved[key as never]) this[key as never] = saved[key as never];
+    };
   }
 }
 

@@ -101,6 +101,8 @@ function bytesOf(data: unknown, seen = new Set<object>()): number {
   if (typeof data !== 'object' || data === null || seen.has(data) || isOwnKeyword(data)) return BYTES.value;
   if (ArrayBuffer.isView(data)) return BYTES.typedArray + data.byteLength;
   seen.add(data);
+  if (Array.isArray(data) && typeof data[0] === 'number' && typeof data.at(-1) === 'number')
+    return BYTES.object + BYTES.value * data.length;
   const parts: unknown[] = data instanceof Map || data instanceof Set ? [...data] : Object.values(data);
   return BYTES.object + sumOf(parts, (part) => bytesOf(part, seen));
 }

@@ -106,11 +106,17 @@ export class BoundedSubjects {
   private add({ inner, window }: Windowed, resolution: ReturnType<typeof resolutionOf>): Sliced {
     const { recorder } = this.world;
     const around = statisticOf(inner).kind === 'quantile' ? inner.bound : undefined;
-    const options = { window, around, isBeyond: (value: number) => !holds(inner, value) };
+    const isBeyond = (value: number) => !holds(inner, value);
     const sliced = { range: { from: 0, to: 0 }, tracks: [] as Track<Slices>[] };
     const create = ({ from, to }: Period) =>
       new Slices(
-        { ...options, from: Math.max(from, sliced.range.from), to: Math.min(to, sliced.range.to) },
+        {
+          window,
+          around,
+          isBeyond,
+          from: Math.max(from, sliced.range.from),
+          to: Math.min(to, sliced.range.to),
+        },
         resolution,
       );
     const addTrack = (subject?: Bound | Measured) => {
