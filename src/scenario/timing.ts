@@ -1,11 +1,13 @@
 /** The same scenario at other times, and the settings that give them. Times are in ns. */
 
 import { cached } from '../kernel/cached.js';
+import { mapped } from '../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import { printArrivals } from '../language/arrivals/index.js';
 import { durationNotation } from '../language/quantity-format.js';
 import type { Plan } from '../model/extensions.js';
 import { type Fault, occurrencesOf } from '../sim/faults/index.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
 import type { Expectation } from './expectations/index.js';
 import type { Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
@@ -79,9 +81,12 @@ export const earlierRun = ({ timing }: Scenario, seed?: string): EarlierRun | un
 
 /** The scenario as the run of a seed simulates it. Nothing that happens in that run depends on its times. */
 export const asSimulated = (scenario: Scenario, seed: string): Scenario =>
-  simulatedAfter(scenario, earlierRun(scenario, seed));
+  // The case of a hunt runs once, and a cache would only keep it alive.
+  (scenario.timing ? knownAfter : simulatedAfter)(scenario, earlierRun(scenario, seed));
 
-const simulatedAfter = cached((stated: Scenario, earlier: EarlierRun | undefined): Scenario => {
+const knownAfter = cached(simulatedAfter);
+
+function simulatedAfter(stated: Scenario, earlier: EarlierRun | undefined): Scenario {
   const scenario =
     earlier && earlier.duration > stated.duration
       ? withTimes(stated, { duration: earlier.duration })
@@ -103,13 +108,15 @@ const simulatedAfter = cached((stated: Scenario, earlier: EarlierRun | undefined
     observe: all('observe'),
     clients: withoutEnds(isHeld ? heldAtPeak(scenario) : clients, duration, timing?.ending),
   };
-});
+}
 
 /** The load stays constant until the last measured operation has finished. */
+const endless = cached((group: ClientGroup): ClientGroup => ({ ...group, until: Infinity }));
+
 const withoutEnds = cached(
   (clients: Scenario['clients'], duration: Instant, ending: readonly string[] | undefined) =>
-    clients.map((group) =>
-      group.until < duration || ending?.includes(group.name) ? group : { ...group, until: Infinity },
+    mapped(clients, (group) =>
+      group.until < duration || ending?.includes(group.name) ? group : endless(group),
     ),
 );
 

@@ -8,7 +8,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import { Allowance } from './allowance.js';
 import { FlowRecorder } from './flow.js';
 import { Gauge, type LevelListener } from './gauge.js';
-import type { Grid } from './grid.js';
+import { ALL_TIME, type Grid } from './grid.js';
 import type { KeyUseRecorder } from './key-use.js';
 import { MeasureRecorder } from './measure.js';
 import { type OperationOptions, OperationRecorder } from './operations.js';
@@ -195,7 +195,7 @@ export class SeriesRecorder implements Timeline {
     return {
       grid,
       end: Math.min(this.clock.now, grid.duration),
-      flows: flows.map((each) => ({ ...each.identity, cells: each.on(grid) })),
+      flows: flows.map((each) => withCells(each, grid)),
       resources: resources.filter(({ kind }) => kind !== 'unlisted'),
       unlisted: resources.filter(({ kind }) => kind === 'unlisted'),
       meters: Array.from(this.meters.values(), ({ gauges, keys, ...spec }) => ({
@@ -204,12 +204,15 @@ export class SeriesRecorder implements Timeline {
         keys: keys.read(),
       })),
       measures: this.measures
-        .map((each) => ({ ...each.identity, cells: each.on(grid) }))
-        .filter(({ cells }) => cells.some((cell) => cell !== undefined)),
+        .filter((each) => each.in(ALL_TIME).length > 0)
+        .map((each) => withCells(each, grid)),
       counters: this.counters.map(({ node, name, track }) => ({ node, name, cells: track.on(grid) })),
       events: faults.concat(...events).sort((a, b) => a.at - b.at),
     };
   }
 }
+
+const withCells = <Identity, Cell>(track: Track<Cell> & { readonly identity: Identity }, grid: Grid) =>
+  Object.assign({ cells: track.on(grid) }, track.identity);
 
 const keyOf = ({ kind, group, name }: ResourceSpec): string => `${kind} ${group} ${name}`;

@@ -97,7 +97,7 @@ export function runCase(
     ...options,
     steer,
     histories: 'all',
-    hasOneWindow: !needsDisturbance,
+    hasOneWindow: true,
   });
   addExercised(scenario, record, exercised);
   return evaluated(

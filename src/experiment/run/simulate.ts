@@ -11,8 +11,7 @@ import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { createGrid, type Grid, measuredPeriod, narrowed, widened } from '../../analysis/record/grid.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { DeploymentRecord, FaultRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
-import { cached } from '../../kernel/cached.js';
-import { mapped } from '../../kernel/collect.js';
+import { copyOf, mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Streams } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
@@ -118,6 +117,7 @@ export class Run {
   readonly world: World;
   readonly driver: RunDriver;
   private readonly trace: Trace | undefined;
+  private readonly oneWindow: Grid | undefined;
   private readonly parts: ReturnType<typeof assemble>;
   private readonly preparation: Preparation | undefined;
   /** The scenario that is being simulated or read. */
@@ -137,6 +137,7 @@ export class Run {
     const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
     const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
     [this.current, this.trace, this.preparation] = [scenario, trace, preparation];
+    this.oneWindow = options.hasOneWindow ? createGrid(scenario, [], Number(scenario.duration)) : undefined;
     this.world = buildWorld(scenario, models, options, {
       trace,
       borders: this.bordersOf(stated),
@@ -175,14 +176,15 @@ export class Run {
   /** Runs to the duration of the scenario, and then until the work of that time has ended. */
   advance(stated: Scenario, options = this.options): void {
     const { world, driver, parts, shown } = this;
-    const scenario = asSimulated(stated, options.seed);
+    const hasBegun = world.kernel.events > 0 || this.reached !== undefined;
+    const scenario = hasBegun ? asSimulated(stated, options.seed) : this.current;
     if (scenario.duration === this.reached?.duration) return;
     if (shown)
       Object.assign(
         shown,
         structuredClone({ observed: shown.observed, contents: shown.contents, orders: shown.orders }),
       );
-    if (world.kernel.events > 0 || this.reached) {
+    if (hasBegun) {
       world.recorder.replan(this.bordersOf(stated));
       parts.subjects.plan(windowedIn(stated, options), stated);
       parts.faults.extend(scenario.faults);
@@ -207,8 +209,8 @@ export class Run {
     const { world, trace } = this;
     this.advance(stated, options);
     world.meters.catchUp();
-    if (options.hasOneWindow)
-      return { record: this.recordOf(stated, oneWindowOf(stated), []), trace, nodes: world.nodes };
+    if (this.oneWindow)
+      return { record: this.recordOf(stated, this.oneWindow, []), trace, nodes: world.nodes };
     const grid = gridOf(stated, undefined, options.seed);
     const outage = world.stopped === undefined ? outageOf(stated) : undefined;
     const whole = world.recorder.provisionally(() =>
@@ -225,7 +227,7 @@ export class Run {
   }
 
   private bordersOf(stated: Scenario): readonly Instant[] {
-    return this.options.hasOneWindow ? oneWindowOf(stated).borders : bordersOf(stated, this.options.seed);
+    return this.oneWindow?.borders ?? bordersOf(stated, this.options.seed);
   }
 
   private recordOf(scenario: Scenario, grid: Grid, windowed: readonly Windowed[]): RunRecord {
@@ -297,8 +299,6 @@ export class Run {
   }
 }
 
-const oneWindowOf = cached((scenario: Scenario) => createGrid(scenario, [], Number(scenario.duration)));
-
 const windowedIn = (
   scenario: Scenario,
   { watchesDisturbances, hasOneWindow }: SimulateOptions,
@@ -367,7 +367,7 @@ function reportUnfinished(
   for (const { memory } of world.nodes) memory?.writeUntilNow();
   for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);
   lineage?.countUnfinished();
-  const observed = world.observers?.finish(faults) ?? NOTHING_OBSERVED;
+  const observed = world.observers?.finish(faults, scenario) ?? NOTHING_OBSERVED;
   const reported = { observed, ...(schedules && { schedules }), ...unpushedIn(scenario, world) };
   resumeLineage?.();
   return reported;
@@ -381,7 +381,7 @@ const recordedBy = (world: World) => ({
   rules: rulesOf(world),
   conditions: world.conditions.records(),
   orders: [...world.orders.values()],
-  failedCalls: world.callers.failedCalls.map((each) => ({ ...each })),
+  failedCalls: mapped(world.callers.failedCalls, copyOf),
 });
 
 /** What limits the conclusions from a run with programs. */
@@ -413,7 +413,7 @@ function observe(world: World, current: () => Scenario, needs: Needs) {
     own.length === 0
       ? wanted
       : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
-  world.observers = recordings && observersOf(world, recordings, current);
+  world.observers = recordings && observersOf(world, recordings, scenario);
   world.lineage = lineageOf(scenario, world, needs);
   return billing;
 }
@@ -460,16 +460,10 @@ function addClientGroups(
 
 const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
 
-function observersOf(world: World, wanted: Wanted, current: () => Scenario): FamilyObservers {
+function observersOf(world: World, wanted: Wanted, scenario: Scenario): FamilyObservers {
   const { kernel, nodes, groups, kinds, callers, measures } = world;
-  const timing = {
-    get warmUp() {
-      return current().warmUp;
-    },
-    get duration() {
-      return current().duration;
-    },
-  };
+  const { warmUp, duration } = scenario;
+  const timing = { warmUp, duration };
   const measure = measures.note.bind(measures);
   const now = () => kernel.now;
   const operationSeedOf = (sender: NodeId, id: number) =>

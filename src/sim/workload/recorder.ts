@@ -7,7 +7,7 @@
 
 import type { Operation, Outcome, Reported } from '../../analysis/history/history.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
-import { mapped, objectList } from '../../kernel/collect.js';
+import { copyOf, mapped, objectList } from '../../kernel/collect.js';
 import type { Digest } from '../../kernel/digest.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
@@ -95,7 +95,7 @@ export function createRecorder(
     // The run may go on, and complete the operations that are still open.
     record: () => ({
       name,
-      operations: mapped(operations, (each) => (each.completedAt === undefined ? { ...each } : each)),
+      operations: mapped(operations, (each) => (each.completedAt === undefined ? copyOf(each) : each)),
     }),
   };
 }

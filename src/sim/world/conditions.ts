@@ -60,7 +60,12 @@ export class Conditions {
 
   records(): readonly ConditionRecord[] {
     const records: ConditionRecord[] = [];
-    return records.concat(...this.groups.values()).map((each) => ({ ...each }));
+    return mapped(records.concat(...this.groups.values()), ({ group, condition, times, during }) => ({
+      group,
+      condition,
+      times,
+      during,
+    }));
   }
 }
 

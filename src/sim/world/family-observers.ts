@@ -62,7 +62,8 @@ export class FamilyObservers {
       this.guard(events.length, `events on ${channel.name}`, EVENTS_MAX);
   }
 
-  finish(faults: readonly FaultRecord[]): Observed['observed'] {
+  finish(faults: readonly FaultRecord[], { warmUp, duration }: ObservedRun['timing']): Observed['observed'] {
+    Object.assign(this.run.timing, { warmUp, duration });
     const { channels, observers } = this.wanted;
     const evidence = this.running.flatMap((each) => each.evidence?.() ?? []);
     return new Map<string, unknown>([
