@@ -53,6 +53,7 @@ export interface RunRecord extends Observed {
   }[];
   /** The history of each client group. Groups that record no history have an empty list of operations. */
   readonly clients: readonly ClientRecord[];
+  readonly outages: readonly LongestOutage[];
   readonly faults: readonly FaultRecord[];
   readonly timeSeries: TimeSeries;
   readonly series: readonly SeriesPoint[];
@@ -153,8 +154,6 @@ export interface ClientRecord {
   readonly name: string;
   /** The operations, sorted by invocation, with their `key` fields set. */
   readonly operations: readonly Operation[];
-  /** The outages, if they were found during the run. `operations` then has only the beginning of the history. */
-  readonly outages?: readonly Outages[];
   /** For the first values of `Operation.process`, the client node on which the process ran, counted from 0. */
   readonly clientOfProcess?: ReadonlyMap<number, number>;
   /** For clients in several regions: the values of `Operation.process` in each region. */
@@ -174,18 +173,13 @@ export interface Outage {
   readonly to: Instant;
 }
 
-/** The outages of a client group in one run, for one operation name, one class of keys, or all operations. */
-export interface Outages {
+/** The longest outage of a client group in one run, for one operation name, one class of keys, or all operations. */
+export interface LongestOutage {
   readonly client: string;
   /** The operation name, or `undefined` for all operations together. */
   readonly operation: string | undefined;
-  /**
-   * The outages sorted by time, or `undefined` if there were no operations. If no history was recorded, only the
-   * longest is kept.
-   */
-  readonly outages: readonly Outage[] | undefined;
-  /** If no history was recorded, the outages before the first success. They count only after a fault. */
-  readonly startUp?: readonly Outage[];
+  /** It is `undefined` if there were no operations. */
+  readonly longest: Duration | undefined;
 }
 
 /** The maximum number of operations in a report. */

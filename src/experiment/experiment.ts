@@ -30,8 +30,8 @@ import { phasesOf } from './explain/phases.js';
 import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { hasRealServer, unrepeatable } from './run/determinism/unrepeatable.js';
-import { type FollowedRun, needsSpans, simulateAndFollow, systemOf } from './run/follow.js';
-import { isSystem, isTraceable } from './run/is-system.js';
+import { type FollowedRun, simulateAndFollow, systemOf, withSpans } from './run/follow.js';
+import { isSystem } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import { simulateOrContinue } from './run/open-runs.js';
 import { evaluationsOf } from './run/outage.js';
@@ -231,8 +231,7 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
       const at = firstFaultAt(scenario.faults);
       const trace = at !== undefined && { trace: aroundFault(at) };
       const again = follow(seed, { watchesDisturbances: true, ...trace }, simulateOrContinue);
-      repeated =
-        again.traced || !needsSpans(scenario, models, following) ? { again, shown: undefined } : undefined;
+      repeated = { again, shown: undefined };
       return again.record;
     },
     keep({ seed, span, subject, summary }: FinishedRun): void {
@@ -263,11 +262,14 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
     },
     followSystem(): void {
       following ??= 'system';
-      if (repeated?.again.traced === undefined && isTraceable(scenario, models)) repeated = undefined;
     },
     replay(seed: string) {
       const { summary, subject } = kept.get(seed)!;
       if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
+      repeated = {
+        ...repeated,
+        again: withSpans(repeated.again, scenario, models, { ...common, seed }, following),
+      };
       return { ...confirmed({ scenario, models, options }, repeated, summary), subject };
     },
   };

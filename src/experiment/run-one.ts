@@ -17,7 +17,7 @@ import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
-import { type FollowedRun, simulateAndFollow, systemOf } from './run/follow.js';
+import { simulateAndFollow, systemOf, withSpans } from './run/follow.js';
 import { impactOf, restoredAt } from './run/impact.js';
 import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
@@ -65,10 +65,13 @@ export function runOne(
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
   const settings = { ...options, seed, watchesDisturbances: true, isShown: false };
-  const { record, traced }: FollowedRun =
-    follow && isSystem(scenario, models)
-      ? simulateAndFollow(scenario, models, settings, follow)
-      : simulateOrContinue(scenario, models, settings);
+  const inputs = [
+    scenario,
+    models,
+    settings,
+    follow && isSystem(scenario, models) ? follow : undefined,
+  ] as const;
+  const { record, traced } = withSpans(simulateAndFollow(...inputs, simulateOrContinue), ...inputs);
   const run = evaluateRecord(scenario, models, record, options);
   if (traced === undefined) return run;
   const { evaluations: expectations } = run.summary;

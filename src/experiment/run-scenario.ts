@@ -16,6 +16,7 @@ import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
 import { runAhead } from './run/ahead.js';
+import { continuing } from './run/earlier.js';
 import type { FinishedRun, Point } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { isSameData } from './run/same-data.js';
@@ -84,7 +85,8 @@ export async function runScenario(
     const others = settings.filter(({ path }) => path !== 'duration');
     settings = [...others, { path: 'duration', value: duration }];
     stated = await source.load(settings);
-    ran = await runSeeds(file, stated, { ...request, settings }, runner);
+    const scenario = continuing({ ...ran, evaluator: ran.experiment.evaluator }, stated.scenario);
+    ran = await runSeeds(file, { ...stated, scenario }, { ...request, settings }, runner);
   }
   const { experiment, precision } = ran;
   const seeds = isOpenEnded(request, ran.scenario) ? experiment.needed : ran.seeds;

@@ -35,6 +35,8 @@ export interface EarlierRun {
   readonly seed: string;
   readonly duration: Instant;
   readonly endedAt: Instant;
+  /** Set if the run had passed the end of the new period. It is then read right after `endedAt`. */
+  readonly isPast: boolean;
   /** The start of each cell that it has recorded. */
   readonly borders: readonly Instant[];
   /** Its expectations, if they were others. They decide what the run records. */

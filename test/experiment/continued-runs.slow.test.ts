@@ -84,11 +84,17 @@ function problemsOf(stated: Scenario, all = models): string[] {
     counters: JSON.stringify(each.counters.map(({ value }) => value.toPrecision(10))),
     clients: JSON.stringify(metricsOfRun(scenario, each).clients, plain),
   });
+  const past = continuing({ scenario, evaluator: { runs: [record] } }, until(first, Math.round(first / 2)));
+  const isOpen = run.canGoOn && run.canReach(past, OPTIONS) && !(record.prepared && preparedAt(past) > 0);
+  const [read, replayed] = isOpen
+    ? [run.read(past, OPTIONS), simulate(past, all, OPTIONS)].map((each) => textsOf(each.record))
+    : [];
   return [
     ...differences(before, textsOf(early)).map((each) => `changed afterwards: ${each}`),
     ...differences(textsOf(record), textsOf(simulate(scenario, all, OPTIONS).record)).map(
       (each) => `replay: ${each}`,
     ),
+    ...differences(read ?? {}, replayed ?? {}).map((each) => `past period: ${each}`),
     ...differences(countsOf(record), countsOf(direct)).map((each) => `direct run: ${each}`),
   ];
 }

@@ -1,6 +1,5 @@
 /** Time without requests is neither an outage nor a recovery. */
 import { expect, test } from 'vitest';
-import { longestOutage, outagesOf } from '../../src/analysis/metrics/outages.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { evaluated } from '../support/evaluated.js';
 import { S } from '../support/scenario.js';
@@ -32,5 +31,5 @@ test.each([
   const { scenario, record } = evaluated(PROBE, { 'faults.0.for': length, expect: '[]' });
   const { longest } = runOne(scenario, models, '1').summary.outages[0]!;
   expect(longest! / S).toBeCloseTo(seconds, 1);
-  expect(longestOutage(outagesOf(record, scenario)[0]!)).toBe(longest);
+  expect(record.outages[0]!.longest).toBe(longest);
 });

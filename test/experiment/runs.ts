@@ -71,7 +71,7 @@ export const record = (
   conditions: [],
   contents: [],
   stations: [],
-  timeSeries: recordOperations(clients, { warmUp: 0, duration: 1000 * MS, faults, endedAt }),
+  ...recordOperations(clients, { warmUp: 0, duration: 1000 * MS, faults, endedAt }, faults),
   ...parts,
 });
 

@@ -57,7 +57,7 @@ describe('a warm-up given as a number of operations', () => {
     const text = queueText({ arrivals: 'poisson(500/s)', warmUp: '2000 operations' });
     const pilots = SEEDS.map((seed) => pilot(parsed(text), models, seed));
     const scenario = settleWarmUp(parsed(text), pilots);
-    expect(scenario.warmUp).toBe(Math.max(...pilots.map(({ reachedAt }) => reachedAt!)));
+    expect(scenario.warmUp).toBe(Math.max(...pilots.map(({ reachedAt }) => reachedAt!)) + 1);
     // At 500/s, 2,000 arrivals take 4 s. The 99.9 % tolerance is 3.29 * 4 / sqrt(2000) = 0.3 s.
     for (const { reachedAt } of pilots) expect(Math.abs(reachedAt! / 1e9 - 4)).toBeLessThan(0.3);
     const { ok } = { ok: rowIn(results(scenario, 2).result.rows, 'ok', 'users')!.value! };

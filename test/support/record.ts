@@ -1,4 +1,5 @@
 /** Writes and reads the record of a run, for tests that have only a list of operations or a world. */
+
 import type { Operation } from '../../src/analysis/history/history.js';
 import type { Metrics } from '../../src/analysis/metrics/metrics.js';
 import { auditProblems, nodesIn, operationsIn } from '../../src/analysis/metrics/of-record.js';
@@ -12,6 +13,7 @@ import {
 import { type Ending, OK, type OpenOperation } from '../../src/analysis/record/operations.js';
 import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { Resource, TimeSeries } from '../../src/analysis/record/time-series.js';
+import type { FaultRecord } from '../../src/analysis/run-record.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import type { World } from '../../src/sim/world/world.js';
 
@@ -38,7 +40,7 @@ function endingOf({ outcome, no, degraded, restarted, code, error, node }: Timed
 }
 
 /** Records operations in the order of time, as a run does. */
-export function recordOperations(clients: Clients, times: RunTimes): TimeSeries {
+export function recordOperations(clients: Clients, times: RunTimes, faults: readonly FaultRecord[] = []) {
   const grid = createGrid(times);
   const clock = { now: 0 };
   const recorder = new SeriesRecorder(grid.borders, clock);
@@ -46,7 +48,10 @@ export function recordOperations(clients: Clients, times: RunTimes): TimeSeries 
     times.faults.some(({ from, to }) => from <= clock.now && to >= since);
   const events: { readonly at: number; run(): void }[] = [];
   for (const { name, operations } of clients) {
-    const group = recorder.operations(name, times.faults.length > 0 ? { faultySince } : {});
+    const group = recorder.operations(name, {
+      outages: 'by name',
+      ...(times.faults.length > 0 && { faultySince }),
+    });
     for (const each of operations) {
       let open: OpenOperation;
       events.push({
@@ -63,12 +68,19 @@ export function recordOperations(clients: Clients, times: RunTimes): TimeSeries 
   }
   clock.now = Math.max(clock.now, times.endedAt ?? times.duration);
   for (const group of recorder.clients.values()) group.recordUnfinished(false);
-  return recorder.read(grid);
+  const outages = [...recorder.clients.values()].flatMap((each) =>
+    each.outagesIn(measuredPeriod(grid), faults),
+  );
+  return { timeSeries: recorder.read(grid), outages };
 }
 
 /** The metrics of a run in which the client group `app` has these operations. */
 export const metricsOfOperations = (operations: readonly Timed[], times: RunTimes): Metrics =>
-  operationsIn(recordOperations([{ name: 'app', operations }], times), measuredPeriod(times), times);
+  operationsIn(
+    recordOperations([{ name: 'app', operations }], times).timeSeries,
+    measuredPeriod(times),
+    times,
+  );
 
 /** The record of a world up to now. By default it has one window, which includes the present instant. */
 export function recordOf({ recorder, stations, kernel }: World, grid?: Grid): TimeSeries {

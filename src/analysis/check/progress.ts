@@ -34,7 +34,7 @@ export function evaluateProgress(
   const from = witnesses.reduce((least, { intendedAt }) => Math.min(least, intendedAt!), Infinity);
   const to = after.reduce((latest, each) => Math.max(latest, reportedTime(each)), 0);
   const left = Math.max(0, to - from);
-  const longest = findGaps(requested, record.endedAt, 0)
+  const longest = findGaps(requested, record.endedAt)
     .map((outage): Outage => ({ from: Math.max(outage.from, healing.at), to: Math.min(outage.to, to) }))
     .reduce<Outage>((most, each) => (each.to - each.from > most.to - most.from ? each : most), {
       from,

@@ -1,9 +1,10 @@
 /** Records the operations of a client group in its flows. The definitions are in `metrics/metrics.ts`. */
+
 import { put } from '../../kernel/collect.js';
 import { type ErrorCode, isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Outages } from '../run-record.js';
+import { type FaultRecord, isIdle, type LongestOutage } from '../run-record.js';
 import { addDuration } from './durations.js';
 import { FlowRecorder, othersIn } from './flow.js';
 import type { Period } from './grid.js';
@@ -55,12 +56,13 @@ export type OperationListener = (operation: OpenOperation, ending: Ending, isDur
 export interface OperationOptions {
   /** Whether a fault has been active at any time since an instant. Runs without faults omit it. */
   readonly faultySince?: ((from: Instant) => boolean) | undefined;
-  /** Set if no history will show the outages. */
+  /** Which outages are recorded besides those of all operations. Without it, none are. */
   readonly outages?: 'by name' | 'by name and class' | undefined;
 }
 
 export class OperationRecorder {
   readonly listeners: OperationListener[] = [];
+  private awaited = { until: -Infinity, ended() {} };
   private readonly parts: Part[] = [];
   private readonly all: OpenOperation[] = [];
   private readonly free: OpenOperation[] = [];
@@ -92,8 +94,15 @@ export class OperationRecorder {
     if (ending.outcome === 'restarted') return;
     const { outages } = operation.part!;
     for (let i = 0; i < outages.length; i++) outages[i]!.end(operation.numbers[i]!, !isFailure(ending));
+    if (operation.dueAt <= this.awaited.until) this.awaited.ended();
     operation.part = undefined;
     this.free.push(operation);
+  }
+
+  /** Returns the number of operations in progress that were due by an instant, and calls `ended` as each one ends. */
+  awaitOperations(until: Instant, ended: () => void): number {
+    this.awaited = { until, ended };
+    return this.inProgress().filter(({ dueAt }) => dueAt <= until).length;
   }
 
   inProgress(): OpenOperation[] {
@@ -112,20 +121,18 @@ export class OperationRecorder {
     return [...new Set(this.parts.flatMap(({ flow, duringFaults }) => [flow, duringFaults]))];
   }
 
-  /** The longest outage of all operations, of each name, and then of each class of keys. */
-  outagesIn(period: Period): Outages[] | undefined {
-    if (this.options.outages === undefined) return undefined;
-    const names = [undefined, ...this.parts.map(({ name }) => name), ...this.outages.keys()];
+  /** The longest outage of all operations, of each name, and of each class of keys. */
+  outagesIn(period: Period, faults: readonly FaultRecord[]): LongestOutage[] {
+    const firstFaultAt = Math.min(...faults.flatMap((fault) => (isIdle(fault) ? [] : fault.from)));
     const active = this.parts
       .filter(({ flow }) => flow.in(period).length > 0)
       .flatMap(({ name, keyClass }) => [undefined, name, keyClass]);
-    return Array.from(new Set(names), (operation) => {
-      const { outages, startUp } = this.outages.get(operation)!.longestIn(period);
+    return Array.from(this.outages, ([operation, own]) => {
+      const longest = own.longestIn(period, firstFaultAt);
       return {
         client: this.group,
         operation,
-        startUp,
-        outages: outages.length > 0 || active.includes(operation) ? outages : undefined,
+        longest: longest > 0 || active.includes(operation) ? longest : undefined,
       };
     });
   }

@@ -4,26 +4,22 @@
  * Only the operations that can still determine an outage stay in memory.
  */
 
-import { greatest } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { outagesIn } from '../metrics/outages.js';
 import type { Outage } from '../run-record.js';
 import type { Period } from './grid.js';
 import { type CellKind, type Timeline, Track } from './track.js';
 
-/** The outages that have ended in a cell: those that began before it, and the longest of the others. */
+/** The outages that have ended in a cell: those that began before it, and the length of the longest of the others. */
 interface OutageCell {
   readonly crossing: Outage[];
-  longest: Outage;
+  longest: Duration;
 }
 
-const lengthOf = ({ from, to }: Outage): Duration => to - from;
-
 const OUTAGES: CellKind<OutageCell> = {
-  create: () => ({ crossing: [], longest: { from: 0, to: 0 } }),
+  create: () => ({ crossing: [], longest: 0 }),
   merge(into, { crossing, longest }) {
     into.crossing.push(...crossing);
-    if (lengthOf(longest) > lengthOf(into.longest)) into.longest = longest;
+    into.longest = Math.max(into.longest, longest);
   },
 };
 
@@ -57,7 +53,7 @@ export class OutageRecorder extends Track<OutageCell> {
     if (!isResponse) return;
     const since = this.head < starts.length ? Math.max(this.last, starts[this.head]!) : now;
     if (this.last < 0) this.startUp = this.current();
-    else if (now >= this.to || since < this.from || now - since > lengthOf(this.cell.longest)) this.keep();
+    else if (now >= this.to || since < this.from || now - since > this.cell.longest) this.keep();
     this.last = now;
     // An operation is ignored if one that started later has succeeded.
     const overtaken = index >= 0 ? starts[index]! : -1;
@@ -70,22 +66,20 @@ export class OutageRecorder extends Track<OutageCell> {
     this.head = 0;
   }
 
-  /** The longest outage in a period, and the outages before the first success. */
-  longestIn(period: Period): Record<'outages' | 'startUp', readonly Outage[]> {
-    const clipped = (all: readonly Outage[]) =>
-      all
-        .map(({ from, to }) => ({ from: Math.max(from, period.from), to: Math.min(to, period.to) }))
-        .filter((each) => lengthOf(each) > 0);
-    const all = [...this.total().crossing, this.total(period).longest, ...this.current()];
-    const longest = greatest(clipped(all), lengthOf);
-    return { outages: longest ? [longest] : [], startUp: clipped(this.startUp) };
+  /** The length of the longest outage in a period. */
+  longestIn(period: Period, firstFaultAt: Instant): Duration {
+    const startUp = this.startUp.map(({ from, to }) => ({ from: Math.max(from, firstFaultAt), to }));
+    return [...startUp, ...this.total().crossing, ...this.current()].reduce(
+      (most, { from, to }) => Math.max(most, Math.min(to, period.to) - Math.max(from, period.from)),
+      this.total(period).longest,
+    );
   }
 
   private keep(): void {
     const cell = this.at(this.clock.now);
     for (const each of this.current())
       if (each.from < this.from) cell.crossing.push(each);
-      else if (lengthOf(each) > lengthOf(cell.longest)) cell.longest = each;
+      else cell.longest = Math.max(cell.longest, each.to - each.from);
   }
 
   /** The outages since the last success. */
@@ -98,6 +92,13 @@ export class OutageRecorder extends Track<OutageCell> {
     for (; pending < ends.length && ends[pending]! < now; pending++)
       pausedAt = Math.max(pausedAt, ends[pending]!);
     const from = Math.max(starts[head]!, this.last);
-    return outagesIn({ from, to: now, pausedAt, resumedAt: starts[pending] ?? now }, 0, now);
+    const resumedAt = starts[pending] ?? now;
+    const isContinuous = resumedAt - pausedAt <= now - resumedAt;
+    return isContinuous
+      ? [{ from, to: now }]
+      : [
+          { from, to: pausedAt },
+          { from: resumedAt, to: now },
+        ];
   }
 }

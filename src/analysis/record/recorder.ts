@@ -43,7 +43,7 @@ export interface MeterRecorder extends Omit<MeterSeries, 'members' | 'keys' | 'i
 export class SeriesRecorder implements Timeline {
   readonly tracks: Timeline['tracks'] = [];
   /** If set, it is called for each operation of a client, and for each job that arrives at a station. */
-  onArrival: ((at: 'client' | ResourceSpec) => void) | undefined = undefined;
+  onArrival: ((at: 'client' | 'station') => void) | undefined = undefined;
   readonly clients = new Map<string, OperationRecorder>();
   readonly meters = new Map<string, MeterRecorder>();
   private readonly flows = new Map<string, FlowRecorder>();

@@ -2,23 +2,18 @@
 
 import { sumOf } from '../../kernel/collect.js';
 import { formatBytes, formatNumber, MEBIBYTE, trimZeros } from '../format.js';
+import { GAUGE } from './gauge.js';
 import { cellAt, cellsIn, type Period } from './grid.js';
-import { lengthOf, quotient, rateIn, type Series, seriesFor, type Value } from './query.js';
+import { lengthOf, quotient, rateIn, type Series, seriesFor, totalIn, type Value } from './query.js';
 import type { GaugeCell, Member, Resource, TimeSeries } from './time-series.js';
 
 type Field = keyof GaugeCell;
 
-export const totalOf = (
-  { grid }: TimeSeries,
-  members: readonly Member[],
-  period: Period,
-  field: Field,
-): number => sumOf(members, ({ cells }) => sumOf(cellsIn(grid, cells, period), (cell) => cell[field]));
+/** The sum of a field over members and cells or, for a maximum, its highest value. */
+export const totalOf = ({ grid }: TimeSeries, members: readonly Member[], period: Period, field: Field) =>
+  totalIn(GAUGE, grid, members, period)[field];
 
 const highest = (values: readonly number[]): number => values.reduce((most, each) => Math.max(most, each), 0);
-
-const peakOf = ({ grid }: TimeSeries, members: readonly Member[], period: Period, field: Field): number =>
-  highest(members.flatMap(({ cells }) => cellsIn(grid, cells, period).map((cell) => cell[field])));
 
 function extremesOf(values: readonly number[]): Value | undefined {
   if (values.length === 0) return undefined;
@@ -70,7 +65,7 @@ export function resourceSeries(record: TimeSeries, resource: Resource): Series[]
   const total = (period: Period, field: Field) => totalOf(record, members, period, field);
   const mean = (area: number, period: Period) => ({ value: area / lengthOf(record, period), population });
   const peak = (period: Period, field: Field, scale = 1) => ({
-    value: peakOf(record, members, period, field) / scale,
+    value: totalOf(record, members, period, field) / scale,
     population,
   });
   const rate = (field: Field) => (period: Period) => rateIn(record, period, total(period, field));
@@ -149,7 +144,7 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
       usesIn(record, resource, period).map(({ member, busy, time }) =>
         Math.min(
           1,
-          (kind === 'memory' ? peakOf(record, [member], period, 'busyMax') : busy / time) / member.capacity,
+          (kind === 'memory' ? totalOf(record, [member], period, 'busyMax') : busy / time) / member.capacity,
         ),
       ),
     );

@@ -1,7 +1,7 @@
 /**
  * Finds the end of the warm-up, from which on observations represent the steady state.
  *
- * The MSER-5 rule discards the prefix of the observations that minimises the standard error of the remaining mean.
+ * The MSER rule discards the prefix of the observations that minimises the standard error of the remaining mean.
  *
  * Choosing a separate cut for each run would bias the results, because busy periods would be mistaken for transients.
  * For ten runs of 5,000 customers of an M/M/1 queue at load 0.8, the mean would be 6 % too small, and 95 % intervals
@@ -12,9 +12,10 @@
  * (1997); Spratt, "Heuristics for the startup problem" (M.S. thesis, Univ. of Virginia, 1998), batches of five;
  * Hoad, Robinson & Davies, "Automating warm-up length estimation", J. Oper. Res. Soc. 61 (2010), the end effect.
  */
-import { invariant } from '../../kernel/invariant.js';
-import type { Instant } from '../../kernel/time.js';
-import { type BatchSeries, batchesOf, observationsOf } from './batch-series.js';
+
+import { sumOf } from '../../kernel/collect.js';
+import type { Batch } from './batches.js';
+import { shiftOf } from './drift.js';
 
 /**
  * The best point at which to cut off the warm-up: the number of values removed, and the squared standard error of the
@@ -24,24 +25,6 @@ export interface Cut {
   readonly discarded: number;
   readonly statistic: number;
 }
-
-export type Truncation =
-  | {
-      readonly kind: 'converged';
-      /** The start of the steady state: 0 without a cut, else the time of the first observation that is kept. */
-      readonly at: Instant;
-      /**
-       * Number of observations before the cut, and in total. For several runs, these refer to each run and to the
-       * shortest run.
-       */
-      readonly discarded: number;
-      readonly of: number;
-      /** Mean square deviation of the kept batch means, divided by their number. */
-      readonly statistic: number;
-    }
-  /** The best cut lies in the second half, so the run is too short to separate the transient from the steady state. */
-  | { readonly kind: 'not converged'; readonly of: number }
-  | { readonly kind: 'too few'; readonly of: number };
 
 /** Minimum number of batches. Fewer than fifty observations cannot show a transient. */
 const BATCHES_MIN = 10;
@@ -53,10 +36,10 @@ const LEFT_SHARE = 0.1;
  * The cut that minimises sum((x - mean)^2) / k^2 over the k remaining values; the earliest one in case of a tie.
  * `undefined` with fewer than 10 values. Linear time, one pass from the end.
  */
-export function mser(values: ArrayLike<number>): Cut | undefined {
+export function mser(values: ArrayLike<number>, leftShare = LEFT_SHARE): Cut | undefined {
   const n = values.length;
   if (n < BATCHES_MIN) return undefined;
-  const leftMin = Math.max(LEFT_MIN, Math.ceil(LEFT_SHARE * n));
+  const leftMin = Math.max(LEFT_MIN, Math.ceil(leftShare * n));
   let best = { discarded: 0, statistic: Infinity };
   let mean = 0;
   let squares = 0;
@@ -71,31 +54,38 @@ export function mser(values: ArrayLike<number>): Cut | undefined {
   return best;
 }
 
-/** Finds the end of the warm-up of a single run by MSER-5. The incomplete last batch does not affect the result. */
-export function truncation(series: BatchSeries): Truncation {
-  return commonTruncation([series]);
+/** The number of periods of the initial transient, by MSER. It is 0 if they do not differ from the rest. */
+export function transientOf(levels: readonly number[], grain: number): number {
+  const cut = mser(levels)?.discarded ?? 0;
+  return shiftOf(levels.slice(0, cut), levels.slice(cut), grain) === 0 ? 0 : cut;
 }
 
+/** A batch has at least this many observations of each run. */
+const BATCH_MIN = 5;
+
 /**
- * Finds one end of the warm-up for several independent runs, by applying MSER-5 to the average of their batches. In the
- * result, `at` is the latest time at which any run starts its first kept batch.
+ * Finds one end of the warm-up for several independent runs, from the observations in their time windows. Returns the
+ * number of windows to discard. If the rest still differs from its end, it is `late`: the runs are too short to separate
+ * the transient from the steady state.
+ *
  * Sources: Hoad, Robinson & Davies 2010; Welch's procedure (Law, 5th ed., §9.5.1).
  */
-export function commonTruncation(runs: readonly BatchSeries[]): Truncation {
-  invariant(runs.length > 0, 'there is at least one run');
-  const size = runs.reduce((most, run) => Math.max(most, batchesOf(run).size), 0);
-  const batches = runs.map((run) => batchesOf(run, size));
-  const of = runs.reduce((least, run) => Math.min(least, observationsOf(run)), Infinity);
-  const shortest = batches.reduce((least, { means }) => Math.min(least, means.length), Infinity);
-  const average = new Float64Array(shortest);
-  for (const { means } of batches) {
-    for (let i = 0; i < shortest; i++) average[i]! += means[i]! / runs.length;
+export function commonTruncation(runs: readonly (readonly Batch[])[]): number | 'too few' | 'late' {
+  const starts = [0];
+  const means: number[] = [];
+  for (let i = 0, total = 0, weight = 0; i < runs[0]!.length; i++) {
+    total += sumOf(runs, (windows) => windows[i]!.total);
+    weight += sumOf(runs, (windows) => windows[i]!.weight);
+    if (weight < BATCH_MIN * runs.length) continue;
+    means.push(total / weight);
+    starts.push(i + 1);
+    total = weight = 0;
   }
-  const cut = mser(average);
-  if (cut === undefined) return { kind: 'too few', of };
-  const { discarded, statistic } = cut;
-  if (discarded * 2 > shortest) return { kind: 'not converged', of };
-  const at =
-    discarded === 0 ? 0 : batches.reduce((last, { starts }) => Math.max(last, starts[discarded]!), 0);
-  return { kind: 'converged', at, discarded: discarded * size, of, statistic };
+  // Among so few batches, the least error is often in the second half by chance.
+  const cut = mser(means, 1 / 2);
+  if (cut === undefined) return 'too few';
+  const last = Math.floor((2 * means.length) / 3);
+  return shiftOf(means.slice(cut.discarded, last), means.slice(last), 0) === 0
+    ? starts[cut.discarded]!
+    : 'late';
 }

@@ -3,7 +3,9 @@
 import { edgeMetrics, edgesIn, nodeMetrics } from '../../analysis/record/system.js';
 import type { System } from '../../analysis/results/system.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { earlierRun } from '../../scenario/timing.js';
 import { type Follow, Spans, type Traced } from '../../sim/spans/index.js';
+import { withEarlier } from './earlier.js';
 import { gridOf } from './grid.js';
 import { isTraceable } from './is-system.js';
 import type { Nodes } from './node-names.js';
@@ -27,7 +29,8 @@ export function simulateAndFollow(
   follow: Follow | undefined,
   execute = simulate,
 ): FollowedRun {
-  if (!needsSpans(scenario, models, follow)) return execute(scenario, models, options);
+  if (!needsSpans(scenario, models, follow) || earlierRun(scenario, options.seed)?.isPast)
+    return execute(scenario, models, options);
   let spans: Spans | undefined;
   const grid = gridOf(scenario);
   const run = execute(scenario, models, {
@@ -39,14 +42,20 @@ export function simulateAndFollow(
   return isSameData(known?.inputs, [grid, follow]) ? { ...run, traced: known!.traced } : run;
 }
 
+/** Adds the spans to a run that lacks them, from a replay that ends with its period. */
+export const withSpans = (
+  run: FollowedRun,
+  ...[scenario, models, options, follow]: Parameters<typeof simulateAndFollow>
+): FollowedRun =>
+  run.traced || !needsSpans(scenario, models, follow)
+    ? run
+    : { ...run, traced: simulateAndFollow(withEarlier(scenario, undefined), models, options, follow).traced };
+
 /** The spans of the open runs. */
 const tracedOf = new WeakMap<Nodes, { readonly inputs: unknown; readonly traced: Traced }>();
 
-export const needsSpans = (
-  scenario: Scenario,
-  models: Models,
-  follow: Follow | undefined,
-): follow is Follow => follow === 'spans' || (follow === 'system' && isTraceable(scenario, models));
+const needsSpans = (scenario: Scenario, models: Models, follow: Follow | undefined): follow is Follow =>
+  follow === 'spans' || (follow === 'system' && isTraceable(scenario, models));
 
 /** Edges and nodes come from the record. Only what concerns the time of single requests needs spans. */
 export function systemOf(

@@ -77,7 +77,7 @@ const bordersAfter = cached((scenario: Scenario, earlier: EarlierRun | undefined
     ...(earlier?.borders ?? []),
     ...gridOf(scenario, undefined, earlier?.seed).borders,
   ]);
-  const end = Math.min(DURATION_MAX, WAIT_MAX * scenario.duration);
+  const end = Math.min(DURATION_MAX, WAIT_MAX * Math.max(scenario.duration, earlier?.duration ?? 0));
   for (let at = earlier?.endedAt ?? 0; at < end; borders.add(at))
     at = nextWindowBorder(at, earlier?.duration ?? scenario.duration);
   return [...borders].sort((a, b) => a - b);

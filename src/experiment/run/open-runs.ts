@@ -31,7 +31,7 @@ let entries: Entry[] = [];
 export function withRun<T>(
   scenario: Scenario,
   models: Models,
-  options: SimulateOptions & { readonly isNew?: true },
+  options: SimulateOptions & { readonly isNew?: boolean },
   use: (run: Run) => T,
 ): T {
   const { seed, queue = 'fast', shuffleTies = false, histories = 'all', isShown = true, trace } = options;

@@ -11,7 +11,7 @@ import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { createGrid, type Grid, measuredPeriod, narrowed, widened } from '../../analysis/record/grid.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { DeploymentRecord, FaultRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
-import { copyOf, mapped } from '../../kernel/collect.js';
+import { copyOf, filtered, mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Streams } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
@@ -32,7 +32,7 @@ import { sampleConnections } from '../../sim/sessions/sampler.js';
 import { sessionsOf } from '../../sim/sessions/sessions.js';
 import { addClients } from '../../sim/workload/clients.js';
 import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
-import { createRecorder, DigestRecorder } from '../../sim/workload/recorder.js';
+import { createRecorder } from '../../sim/workload/recorder.js';
 import { ScriptedClients } from '../../sim/workload/script.js';
 import { keyspacesOf } from '../../sim/workload/transactions.js';
 import type { WorldCore } from '../../sim/world/core.js';
@@ -122,7 +122,7 @@ export class Run {
   private readonly preparation: Preparation | undefined;
   /** The scenario that is being simulated or read. */
   private current: Scenario;
-  /** The state at the latest duration, before the run went on to wait for responses. */
+  /** The state at the latest horizon, before the run went on to wait for responses. */
   private reached: ReturnType<typeof stateAt> | undefined = undefined;
   /** The record for a report, which shares the results of observers with the run until that goes on. */
   private shown: RunRecord | undefined = undefined;
@@ -161,12 +161,15 @@ export class Run {
   /** Whether this run can give the record of a scenario that differs from its own only in its times. */
   canReach(stated: Scenario, options: SimulateOptions): boolean {
     const { kernel, recorder } = this.world;
-    const { duration, faults, maxEvents, stopsIfHopeless } = asSimulated(stated, options.seed);
+    const { faults, maxEvents, stopsIfHopeless } = asSimulated(stated, options.seed);
+    const horizon = horizonOf(stated, options.seed);
     const past = (borders: readonly Instant[]) => borders.filter((at) => at <= kernel.now).join();
     return (
-      (duration === this.reached?.duration || duration > kernel.now) &&
+      (horizon > kernel.now ||
+        (horizon === this.reached?.horizon &&
+          (horizon === kernel.now || stated.duration === this.reached.duration))) &&
       kernel.events < maxEvents &&
-      (!stopsIfHopeless || kernel.now === earlierRun(stated, options.seed)?.endedAt) &&
+      (!stopsIfHopeless || kernel.now <= resumedAt(stated, options.seed)) &&
       past(recorder.borders) === past(this.bordersOf(stated)) &&
       this.parts.faults.canExtend(faults) &&
       this.parts.subjects.canPlan(windowedIn(stated, options), stated)
@@ -178,7 +181,8 @@ export class Run {
     const { world, driver, parts, shown } = this;
     const hasBegun = world.kernel.events > 0 || this.reached !== undefined;
     const scenario = hasBegun ? asSimulated(stated, options.seed) : this.current;
-    if (scenario.duration === this.reached?.duration) return;
+    const horizon = horizonOf(stated, options.seed);
+    if (horizon === this.reached?.horizon && stated.duration === this.reached.duration) return;
     if (shown)
       Object.assign(
         shown,
@@ -190,17 +194,12 @@ export class Run {
       parts.faults.extend(scenario.faults);
     }
     [this.current, this.shown] = [scenario, undefined];
-    let countsAfter = earlierRun(stated, options.seed)?.endedAt ?? -1;
+    let countsAfter = resumedAt(stated, options.seed);
     if (stated.stopsIfHopeless) stopIfHopeless(world, stated, () => world.kernel.now > countsAfter);
-    driver.runTo(scenario.duration);
-    this.reached = stateAt(scenario.duration, world, options.seed);
-    awaitResponses(scenario, {
-      driver,
-      clients: parts.clients,
-      stations: world.stations,
-      sessions: parts.sessions,
-    });
-    for (const each of parts.deletes) awaitErasure(each, scenario, driver);
+    driver.runTo(horizon);
+    this.reached = stateAt(horizon, stated.duration, world, options.seed);
+    awaitResponses(scenario, stated.duration, world, driver);
+    for (const each of parts.deletes) awaitErasure(each, stated, driver);
     countsAfter = Infinity;
   }
 
@@ -239,7 +238,7 @@ export class Run {
     const faults = parts.faults.records(kernel.now, scenario.faults);
     const sampled = this.driver.finish();
     let reported!: ReturnType<typeof reportUnfinished>;
-    const query = { isPast: period.to < reached.duration, lastingFaultAt: lastingFaultAt(scenario) };
+    const query = { isPast: period.to < reached.horizon, lastingFaultAt: lastingFaultAt(scenario) };
     const measures = world.measures.read(grid, query, () => {
       reported = reportUnfinished(world, parts, scenario, faults);
     });
@@ -248,7 +247,7 @@ export class Run {
     const pods = reached.pods.map((read) => read(timeSeries));
     const pauses = pods.flatMap((each) => each.pauses ?? []);
     const misfits = [
-      ...parts.control.misfits(reached.duration),
+      ...parts.control.misfits(reached.horizon),
       ...reached.moving,
       ...(parts.sessions?.pushes.unaddressed() ?? []),
     ];
@@ -264,14 +263,14 @@ export class Run {
     const record: RunRecord = {
       seed: this.options.seed,
       digest: kernel.digest.hex(),
-      events: kernel.events,
+      // Budgets need the cost of a run of this duration.
+      events: Math.round(kernel.events * (reached.duration / reached.horizon)),
       endedAt: kernel.now,
       ...(world.programs && troubleOf(world.programs)),
-      clients: mapped(parts.clients, (group) => {
-        const history = withUnseenWriters(group.record(), scenario, models, world.kinds);
-        const outages = recorder.operations(history.name).outagesIn(period);
-        return outages ? { ...history, outages } : history;
-      }),
+      clients: mapped(parts.clients, (group) =>
+        withUnseenWriters(group.record(), scenario, models, world.kinds),
+      ),
+      outages: [...recorder.clients.values()].flatMap((each) => each.outagesIn(period, faults)),
       faults,
       timeSeries,
       measures,
@@ -281,7 +280,7 @@ export class Run {
         ...audited(world, timeSeries),
         ...auditConservation(world, parts.clients),
       ],
-      ...recordedBy(world),
+      ...recordedBy(world, reached.duration < reached.horizon ? period.to : Infinity),
       ...sampled,
       ...reported,
       ...resources,
@@ -344,7 +343,15 @@ function assemble(world: World, current: () => Scenario, models: Models, options
   return { control, deletes, clients, sample, subjects, faults, billing, schedulesIn, sessions };
 }
 
-const stateAt = (duration: Instant, world: World, seed: string) => ({
+const resumedAt = (scenario: Scenario, seed: string): Instant =>
+  (earlierRun(scenario, seed)?.endedAt ?? -2) + 1;
+
+/** Where a run stops, apart from waiting for the work of its period. */
+const horizonOf = (scenario: Scenario, seed: string): Instant =>
+  earlierRun(scenario, seed)?.isPast ? resumedAt(scenario, seed) : scenario.duration;
+
+const stateAt = (horizon: Instant, duration: Instant, world: World, seed: string) => ({
+  horizon,
   duration,
   pods: world.podRecorders.map((note) => note(seed)),
   moving: world.work.sessions ? sessionsOf(world).moving() : [],
@@ -374,10 +381,10 @@ function reportUnfinished(
 }
 
 /** What the models and the call engine have reported during the run. */
-const recordedBy = (world: World) => ({
+const recordedBy = (world: World, until: Instant) => ({
   stopped: world.stopped,
   ...(world.isAtGuard && { isAtGuard: true as const }),
-  series: world.series.slice(),
+  series: filtered(world.series, ({ at }) => at < until),
   rules: rulesOf(world),
   conditions: world.conditions.records(),
   orders: [...world.orders.values()],
@@ -439,13 +446,17 @@ function addClientGroups(
     const { name } = group;
     const { digest } = world.kernel;
     const isExcerpt = group.history && options.histories === 'needed' && !needsHistory(scenario, group);
-    world.recorder.operations(name, { faultySince, outages: isExcerpt ? byClass : undefined });
-    const plain = new DigestRecorder(name, positions, digest);
-    const recorder = isExcerpt
-      ? new ExcerptRecorder(name, positions, excerptOf(scenario, options.isShown ?? true), plain, world.kinds)
-      : group.history
+    world.recorder.operations(name, {
+      faultySince,
+      outages: group.history && !options.hasOneWindow ? byClass : undefined,
+    });
+    const excerpt = isExcerpt
+      ? excerptOf(scenario, options.isShown ?? true)
+      : { around: undefined, hasTimings: false };
+    const recorder =
+      group.history && !isExcerpt
         ? createRecorder(name, positions, digest, world.kinds)
-        : plain;
+        : new ExcerptRecorder(name, positions, excerpt, digest, world.kinds);
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     return addClients(
       world,

@@ -9,13 +9,12 @@ import type { Evaluation, LinearizabilityCheck } from '../../analysis/check/eval
 import type { Disturbance } from '../../analysis/check/recovery.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { operationsIn } from '../../analysis/metrics/of-record.js';
-import { longestOutage, outagesOf } from '../../analysis/metrics/outages.js';
 import { ALL_MOMENTS, stationKey } from '../../analysis/metrics/station.js';
 import { measuredPeriod } from '../../analysis/record/grid.js';
 import { type Stock, stocksOf, stocksUntil } from '../../analysis/record/stocks.js';
-import type { Outages, RunRecord } from '../../analysis/run-record.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import type { Instant } from '../../kernel/time.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -35,6 +34,7 @@ export interface RunSummary
     | 'stopped'
     | 'isAtGuard'
     | 'faults'
+    | 'outages'
     | 'counters'
     | 'measures'
     | 'violations'
@@ -50,7 +50,6 @@ export interface RunSummary
     | 'unpushed'
   > {
   readonly metrics: Metrics;
-  readonly outages: LongestOutages;
   readonly stocks: readonly Stock[];
   /** If the duration was chosen, when the system had recovered from its faults and changes of load; see `outage.ts`. */
   readonly recoveredAt?: Instant;
@@ -105,10 +104,6 @@ export function summarise(
   const evaluations = all(scenario.expect);
   const informational = all(scenario.observe);
   for (const { mistake } of [...evaluations, ...informational]) if (mistake) throw new UsageError(mistake);
-  const outages = outagesOf(record, scenario).map((own) => {
-    const { client, operation } = own;
-    return { client, operation, longest: longestOutage(own) };
-  });
   const facts = { seed, digest, events, endedAt, stopped, faults, counters, measures, violations };
   const collected = new Map<string, unknown>();
   for (const dataset of datasetsIn(scenario.families, record)) {
@@ -129,7 +124,7 @@ export function summarise(
     ...(record.schedules && { schedules: record.schedules }),
     ...(record.unpushed && { unpushed: record.unpushed }),
     metrics,
-    outages,
+    outages: record.outages,
     stocks: record.isAtGuard ? stocksUntil(record.timeSeries, endedAt) : stocksOf(record.timeSeries),
     ...(scenario.timing?.isChosen &&
       stopped === undefined && {
@@ -165,9 +160,3 @@ export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
   }
   return metrics;
 }
-
-/** The longest outage of a run, by client group and operation. */
-export type LongestOutages = readonly (Pick<Outages, 'client' | 'operation'> & {
-  /** The length of the longest outage, or `undefined` if there were no operations. */
-  readonly longest: Duration | undefined;
-})[];

@@ -6,16 +6,19 @@
  * on the scenario and its seeds.
  */
 
-import { stationKey } from '../../analysis/metrics/station.js';
-import { type BatchSeries, createBatchSeries, recordObservation } from '../../analysis/stats/batch-series.js';
+import { finiteCountOf, sumOfValues } from '../../analysis/metrics/histogram.js';
+import { type Metrics, windowsOf } from '../../analysis/metrics/metrics.js';
+import { windowStep } from '../../analysis/metrics/windows.js';
+import type { Batch } from '../../analysis/stats/batches.js';
 import { commonTruncation } from '../../analysis/stats/warm-up.js';
-import { greatest, put } from '../../kernel/collect.js';
+import { greatest } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Scenario, WarmUpFound } from '../../scenario/scenario.js';
 import { earlierOf, withEarlier } from './earlier.js';
 import { withRun } from './open-runs.js';
 import { type Models, type SimulateOptions, seedsOf } from './simulate.js';
+import { metricsOfRun } from './summary.js';
 
 /** Number of pilot runs: enough for a smooth average. */
 export const PILOTS = 5;
@@ -26,8 +29,8 @@ export const pilotSeeds = (seeds: readonly string[]): readonly string[] =>
 
 /** The data of one pilot run, which can be sent between threads. */
 export interface Pilot {
-  /** The latencies of each client group, or the response times of each station, in order of completion. */
-  readonly series: ReadonlyMap<string, BatchSeries>;
+  /** The latencies of each client group, or the response times of each station, in each time window. */
+  readonly series: ReadonlyMap<string, readonly Batch[]>;
   /**
    * If the warm-up is a number of operations, the time at which the last of them arrived, or `undefined` if it never did.
    */
@@ -49,46 +52,48 @@ export function pilot(
   options: Omit<SimulateOptions, 'seed'> = { histories: 'needed' },
 ): Pilot {
   const { warmUpBy, clients } = scenario;
-  const series = new Map<string, BatchSeries>();
-  return withRun(
-    scenario,
-    models,
-    { ...options, seed, isShown: false, watchesDisturbances: true, isNew: true },
-    (run) => {
-      const { kernel, recorder } = run.world;
-      const watched = new Set<string>();
-      let seen = 0;
-      let reachedAt: Instant | undefined;
-      const ended = (name: string, since: Instant) =>
-        recorder.onArrival &&
-        recordObservation(
-          series.get(name) ?? put(series, name, createBatchSeries()),
-          kernel.now - since,
-          kernel.now,
-        );
-      for (const [name, { listeners }] of recorder.clients)
-        listeners.push(({ dueAt }, { outcome }) => outcome === 'ok' && ended(name, dueAt));
-      const onArrival: typeof recorder.onArrival = (at) => {
-        if (at !== 'client' && clients.length > 0) return;
-        if (warmUpBy.kind === 'operations' && ++seen === warmUpBy.count) {
-          reachedAt = kernel.now;
-          run.driver.stop();
-        }
-        if (at === 'client') return;
-        const name = stationKey(at.group, at.name);
-        if (watched.has(name)) return;
-        watched.add(name);
-        recorder
-          .listenersOf(at)
-          .visits.push(({ arrivedAt }, fate) => fate === 'served' && ended(name, arrivedAt));
-      };
-      recorder.onArrival = onArrival;
-      if (warmUpBy.kind === 'operations') run.driver.runTo(scenario.duration - 1);
-      else run.advance(scenario);
-      recorder.onArrival = undefined;
-      return { series, reachedAt, seed, events: kernel.events, endedAt: kernel.now };
-    },
-  );
+  const settings = {
+    ...options,
+    seed,
+    isShown: false,
+    watchesDisturbances: true,
+    isNew: warmUpBy.kind === 'operations',
+  } as const;
+  return withRun(scenario, models, settings, (run) => {
+    const { kernel, recorder } = run.world;
+    let left = warmUpBy.kind === 'operations' ? warmUpBy.count : 0;
+    let reachedAt: Instant | undefined;
+    const onArrival: typeof recorder.onArrival = (at) => {
+      if ((at === 'client') !== clients.length > 0 || --left !== 0) return;
+      reachedAt = kernel.now;
+      run.driver.stop();
+    };
+    recorder.onArrival = onArrival;
+    const series =
+      left > 0 ? new Map() : timesIn(metricsOfRun(scenario, run.read(scenario, settings).record));
+    if (left > 0) run.driver.runTo(scenario.duration - 1);
+    recorder.onArrival = undefined;
+    return { series, reachedAt, seed, events: kernel.events, endedAt: kernel.now };
+  });
+}
+
+function timesIn(metrics: Metrics): Pilot['series'] {
+  const series = new Map<string, readonly Batch[]>();
+  for (const name of metrics.clients.keys())
+    series.set(
+      name,
+      windowsOf(metrics, name, undefined).map(({ latency }) => ({
+        total: sumOfValues(latency),
+        weight: finiteCountOf(latency),
+      })),
+    );
+  for (const [name, { windows, completed }] of series.size === 0 ? metrics.stations : [])
+    if (completed > 0)
+      series.set(
+        name,
+        windows.map(({ sojournSum, customers }) => ({ total: sojournSum, weight: customers })),
+      );
+  return series;
 }
 
 /**
@@ -98,7 +103,7 @@ export function pilot(
 export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scenario {
   const { warmUpBy, duration } = scenario;
   invariant(needsPilots(scenario), 'pilots are for a warm-up that is not known');
-  const cut = warmUpBy.kind === 'operations' ? cutByCount(pilots) : cutByMser(pilots);
+  const cut = warmUpBy.kind === 'operations' ? cutByCount(pilots) : cutByMser(pilots, windowStep(duration));
   const late = cut.at > duration / 2;
   const found: WarmUpFound = cut.found === 'found' && late ? 'late' : cut.found;
   const at = found === 'late' ? Math.floor(duration / 2) : cut.at;
@@ -132,13 +137,13 @@ function cutByCount(pilots: readonly Pilot[]): Cut {
 }
 
 /** Ends the warm-up at the latest MSER truncation point of any client group or station. */
-function cutByMser(pilots: readonly Pilot[]): Cut {
+function cutByMser(pilots: readonly Pilot[], step: Duration): Cut {
   const names = [...new Set(pilots.flatMap(({ series }) => [...series.keys()]))];
   const cuts = names.map((name): Cut => {
-    const runs = pilots.flatMap(({ series }) => series.get(name) ?? []);
-    const truncation = commonTruncation(runs);
-    if (truncation.kind === 'converged') return { at: truncation.at, found: 'found' };
-    return { at: 0, found: truncation.kind === 'too few' ? 'too few' : 'late' };
+    const windows = commonTruncation(
+      pilots.map(({ series }) => series.get(name)).filter((each) => each !== undefined),
+    );
+    return typeof windows === 'number' ? { at: windows * step, found: 'found' } : { at: 0, found: windows };
   });
   const at = cuts.reduce((latest, cut) => Math.max(latest, cut.at), 0);
   const found = (['late', 'too few'] as const).find((kind) => cuts.some((cut) => cut.found === kind));

@@ -28,7 +28,7 @@ import type { Drift } from '../evaluate/stocks.js';
 import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
 import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
-import { continuing, isQuery, lookingBack } from '../run/earlier.js';
+import { continuing } from '../run/earlier.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { dueAt, GROWTH, pendingIn } from './needs.js';
@@ -41,7 +41,6 @@ import {
   isSuspected,
   type Procedure,
   requirementsOf,
-  suspicionsOf,
   type Trial,
   trialOf,
 } from './trials.js';
@@ -294,11 +293,8 @@ function* worstSkipped(
   const worst = greatest(peaks, ({ factor }) => factor);
   if (worst === undefined || longestCycle(scenario) > 0 || next.scenario.expect.length === 0)
     return undefined;
-  // The checks of histories have already seen that time.
   const period = laterPeriod(scenario, Math.round(worst.at + (duration - warmUp) / 2));
-  return yield* trialOf(lookingBack(next, checking(period, period.expect.filter(isStatistical))), models, [
-    next.evaluator.runs[0]!.seed,
-  ]);
+  return yield* trialOf(continuing(next, period), models, [next.evaluator.runs[0]!.seed]);
 }
 
 /** A long period is a precaution for small systems, whose periods have few events. */
@@ -398,19 +394,9 @@ const BISECTIONS_MAX = 5;
  */
 function* heldUntil(measured: Trial, last: Trial, failed: Trial, models: Models): Procedure<Instant> {
   const scenario = notContinued(measured.scenario);
-  const { reasons } = suspicionsOf(failed);
-  const missed = reasons.flatMap((each) => (each.kind === 'expectation' ? each.expectation.text : []));
   function* holdsAt(end: Instant): Procedure<boolean> {
-    const period = laterPeriod(scenario, end);
-    const bounded = checking(
-      period,
-      period.expect.filter((each) => isQuery(each) || missed.includes(each.text)),
-    );
-    const trial = yield* trialOf(
-      missed.length < reasons.length ? period : lookingBack(failed, bounded),
-      models,
-      [failed.evaluator.runs[0]!.seed],
-    );
+    const period = continuing(failed, laterPeriod(scenario, end));
+    const trial = yield* trialOf(period, models, [failed.evaluator.runs[0]!.seed]);
     return isComplete(trial) && !isSuspected(trial);
   }
   if ((hasBacklog(measured) || isSuspected(measured)) && !(yield* holdsAt(scenario.duration))) return 0;

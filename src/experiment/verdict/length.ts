@@ -9,7 +9,8 @@
  */
 
 import { windowStep } from '../../analysis/metrics/windows.js';
-import { isDraining, transientOf } from '../../analysis/stats/drift.js';
+import { isDraining } from '../../analysis/stats/drift.js';
+import { transientOf } from '../../analysis/stats/warm-up.js';
 import { sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
@@ -18,6 +19,7 @@ import type { Models } from '../../scenario/source.js';
 import {
   DURATION_MAX,
   dayOf,
+  earlierRun,
   startsOf,
   USUAL_DURATION,
   windowsOf,
@@ -54,6 +56,14 @@ export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.incl
 /** Returns the scenario with all its times fixed. */
 export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
   if (!hasOpenTimes(stated)) return stated;
+  const chosen = yield* byPilotRuns(stated, models);
+  // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
+  if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
+    yield* trialOf(chosen, models, [stated.seed]);
+  return chosen;
+}
+
+function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
   const { open } = stated.timing!;
   const planned = open.includes('at')
     ? { ...stated, faults: stated.faults.filter(({ at }) => at === 0) }
@@ -161,7 +171,7 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
       return isMeasured ? continuing(trial, fixed(stated, warmUp, end)) : fixed(stated, warmUp, end);
     }
     const next = Math.max(GROWTH * duration, due);
-    if (isOverloaded(earlier, trial)) return earlier!.scenario;
+    if (isOverloaded(earlier, trial)) return continuing(trial, earlier!.scenario);
     if (next > reach || staysMissed(earlier, trial)) return trial.scenario;
     earlier = trial;
     trial = yield* trialOf(

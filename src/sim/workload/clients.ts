@@ -51,9 +51,8 @@ interface PendingOperation extends OutgoingRequest {
   /** Number of the client in its group, from 0. */
   readonly client: number;
   readonly of: Session;
-  /** The operation's number in the recorder. `ordinal` is its number within the client group. */
+  /** The operation's number in the recorder. */
   readonly recorded: number;
-  readonly ordinal: number;
   readonly transaction: Transaction | undefined;
   readonly open: OpenOperation;
   /** In a group with `sessions`, the number of the session on whose connection it travels. */
@@ -61,10 +60,6 @@ interface PendingOperation extends OutgoingRequest {
 }
 
 export interface Clients {
-  /**
-   * Ends the measured period. Returns the number of operations still in progress, and calls `ended` as each one ends.
-   */
-  close(ended: () => void): number;
   /** Returns the counts for the audit that checks that no operation is lost. */
   balance(): Balance;
   /** The group's history so far. */
@@ -86,7 +81,6 @@ export function addClients(
   const driver = new Driver(world, group, recorder, allocate, keyspace, bounded);
   driver.start();
   return {
-    close: (ended) => driver.close(ended),
     balance: () => driver.balance(),
     record() {
       const record = { ...recorder.record(), clientOfProcess: new Map(driver.sessions.clients) };
@@ -137,9 +131,6 @@ class Driver {
   /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
   private readonly firstOperationSeed: number;
   private inFlight = 0;
-  /** The callback passed to `close` is called only for operations whose ordinal is below this value. */
-  private awaitedBelow = 0;
-  private awaited: () => void = nothing;
   private started = 0;
   private ended = 0;
   private readonly event: { readonly arrive: number; readonly think: number };
@@ -194,12 +185,6 @@ class Driver {
       for (const edge of this.edges) edge.useSessions(this.connected.transport);
     const think = group.arrivals.kind === 'closed' ? group.arrivals.think : undefined;
     this.thinkTime = think === undefined ? () => 0 : compileDraw(think).bind(() => stream('think'));
-  }
-
-  close(ended: () => void): number {
-    this.awaitedBelow = this.started + 1;
-    this.awaited = ended;
-    return this.inFlight;
   }
 
   balance(): Balance {
@@ -299,7 +284,6 @@ class Driver {
       client,
       of: session,
       recorded,
-      ordinal,
       transaction,
       open,
       connection,
@@ -322,15 +306,7 @@ class Driver {
   private readonly responseHandler = this.onResponse.bind(this);
 
   private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Operation): void {
-    const {
-      request,
-      of: session,
-      client,
-      recorded,
-      ordinal,
-      transaction,
-      open,
-    } = outgoing as PendingOperation;
+    const { request, of: session, client, recorded, transaction, open } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
@@ -348,7 +324,6 @@ class Driver {
     );
     world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
     this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - open.dueAt);
-    if (ordinal < this.awaitedBelow) this.awaited();
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);

@@ -2,18 +2,17 @@
  * A recorder for a client group whose history no checker needs. Its memory does not grow with the run.
  *
  * It keeps what reports take from a history: the operations around the first fault or else the first ones.
- * The digest is left to the recorder that it wraps.
  */
 
 import type { Reported } from '../../analysis/history/history.js';
 import { type ClientRecord, OPERATIONS_SHOWN } from '../../analysis/run-record.js';
-import { createDigest } from '../../kernel/digest.js';
+import type { Digest } from '../../kernel/digest.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 import type { RequestSpec } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
-import { createRecorder, type DigestRecorder, type Positions, type Recorder } from './recorder.js';
+import { createRecorder, digestRequest, digestResponse, type Positions, type Recorder } from './recorder.js';
 
 export interface Excerpt {
   /** Operations are kept around this instant. None are kept if it is `undefined`. */
@@ -24,31 +23,33 @@ export interface Excerpt {
 
 export class ExcerptRecorder implements Recorder {
   private readonly excerpt: ReturnType<typeof createRecorder>;
-  /** The excerpt reads a copy of the run's counter, because the wrapped recorder advances the counter itself. */
-  private readonly position = { next: 0 };
   /** The numbers of kept operations before and after `around`. */
   private before = 0;
   private after = 0;
   /** The excerpt has been given the operations below this number. */
   private kept = 0;
+  private count = 0;
   private readonly timings: number[] | undefined;
 
   constructor(
     name: string,
     private readonly positions: Positions,
     private readonly period: Excerpt,
-    private readonly inner: DigestRecorder,
+    private readonly digest: Digest,
     kinds: OperationKinds,
   ) {
-    this.excerpt = createRecorder(name, this.position, createDigest(), kinds);
+    this.excerpt = createRecorder(name, positions, digest, kinds);
     this.timings = period.hasTimings ? [] : undefined;
   }
 
   invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
-    this.position.next = this.positions.next;
-    if (this.keeps(now)) this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
     this.timings?.push(now, Infinity);
-    return this.inner.invoke(session, request);
+    if (this.keeps(now)) this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
+    else {
+      digestRequest(this.digest, request);
+      this.positions.next++;
+    }
+    return this.count++;
   }
 
   /** Keeps more operations than a report shows, so that the report can detect that its list is incomplete. */
@@ -72,17 +73,16 @@ export class ExcerptRecorder implements Recorder {
     error: string | undefined,
     code?: ErrorCode,
   ): void {
-    this.position.next = this.positions.next;
     if (id < this.kept) this.excerpt.complete(id, reported, value, now, node, error, code);
+    else {
+      digestResponse(this.digest, reported, value);
+      this.positions.next++;
+    }
     const isResponse = reported === 'ok' || reported === 'no' || reported === 'degraded';
     if (isResponse && this.timings !== undefined) this.timings[2 * id + 1] = now - this.timings[2 * id]!;
-    this.inner.complete(id, reported, value);
   }
 
   record(): ClientRecord {
-    return {
-      ...this.excerpt.record(),
-      ...(this.timings && { timings: this.timings.slice() }),
-    };
+    return { ...this.excerpt.record(), ...(this.timings && { timings: this.timings.slice() }) };
   }
 }

@@ -76,6 +76,8 @@ export function createRecorder(
       return id;
     },
     complete(id, reported, value, now, node, error, code) {
+      const end = positions.next++;
+      digestResponse(digest, reported, value);
       if (id < forgotten) return;
       const operation = operations[id - forgotten]!;
       const outcome = outcomeOf(reported);
@@ -85,12 +87,10 @@ export function createRecorder(
       if (reported === 'restarted') operation.restarted = true;
       operation.completedAt = now;
       if (outcome === 'ok') operation.output = value;
-      if (outcome !== 'info') operation.end = positions.next;
-      positions.next++;
+      if (outcome !== 'info') operation.end = end;
       operation.node = node;
       if (error !== undefined) operation.error = error;
       if (code !== undefined) operation.code = code;
-      digestResponse(digest, reported, value);
     },
     // The run may go on, and complete the operations that are still open.
     record: () => ({
@@ -100,42 +100,16 @@ export function createRecorder(
   };
 }
 
-/** A recorder that keeps no history. */
-export class DigestRecorder implements Recorder {
-  private count = 0;
-
-  constructor(
-    private readonly name: string,
-    private readonly positions: Positions,
-    private readonly digest: Digest,
-  ) {}
-
-  invoke(_session: number, request: RequestSpec): number {
-    digestRequest(this.digest, request);
-    this.positions.next++;
-    return this.count++;
-  }
-
-  complete(_id: number, reported: Reported, value: Json): void {
-    digestResponse(this.digest, reported, value);
-    this.positions.next++;
-  }
-
-  record(): ClientRecord {
-    return { name: this.name, operations: [] };
-  }
-}
-
 const outcomeOf = (reported: Reported): Outcome =>
   reported === 'no' || reported === 'restarted' ? 'fail' : reported === 'degraded' ? 'info' : reported;
 
-function digestRequest(digest: Digest, request: RequestSpec): void {
+export function digestRequest(digest: Digest, request: RequestSpec): void {
   digest.name(request.f);
   digest.value(request.key);
   digest.value(request.value);
 }
 
-function digestResponse(digest: Digest, reported: Reported, value: Json): void {
+export function digestResponse(digest: Digest, reported: Reported, value: Json): void {
   digest.word(reported === 'ok' ? 1 : reported === 'info' ? 3 : reported === 'degraded' ? 4 : 2);
   digest.value(value);
 }

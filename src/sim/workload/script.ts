@@ -103,10 +103,6 @@ export class ScriptedClients implements Clients {
     kernel.setTimer(this.silence, group.from);
   }
 
-  close(): number {
-    return 0;
-  }
-
   balance(): Balance {
     const pending = sumOf([...this.connections.values()], ({ queue }) => queue.length);
     return {

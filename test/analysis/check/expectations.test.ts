@@ -28,7 +28,7 @@ function evaluated(
   of: Scenario = scenario(),
 ): Evaluation {
   const times = { duration: 1000 * MS, warmUp: 0, faults: run.faults };
-  const metrics = operationsIn(recordOperations(run.clients, times), measuredPeriod(times), times);
+  const metrics = operationsIn(recordOperations(run.clients, times).timeSeries, measuredPeriod(times), times);
   return evaluate(expectation, { scenario: of, record: run, metrics, linearizable: check });
 }
 const p = (quantile: number) => ({ kind: 'quantile', quantile }) as const;

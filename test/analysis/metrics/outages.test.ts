@@ -1,34 +1,33 @@
 /** Outages last from a request to the next response. Irregular traffic alone is not an outage. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
-import {
-  findGaps,
-  longestOutage,
-  type Outages,
-  outagesIn,
-  outagesOf,
-} from '../../../src/analysis/metrics/outages.js';
+import { findGaps } from '../../../src/analysis/metrics/outages.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
 import { fault } from '../../experiment/runs.js';
+import { recordOperations } from '../../support/record.js';
 import { type Brief, MS, operation, operations } from '../operations.js';
 
 const END = 1000 * MS;
-const findOutages = (list: readonly Operation[], endedAt: number) =>
-  findGaps(list, endedAt).flatMap((gap) => outagesIn(gap, 0, endedAt));
-const found = (...briefs: Brief[]) =>
-  findOutages(briefs.map(operation), END).map(({ from, to }) => [from / MS, to / MS]);
-const summaryOf = (outages: Outages) => ({
-  operation: outages.operation,
-  longest: longestOutage(outages),
-});
-const all = (briefs: readonly Brief[], warmUp = 0) =>
-  summaryOf(
-    outagesOf(
-      { clients: [{ name: 'app', operations: briefs.map(operation) }], endedAt: END, faults: [] },
-      { warmUp, duration: END },
-    )[0]!,
-  );
+const outagesOf = (
+  list: readonly Operation[],
+  warmUp = 0,
+  faults: readonly FaultRecord[] = [],
+  duration = END,
+) =>
+  recordOperations([{ name: 'app', operations: list }], { warmUp, duration, faults, endedAt: END }, faults)
+    .outages;
+const all = (briefs: readonly Brief[], warmUp = 0) => outagesOf(briefs.map(operation), warmUp)[0]!;
+
+/** The outages in ms, from asking the record about each millisecond. */
+function found(...briefs: Brief[]): number[][] {
+  const outages: number[][] = [];
+  for (let at = 0; at < END / MS; at++)
+    if (outagesOf(briefs.map(operation), at * MS, [], (at + 1) * MS)[0]!.longest)
+      outages.push([outages.at(-1)?.[1] === at ? outages.pop()![0]! : at, at + 1]);
+  return outages;
+}
 const steady = (count: number, brief: (i: number) => Partial<Brief> = () => ({})): Brief[] =>
   Array.from({ length: count }, (_, i) => ({ at: (i * 1000) / count, took: 1, ...brief(i) }));
 
@@ -98,12 +97,14 @@ describe('an outage', () => {
     ]);
   });
 
-  test('never overlaps another, contains no response, and starts with a pending request', () => {
+  test('lies in a gap of the history, which overlaps no other, contains no response, and starts with a pending request', () => {
     fc.assert(
       fc.property(operations(1000), (list: Operation[]) => {
         const endedAt = 1300 * MS;
         const responses = list.filter(({ outcome }) => outcome === 'ok').map((each) => each.completedAt!);
-        const outages = findOutages(list, endedAt);
+        const outages = findGaps(list, endedAt);
+        const longest = Math.max(0, ...outages.map(({ from, to }) => to - from));
+        expect(outagesOf(list)[0]!.longest ?? 0).toBeLessThanOrEqual(longest);
         outages.forEach(({ from, to }, i) => {
           expect(from).toBeLessThan(to);
           expect(from).toBeGreaterThanOrEqual(outages[i - 1]?.to ?? 0);
@@ -141,12 +142,7 @@ describe('the outages of a run', () => {
   test('the time before the first response counts from the first fault that has an effect', () => {
     const briefs = steady(100, (i) => (i < 60 ? { outcome: 'fail' } : {}));
     const longest = (...faults: FaultRecord[]) =>
-      longestOutage(
-        outagesOf(
-          { clients: [{ name: 'app', operations: briefs.map(operation) }], endedAt: END, faults },
-          { warmUp: 0, duration: END },
-        )[0]!,
-      )! / MS;
+      outagesOf(briefs.map(operation), 0, faults)[0]!.longest! / MS;
     expect([0, 100, 700].map((at) => longest(fault(1, { from: at * MS })))).toEqual([591, 491, 1]);
     expect([longest(), longest(fault(0, { from: 0 }))]).toEqual([1, 1]);
   });
@@ -156,11 +152,7 @@ describe('the outages of a run', () => {
       f: i % 2 === 0 ? 'read' : 'write',
       ...(i % 2 === 1 && i > 300 && i < 700 ? { outcome: 'fail' } : {}),
     }));
-    const client = { name: 'app', operations: briefs.map(operation) };
-    const [whole, read, write] = outagesOf(
-      { clients: [client], endedAt: END, faults: [] },
-      { warmUp: 0, duration: END },
-    ).map(summaryOf);
+    const [whole, read, write] = outagesOf(briefs.map(operation));
     expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS });
     expect(read).toMatchObject({ operation: 'read', longest: MS });
     expect(write!.longest).toBe(401 * MS);

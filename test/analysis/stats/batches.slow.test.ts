@@ -1,22 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import {
-  type BatchSeries,
-  batchesOf,
-  createBatchSeries,
-  recordObservation,
-} from '../../../src/analysis/stats/batch-series.js';
-import {
   type Batch,
   type BatchedInterval,
   batchMeanInterval,
   neighbourCorrelation,
 } from '../../../src/analysis/stats/batches.js';
 import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
-import { truncation } from '../../../src/analysis/stats/warm-up.js';
+import { commonTruncation } from '../../../src/analysis/stats/warm-up.js';
 import type { Stream } from '../../../src/kernel/random.js';
 import {
   autoregressive,
   exponential,
+  inWindows,
   lindley,
   meanWait,
   normal,
@@ -54,13 +49,6 @@ function outcome(truth: number, experiments: number, experiment: () => BatchedIn
 }
 
 const steadyQueue = (next: Stream, load: number) => lindley(next, load, steadyWait(next, load));
-
-/** The batches of a series that begin after its first `discarded` observations. */
-function batchesAfter(series: BatchSeries, discarded: number): readonly Batch[] {
-  const { size, means } = batchesOf(series);
-  const kept = means.subarray(Math.ceil(discarded / size));
-  return Array.from(kept, (value) => ({ total: value * size, weight: size }));
-}
 
 describe('batch means', () => {
   test('of independent values is the t-interval of the 20 groups, with a small correction for skewness', () => {
@@ -120,13 +108,9 @@ describe('batch means', () => {
     const next = stream('recorder');
     const many = 300;
     const { covered, withInterval } = outcome(meanWait(0.5), many, () => {
-      const wait = lindley(next, 0.5);
-      const series = createBatchSeries(1024);
-      for (let i = 0; i < 20_000; i++) recordObservation(series, wait(), i);
-      const cut = truncation(series);
-      return cut.kind === 'converged'
-        ? batchMeanInterval(batchesAfter(series, cut.discarded))
-        : { kind: 'too few' };
+      const windows = inWindows(times(20_000, lindley(next, 0.5)), 20);
+      const cut = commonTruncation([windows]);
+      return typeof cut === 'number' ? batchMeanInterval(windows.slice(cut)) : { kind: 'too few' };
     });
     expect(withInterval).toBeGreaterThan(0.95);
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(many));

@@ -4,13 +4,13 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { batchesOf, createBatchSeries, recordObservation } from '../../../src/analysis/stats/batch-series.js';
 import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
 import { commonTruncation, mser } from '../../../src/analysis/stats/warm-up.js';
 import {
   coverage,
   decide,
   exponential,
+  inWindows,
   lindley,
   meanWait,
   normal,
@@ -57,28 +57,21 @@ describe('the coverage of the interval from ten replications', () => {
       const next = stream(`coverage/queue/${load}`);
       const apart: boolean[] = [];
       const covered = coverage(meanWait(load), many, () => {
-        const series = times(RUNS, () => createBatchSeries());
-        const runs = series.map((one) => {
-          const wait = lindley(next, load);
-          const waits = new Float64Array(customers);
-          for (let i = 0; i < customers; i++) {
-            waits[i] = wait();
-            recordObservation(one, waits[i]!, i);
-          }
-          return waits;
-        });
+        const runs = times(RUNS, () => times(customers, lindley(next, load)));
         const kept = (cuts: readonly number[]) =>
           meanInterval(
             runs.map(
               (waits, run) =>
-                waits.subarray(cuts[run]!).reduce((sum, x) => sum + x, 0) / (customers - cuts[run]!),
+                waits.slice(cuts[run]!).reduce((sum, x) => sum + x, 0) / (customers - cuts[run]!),
             ),
           )!;
-        const each = kept(series.map((one) => 5 * mser(batchesOf(one).means)!.discarded));
+        const each = kept(
+          runs.map((one) => 5 * mser(inWindows(one, 5).map(({ total }) => total))!.discarded),
+        );
         apart.push(each.low <= meanWait(load) && meanWait(load) <= each.high);
-        const cut = commonTruncation(series);
-        if (cut.kind !== 'converged') throw new Error(cut.kind);
-        return kept(times(RUNS, () => cut.discarded));
+        const cut = commonTruncation(runs.map((one) => inWindows(one)));
+        if (typeof cut !== 'number') throw new Error(cut);
+        return kept(times(RUNS, () => (cut * customers) / 50));
       });
       expect(Math.abs(covered - known)).toBeLessThan(slack(many, known));
       // Negative control: truncating each run separately mistakes busy periods for transients.

@@ -6,6 +6,7 @@ import { mean } from '../../../src/analysis/stats/interval.js';
 import { intervalAround } from '../../../src/analysis/stats/skewness.js';
 import { intervalTest } from '../../../src/experiment/evaluate/bounds/finding.js';
 import { standardOf } from '../../../src/experiment/evaluate/stopping.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { log, normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams, type Stream } from '../../../src/kernel/random.js';
 
@@ -75,3 +76,10 @@ export const decide = (
   intervalTest({ comparison, bound, unit: 'duration' }, estimate, (confidence) =>
     intervalAround(estimate, values, confidence),
   )(standardOf(0.9, 0));
+
+/** The totals of equal parts of a run, as its time windows have them. */
+export const inWindows = (values: readonly number[], size = values.length / 50) =>
+  times(Math.floor(values.length / size), (i) => ({
+    total: sumOf(values.slice(i * size, (i + 1) * size)),
+    weight: size,
+  }));

@@ -1,78 +1,15 @@
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  batchesOf,
-  createBatchSeries,
-  observationsOf,
-  recordObservation,
-} from '../../../src/analysis/stats/batch-series.js';
 import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
-import { commonTruncation, mser, type Truncation, truncation } from '../../../src/analysis/stats/warm-up.js';
+import { commonTruncation, mser } from '../../../src/analysis/stats/warm-up.js';
 import { exp } from '../../../src/kernel/math.js';
 import type { Stream } from '../../../src/kernel/random.js';
-import { autoregressive, lindley, meanWait, normal, slack, stream, times } from './experiments.js';
+import { autoregressive, inWindows, lindley, meanWait, normal, slack, stream, times } from './experiments.js';
 
-const SECOND = 1e9;
-
-/** Records values made one second apart. */
-function recorded(values: readonly number[], batchesMax?: number) {
-  const series = createBatchSeries(batchesMax);
-  values.forEach((value, i) => {
-    recordObservation(series, value, i * SECOND);
-  });
-  return series;
+/** The number of observations to discard, if the windows hold `size` each. */
+function truncation(values: readonly number[], size = 1) {
+  const windows = commonTruncation([inWindows(values, size)]);
+  return typeof windows === 'number' ? windows * size : windows;
 }
-
-function converged(found: Truncation) {
-  if (found.kind !== 'converged') throw new Error(found.kind);
-  return found;
-}
-
-describe('a batch series', () => {
-  const value = fc.double({ min: -1e6, max: 1e6, noNaN: true });
-
-  test('holds the means of consecutive observations and when each batch began, joined as needed', () => {
-    fc.assert(
-      fc.property(fc.array(value, { maxLength: 2000 }), (values) => {
-        const series = recorded(values, 32);
-        const { size, means, starts } = batchesOf(series);
-        expect(observationsOf(series)).toBe(values.length);
-        expect(means.length).toBe(Math.floor(values.length / size));
-        expect(size === 5 || means.length >= 16).toBe(true);
-        means.forEach((found, i) => {
-          expect(found).toBeCloseTo(mean(values.slice(i * size, (i + 1) * size)), 6);
-          expect(starts[i]).toBe(i * size * SECOND);
-        });
-      }),
-    );
-  });
-
-  test('can be read in coarser batches, as if it had been recorded in them', () => {
-    // Multiples of 80, so that every mean is exact whichever way it is taken.
-    const values = times(1600, (i) => 80 * ((i * 7919) % 101));
-    const coarse = batchesOf(recorded(values, 32));
-    expect(coarse.size).toBe(80);
-    expect(batchesOf(recorded(values, 4096), 80)).toEqual(coarse);
-    expect(() => batchesOf(recorded(values, 4096), 30)).toThrow('joined in pairs');
-  });
-
-  test('can be copied to another thread and continued', () => {
-    const values = times(1234, (i) => (i * 7919) % 101);
-    const copy = structuredClone(recorded(values.slice(0, 777), 32));
-    values.slice(777).forEach((value, i) => {
-      recordObservation(copy, value, (777 + i) * SECOND);
-    });
-    expect(copy).toEqual(recorded(values, 32));
-  });
-
-  test('rejects non-numeric observations, and time that runs backwards', () => {
-    expect(() => recorded([1, 2, NaN, 4, 5])).toThrow('finite');
-    const series = recorded([1, 2, 3, 4, 5]);
-    expect(() => {
-      for (const value of [1, 2, 3, 4, 5]) recordObservation(series, value, -1);
-    }).toThrow('order of time');
-  });
-});
 
 describe('MSER', () => {
   /** Computes MSER from its definition, with new sums for every truncation point. */
@@ -102,38 +39,31 @@ describe('MSER', () => {
     expect(mser(times(9, () => 1))).toBeUndefined();
   });
 
-  test('gives the truncation point as an instant and in observations', () => {
-    const series = recorded(times(1003, (i) => (i < 200 ? 50 : i % 5)));
-    expect(converged(truncation(series))).toEqual({
-      kind: 'converged',
-      at: 200 * SECOND,
-      discarded: 200,
-      of: 1003,
-      statistic: 0,
-    });
-    expect(converged(truncation(recorded(times(500, (i) => i % 5)))).at).toBe(0);
+  test('joins windows to batches of five observations, and gives the truncation point in windows', () => {
+    expect(truncation(times(1003, (i) => (i < 198 ? 50 : i % 5)))).toBe(200);
+    expect(truncation(times(500, (i) => i % 5))).toBe(0);
   });
 
   test('reports when a run is too short to decide', () => {
-    expect(truncation(recorded(times(49, (i) => i)))).toEqual({ kind: 'too few', of: 49 });
+    expect(truncation(times(49, (i) => i))).toBe('too few');
     // The first series is still rising at its end. The second settles only after half of the run.
-    expect(truncation(recorded(times(5000, (i) => i)))).toEqual({ kind: 'not converged', of: 5000 });
-    expect(truncation(recorded(times(1000, (i) => (i < 505 ? 9 : i % 5))))).toEqual({
-      kind: 'not converged',
-      of: 1000,
-    });
+    expect(truncation(times(5000, (i) => i))).toBe('late');
+    expect(truncation(times(1000, (i) => (i < 505 ? 9 : i % 5)))).toBe('late');
     // Negative control: a transient of slightly less than half the run is detected with confidence.
-    expect(converged(truncation(recorded(times(1000, (i) => (i < 495 ? 9 : i % 5))))).discarded).toBe(495);
+    expect(truncation(times(1000, (i) => (i < 495 ? 9 : i % 5)))).toBe(495);
+  });
+
+  test('does not take the noise of the few windows of a run for a late transient', () => {
+    const next = stream('windows');
+    const cuts = times(2000, () => truncation(times(155, () => normal(next))));
+    expect(cuts.filter((cut) => cut === 'late').length).toBeLessThan(20);
   });
 
   test('truncates very little where there is no transient', () => {
     // Discarding one more batch changes log(statistic) by (2 - z^2) / left, where z is standard normal. This random
     // walk drifts upwards and has its minimum after one or two steps, so only a few of the 1,000 batches are discarded.
     const next = stream('stationary');
-    const shares = times(100, () => {
-      const { discarded, of } = converged(truncation(recorded(times(5000, () => normal(next)))));
-      return discarded / of;
-    });
+    const shares = times(100, () => Number(truncation(times(5000, () => normal(next)))) / 5000);
     expect(mean(shares)).toBeLessThan(0.005);
     expect(Math.max(...shares)).toBeLessThan(0.05);
   });
@@ -145,8 +75,7 @@ describe('MSER', () => {
     const sd = 1 / Math.sqrt(1 - 0.9 * 0.9);
     for (let experiment = 0; experiment < 60; experiment++) {
       const steady = autoregressive(next, 0.9, 0);
-      const series = recorded(times(20_000, (i) => steady() + 1000 * sd * exp(-i / 200)));
-      const { discarded } = converged(truncation(series));
+      const discarded = truncation(times(20_000, (i) => steady() + 1000 * sd * exp(-i / 200)));
       expect(discarded).toBeGreaterThan(1162);
       expect(discarded).toBeLessThan(1842);
     }
@@ -158,12 +87,11 @@ describe('MSER', () => {
    */
   function cutThreeWays(next: Stream, load: number, start: number, customers: number) {
     const runs = times(10, () => times(customers, lindley(next, load, start)));
-    const series = runs.map((waits) => recorded(waits));
     const kept = (discarded: number, run: number) => mean(runs[run]!.slice(discarded));
-    const common = converged(commonTruncation(series)).discarded;
+    const common = (Number(commonTruncation(runs.map((waits) => inWindows(waits)))) * customers) / 50;
     return {
       whole: runs.map(mean),
-      each: series.map((run, i) => kept(5 * mser(batchesOf(run).means)!.discarded, i)),
+      each: runs.map((run, i) => kept(5 * mser(inWindows(run, 5).map(({ total }) => total))!.discarded, i)),
       common: runs.map((_, i) => kept(common, i)),
     };
   }

@@ -1,10 +1,10 @@
 /** The longest period without a successful operation: mean and maximum over all runs. */
 
 import type { Row } from '../../../analysis/results/result.js';
+import type { RunRecord } from '../../../analysis/run-record.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassesOf } from '../../../sim/workload/key-classes.js';
-import type { LongestOutages } from '../../run/summary.js';
 import { partsOf } from './statistics.js';
 
 const ALL = 'all';
@@ -16,7 +16,7 @@ const NS_PER_MS = 1e6;
  */
 export function outageRows(
   { clients, keyClasses, faults }: Pick<Scenario, 'clients' | 'keyClasses' | 'faults'>,
-  runs: readonly { readonly outages: LongestOutages }[],
+  runs: readonly Pick<RunRecord, 'outages'>[],
 ): readonly Row[] {
   return clients.flatMap(({ name, ...group }) => {
     const classes = faults.length > 0 ? keyClassesOf(group, keyClasses) : [];

@@ -10,11 +10,9 @@ import type { RunRecord } from '../../../analysis/run-record.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { END_OF_TIME, type Instant, SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Sessions } from '../../../sim/sessions/sessions.js';
-import type { Clients } from '../../../sim/workload/clients.js';
+import { sessionsOf } from '../../../sim/sessions/sessions.js';
 import { createCheckpoints } from '../../../sim/world/contents.js';
 import { watchCondition } from '../../../sim/world/eventually.js';
-import type { Stations } from '../../../sim/world/stations.js';
 import type { World } from '../../../sim/world/world.js';
 import { type ClockListener, clockListener, type RunClock } from './clock-listener.js';
 import { type Needs, needsOf } from './needs.js';
@@ -40,21 +38,9 @@ const WAIT_MAX_WITH_STATIONS = 2;
  * latencies downwards. If the scenario has clients, the run waits for a station only if an expectation refers to it,
  * so that background work does not extend the run.
  */
-export function awaitResponses(
-  scenario: Scenario,
-  {
-    driver,
-    clients,
-    sessions,
-    stations,
-  }: {
-    readonly driver: RunDriver;
-    readonly clients: readonly Clients[];
-    readonly sessions: Sessions | undefined;
-    readonly stations: Stations;
-  },
-): void {
-  const { duration, clients: groups } = scenario;
+export function awaitResponses(scenario: Scenario, duration: Instant, world: World, driver: RunDriver): void {
+  const { stations, recorder } = world;
+  const sessions = world.work.sessions && sessionsOf(world);
   const wait = (limit: number, close: (ended: () => void) => number) => {
     let open = close(() => {
       if (--open === 0) driver.stop();
@@ -63,12 +49,16 @@ export function awaitResponses(
     // What ends later must not stop a run that goes on.
     open = 0;
   };
-  wait(WAIT_MAX, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
+  wait(WAIT_MAX, (ended) =>
+    sumOf(scenario.clients, ({ name, script }) =>
+      script ? 0 : recorder.operations(name).awaitOperations(duration, ended),
+    ),
+  );
   if (sessions !== undefined) wait(WAIT_MAX, (ended) => sessions.pushes.close(ended, duration));
   for (const [name, group] of sessions?.groups ?? [])
     if (needsOf(scenario).measures.get(name)?.includes('reconnect-time'))
       wait(WAIT_MAX_WITH_STATIONS, (ended) => group.close(ended, duration));
-  if (groups.length === 0) wait(WAIT_MAX, (ended) => stations.awaitJobs(duration, ended));
+  if (scenario.clients.length === 0) wait(WAIT_MAX, (ended) => stations.awaitJobs(duration, ended));
   else
     wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.awaitJobs(duration, ended, needsOf(scenario).stations));
 }

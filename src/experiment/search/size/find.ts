@@ -11,6 +11,7 @@ import type { StatedQueue } from '../../evaluate/steadiness/station.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
+import { continuing } from '../../run/earlier.js';
 import type { RunOutcome } from '../../run/job.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes } from '../../verdict/length.js';
@@ -359,6 +360,7 @@ export async function evaluateValue(
     wanted = longer;
     isForShares = longerForShares !== undefined;
     scenario = withTimes(hasOpenTimes(stated) ? trial.scenario : stated, { duration: longer });
+    scenario = continuing(trial, scenario);
     // Slowly settling queues need longer runs, not more operations. Use fewer runs to keep the total time the same.
     if (!isForShares)
       seeds = all.slice(

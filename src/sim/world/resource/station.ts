@@ -266,7 +266,7 @@ export class Station implements NodeResource, JobOwner {
 
   private arrive(): void {
     this.gauge.current().offered++;
-    if (this.series !== undefined) this.port.recorder.onArrival?.(this.series);
+    if (this.series !== undefined) this.port.recorder.onArrival?.('station');
   }
 
   private visitsOf(jobClass: string | undefined): VisitRecorder | undefined {
