@@ -5,6 +5,7 @@
  */
 import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import { mean } from './interval.js';
+import { mser } from './warm-up.js';
 
 export const BATCHES = 6;
 /** The number of standard errors from which a difference counts. */
@@ -48,6 +49,12 @@ export function shiftOf(other: readonly number[], settled: readonly number[], gr
   return Math.abs(difference) > Math.max(grain, SHIFT_MIN * mean(settled), ERRORS_MIN * error)
     ? difference
     : 0;
+}
+
+/** The number of periods of the initial transient, by MSER. It is 0 if they do not differ from the rest. */
+export function transientOf(levels: readonly number[], grain: number): number {
+  const cut = mser(levels)?.discarded ?? 0;
+  return shiftOf(levels.slice(0, cut), levels.slice(cut), grain) === 0 ? 0 : cut;
 }
 
 function deviationOf(levels: readonly number[]): number {

@@ -14,8 +14,9 @@
  */
 
 import { sumOf } from '../../kernel/collect.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { windowStep } from '../metrics/windows.js';
 import type { Batch } from './batches.js';
-import { shiftOf } from './drift.js';
 
 /**
  * The best point at which to cut off the warm-up: the number of values removed, and the squared standard error of the
@@ -36,10 +37,10 @@ const LEFT_SHARE = 0.1;
  * The cut that minimises sum((x - mean)^2) / k^2 over the k remaining values; the earliest one in case of a tie.
  * `undefined` with fewer than 10 values. Linear time, one pass from the end.
  */
-export function mser(values: ArrayLike<number>, leftShare = LEFT_SHARE): Cut | undefined {
+export function mser(values: ArrayLike<number>): Cut | undefined {
   const n = values.length;
   if (n < BATCHES_MIN) return undefined;
-  const leftMin = Math.max(LEFT_MIN, Math.ceil(leftShare * n));
+  const leftMin = Math.max(LEFT_MIN, Math.ceil(LEFT_SHARE * n));
   let best = { discarded: 0, statistic: Infinity };
   let mean = 0;
   let squares = 0;
@@ -54,18 +55,15 @@ export function mser(values: ArrayLike<number>, leftShare = LEFT_SHARE): Cut | u
   return best;
 }
 
-/** The number of periods of the initial transient, by MSER. It is 0 if they do not differ from the rest. */
-export function transientOf(levels: readonly number[], grain: number): number {
-  const cut = mser(levels)?.discarded ?? 0;
-  return shiftOf(levels.slice(0, cut), levels.slice(cut), grain) === 0 ? 0 : cut;
-}
+/** The windows of a pilot run. With the few of a chart, the best cut would often lie in the second half by chance. */
+export const pilotStep = (duration: Instant): Duration => windowStep(duration / 15);
 
 /** A batch has at least this many observations of each run. */
 const BATCH_MIN = 5;
 
 /**
  * Finds one end of the warm-up for several independent runs, from the observations in their time windows. Returns the
- * number of windows to discard. If the rest still differs from its end, it is `late`: the runs are too short to separate
+ * number of windows to discard. If the best cut lies in the second half, it is `late`: the runs are too short to separate
  * the transient from the steady state.
  *
  * Sources: Hoad, Robinson & Davies 2010; Welch's procedure (Law, 5th ed., §9.5.1).
@@ -81,11 +79,6 @@ export function commonTruncation(runs: readonly (readonly Batch[])[]): number | 
     starts.push(i + 1);
     total = weight = 0;
   }
-  // Among so few batches, the least error is often in the second half by chance.
-  const cut = mser(means, 1 / 2);
-  if (cut === undefined) return 'too few';
-  const last = Math.floor((2 * means.length) / 3);
-  return shiftOf(means.slice(cut.discarded, last), means.slice(last), 0) === 0
-    ? starts[cut.discarded]!
-    : 'late';
+  const cut = mser(means);
+  return cut === undefined ? 'too few' : 2 * cut.discarded > means.length ? 'late' : starts[cut.discarded]!;
 }

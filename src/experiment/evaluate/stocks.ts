@@ -2,10 +2,9 @@
 
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Stock } from '../../analysis/record/stocks.js';
-import { BATCHES, driftOf, shiftOf } from '../../analysis/stats/drift.js';
+import { BATCHES, driftOf, shiftOf, transientOf } from '../../analysis/stats/drift.js';
 import { RISE_MIN } from '../../analysis/stats/growth.js';
 import { mean } from '../../analysis/stats/interval.js';
-import { transientOf } from '../../analysis/stats/warm-up.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -5,6 +5,7 @@ import { nextWindowBorder, windowStep } from '../../analysis/metrics/windows.js'
 import { cellAt, createGrid, type Grid, measuredPeriod, type Period } from '../../analysis/record/grid.js';
 import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
+import { pilotStep } from '../../analysis/stats/warm-up.js';
 import { cached } from '../../kernel/cached.js';
 import { numbersFrom } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
@@ -37,7 +38,7 @@ export function gridOf(
   hasImpact = scenario.timing?.hasImpact === true,
   seed?: string,
 ): Grid {
-  const { warmUp, duration } = scenario;
+  const { warmUp, warmUpBy, duration } = scenario;
   const earlier = earlierRun(scenario, seed);
   const cuts = [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
@@ -49,6 +50,7 @@ export function gridOf(
   return createGrid(
     { warmUp, duration, required },
     cuts.map((at) => (earlier && at <= earlier.endedAt ? earlier.borders[cellAt(earlier, at)]! : at)),
+    warmUpBy.kind === 'mser-5' && warmUpBy.found === 'not yet' ? pilotStep(duration) : undefined,
   );
 }
 

@@ -8,9 +8,8 @@
 
 import { finiteCountOf, sumOfValues } from '../../analysis/metrics/histogram.js';
 import { type Metrics, windowsOf } from '../../analysis/metrics/metrics.js';
-import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Batch } from '../../analysis/stats/batches.js';
-import { commonTruncation } from '../../analysis/stats/warm-up.js';
+import { commonTruncation, pilotStep } from '../../analysis/stats/warm-up.js';
 import { greatest } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -103,7 +102,7 @@ function timesIn(metrics: Metrics): Pilot['series'] {
 export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scenario {
   const { warmUpBy, duration } = scenario;
   invariant(needsPilots(scenario), 'pilots are for a warm-up that is not known');
-  const cut = warmUpBy.kind === 'operations' ? cutByCount(pilots) : cutByMser(pilots, windowStep(duration));
+  const cut = warmUpBy.kind === 'operations' ? cutByCount(pilots) : cutByMser(pilots, pilotStep(duration));
   const late = cut.at > duration / 2;
   const found: WarmUpFound = cut.found === 'found' && late ? 'late' : cut.found;
   const at = found === 'late' ? Math.floor(duration / 2) : cut.at;

@@ -9,8 +9,7 @@
  */
 
 import { windowStep } from '../../analysis/metrics/windows.js';
-import { isDraining } from '../../analysis/stats/drift.js';
-import { transientOf } from '../../analysis/stats/warm-up.js';
+import { isDraining, transientOf } from '../../analysis/stats/drift.js';
 import { sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';

@@ -71,7 +71,7 @@ describe('the coverage of the interval from ten replications', () => {
         apart.push(each.low <= meanWait(load) && meanWait(load) <= each.high);
         const cut = commonTruncation(runs.map((one) => inWindows(one)));
         if (typeof cut !== 'number') throw new Error(cut);
-        return kept(times(RUNS, () => (cut * customers) / 50));
+        return kept(times(RUNS, () => (cut * customers) / 400));
       });
       expect(Math.abs(covered - known)).toBeLessThan(slack(many, known));
       // Negative control: truncating each run separately mistakes busy periods for transients.

@@ -1,8 +1,7 @@
 /** The tests on the levels of a stock, with exact shapes and with M/M/1 queues. */
 
 import { describe, expect, test } from 'vitest';
-import { driftOf, shiftOf } from '../../../src/analysis/stats/drift.js';
-import { transientOf } from '../../../src/analysis/stats/warm-up.js';
+import { driftOf, shiftOf, transientOf } from '../../../src/analysis/stats/drift.js';
 import { stream, times } from './experiments.js';
 import { late, levels } from './queue-levels.js';
 

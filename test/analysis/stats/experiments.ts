@@ -77,8 +77,8 @@ export const decide = (
     intervalAround(estimate, values, confidence),
   )(standardOf(0.9, 0));
 
-/** The totals of equal parts of a run, as its time windows have them. */
-export const inWindows = (values: readonly number[], size = values.length / 50) =>
+/** The totals of equal parts of a run, as the windows of a pilot run have them. */
+export const inWindows = (values: readonly number[], size = values.length / 400) =>
   times(Math.floor(values.length / size), (i) => ({
     total: sumOf(values.slice(i * size, (i + 1) * size)),
     weight: size,

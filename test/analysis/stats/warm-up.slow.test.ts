@@ -53,9 +53,9 @@ describe('MSER', () => {
     expect(truncation(times(1000, (i) => (i < 495 ? 9 : i % 5)))).toBe(495);
   });
 
-  test('does not take the noise of the few windows of a run for a late transient', () => {
+  test('does not take the noise of the fewest windows of a pilot run for a late transient', () => {
     const next = stream('windows');
-    const cuts = times(2000, () => truncation(times(155, () => normal(next))));
+    const cuts = times(2000, () => truncation(times(5 * 360, () => normal(next))));
     expect(cuts.filter((cut) => cut === 'late').length).toBeLessThan(20);
   });
 
@@ -88,7 +88,7 @@ describe('MSER', () => {
   function cutThreeWays(next: Stream, load: number, start: number, customers: number) {
     const runs = times(10, () => times(customers, lindley(next, load, start)));
     const kept = (discarded: number, run: number) => mean(runs[run]!.slice(discarded));
-    const common = (Number(commonTruncation(runs.map((waits) => inWindows(waits)))) * customers) / 50;
+    const common = (Number(commonTruncation(runs.map((waits) => inWindows(waits)))) * customers) / 400;
     return {
       whole: runs.map(mean),
       each: runs.map((run, i) => kept(5 * mser(inWindows(run, 5).map(({ total }) => total))!.discarded, i)),
