@@ -205,7 +205,8 @@ export class SeriesRecorder implements Timeline {
       })),
       measures: this.measures
         .filter((each) => each.in(ALL_TIME).length > 0)
-        .map((each) => withCells(each, grid)),
+        .map((each) => withCells(each, grid))
+        .sort((a, b) => a.cells.findIndex(Boolean) - b.cells.findIndex(Boolean)),
       counters: this.counters.map(({ node, name, track }) => ({ node, name, cells: track.on(grid) })),
       events: faults.concat(...events).sort((a, b) => a.at - b.at),
     };

@@ -7,7 +7,6 @@
 
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { EarlierRun } from '../../scenario/stated-times.js';
 import { asSimulated, earlierRun, withTimes } from '../../scenario/timing.js';
@@ -52,13 +51,16 @@ export function continuing(ran: Ran, wanted: Scenario): Scenario {
 }
 
 /** These expectations are queries of the record. The others see all that a run has done, whatever its period is. */
-const QUERIES: readonly Expectation['kind'][] = [
+const QUERIES = [
   'bound',
   'measured',
   'in every',
   'worst-key',
   'series',
   'cost',
+  'nodes',
+  'memory',
+  'restarts',
 ];
 
 /** If a check has failed, only a replay shows whether it had done so at an earlier time. */

@@ -272,7 +272,6 @@ export class Run {
       ),
       outages: [...recorder.clients.values()].flatMap((each) => each.outagesIn(period, faults)),
       faults,
-      timeSeries,
       measures,
       counters: countersIn(timeSeries, period),
       violations: [
@@ -284,6 +283,7 @@ export class Run {
       ...sampled,
       ...reported,
       ...resources,
+      timeSeries,
       ...(parts.deletes.length > 0 && {
         erasures: parts.deletes.map(({ watch }) => watch.record(period.to)),
       }),

@@ -1,6 +1,7 @@
 /** Gives the nodes of a group their memory and their restarts, and collects what these have recorded. */
 
 import { measuredPeriod } from '../../analysis/record/grid.js';
+import type { TimeSeries } from '../../analysis/record/time-series.js';
 import { greatest } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import { scalable } from '../../model/control-plane.js';
@@ -34,13 +35,12 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
   group.restarts = restarts;
   const identity = (seed: string) => {
     const crashLoop = restarts.crashLoop();
-    return { group: group.name, seed, ...restarts.record(), ...(crashLoop && { crashLoop }) };
+    return ({ grid }: TimeSeries) => ({
+      use: { group: group.name, seed, ...restarts.record(grid.duration), ...(crashLoop && { crashLoop }) },
+    });
   };
   if (use === undefined) {
-    world.podRecorders.push((seed) => {
-      const use = identity(seed);
-      return () => ({ use });
-    });
+    world.podRecorders.push(identity);
     return;
   }
   world.work.held ??= new HeldWork(world.callers.calls);
@@ -83,7 +83,7 @@ export function attachMemory(world: World, group: Group, spec: Spec, heaps: Grou
         ...(heap && { heap: { ...heap, peaks: peaksOf(record, group.name, 'live heap') } }),
       };
       return {
-        use: { ...state, memory },
+        use: { ...state(record).use, memory },
         ...(pauses && { pauses }),
         ...(limit < Infinity && { resource: memoryResource(record, group.name, limit) }),
       };

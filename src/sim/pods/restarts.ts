@@ -4,9 +4,11 @@
  * Source: "Pod Lifecycle" in the documentation of Kubernetes. The first restart is immediate. Further ones wait for 10 s,
  * 20 s, 40 s and so on, up to 5 minutes. A crash after 10 minutes of running counts as the first again.
  */
+
 import { killText } from '../../analysis/pod-text.js';
+import { numbers, Track } from '../../analysis/record/track.js';
 import type { Kill, PodUse } from '../../analysis/results/pods.js';
-import { greatest, sumOf } from '../../kernel/collect.js';
+import { greatest } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import { crash, start } from '../world/lifecycle.js';
@@ -19,6 +21,7 @@ const RESET_AFTER = 600 * SECOND;
 /** The time until the callers of a group of fixed size learn of a change. It is the default of `lifecycle.discovery`. */
 const DISCOVERY = SECOND;
 const KILLS_MAX = 200;
+const COUNTS = numbers(() => ({ restarts: 0, killCount: 0 }));
 
 const NO_MEMORY: NonNullable<Parameters<GroupRestarts['kill']>[2]> = {
   requests: 0,
@@ -49,13 +52,15 @@ export class Restarts implements GroupRestarts {
   private readonly firstKills = new Map<Node['version'], Instant>();
   private readonly counts = new Map<NodeId, number>();
   private readonly kills: Kill[] = [];
-  private killCount = 0;
+  private readonly track;
 
   /** @param hasEndpoints whether callers stop using a node of a group of fixed size while it waits for its restart */
   constructor(
     private readonly world: World,
     readonly hasEndpoints: boolean,
-  ) {}
+  ) {
+    this.track = new Track(world.recorder, COUNTS);
+  }
 
   kill(node: Node, cause: Kill['cause'], memory = NO_MEMORY): void {
     const { world } = this;
@@ -69,7 +74,8 @@ export class Restarts implements GroupRestarts {
     if (!this.firstKills.has(version)) this.firstKills.set(version, now);
     this.count(node);
     const kill = { time_s: now / SECOND, node: node.name, cause, backOff_s: backOff / SECOND, ...memory };
-    if (this.killCount++ < KILLS_MAX) this.kills.push(kill);
+    this.track.at(now).killCount++;
+    if (this.kills.length < KILLS_MAX) this.kills.push(kill);
     world.recorder.event('kill', node.name, 'process', killText(kill));
     crash(world, node, 0, cause === 'defect' ? 'crash' : 'out of memory');
     if (node.group.changes !== undefined) node.group.changes.restart(node, backOff);
@@ -78,6 +84,7 @@ export class Restarts implements GroupRestarts {
 
   count({ id }: Node): void {
     this.counts.set(id, this.countOf(id) + 1);
+    this.track.at(this.world.kernel.now).restarts++;
   }
 
   countOf(node: NodeId): number {
@@ -92,9 +99,12 @@ export class Restarts implements GroupRestarts {
     return this.backOffs.has(id);
   }
 
-  record(): Pick<PodUse, 'restarts' | 'kills' | 'killCount'> {
+  record(to = Infinity): Pick<PodUse, 'restarts' | 'kills' | 'killCount'> {
     // A kill in the warm-up counts too, because its back-off can outlast the run.
-    return { restarts: sumOf([...this.counts.values()]), kills: [...this.kills], killCount: this.killCount };
+    return {
+      ...this.track.total({ from: 0, to }),
+      kills: this.kills.filter(({ time_s }) => time_s < to / SECOND),
+    };
   }
 
   /** The node that is nearest to the longest back-off, if further kills would take it there and none has done so yet. */
