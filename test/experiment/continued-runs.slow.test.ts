@@ -72,7 +72,7 @@ function problemsOf(stated: Scenario, all = models): string[] {
       { scenario, evaluator: { runs: [record] } },
       until(duration, Math.round(duration / 5)),
     );
-    if (!run.canGoOn || !run.canReach(next, OPTIONS) || (record.prepared && preparedAt(next) > 0)) continue;
+    if (!run.canReach(next, OPTIONS) || (record.prepared && preparedAt(next) > 0)) continue;
     scenario = next;
     ({ record } = run.read(scenario, OPTIONS));
   }
@@ -85,7 +85,7 @@ function problemsOf(stated: Scenario, all = models): string[] {
     clients: JSON.stringify(metricsOfRun(scenario, each).clients, plain),
   });
   const past = continuing({ scenario, evaluator: { runs: [record] } }, until(first, Math.round(first / 2)));
-  const isOpen = run.canGoOn && run.canReach(past, OPTIONS) && !(record.prepared && preparedAt(past) > 0);
+  const isOpen = run.canReach(past, OPTIONS) && !(record.prepared && preparedAt(past) > 0);
   const [read, replayed] = isOpen
     ? [run.read(past, OPTIONS), simulate(past, all, OPTIONS)].map((each) => textsOf(each.record))
     : [];
@@ -102,7 +102,7 @@ function problemsOf(stated: Scenario, all = models): string[] {
 let continued = 0;
 
 /** Files with programs, data files or models of their own need a loader. */
-const CASES = partOf([...TEXTS].filter((_, i) => i % effort(25, 1) === 0)).flatMap(
+const CASES = partOf([...TEXTS].filter((_, i) => i % effort(60, 1) === 0)).flatMap(
   ([file, text]: [string, string]) => {
     const parsed = parseScenario(text, { file, models, charts: chartNames });
     // The text of a record with thousands of nodes takes a minute.

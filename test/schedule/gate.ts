@@ -48,7 +48,7 @@ const CHEAPEST = {
   'analysis/stats': ['interval', 'pooled-quantile'],
   'analysis/stats/theory': ['general'],
   designs: ['dilution', 'hybrid-search'],
-  experiment: ['aggregate', 'backlog', 'cost', 'estimate', 'guards', 'variants'],
+  experiment: ['aggregate', 'backlog', 'continued-runs', 'cost', 'estimate', 'guards', 'variants'],
   'experiment/aggregate': ['tails'],
   'experiment/cause': ['cause'],
   'experiment/chain': ['programs', 'suspects'],

@@ -75,8 +75,9 @@ export const measuredPeriod = ({ warmUp, duration }: Pick<Grid, 'warmUp' | 'dura
   to: duration,
 });
 
-/** The part of a grid up to the end of a period, which is then its measured period. */
-export function narrowed(grid: Grid, { from, to }: Period): Grid {
+/** The part of a grid that a shorter run would have. */
+export function narrowed(grid: Grid, times: Pick<Grid, 'warmUp' | 'duration'>): Grid {
+  const { from, to } = widened(grid, measuredPeriod(times));
   const last = cellAt(grid, to);
   const firstCells = [...grid.firstCells.filter((cell) => cell < last), last];
   return { ...grid, warmUp: from, duration: to, borders: grid.borders.slice(0, last + 1), firstCells };

@@ -7,6 +7,7 @@
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { asSimulated, entriesOf } from '../../scenario/timing.js';
+import { hasRealServer } from './determinism/unrepeatable.js';
 import { isSameData } from './same-data.js';
 import { preparationOf, preparedAt } from './simulate/preparation.js';
 import { Run, type SimulateOptions, simulate } from './simulate.js';
@@ -14,7 +15,7 @@ import { Run, type SimulateOptions, simulate } from './simulate.js';
 /** The number of open runs, and of those of one scenario. Its first seeds stay, because they are the ones that go on. */
 const RUNS_MAX = 8;
 export const OPEN_SEEDS_MAX = 5;
-/** Above this size of the heap, the open runs are closed before another one begins. */
+/** Above this size of the heap, all runs are closed. */
 const HEAP_BYTES_MAX = 512 * 2 ** 20;
 
 interface Entry {
@@ -44,34 +45,23 @@ export function withRun<T>(
       (!isShown || (own.isShown !== false && isSameData(own.trace, trace))) &&
       run.canReach(scenario, options),
   );
-  if (known === undefined && heapBytes() > HEAP_BYTES_MAX) closeRuns();
   // A run that throws is in an unknown state, so it is not open while it is in use.
   entries = entries.filter((each) => each !== known);
   const isFirst = alike.every((each) => !each.isFirst || each.options.seed === seed);
   const entry = known ?? { system, options, isFirst, run: new Run(scenario, models, options) };
   const result = use(entry.run);
-  if (
-    entry.run.canGoOn &&
-    (known || isFirst || alike.length < OPEN_SEEDS_MAX) &&
-    entries.push(entry) > RUNS_MAX
-  )
-    entries.splice(
-      Math.max(
-        0,
-        entries.findIndex((each) => !each.isFirst && each.system !== system && !alike.includes(each)),
-      ),
-      1,
-    );
+  // The next run resets a real server.
+  const canGoOn = scenario.timing && !entry.run.world.stopped && !hasRealServer(scenario, models);
+  if (canGoOn && (known || isFirst || alike.length < OPEN_SEEDS_MAX)) entries.push(entry);
+  const spare = entries.findIndex((each) => !each.isFirst && each !== entry && !alike.includes(each));
+  if (entries.length > RUNS_MAX) entries.splice(Math.max(0, spare), 1);
+  if (heapBytes() > HEAP_BYTES_MAX) entries = [];
   return result;
 }
 
 /** Like `simulate`, and with the same result. */
 export const simulateOrContinue: typeof simulate = (scenario, models, options) =>
   withRun(scenario, models, options, (run) => run.read(scenario, options));
-
-export function closeRuns(): void {
-  entries = [];
-}
 
 /** All that decides the course of a run and what it records, which does not include its times. */
 function identityOf(stated: Scenario, models: Models, seed: string): unknown {
@@ -80,7 +70,7 @@ function identityOf(stated: Scenario, models: Models, seed: string): unknown {
   return [rest, entriesOf(faults), preparationOf(scenario, models, simulate) && preparedAt(scenario)];
 }
 
-/** Node and Chromium tell the size of the heap. Elsewhere only the latest run stays open. */
+/** Node and Chromium tell the size of the heap. Elsewhere no run stays open. */
 function heapBytes(): number {
   const { process, performance } = globalThis as {
     process?: { memoryUsage?: () => { heapUsed: number; arrayBuffers: number } };

@@ -8,7 +8,7 @@
 import type { ServedRead } from '../../analysis/history/version-order.js';
 import { auditProblems, countersIn, metersIn, stationsIn } from '../../analysis/metrics/of-record.js';
 import type { StationMetrics } from '../../analysis/metrics/station.js';
-import { createGrid, type Grid, measuredPeriod, narrowed, widened } from '../../analysis/record/grid.js';
+import { createGrid, type Grid, measuredPeriod, narrowed } from '../../analysis/record/grid.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { DeploymentRecord, FaultRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { copyOf, filtered, mapped } from '../../kernel/collect.js';
@@ -138,24 +138,11 @@ export class Run {
     const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
     [this.current, this.trace, this.preparation] = [scenario, trace, preparation];
     this.oneWindow = options.hasOneWindow ? createGrid(scenario, [], Number(scenario.duration)) : undefined;
-    this.world = buildWorld(scenario, models, options, {
-      trace,
-      borders: this.bordersOf(stated),
-      needs,
-      preparation,
-    });
+    const borders = this.bordersOf(stated);
+    this.world = buildWorld(scenario, models, options, { trace, borders, needs, preparation });
     this.parts = assemble(this.world, () => this.current, models, options);
-    this.parts.subjects.plan(windowedIn(stated, options), stated);
+    if (!options.hasOneWindow) this.parts.subjects.plan(windowedIn(stated, options), stated);
     this.driver = createRunDriver(() => this.current, this.world, needs);
-  }
-
-  /** Programs and real servers have state outside the run, which the next run resets. */
-  get canGoOn(): boolean {
-    return (
-      this.world.stopped === undefined &&
-      this.world.programs === undefined &&
-      this.current.timing !== undefined
-    );
   }
 
   /** Whether this run can give the record of a scenario that differs from its own only in its times. */
@@ -169,6 +156,7 @@ export class Run {
         (horizon === this.reached?.horizon &&
           (horizon === kernel.now || stated.duration === this.reached.duration))) &&
       kernel.events < maxEvents &&
+      this.world.stopped === undefined &&
       (!stopsIfHopeless || kernel.now <= resumedAt(stated, options.seed)) &&
       past(recorder.borders) === past(this.bordersOf(stated)) &&
       this.parts.faults.canExtend(faults) &&
@@ -177,17 +165,14 @@ export class Run {
   }
 
   /** Runs to the duration of the scenario, and then until the work of that time has ended. */
-  advance(stated: Scenario, options = this.options): void {
+  private advance(stated: Scenario, options: SimulateOptions): void {
     const { world, driver, parts, shown } = this;
     const hasBegun = world.kernel.events > 0 || this.reached !== undefined;
     const scenario = hasBegun ? asSimulated(stated, options.seed) : this.current;
     const horizon = horizonOf(stated, options.seed);
     if (horizon === this.reached?.horizon && stated.duration === this.reached.duration) return;
-    if (shown)
-      Object.assign(
-        shown,
-        structuredClone({ observed: shown.observed, contents: shown.contents, orders: shown.orders }),
-      );
+    const shared = shown && { observed: shown.observed, contents: shown.contents, orders: shown.orders };
+    if (shown) Object.assign(shown, structuredClone(shared));
     if (hasBegun) {
       world.recorder.replan(this.bordersOf(stated));
       parts.subjects.plan(windowedIn(stated, options), stated);
@@ -212,15 +197,10 @@ export class Run {
       return { record: this.recordOf(stated, this.oneWindow, []), trace, nodes: world.nodes };
     const grid = gridOf(stated, undefined, options.seed);
     const outage = world.stopped === undefined ? outageOf(stated) : undefined;
-    const whole = world.recorder.provisionally(() =>
-      this.recordOf(stated, grid, windowedIn(stated, options)),
-    );
-    const duringOutage =
-      outage &&
-      world.recorder.provisionally(() =>
-        this.recordOf(outage, narrowed(grid, widened(grid, measuredPeriod(outage))), []),
-      );
-    const record = duringOutage ? { ...whole, duringOutage } : whole;
+    const recordOf: Run['recordOf'] = (...query) =>
+      world.recorder.provisionally(() => this.recordOf(...query));
+    const whole = recordOf(stated, grid, windowedIn(stated, options));
+    const record = outage ? { ...whole, duringOutage: recordOf(outage, narrowed(grid, outage), []) } : whole;
     if (options.isShown !== false) this.shown = record;
     return { record, trace, nodes: world.nodes };
   }
@@ -251,15 +231,9 @@ export class Run {
       ...reached.moving,
       ...(parts.sessions?.pushes.unaddressed() ?? []),
     ];
-    const resources = this.options.hasOneWindow
-      ? { stations: [], meters: [] }
-      : {
-          stations: withModelFacts(timeSeries, deployments, scenario, models),
-          meters: [
-            ...metersIn(timeSeries, period, deployments),
-            ...pods.flatMap((each) => each.resource ?? []),
-          ],
-        };
+    const stations = this.oneWindow ? [] : withModelFacts(timeSeries, deployments, scenario, models);
+    const meters = this.oneWindow ? [] : metersIn(timeSeries, period, deployments);
+    meters.push(...pods.flatMap((each) => each.resource ?? []));
     const record: RunRecord = {
       seed: this.options.seed,
       digest: kernel.digest.hex(),
@@ -282,7 +256,8 @@ export class Run {
       ...recordedBy(world, reached.duration < reached.horizon ? period.to : Infinity),
       ...sampled,
       ...reported,
-      ...resources,
+      stations,
+      meters,
       timeSeries,
       ...(parts.deletes.length > 0 && {
         erasures: parts.deletes.map(({ watch }) => watch.record(period.to)),
@@ -292,23 +267,16 @@ export class Run {
       ...(deployments.length > 0 && { deployments }),
       ...(misfits.length > 0 && { misfits }),
       ...(preparation && { prepared: preparation.facts }),
-      ...parts.subjects.read(windowed, scenario, resources),
+      ...parts.subjects.read(windowed, scenario, { stations, meters }),
     };
     return parts.billing?.billed(record) ?? record;
   }
 }
 
-const windowedIn = (
-  scenario: Scenario,
-  { watchesDisturbances, hasOneWindow }: SimulateOptions,
-): Windowed[] =>
-  hasOneWindow
-    ? []
-    : [
-        ...scenario.expect,
-        ...scenario.observe,
-        ...(watchesDisturbances ? disturbedBounds(scenario) : []),
-      ].filter((each) => each?.kind === 'in every');
+function windowedIn(scenario: Scenario, { watchesDisturbances }: SimulateOptions): Windowed[] {
+  const implied = watchesDisturbances ? disturbedBounds(scenario) : [];
+  return [...scenario.expect, ...scenario.observe, ...implied].filter((each) => each?.kind === 'in every');
+}
 
 /** The start of the last fault that outlasts the run. */
 const lastingFaultAt = ({ faults, duration }: Scenario): Instant =>

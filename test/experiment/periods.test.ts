@@ -1,0 +1,121 @@
+/** Any period of a run can be asked about, and a verdict does not begin a seed again to do so. */
+
+import { expect, test } from 'vitest';
+import { statsOf } from '../../src/analysis/metrics/metrics.js';
+import { operationsIn, stationsIn } from '../../src/analysis/metrics/of-record.js';
+import type { TimeSeries } from '../../src/analysis/record/time-series.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import { withWarmUp } from '../../src/experiment/run/warm-up.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { SECOND } from '../../src/kernel/time.js';
+import type { AnyModel } from '../../src/model/model.js';
+import { decided } from '../support/decided.js';
+import { models } from '../support/small-scenario.js';
+import { parsed } from './queues.js';
+
+const service = (params: string, arrivals: string, rest: string) => `
+nodes: { api: { model: service, count: 2, params: { ${params} } } }
+clients: { users: { target: api, arrivals: "${arrivals}" } }
+${rest}`;
+const STEADY = 'cores: 1, operations: [ compute exponential(20ms) ]';
+
+/** Models that count how many worlds are built. */
+function counting() {
+  const counted = { worlds: 0, models: new Map(models) };
+  const monitor = () => {
+    counted.worlds++;
+    return { after: () => undefined };
+  };
+  counted.models.set('service', { ...models.get('service')!, monitor } as AnyModel);
+  return counted;
+}
+
+test.each([
+  ['a warm-up that the pilot run has passed', 'operations: [ wait 45s ]', 'expect: [ p50(users) < 1min ]'],
+  ['a backlog that grows', 'cores: 1, operations: [ compute 105ms ]', 'expect: [ p50(users) < 3s ]'],
+  ['an outage', STEADY, 'faults: [ { at: 20s, for: 5s, crash: api } ]\nexpect: [ error-rate(users) < 1% ]'],
+])('%s takes one simulation of each seed', (_, params, rest) => {
+  const counted = counting();
+  const { seeds, shown, followUp } = decided(
+    parsed(service(params, 'poisson(20/s)', rest)),
+    1,
+    counted.models,
+  );
+  expect(shown.scenario.timing!.earlier ?? followUp.continuedTo_s).toBeDefined();
+  expect(counted.worlds).toBe(new Set([...seeds, ...shown.evaluator.runs.map(({ seed }) => seed)]).size);
+});
+
+test.each(['mser-5', '100 operations'])(
+  'the pilot run of the warm-up %s is also the measured run',
+  (warmUp) => {
+    const counted = counting();
+    const scenario = withWarmUp(
+      parsed(service(STEADY, 'poisson(50/s)', `duration: 30s\nwarmUp: ${warmUp}`)),
+      counted.models,
+      ['1'],
+    );
+    const { summary } = runOne(scenario, counted.models, '1', { histories: 'needed' });
+    expect(counted.worlds).toBe(1);
+    // Control: other options need a run of their own.
+    expect(runOne(scenario, counted.models, '1', { queue: 'heap' }).summary).toEqual(summary);
+    expect(counted.worlds).toBe(2);
+  },
+);
+
+test('a query for a period gives the metrics of a run that measures only that period', () => {
+  const recordOf = (times: string) =>
+    simulate(parsed(service(STEADY, 'poisson(80/s)', times)), models, { seed: '1' }).record.timeSeries;
+  const metricsIn = (record: TimeSeries, from: number) => {
+    const period = { from: from * SECOND, to: 12 * SECOND };
+    const stations = stationsIn(record, period).map(({ windows, ...totals }) => totals);
+    return [statsOf(operationsIn(record, period, { faults: [] }), 'users', undefined, 'always'), stations];
+  };
+  const [long, short] = ['duration: 20s', 'duration: 12s\nwarmUp: 7s'].map(recordOf);
+  expect(metricsIn(long!, 7)).toEqual(metricsIn(short!, 7));
+  expect(metricsIn(long!, 6)).not.toEqual(metricsIn(short!, 7));
+});
+
+test('the beginning of daily traffic depends neither on the duration nor on the warm-up', () => {
+  const beginning = (times: string, seed = '1') =>
+    simulate(parsed(service(STEADY, 'daily(2/s, peak=3, at=20:00)', times)), models, {
+      seed,
+    }).record.clients[0]!.operations.filter(({ invokedAt }) => invokedAt < 9 * SECOND);
+  expect(beginning('duration: 2min\nwarmUp: 30s')).toEqual(beginning('duration: 10s'));
+  expect(beginning('duration: 10s', '2')).not.toEqual(beginning('duration: 10s'));
+});
+
+test.each([
+  ['a hot primary', 'model: database, count: 3, params: { cores: 1, service: 8ms }', '.cores', '[]', 0.8],
+  [
+    'the busier resource',
+    'model: service, params: { cores: 4, threads: 2, operations: [ compute 8ms ] }',
+    '',
+    '[]',
+    0.4,
+  ],
+  [
+    'a CPU limit',
+    'model: service, resources: { limits: { cpu: 2 } }, params: { operations: [ compute 8ms ] }',
+    '.cpu-limit',
+    '[]',
+    0.4,
+  ],
+  [
+    'a node that is down for a while',
+    'model: service, params: { cores: 1, operations: [ compute 8ms ] }',
+    '.cores',
+    '[ { at: 5s, crash: db } ]',
+    0.8,
+  ],
+])('the utilisation of %s is the same with and without a window', (_, group, resource, faults, wanted) => {
+  const scenario = parsed(`
+duration: 10s
+nodes: { db: { ${group} } }
+clients: { users: { target: db, arrivals: constant(100/s), operations: { read: 100% } } }
+faults: ${faults}
+expect: [ ${['', 'in every 10s', 'in every 2s'].map((window) => `utilisation(db${resource}) < 90% ${window}`)} ]`);
+  const [whole, same, worst] = runOne(scenario, models, '1').summary.evaluations.map(({ value }) => value!);
+  expect(whole).toBeCloseTo(wanted, 1);
+  expect(same).toBeCloseTo(whole!, 9);
+  expect(worst).toBeCloseTo(wanted, 1);
+});
