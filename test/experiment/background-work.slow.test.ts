@@ -190,9 +190,9 @@ describe('a bound that names no resource', () => {
     expect(parsed(KINDS.requests, { ...computing, expect: `[ "${bound}" ]` }).ok).toBe(false);
   });
 
-  test('is refused in windows if it could mean several', () => {
-    const bound = { expect: '[ "utilisation(worker) < 50% in every 5s" ]' };
-    expect(parsed(KINDS.requests, { ...limited, ...bound }).ok).toBe(false);
+  test('means the same in windows', () => {
+    const bound = { expect: '[ "utilisation(worker) < 20% in every 5s" ]' };
+    expect(evaluated(KINDS.requests, { ...limited, ...bound }).verdicts).toEqual(['fail']);
     expect(evaluated(KINDS.requests, { ...computing, ...bound }).verdicts).toEqual(['pass']);
   });
 });

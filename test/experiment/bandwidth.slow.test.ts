@@ -50,7 +50,7 @@ test.each([
   ['utilisation(store.network-in) < 70%', false],
   ['utilisation(app.network-out) < 70%', false],
   ['p99(store.network-out) < 1s', false],
-  ['utilisation(store.network-out) < 70% in every 1s', false],
+  ['utilisation(store.network-out) < 70% in every 1s', true],
 ])('only the utilisation of a limited direction can be bounded: %s', (bound, isValid) => {
   expect(parsed(system('bandwidth: { out: 1Gbps }', bound)).ok).toBe(isValid);
 });

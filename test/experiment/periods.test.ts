@@ -3,10 +3,14 @@
 import { expect, test } from 'vitest';
 import { statsOf } from '../../src/analysis/metrics/metrics.js';
 import { operationsIn, stationsIn } from '../../src/analysis/metrics/of-record.js';
+import { createGrid } from '../../src/analysis/record/grid.js';
+import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { TimeSeries } from '../../src/analysis/record/time-series.js';
+import { withEarlier } from '../../src/experiment/run/earlier.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { withWarmUp } from '../../src/experiment/run/warm-up.js';
-import { runOne } from '../../src/experiment/run-one.js';
+import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
+import { chooseTimes } from '../../src/experiment/verdict/length.js';
 import { SECOND } from '../../src/kernel/time.js';
 import type { AnyModel } from '../../src/model/model.js';
 import { decided } from '../support/decided.js';
@@ -97,7 +101,7 @@ test.each([
     'a CPU limit',
     'model: service, resources: { limits: { cpu: 2 } }, params: { operations: [ compute 8ms ] }',
     '.cpu-limit',
-    '[]',
+    '[ { at: 5s, crash: db } ]',
     0.4,
   ],
   [
@@ -118,4 +122,54 @@ expect: [ ${['', 'in every 10s', 'in every 2s'].map((window) => `utilisation(db$
   expect(whole).toBeCloseTo(wanted, 1);
   expect(same).toBeCloseTo(whole!, 9);
   expect(worst).toBeCloseTo(wanted, 1);
+});
+
+const valuesOf = (text: string) =>
+  runOne(parsed(text), models, '1').summary.evaluations.map(({ value }) => value!);
+
+test('the first window is complete, wherever the warm-up ends', () => {
+  const rest = 'duration: 665s\nwarmUp: 65s\nexpect: [ throughput(users) > 0.4/s in every 1min ]';
+  expect(valuesOf(service(STEADY, 'every(1min, batch=30)', rest))).toEqual([0.5]);
+});
+
+test('a failover that ends while the run waits for its last operations counts in the last window', () => {
+  const [whole, worst] = valuesOf(`
+duration: 20s
+nodes: { db: { model: database, count: 3, params: { failoverAfter: 8s } } }
+clients: { users: { target: db, arrivals: poisson(10/s), timeout: 2s, attempts: 10, backoff: constant(1s), operations: { write: 100% } } }
+faults: [ { at: 15s, crash: primary(db) } ]
+expect: [ max(db.write-outage) < 5s, max(db.write-outage) < 5s in every 10s ]`);
+  expect(whole).toBeGreaterThan(7 * SECOND);
+  expect(worst).toBe(whole);
+});
+
+test('the ages of waiting messages are those at the end of the period, although the pilot run went on', () => {
+  const scenario = runProcedureHere(
+    chooseTimes(
+      parsed(`
+nodes:
+  jobs: { model: queue, params: { consumers: worker } }
+  worker: { model: service, params: { threads: 1, operations: [ wait 200ms ] } }
+clients: { users: { target: jobs, arrivals: poisson(10/s) } }
+expect: [ mean(jobs.done) < 25s ]`),
+      models,
+    ),
+    models,
+  );
+  const [own, plain] = [scenario, withEarlier(scenario, undefined)].map(
+    (each) => runOne(each, models, '1').summary.evaluations,
+  );
+  expect(own).toEqual(plain);
+});
+
+test('a series stops growing when its cells are full', () => {
+  const sizeAfter = (count: number) => {
+    const recorder = new SeriesRecorder([0], { now: 1000 });
+    for (let i = 0; i < count; i++) {
+      recorder.flow('consumer', 'worker').succeeded(i % 1000);
+      recorder.duration('worker', 'sync', i % 1000);
+    }
+    return JSON.stringify(recorder.read(createGrid({ warmUp: 0, duration: 2000 }, [], 2000))).length;
+  };
+  expect(sizeAfter(450_000) / sizeAfter(150_000)).toBeLessThan(1.01);
 });

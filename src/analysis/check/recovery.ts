@@ -32,7 +32,6 @@ export interface RecoveryEvidence {
 
 /** The minimum number of operations for a p99. */
 const OPERATIONS_MIN = 500;
-const SLOWER = 1.5;
 
 export function evaluateRecovery(
   { client, within }: { readonly client: string; readonly within: Duration },
@@ -53,7 +52,7 @@ export function evaluateRecovery(
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
-  const limit = usual.length < OPERATIONS_MIN ? Infinity : lateLimitOf(usual, SLOWER);
+  const limit = usual.length < OPERATIONS_MIN ? Infinity : lateLimitOf(usual);
   const baseline = operationSignals(usual, usual, limit, false);
   const [failing = 0, late = 0] = operationSignals(now, usual, limit, false).map(
     ({ excess, significant }, i) =>

@@ -209,7 +209,8 @@ export const metersIn = (
       period,
     );
     const deployment = deployments.find(({ group }) => group === meter.group);
-    const mean = busy / (deployment?.meanUp || Math.max(meter.nodes, members.length));
+    const running = uptimeIn(record, meter.group, period) / lengthOf(record, period) || meter.nodes;
+    const mean = busy / running / (deployment ? 1 : Math.max(1, members.length / meter.nodes));
     // In a group that changes size, the node with the largest total is merely the one that has existed longest.
     const isAveraged = deployment?.keepsNodes === false;
     const busiest = (isAveraged ? [] : members).reduce(

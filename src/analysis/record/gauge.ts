@@ -2,7 +2,7 @@
 
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { GaugeCell } from './time-series.js';
-import { type CellKind, type Timeline, Track } from './track.js';
+import { type CellKind, type Clock, type Timeline, Track } from './track.js';
 
 export const GAUGE: CellKind<GaugeCell> = {
   create: () => ({
@@ -65,8 +65,8 @@ export class Gauge extends Track<GaugeCell> {
 
   /** Changes the levels by these amounts. */
   shift(waiting: number, busy: number, present: number): void {
-    if (this.present === 0) this.since = this.clock.now;
-    else if (this.clock.now > this.since) this.advance(this.clock.now);
+    if (this.present !== 0) this.advance(this.clock);
+    this.since = this.clock.now;
     this.waiting += waiting;
     this.busy += busy;
     this.present += present;
@@ -74,8 +74,8 @@ export class Gauge extends Track<GaugeCell> {
 
   /** Sets the levels from the instant `at` on, which must not precede an earlier change. */
   set(busy: number, waiting = 0, at = this.clock.now): void {
-    if (this.present === 0) this.since = at;
-    else if (at > this.since) this.advance(at);
+    if (this.present !== 0) this.advance(at === this.clock.now ? this.clock : { now: at });
+    this.since = at;
     this.waiting = waiting;
     this.busy = busy;
     this.present = waiting + busy;
@@ -99,11 +99,11 @@ export class Gauge extends Track<GaugeCell> {
     });
   }
 
-  private advance(to: Instant): void {
+  private advance({ now: to }: Clock): void {
+    if (to <= this.since) return;
     if (this.since >= this.from && to <= this.to && this.listeners.length === 0)
       this.integrate(this.cell, to - this.since);
     else this.advanceByCells(to);
-    this.since = to;
   }
 
   private advanceByCells(end: Instant): void {

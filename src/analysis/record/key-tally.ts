@@ -4,7 +4,7 @@
  * The counts are exact, and they alone decide whether a key meets its bound. A coarse histogram supplies the value of a
  * percentile. Memory per key is limited by the number of buckets, and does not depend on the number of values.
  */
-import { put } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import { highWord } from '../../kernel/math/bits.js';
 import type { Instant } from '../../kernel/time.js';
@@ -41,7 +41,7 @@ const ENTRIES_MIN = 3 * 4096;
 const KEYS: CellKind<KeyCell> = {
   create: () => ({ entries: [], untracked: 0, limit: ENTRIES_MIN }),
   merge(into, from) {
-    for (const each of from.entries) into.entries.push(each);
+    into.entries = into.entries.concat(from.entries);
     into.untracked += from.untracked;
     into.limit = from.limit;
   },
@@ -61,32 +61,36 @@ export class KeyTallyRecorder extends Track<KeyCell> {
     const cell = this.at(at);
     const name = typeof key === 'number' || typeof key === 'string' ? key : JSON.stringify(key);
     if (cell.entries.push(name, value, count) < cell.limit) return;
-    const { keys, untracked } = this.tallyOf(cell);
+    const { keys, untracked } = this.tallyOf([cell]);
     cell.entries = [];
     for (const [each, { buckets }] of keys)
       for (const own of buckets.values()) cell.entries.push(each, own.max, own.count);
     cell.untracked = untracked;
-    cell.limit = Math.max(ENTRIES_MIN, 4 * cell.entries.length);
+    cell.limit = Math.max(ENTRIES_MIN, 2 * cell.entries.length);
   }
 
-  tallyOf({ entries, untracked }: KeyCell): KeyTally {
-    const tally = { keys: new Map<number | string, KeyCounts>(), untracked };
-    for (let i = 0; i < entries.length; i += 3) {
-      const [key, value, count] = entries.slice(i, i + 3) as [number | string, number, number];
-      if (tally.keys.size === TALLIED_MAX && !tally.keys.has(key)) {
-        tally.untracked += count;
-        continue;
+  tallyOf(cells: readonly KeyCell[]): KeyTally {
+    const tally = {
+      keys: new Map<number | string, KeyCounts>(),
+      untracked: sumOf(cells, (cell) => cell.untracked),
+    };
+    for (const { entries } of cells)
+      for (let i = 0; i < entries.length; i += 3) {
+        const [key, value, count] = entries.slice(i, i + 3) as [number | string, number, number];
+        if (tally.keys.size === TALLIED_MAX && !tally.keys.has(key)) {
+          tally.untracked += count;
+          continue;
+        }
+        const own = tally.keys.get(key) ?? put(tally.keys, key, { count: 0, bad: 0, buckets: new Map() });
+        const bad = Number(this.isBad(value));
+        // No bucket has values on both sides of the bound.
+        const index = 2 * (highWord(value) >> (20 - BITS)) + bad;
+        const bucket = own.buckets.get(index) ?? put(own.buckets, index, { count: 0, max: value });
+        own.count += count;
+        own.bad += bad * count;
+        bucket.count += count;
+        bucket.max = Math.max(bucket.max, value);
       }
-      const own = tally.keys.get(key) ?? put(tally.keys, key, { count: 0, bad: 0, buckets: new Map() });
-      const bad = Number(this.isBad(value));
-      // No bucket has values on both sides of the bound.
-      const index = 2 * (highWord(value) >> (20 - BITS)) + bad;
-      const bucket = own.buckets.get(index) ?? put(own.buckets, index, { count: 0, max: value });
-      own.count += count;
-      own.bad += bad * count;
-      bucket.count += count;
-      bucket.max = Math.max(bucket.max, value);
-    }
     return tally;
   }
 }

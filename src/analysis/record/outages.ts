@@ -60,8 +60,7 @@ export class OutageRecorder extends Track<OutageCell> {
     while (this.head < starts.length && (starts[this.head]! < overtaken || ends[this.head]! <= now))
       this.head++;
     if (this.head < TRIM_AT || 2 * this.head < starts.length) return;
-    starts.splice(0, this.head);
-    ends.splice(0, this.head);
+    for (const times of [starts, ends]) times.copyWithin(0, this.head).length -= this.head;
     this.trimmed += this.head;
     this.head = 0;
   }

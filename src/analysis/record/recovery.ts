@@ -93,10 +93,10 @@ const RESIDUAL = { share: 0.01, burst: 5 };
 /** The share of successes that may be late, because latency distributions have a tail. */
 const LATE_SHARE = 0.02;
 
-/** A success is late above a multiple of the p99 of the usual successes. Here and below, the latency of a failure is `Infinity`. */
-export function lateLimitOf(usual: readonly Duration[], factor = 2): Duration {
+/** A success is late above twice the p99 of the usual successes. Here and below, the latency of a failure is `Infinity`. */
+export function lateLimitOf(usual: readonly Duration[]): Duration {
   const sorted = new Float64Array(usual).filter(Number.isFinite).sort();
-  return factor * (sorted[Math.floor(0.99 * (sorted.length - 1))] ?? 0);
+  return 2 * (sorted[Math.floor(0.99 * (sorted.length - 1))] ?? 0);
 }
 
 /**

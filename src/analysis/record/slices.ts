@@ -23,10 +23,12 @@ const BITS_MAX = 7;
 const COUNTERS_MAX = 16 * 1024 * 1024;
 
 export interface SliceOptions {
-  /** The period. Slices are counted from the start of the run, so its first and its last may be incomplete. */
+  /** The period. Its first and its last slice may be incomplete. */
   readonly from: Instant;
   readonly to: Instant;
   readonly window: Duration;
+  /** An instant at which a slice begins. The default is `from`. */
+  readonly origin?: Instant;
   /** Whether a single value is on the wrong side of the bound. */
   readonly isBeyond: (value: number) => boolean;
   /**
@@ -62,7 +64,8 @@ export class Slices {
   /** Replaces the mean of a level in the slices from `first` up to `end`. */
   levelIn: ((first: number, end: number) => number) | undefined = undefined;
   private readonly step: number;
-  /** The number of slices between the start of the run and the first one. */
+  private readonly origin: Instant;
+  /** The number of slices between the origin and the first one. */
   private readonly skipped: number;
   private readonly bits: number;
   private readonly buckets: number;
@@ -79,6 +82,7 @@ export class Slices {
     const { from, to, window, around } = options;
     this.perWindow = perWindow;
     this.step = window / perWindow;
+    this.origin = options.origin ?? from;
     this.skipped = this.numberOf(from);
     this.length = to > from ? this.numberOf(to - 1) + 1 - this.skipped : 0;
     const column = () => new Float64Array(this.length);
@@ -93,7 +97,7 @@ export class Slices {
   /** The start of a slice, or the end of the measured period for the slice after the last. */
   startOf(slice: number): Instant {
     const { from, to } = this.options;
-    return Math.max(from, Math.min(to, Math.round((this.skipped + slice) * this.step)));
+    return Math.max(from, Math.min(to, this.origin + Math.round((this.skipped + slice) * this.step)));
   }
 
   /** The slice of an instant, or -1 outside the measured period. */
@@ -108,7 +112,7 @@ export class Slices {
   }
 
   private numberOf(at: Instant): number {
-    return Math.floor((at + 0.49) / this.step);
+    return Math.floor((at - this.origin + 0.49) / this.step);
   }
 
   /** Adds the slices of another period with the same resolution, as far as the two overlap. */

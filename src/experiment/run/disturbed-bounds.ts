@@ -114,7 +114,7 @@ const extentOf = (periods: readonly DisturbedPeriod[]) => ({
   to: periods.reduce((last, { to }) => Math.max(last, to), 0),
 });
 
-/** The part of a run that a windowed bound needs. */
+/** The part of a run that a windowed bound needs. It begins on the same grid of windows as the measured period. */
 export function recordedPeriod(
   { periods, window }: Windowed,
   { warmUp, duration }: Pick<Scenario, 'warmUp' | 'duration'>,
@@ -122,8 +122,8 @@ export function recordedPeriod(
   if (periods === undefined) return { from: warmUp, to: duration };
   const { from, to } = extentOf(periods);
   return {
-    from: Math.max(warmUp, (Math.floor(from / window) - 1) * window),
-    to: Math.min(duration, Math.ceil(to / window) * window),
+    from: warmUp + Math.max(0, Math.floor((from - warmUp) / window) - 1) * window,
+    to: Math.min(duration, to),
   };
 }
 

@@ -7,9 +7,10 @@
 
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { EarlierRun } from '../../scenario/stated-times.js';
-import { asSimulated, earlierRun, withTimes } from '../../scenario/timing.js';
+import { asSimulated, earlierRun, windowsOf, withTimes } from '../../scenario/timing.js';
 import { bordersOf, requiredCuts } from './grid.js';
 import { OPEN_SEEDS_MAX } from './open-runs.js';
 import { isSameData } from './same-data.js';
@@ -25,7 +26,7 @@ interface Ran {
 }
 
 /** A period moves by at most this many cells, to where its bounds find the borders that they need. */
-const MOVES_MAX = 4;
+const MOVES_MAX = 6;
 
 /**
  * Returns `wanted`, which differs from the scenario of the runs only in its times and in fewer expectations, as their
@@ -38,37 +39,31 @@ export function continuing(ran: Ran, wanted: Scenario): Scenario {
   const { warmUp, duration } = wanted;
   const from = (time: Instant) =>
     time > endedAt ? [time] : [...borders, endedAt + 1].filter((at) => at >= time);
+  // Windows slide from the start of the period, in tenths of their length.
+  const hasSlices = (at: Instant) =>
+    at > endedAt || windowsOf(wanted).every((window) => (at - ran.scenario.warmUp) % (window / 10) === 0);
   const fitting = from(warmUp)
     .slice(0, warmUp === ran.scenario.warmUp ? 1 : MOVES_MAX)
     .map((at) =>
       withTimes(wanted, { ...(at !== warmUp && { warmUp: at }), duration: from(duration + at - warmUp)[0]! }),
     )
-    .find((each) => requiredCuts(each).every((at) => from(at)[0] === at));
+    .find((each) => hasSlices(each.warmUp) && requiredCuts(each).every((at) => from(at)[0] === at));
   const earlier = fitting && earlierOf(ran, fitting);
-  return earlier && (earlier.every(({ isPast }) => !isPast) || hasPassedChecks(ran))
+  return earlier && (earlier.every(({ isPast }) => !isPast) || canLookBack(ran))
     ? withEarlier(fitting, earlier)
     : wanted;
 }
 
-/** These expectations are queries of the record. The others see all that a run has done, whatever its period is. */
-const QUERIES = [
-  'bound',
-  'measured',
-  'in every',
-  'worst-key',
-  'series',
-  'cost',
-  'nodes',
-  'memory',
-  'restarts',
-];
+/** The record alone decides these. Models measure the work in progress and the whole run as they are at present. */
+const QUERIES = ['bound', 'series', 'cost', 'nodes', 'memory', 'restarts'];
 
-/** If a check has failed, only a replay shows whether it had done so at an earlier time. */
-const hasPassedChecks = ({ scenario: { expect }, evaluator }: Ran): boolean =>
-  evaluator.runs.every(
-    ({ violations = [], evaluations = [] }) =>
-      violations.length === 0 &&
-      evaluations.every(({ verdict }, i) => verdict !== 'fail' || QUERIES.includes(expect[i]!.kind)),
+/** Whether no expectation can be misled by what has happened after a period. A check that has passed so far is not. */
+const canLookBack = ({ scenario: { expect }, evaluator: { runs } }: Ran): boolean =>
+  runs.every(({ violations = [] }) => violations.length === 0) &&
+  expect.every(
+    (each, i) =>
+      QUERIES.includes(('inner' in each ? each.inner : each).kind) ||
+      (!boundedBy(each) && runs.every(({ evaluations }) => evaluations?.[i]?.verdict !== 'fail')),
   );
 
 export const earlierOf = ({ scenario, evaluator: { runs } }: Ran, wanted = scenario): readonly EarlierRun[] =>

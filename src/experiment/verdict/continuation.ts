@@ -107,7 +107,7 @@ export function* continueRun(measured: Trial, models: Models, isScouting = false
     const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : undefined;
     if (missed && isMissed(missed)) {
       const heldUntil_s = (yield* heldUntil(measured, last, suspect, models)) / SECOND;
-      return { missed, heldUntil_s, continuedTo_s: end / SECOND, unsettled: [] };
+      return { missed, heldUntil_s, continuedTo_s: next.scenario.duration / SECOND, unsettled: [] };
     }
     last = next;
   }

@@ -51,7 +51,7 @@ export const progress = expectation('progress', '5s', {
 
 export const recovers = expectation('recovers', '1min', {
   about:
-    'The system returns to normal within the given time after the last fault or load peak. From then on, failures and late responses must not significantly exceed those of a baseline run without the fault or peak. A response is late above 1.5 times the baseline p99. The check needs the history of these clients, so do not set history: false.',
+    'The system returns to normal within the given time after the last fault or load peak. From then on, failures and late responses must not significantly exceed those of a baseline run without the fault or peak. A response is late above twice the baseline p99. The check needs the history of these clients, so do not set history: false.',
   evaluate: evaluateRecovery,
   summary: 'operations',
 });

@@ -189,8 +189,11 @@ function recordIn(
   const own = cellsIn(grid, cells, { from: isInitial ? 0 : grid.warmUp, to: grid.duration });
   // What is reported without a start while the run waits for the work of the period may belong to that work.
   const late = isPast || hasStarts ? undefined : cells[grid.borders.length - 1];
-  if (late && spec.elapsed) own.push({ ...MEASURE.create(ALL_TIME), lost: late.lost });
-  else if (late && !spec.overTime) own.push(late);
+  if (late && (spec.elapsed || !spec.overTime)) {
+    own.push(spec.elapsed ? { ...MEASURE.create(ALL_TIME), lost: late.lost } : late);
+    for (const value of own.at(-1)!.values) series.tell(grid.duration - 1, value, 1, undefined);
+    series.tell(grid.duration - 1, Infinity, late.lost, undefined);
+  }
   const ages = spec.isOfStage || key === END_TO_END ? overdueIn(grid, cells, lastingFaultAt) : [];
   return {
     group,

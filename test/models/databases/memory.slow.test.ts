@@ -1,7 +1,9 @@
 /** The memory of logs does not grow with the duration, and freeing entries changes no result. */
+
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
+import type { Track } from '../../../src/analysis/record/track.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { World } from '../../../src/sim/world/world.js';
 import { effort } from '../../support/effort.js';
@@ -45,6 +47,9 @@ function run(settings: Settings, keepsLogs = false) {
 /** The size of the heap while the world of a finished run, including its monitors, is alive. */
 function retained(settings: Settings, keepsLogs: boolean): number {
   const { world } = run(settings, keepsLogs);
+  // The record has limits of its own, which such short runs do not reach.
+  for (const track of world.recorder.tracks) (track as Track<unknown>).forget(Infinity);
+  world.recorder.replan(world.recorder.borders);
   setFlagsFromString('--expose-gc');
   runInNewContext('gc')();
   const { heapUsed } = process.memoryUsage();
@@ -55,7 +60,6 @@ function retained(settings: Settings, keepsLogs: boolean): number {
 describe('the heap', () => {
   const BYTES_PER_WRITE_MAX = 30;
   function growthPerWrite(settings: Settings, keepsLogs = false): number {
-    // The measured period stays the same, so that the samples of measures take the same space.
     const heapAfter = (seconds: number) =>
       retained({ ...settings, duration: `${seconds}s`, warmUp: `${seconds - 10}s` }, keepsLogs);
     const short = heapAfter(40);

@@ -69,8 +69,8 @@ export class BoundedSubjects {
   plan(bounds: readonly Windowed[], scenario: Scenario): void {
     const { now, events } = this.world.kernel;
     for (const bound of bounds) {
-      const { key, period, resolution } = planOf(bound, scenario);
-      const sliced = this.sliced.get(key) ?? put(this.sliced, key, this.add(bound, resolution));
+      const { key, period, resolution, origin } = planOf(bound, scenario);
+      const sliced = this.sliced.get(key) ?? put(this.sliced, key, this.add(bound, resolution, origin));
       const complete = sliced.range.to > now ? sliced.range.from : events === 0 ? 0 : now + 1;
       const from = Math.min(period.from, Math.max(complete, period.to - resolution.reach));
       sliced.range = {
@@ -98,12 +98,16 @@ export class BoundedSubjects {
     return {
       slices: new Map(bounds.map((each) => [each.text, slicesOf(each)])),
       keyTallies: new Map(
-        Array.from(this.tallies, ([text, own]) => [text, own.tallyOf(own.total(measuredPeriod(scenario)))]),
+        Array.from(this.tallies, ([text, own]) => [text, own.tallyOf(own.in(measuredPeriod(scenario)))]),
       ),
     };
   }
 
-  private add({ inner, window }: Windowed, resolution: ReturnType<typeof resolutionOf>): Sliced {
+  private add(
+    { inner, window }: Windowed,
+    resolution: ReturnType<typeof resolutionOf>,
+    origin: Instant,
+  ): Sliced {
     const { recorder } = this.world;
     const around = statisticOf(inner).kind === 'quantile' ? inner.bound : undefined;
     const isBeyond = (value: number) => !holds(inner, value);
@@ -113,6 +117,7 @@ export class BoundedSubjects {
         {
           window,
           around,
+          origin,
           isBeyond,
           from: Math.max(from, sliced.range.from),
           to: Math.min(to, sliced.range.to),
@@ -159,7 +164,13 @@ export class BoundedSubjects {
 function planOf(bound: Windowed, scenario: Scenario) {
   const period = recordedPeriod(bound, scenario);
   const resolution = resolutionOf(bound.window, period.to - period.from);
-  return { period, resolution, key: `${bound.text} ${resolution.perWindow} ${resolution.bits}` };
+  const origin = Math.round(period.from % (bound.window / resolution.perWindow));
+  return {
+    period,
+    resolution,
+    origin,
+    key: `${bound.text} ${origin} ${resolution.perWindow} ${resolution.bits}`,
+  };
 }
 
 const resourcesOf = ({ station }: Bound): readonly string[] => station!.among ?? [station!.resource];
