@@ -11,15 +11,14 @@ import {
   meanOf,
   mergeHistogram,
   recordEqualValues,
+  recordValue,
   recordValues,
   sumOfValues,
 } from '../metrics/histogram.js';
 import type { Durations } from './time-series.js';
 
-/** A list of this many durations takes about as much memory as a histogram, and is cheaper to fill. */
-const BATCH_MAX = 2048;
-/** A cell that has a histogram moves its durations there in batches of this size. */
-const BATCH = 256;
+/** Up to this many durations are kept in a list, which is smaller than a histogram. */
+const BATCH_MAX = 256;
 
 export const DURATIONS = {
   create: (): Durations => ({ histogram: undefined, batch: [], unfinished: 0 }),
@@ -33,7 +32,8 @@ export const DURATIONS = {
 
 /** Adds a duration, which is a whole number of nanoseconds. */
 export function addDuration(cell: Durations, duration: Duration): void {
-  if (cell.batch.push(duration) >= (cell.histogram === undefined ? BATCH_MAX : BATCH)) fold(cell);
+  if (cell.histogram !== undefined) recordValue(cell.histogram, duration);
+  else if (cell.batch.push(duration) >= BATCH_MAX) fold(cell);
 }
 
 /** Adds `count` equal durations. */

@@ -41,6 +41,8 @@ export interface Instruction {
 export const KNOWN_NULL: CallResult = { ok: true, value: null, degraded: false };
 /** The response to a request whose deadline passed before its next step. */
 export const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline exceeded' };
+/** Its reader takes the value at once, so one object serves all requests. */
+const WAITING = { done: false as const, value: undefined as unknown as Wait };
 
 export class Execution {
   /** The result of the last call. */
@@ -156,7 +158,8 @@ export class Execution {
       this.current = instruction;
       action = instruction.run(this);
     }
-    return { done: false, value: action };
+    WAITING.value = action;
+    return WAITING;
   }
 
   return(value: CallResult): IteratorResult<Wait, CallResult> {

@@ -51,8 +51,9 @@ interface PendingOperation extends OutgoingRequest {
   /** Number of the client in its group, from 0. */
   readonly client: number;
   readonly of: Session;
-  /** The operation's number in the recorder. */
+  /** The operation's number in the recorder. `ordinal` is its number within the client group. */
   readonly recorded: number;
+  readonly ordinal: number;
   readonly transaction: Transaction | undefined;
   readonly open: OpenOperation;
   /** In a group with `sessions`, the number of the session on whose connection it travels. */
@@ -284,6 +285,7 @@ class Driver {
       client,
       of: session,
       recorded,
+      ordinal,
       transaction,
       open,
       connection,

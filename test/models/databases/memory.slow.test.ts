@@ -33,7 +33,7 @@ function run(settings: Settings, keepsLogs = false) {
     world = given;
     if (keepsLogs) for (const { disk } of world.nodes) disk.mayFree = false;
   };
-  const { record } = simulate(read.scenario, models, { seed: '1', steer });
+  const { record } = simulate(read.scenario, models, { seed: '1', steer, isShown: false });
   const nodes = world.nodes.filter(({ group }) => group.name === 'db');
   const contents = nodes.map(({ group, state }) => group.model!.contents!(state));
   const { digest, measures, violations } = record;
