@@ -1,3 +1,22 @@
+/**
+ * Outages: periods in which operations were in progress but none succeeded.
+ *
+ * This file computes them from the whole history of a run, and `live-outages.ts` during the run. Times are in ns.
+ *
+ * Definitions:
+ * - A success is `ok`, `no` or a fallback response. An outage lies between two consecutive successes. It begins at the
+ *   first success or at the start of the next operation, whichever is later. It ends at the second success or at the
+ *   end of the run.
+ * - An operation is in progress from its intended start (`intendedAt`, else `invokedAt`) until its client receives a
+ *   response or gives up.
+ * - A pause, in which no operation is in progress, shows neither an outage nor a recovery. It is part of an outage only
+ *   if the next operation also fails, or waits for longer than the pause lasted. Otherwise the last failure ends it.
+ * - An operation is ignored if one that started later succeeded sooner, because its delay may be due to one lost message.
+ * - The time before the first success is start-up and counts only after the first fault. If no operation succeeds, the
+ *   outage lasts from the first operation to the end.
+ * - Only the time between the end of the warm-up and the scenario's duration counts.
+ */
+
 import type { Instant } from '../../kernel/time.js';
 import { hasResponse, type Operation } from '../history/history.js';
 import type { Outage } from '../run-record.js';

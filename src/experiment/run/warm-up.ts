@@ -62,7 +62,7 @@ export function pilot(
     const { kernel, recorder } = run.world;
     let left = warmUpBy.kind === 'operations' ? warmUpBy.count : 0;
     let reachedAt: Instant | undefined;
-    const onArrival: typeof recorder.onArrival = (at) => {
+    const onArrival = (at: 'client' | 'station') => {
       if ((at === 'client') !== clients.length > 0 || --left !== 0) return;
       reachedAt = kernel.now;
       run.driver.stop();
