@@ -1,6 +1,8 @@
 /** The family `caching`: cache servers, in-process caches and HTTP proxies. */
+
 import { defineFamily } from '../../src/plugin.js';
 import { cache } from './cache.js';
+import { cacheLowering } from './compiled/cache.js';
 import { httpOrigin } from './http-origin.js';
 import { httpProxy } from './http-proxy.js';
 import { cacheByVariant } from './plugin/cache-by-variant.js';
@@ -17,6 +19,7 @@ import { cachingService } from './service.js';
 export const caching = defineFamily({
   name: 'caching',
   models: [cache, cachingService, httpProxy, httpOrigin, redis],
+  lowerings: [cacheLowering],
   preparations: [warmStart],
   faults: [respond],
   explanations: [staleReads],

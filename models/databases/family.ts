@@ -1,5 +1,7 @@
 /** The family `databases`: a primary with replicas, as applications use it, and a connection pooler. */
+
 import { defineFamily } from '../../src/plugin.js';
+import { databaseLowering } from './compiled/database.js';
 import { database } from './database.js';
 import { gentlerMigration, migrate, migrationWarnings } from './plugin/migrate.js';
 import { noRows } from './plugin/no-rows.js';
@@ -13,6 +15,7 @@ import { postgres } from './postgres.js';
 export const databases = defineFamily({
   name: 'databases',
   models: [database, pooler, postgres],
+  lowerings: [databaseLowering],
   expectations: [noRows],
   faults: [migrate],
   observers: [queryResults],

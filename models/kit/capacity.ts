@@ -98,7 +98,7 @@ export function takeConnection(request: Request, ctx: Ctx, isForwarded = false):
   return false;
 }
 
-const TOO_MANY = 'too many connections';
+export const TOO_MANY = 'too many connections';
 
 type ServiceParams = Pick<Params, 'service' | 'servicePerItem'>;
 

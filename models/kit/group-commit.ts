@@ -36,7 +36,7 @@ export interface SyncContext {
   monotonicClock(): Duration;
 }
 
-const SYNC_TIMEOUT: Duration = SECOND;
+export const SYNC_TIMEOUT: Duration = SECOND;
 const SYNC_TIMEOUT_MAX: Duration = 10 * SECOND;
 
 /** The state of a node that has not written anything. */

@@ -113,7 +113,7 @@ type OnResult = (result: CallResult) => void;
 export const serve = (request: Request, ctx: Ctx, caller?: Caller, onResult?: OnResult): Process =>
   new Serving(request, ctx, caller, onResult);
 
-const NO_THREAD = { ok: false, status: 'failed', error: 'no thread is free' } as const;
+export const NO_THREAD = { ok: false, status: 'failed', error: 'no thread is free' } as const;
 
 /**
  * Runs the steps for work that the node has begun itself, such as a record or a scheduled job, on a thread. The latency

@@ -1,5 +1,7 @@
 /** The family `services`: services that are described by their steps. */
+
 import { defineFamily } from '../../src/plugin.js';
+import { serviceLowering } from './compiled/service.js';
 import { atLeastOncePerPeriod, atMostOncePerPeriod } from './plugin/per-period.js';
 import { products } from './plugin/products.js';
 import { admissionControl } from './plugin/proposals.js';
@@ -11,6 +13,7 @@ import { service } from './service.js';
 export const services = defineFamily({
   name: 'services',
   models: [service],
+  lowerings: [serviceLowering],
   expectations: [atMostOncePerPeriod, atLeastOncePerPeriod],
   observers: [scheduledRuns],
   proposals: [admissionControl],

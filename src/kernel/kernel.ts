@@ -79,7 +79,7 @@ export class Kernel {
   private readonly timers = new Timers();
   /** For each handler, the number of events that were posted beyond the end of virtual time. */
   private readonly beyond = new Map<number, number>();
-  private seq = 0;
+  protected seq = 0;
   private stopping = false;
 
   private readonly slots = [new Slot(0)];
@@ -226,7 +226,7 @@ export class Kernel {
   }
 
   /** Runs the next event, unless it was cancelled or rescheduled. Returns false if no event is due by `until`. */
-  private step(until: Instant): boolean {
+  protected step(until: Instant): boolean {
     let { nextWhat: what, nextA: a, nextB: b, nextPayload: payload } = this;
     if (what !== CANCELLED) this.nextWhat = CANCELLED;
     else {

@@ -45,6 +45,7 @@ const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
   expectations: [],
   faults: [],
   keywords: [],
+  lowerings: [],
   preparations: [],
   observers: [],
   predictions: [],

@@ -22,6 +22,7 @@ import type { Selector } from '../language/selectors/selector.js';
 import type { Proposal } from '../model/change.js';
 import type { AnyModel } from '../model/model.js';
 import type { DeclaredOperations } from '../model/operations.js';
+import type { Lowering } from '../sim/compiled/lowering.js';
 import type { AnyFault, Fault } from '../sim/faults/index.js';
 import type { Region } from '../sim/places/regions.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
@@ -83,6 +84,8 @@ export interface Family extends OwnKeyword {
   /** The family's distributions, arrival processes, key distributions, steps, faults and expectations. */
   readonly keywords: readonly OwnKeyword[];
   readonly observers: readonly FamilyObserver[];
+  /** How the compiled tier runs the family's models. Only built-in families have these. */
+  readonly lowerings: readonly Lowering[];
   readonly preparations: readonly Preparer[];
   readonly predictions: readonly Predictor[];
   readonly explanations: readonly Explainer[];

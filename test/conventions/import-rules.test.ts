@@ -66,13 +66,18 @@ const RULES = [
   // Built-in families use the same APIs as those of users.
   forbid(
     'models',
-    { path: '^models/([^/]+)/', pathNot: ['/(plugin/|family.ts|eviction/|partitioners/)'] },
+    { path: '^models/([^/]+)/', pathNot: ['/(plugin/|compiled/|family.ts|eviction/|partitioners/)'] },
     { path: OURS, pathNot: within(MODEL_API) },
   ),
   forbid(
     'plugins',
     { path: '^models/([^/]+)/(plugin/|family.ts)' },
     { path: OURS, pathNot: within([...MODEL_API, ...PLUGIN_API]) },
+  ),
+  forbid(
+    'lowerings',
+    { path: '^models/([^/]+)/compiled/' },
+    { path: OURS, pathNot: within([...MODEL_API, 'src/sim/compiled/index.ts']) },
   ),
   forbid('node-only-in-host', { path: OURS, pathNot: ['^src/host/', '^reports/pages/'] }, { path: '^node:' }),
 ];

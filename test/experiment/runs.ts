@@ -56,6 +56,7 @@ export const record = (
   observed: new Map(),
   meters: [],
   seed,
+  engine: { name: 'general', reason: 'it was asked for' },
   digest: /^\d+$/.test(seed) ? seed.padStart(16, '0') : 'f'.repeat(16),
   events: 100,
   endedAt,

@@ -8,7 +8,7 @@ import { isVersioned, versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
 /** The response for a key whose cached value is null. It lets the steps of a service distinguish that value from a miss. */
-const CACHED_NULL: CallResult = {
+export const CACHED_NULL: CallResult = {
   ok: false,
   status: 'no',
   error: 'the cached response is null',
@@ -21,7 +21,7 @@ const CACHED_NULL: CallResult = {
  * A session keeps only its largest token. The fields are ordered so that the largest token is the first miss of the
  * latest operation. The leases in that token were granted before any fetch of the operation began.
  */
-type Miss = readonly [
+export type Miss = readonly [
   sequence: number,
   minusMissedAt: number,
   requestedAt: number,
@@ -74,7 +74,7 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
 }
 
 /** Stores the value that the caller fetched. The fill is ignored unless it follows a miss in the same operation. */
-function fill(state: State, request: Request, ctx: Ctx): void {
+export function fill(state: State, request: Request, ctx: Ctx): void {
   const miss = ctx.token(request) as Miss | undefined;
   if (miss === undefined) return;
   const [sequence, minusMissedAt, requestedAt, version, ...leases] = miss;

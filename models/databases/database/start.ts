@@ -30,9 +30,9 @@ import type { Ctx, State } from './types.js';
 /** The minimum number of log records between two checkpoints. */
 const CHECKPOINT_MIN = 16;
 /** The interval at which the primary checks `waitTimeout`. */
-const TIMEOUT_CHECK = 100 * MILLISECOND;
+export const TIMEOUT_CHECK = 100 * MILLISECOND;
 /** The CPU time of a waiter that loses the race for a row. Measured with PostgreSQL 18.6 and 1 to 64 clients. */
-const WAKE_UP = 55 * MICROSECOND;
+export const WAKE_UP = 55 * MICROSECOND;
 
 export function start(durable: unknown, ctx: Ctx): State {
   const contents = emptyContents(isolationOf(ctx.params).reads === 'snapshot');

@@ -160,7 +160,10 @@ export const heartbeatOf = (failoverAfter: number): number =>
   Math.min(100 * MILLISECOND, Math.round(failoverAfter / 5));
 
 /** Chooses the protocol's timers so that a failover takes `failoverAfter`, plus the time of a restore. */
-function protocolParams(p: Params, nodes: number): ProtocolParams & Pick<Params, 'applyTime' | 'promotable'> {
+export function protocolParams(
+  p: Params,
+  nodes: number,
+): ProtocolParams & Pick<Params, 'applyTime' | 'promotable'> {
   const { replication, acks, applyTime, failover, failoverAfter, restoreTime, promotable, tableRecovery } = p;
   const isArbitrated = hasArbiter(p, nodes);
   const heartbeat = heartbeatOf(failoverAfter);

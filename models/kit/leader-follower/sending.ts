@@ -5,7 +5,7 @@ import { majorityOf } from '../majority.js';
 import type { Ctx, Peer, State } from './types.js';
 
 /** Maximum number of entries in a message. */
-const BATCH_MAX = 64;
+export const BATCH_MAX = 64;
 
 /** Starts a new round: sends a message to each follower. */
 export function beginRound(state: State, beat: boolean, ctx: Ctx): void {

@@ -168,7 +168,8 @@ export function checkTransactionTimeout(leader: Leader, transaction: Transaction
   const racedAt = (own?.wait?.lock ?? own?.locks.at(-1))?.racedAt ?? 0;
   if (Math.min(waited, ctx.monotonicClock() - racedAt) >= ctx.params.waitTimeout)
     abort(leader, transaction, 'fail', 'waited too long for a lock or a shard', ctx);
-  else if (waited >= leader.backoff)
+  // With one shard, the first statement can neither be lost nor be in a deadlock.
+  else if (waited >= leader.backoff && (transaction.step > 0 || leader.shards.length > 1))
     for (const { shard, outstanding } of transaction.participants)
       if (outstanding !== undefined) resend(leader, shard, outstanding, ctx);
 }

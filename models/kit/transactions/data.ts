@@ -151,7 +151,7 @@ function prune(newest: Version): void {
  * Stores a response so that a retry of the request can receive it. Beyond `SESSIONS_MAX` sessions, the least recently
  * used session is dropped.
  */
-export function remember({ responses }: Data, response: SessionResponse): void {
+export function remember({ responses }: Pick<Data, 'responses'>, response: SessionResponse): void {
   if (response.sequence < (responses.get(response.session)?.sequence ?? 0)) return;
   // Maintain the LRU order only once the table is half full, because reinserting is slow.
   if (responses.size > SESSIONS_MAX / 2) responses.delete(response.session);

@@ -50,7 +50,8 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
       : !tryLock(leader, branch, key, lock === 'exclusive')
   ) {
     beginWait(leader, branch, key, lock, ctx);
-    if (lock !== 'outcome') ctx.after(ctx.params.deadlockTimeout, { kind: 'waiting', id, step });
+    // In its first step, a transaction holds no lock, and is in no deadlock.
+    if (lock !== 'outcome' && step > 0) ctx.after(ctx.params.deadlockTimeout, { kind: 'waiting', id, step });
     return;
   }
   const current = op[0] === 'w' ? null : read(leader, branch, key, lock === 'exclusive' || checksKey);

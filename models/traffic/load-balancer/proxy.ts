@@ -52,8 +52,7 @@ export function* proxy(state: State, job: Job, ctx: Ctx): Process {
 function dispatch(state: State, job: Job, ctx: Ctx): boolean {
   const choice = choose(state, job, ctx);
   if (choice === undefined) {
-    const why = state.checkError === undefined ? '' : ` (last failed check: ${state.checkError})`;
-    reject(job, `no server is available${why}`, ctx);
+    reject(job, noServerIn(state), ctx);
     return false;
   }
   if (choice === 'any') return enqueue(state, job, undefined, ctx);
@@ -69,15 +68,29 @@ function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Fai
   noteAttempt(state, server, ctx);
   if (per === 'connection') bind(state, job, server, ctx);
   const result = yield* ctx.relay(job.request, server.id, state.policies.request);
-  const failure = failureOf(result);
-  const mayHaveHappened = job.result?.ok === false && job.result.status === 'unknown';
-  if (result.ok || result.status === 'no' || !mayHaveHappened) job.result = result;
-  if (server.listed) state.levels[server.level]!.picker.attemptEnded?.(server, ctx.monotonicClock() - began);
+  const failure = attemptEnded(state, job, server, result, ctx.monotonicClock() - began);
   if (failure === undefined || failure === 'error') {
     if (per === 'cookie') bind(state, job, server, ctx);
   } else if (per === 'connection') disconnect(state, job, server, ctx);
   return failure;
 }
+
+/** Keeps the result of an attempt, unless an earlier one may have taken effect. */
+export function attemptEnded(
+  state: State,
+  job: Job,
+  server: Server,
+  result: Relayed,
+  latency: Duration,
+): Failure | undefined {
+  const mayHaveHappened = job.result?.ok === false && job.result.status === 'unknown';
+  if (result.ok || result.status === 'no' || !mayHaveHappened) job.result = result;
+  if (server.listed) state.levels[server.level]!.picker.attemptEnded?.(server, latency);
+  return failureOf(result);
+}
+
+export const noServerIn = ({ checkError }: State): string =>
+  `no server is available${checkError === undefined ? '' : ` (last failed check: ${checkError})`}`;
 
 function failureOf(result: Relayed): Failure | undefined {
   if (result.ok || result.status === 'no') return undefined;
@@ -97,7 +110,7 @@ interface Retry {
 const IDEMPOTENT_IN_HTTP = ['head', 'put', 'delete'];
 
 /** Decides whether a failed attempt is retried, on which server, and after what delay. */
-function retryOf(
+export function retryOf(
   state: State,
   { request, tried, client }: Job,
   server: Server,

@@ -1,7 +1,7 @@
 /**
  * Outages: periods in which operations were in progress but none succeeded.
  *
- * This file computes them from the whole history of a run, and `live-outages.ts` during the run. Times are in ns.
+ * This file computes them from the whole history of a run, and `record/outages.ts` during the run. Times are in ns.
  *
  * Definitions:
  * - A success is `ok`, `no` or a fallback response. An outage lies between two consecutive successes. It begins at the

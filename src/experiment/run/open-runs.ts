@@ -10,7 +10,7 @@ import { asSimulated, entriesOf } from '../../scenario/timing.js';
 import { hasRealServer } from './determinism/unrepeatable.js';
 import { isSameData } from './same-data.js';
 import { preparationOf, preparedAt } from './simulate/preparation.js';
-import { Run, type SimulateOptions, simulate } from './simulate.js';
+import { Run, type SimulateOptions, simulate, withFallback } from './simulate.js';
 
 /** The number of open runs, and of those of one scenario. Its first seeds stay, because they are the ones that go on. */
 const RUNS_MAX = 8;
@@ -29,19 +29,30 @@ interface Entry {
 let entries: Entry[] = [];
 
 /** Calls `use` with a run that can give the record of the scenario: an open one if possible, or else a new one. */
-export function withRun<T>(
+export const withRun: typeof withOpenRun = (scenario, models, options, use) =>
+  withFallback(options, (own) => withOpenRun(scenario, models, own, use));
+
+function withOpenRun<T>(
   scenario: Scenario,
   models: Models,
   options: SimulateOptions & { readonly isNew?: boolean },
   use: (run: Run) => T,
 ): T {
   const { seed, queue = 'fast', shuffleTies = false, histories = 'all', isShown = true, trace } = options;
-  const system = [identityOf(scenario, models, seed), models, queue, shuffleTies, histories];
+  const system = [
+    identityOf(scenario, models, seed),
+    models,
+    queue,
+    shuffleTies,
+    histories,
+    options.engine === 'general',
+  ];
   const alike = entries.filter((each) => isSameData(each.system, system));
   const known = alike.findLast(
     ({ options: own, run }) =>
       own.seed === seed &&
       !options.isNew &&
+      !options.unsupported &&
       (!isShown || (own.isShown !== false && isSameData(own.trace, trace))) &&
       run.canReach(scenario, options),
   );

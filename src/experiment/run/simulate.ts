@@ -24,6 +24,7 @@ import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { asSimulated, earlierRun } from '../../scenario/timing.js';
+import { Unsupported } from '../../sim/compiled/tier.js';
 import { Control } from '../../sim/deployments/control-plane.js';
 import { isInstant } from '../../sim/faults/index.js';
 import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
@@ -52,6 +53,7 @@ import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
+import { engineOf } from './simulate/engine.js';
 import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
 import { stopIfHopeless } from './simulate/hopeless.js';
 import { momentsOf } from './simulate/moments.js';
@@ -73,6 +75,10 @@ export interface SimulateOptions {
   readonly streams?: Streams;
   /** The implementation of the event queue. Both implementations give the same record. The default is `fast`. */
   readonly queue?: 'fast' | 'heap';
+  /** With `auto`, the default, the compiled tier runs what it can. Both engines give the same record. */
+  readonly engine?: 'auto' | 'general' | undefined;
+  /** What has ended an attempt in the compiled tier; see {@link withFallback}. */
+  readonly unsupported?: string;
   readonly shuffleTies?: boolean;
   /** With `needed`, client groups keep a whole history only if an expectation needs it. The default is `all`. */
   readonly histories?: 'all' | 'needed';
@@ -108,7 +114,20 @@ export interface Simulated {
 
 /** Simulates the scenario once. `models` must contain every model that it names. */
 export const simulate = (scenario: Scenario, models: Models, options: SimulateOptions): Simulated =>
-  new Run(scenario, models, options).read(scenario, options);
+  withFallback(options, (own) => new Run(scenario, models, own).read(scenario, own));
+
+/** Calls `run` again, with options for the general engine, if the compiled tier gives up on the way. */
+export function withFallback<Options extends SimulateOptions, T>(
+  options: Options,
+  run: (options: Options) => T,
+): T {
+  try {
+    return run(options);
+  } catch (error) {
+    if (!(error instanceof Unsupported)) throw error;
+    return run({ ...options, unsupported: error.message });
+  }
+}
 
 declare function structuredClone<T>(data: T): T;
 
@@ -116,6 +135,7 @@ declare function structuredClone<T>(data: T): T;
 export class Run {
   readonly world: World;
   readonly driver: RunDriver;
+  private readonly engine: RunRecord['engine'];
   private readonly trace: Trace | undefined;
   private readonly oneWindow: Grid | undefined;
   private readonly parts: ReturnType<typeof assemble>;
@@ -139,7 +159,9 @@ export class Run {
     [this.current, this.trace, this.preparation] = [scenario, trace, preparation];
     this.oneWindow = options.hasOneWindow ? createGrid(scenario, [], Number(scenario.duration)) : undefined;
     const borders = this.bordersOf(stated);
-    this.world = buildWorld(scenario, models, options, { trace, borders, needs, preparation });
+    this.engine = engineOf(scenario, models, options);
+    const isCompiled = this.engine.name === 'compiled';
+    this.world = buildWorld(scenario, models, options, { trace, borders, needs, preparation, isCompiled });
     this.parts = assemble(this.world, () => this.current, models, options);
     if (!options.hasOneWindow) this.parts.subjects.plan(windowedIn(stated, options), stated);
     this.driver = createRunDriver(() => this.current, this.world, needs);
@@ -236,6 +258,7 @@ export class Run {
     meters.push(...pods.flatMap((each) => each.resource ?? []));
     const record: RunRecord = {
       seed: this.options.seed,
+      engine: this.engine,
       digest: kernel.digest.hex(),
       // Budgets need the cost of a run of this duration.
       events: Math.round(kernel.events * (reached.duration / reached.horizon)),

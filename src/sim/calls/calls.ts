@@ -36,6 +36,8 @@ const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cy
 export class Calls implements Engine {
   private readonly waiting = new Waiting();
   readonly ledger = new Ledger(this.waiting);
+  /** Set in a compiled run. It carries the requests that it can, and keeps the tokens of their calls itself. */
+  carrier: { send(attempt: Attempt, left: Duration | undefined): boolean } | undefined = undefined;
   private readonly kernel: Kernel;
   /** Created by the first call that fails. */
   private repeated: RepeatedCalls | undefined = undefined;
@@ -59,15 +61,16 @@ export class Calls implements Engine {
     outgoing: OutgoingRequest,
     onResponse: Operation['onResponse'],
     given?: Partial<Policy>,
+    insteadOf?: Operation,
   ): Operation {
     const edge = callee.carrying(outgoing.request);
     const policy = edge.with(given);
+    const inherited = insteadOf === undefined ? outgoing.until : insteadOf.until;
     const until =
-      policy.deadline === Infinity
-        ? outgoing.until
-        : Math.min(outgoing.until, this.inTime(edge, policy.deadline));
+      policy.deadline === Infinity ? inherited : Math.min(inherited, this.inTime(edge, policy.deadline));
     const flow = outgoing.request.f === CONNECT.f ? undefined : edge.flow;
     const operation = new Operation(edge, policy, outgoing, until, onResponse, this.kernel.now, flow);
+    operation.insteadOf = insteadOf;
     flow?.start();
     this.repeated?.began(operation);
     this.ledger.began++;
@@ -142,7 +145,7 @@ export class Calls implements Engine {
   }
 
   /** Records that a request has reached its callee, or that the callee has responded to it. */
-  setAtCallee({ from, id }: Request, isAtCallee: boolean): void {
+  setAtCallee({ from, id }: Pick<Request, 'from' | 'id'>, isAtCallee: boolean): void {
     const attempt = this.attemptOf(from, id);
     if (attempt === undefined || attempt.isAtCallee === isAtCallee) return;
     attempt.isAtCallee = isAtCallee;
@@ -263,10 +266,12 @@ export class Calls implements Engine {
     this.timeouts.moved(attempt);
   }
 
-  private sendRequest({ operation, id, to }: Attempt, writtenAt?: Instant): void {
+  private sendRequest(attempt: Attempt, writtenAt?: Instant): void {
+    const { operation, id, to } = attempt;
     const { edge, policy, outgoing, until } = operation;
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - (writtenAt ?? this.kernel.now)) : undefined;
+    if (this.carrier?.send(attempt, left) === true) return;
     const request = requestOf(edge, outgoing, id, policy, left);
     if (operation.firstId === 0) operation.firstId = id;
     else if (!request.keyless) Object.assign(request, { firstId: operation.firstId });
@@ -422,12 +427,11 @@ export class Calls implements Engine {
     else if (fallback.kind === 'value') this.finish(operation, substituted(response, fallback.value), true);
     else if (wasCalled(operation, fallback.group)) this.finish(operation, response);
     else {
-      const rest = { ...outgoing, until: operation.until };
-      this.port.spans?.fallsBack(operation);
-      const other = this.call(this.port.edge(edge.caller, fallback.group), rest, (substitute) => {
+      const onResponse = (substitute: Response) => {
         if (!operation.over) this.finish(operation, joined(response, substitute), true);
-      });
-      other.insteadOf = operation;
+      };
+      this.port.spans?.fallsBack(operation);
+      this.call(this.port.edge(edge.caller, fallback.group), outgoing, onResponse, undefined, operation);
     }
   }
 
@@ -446,7 +450,8 @@ export class Calls implements Engine {
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
     const { parent } = operation.outgoing;
-    if (response.tokens !== undefined && parent !== undefined) this.port.keepTokens(parent, response.tokens);
+    if (response.tokens !== undefined && parent !== undefined && this.carrier === undefined)
+      this.port.keepTokens(parent, response.tokens);
     operation.onResponse(response, operation);
   }
 

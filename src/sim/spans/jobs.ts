@@ -2,8 +2,7 @@
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Node } from '../world/node.js';
-import type { JobObserver } from '../world/observer.js';
-import type { Job } from '../world/resource/job.js';
+import type { JobObserver, ObservedJob } from '../world/observer.js';
 import { type Hop, type Span, stepOf } from './span.js';
 import type { Visits } from './visits.js';
 
@@ -30,30 +29,30 @@ export class Jobs implements JobObserver {
     private readonly servers: number,
   ) {}
 
-  waits(job: Job): void {
+  waits(job: ObservedJob): void {
     this.change(job, 1, 0, this.hops.queue);
   }
 
-  began(job: Job): void {
+  began(job: ObservedJob): void {
     if (this.servers === 0) this.waits(job);
     else if (job.work !== Infinity) this.change(job, 0, 1, this.hops.work);
     // Holding a thread gets no span. Only what the request does while it holds the thread is traced.
     else if (this.servers < Infinity || this.isPresent(job)) this.change(job, 0, 1, undefined);
   }
 
-  left(job: Job, why: string | undefined): void {
+  left(job: ObservedJob, why: string | undefined): void {
     if (!this.isPresent(job)) return;
     const { step } = this.jobs[job.slot]!;
     this.change(job, 0, 0, undefined);
     if (why === 'cancelled') step?.end(step.to, why);
   }
 
-  private isPresent({ slot }: Job): boolean {
+  private isPresent({ slot }: ObservedJob): boolean {
     const job = slot < this.jobs.length ? this.jobs[slot] : undefined;
     return job !== undefined && job.waiting + job.busy > 0;
   }
 
-  private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
+  private change({ slot }: ObservedJob, waiting: number, busy: number, hop: Hop | undefined): void {
     this.jobs[slot] ??= {
       waiting: 0,
       busy: 0,
@@ -87,12 +86,12 @@ export class JobsOnCpu extends Jobs {
     super(...rest);
   }
 
-  override waits(job: Job): void {
+  override waits(job: ObservedJob): void {
     super.waits(job);
     this.jobs[job.slot]!.collectedBefore = this.collectedTime();
   }
 
-  override began(job: Job): void {
+  override began(job: ObservedJob): void {
     const before = this.jobs[job.slot];
     const collected = before?.waiting === 1 ? this.collectedTime() - before.collectedBefore : 0;
     if (collected > 0 && before!.step !== undefined) {
@@ -109,7 +108,7 @@ export class JobsOnCpu extends Jobs {
     if (this.isStalled) own.step.hop = this.stalls.throttling;
   }
 
-  override left(job: Job, why: string | undefined): void {
+  override left(job: ObservedJob, why: string | undefined): void {
     const { step, busy, throttledBefore, collectedBefore } = this.jobs[job.slot]!;
     const { now } = this.kernel;
     super.left(job, why);

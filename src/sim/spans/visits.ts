@@ -141,7 +141,7 @@ export class Visits implements RequestObserver {
     );
   }
 
-  serves(node: Node, request: Request | undefined): void {
+  serves(node: Node, request: Pick<Request, 'id'> | undefined): void {
     this.servingNode = node;
     this.servingId = request?.id;
   }

@@ -124,6 +124,8 @@ export class Network {
   delivered = 0;
   /** Receives each lost message, in order to retransmit it. */
   losses: { lost(to: NodeId, message: Message): void } | undefined = undefined;
+  /** Set if the compiled tier carries messages too. */
+  carrier: { pending(): number } | undefined = undefined;
   /** The number of each node's site, if there is a topology. */
   readonly sites: number[] = [];
   /** For the second copy of each twin, the id of the original. */
@@ -197,7 +199,10 @@ export class Network {
   balance(): Balance {
     const { sent, duplicated, delivered, dropped, rules, port } = this;
     const pending =
-      port.kernel.pendingOf(port.deliver) + this.transferring + sumOf(rules, ({ held }) => held.length);
+      port.kernel.pendingOf(port.deliver) +
+      (this.carrier?.pending() ?? 0) +
+      this.transferring +
+      sumOf(rules, ({ held }) => held.length);
     return { of: 'network messages', entered: sent + duplicated, ended: { delivered, dropped }, pending };
   }
 

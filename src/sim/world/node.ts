@@ -28,7 +28,6 @@ import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
 import type { Rule } from './network.js';
 import type { NodeTimers } from './node-timers.js';
-import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
 import type { ServerConnections } from './server-connections.js';
 
@@ -186,7 +185,7 @@ export interface Node {
   worked: Duration;
   workedAt: Instant;
   /** Jobs whose completion or timeout event occurred while the node was paused. */
-  readonly frozen: Job[];
+  readonly frozen: { readonly station: { catchUp(job: object): void } }[];
   readonly counters: Map<string, Track<{ sum: number }>>;
   readonly tracked: Map<string, number | string>;
   /** The last value passed to `ctx.persist`. Each assignment and each read makes a copy; see `snapshot.ts`. */

@@ -31,7 +31,7 @@ export interface RequestObserver {
   /** The node ends work that it has begun itself. */
   endedOwn(node: Node, id: number, result: CallResult): void;
   /** Reports which request the node's next job belongs to, if the model specifies one. */
-  serves(node: Node, request: Request | undefined): void;
+  serves(node: Node, request: Pick<Request, 'id'> | undefined): void;
   /** See `ctx.waiting`. */
   waiting(node: Node, id: number, what: string | undefined): void;
   cancelled(node: Node, id: number): void;
@@ -52,12 +52,12 @@ export interface MemberObserver {
 
 export interface JobObserver {
   /** A job begins to wait: on arrival, or because it was preempted. */
-  waits(job: Job): void;
-  began(job: Job): void;
+  waits(job: ObservedJob): void;
+  began(job: ObservedJob): void;
   /** The CPU of the jobs is throttled, or continues. */
   stalled?(isStalled: boolean): void;
   /** Called when a job leaves. `why` is the reason if the job was not served. */
-  left(job: Job, why: string | undefined): void;
+  left(job: ObservedJob, why: string | undefined): void;
 }
 
 /** An action, or one attempt of a stage to handle a message. All requests that it leads to share this object. */
@@ -123,3 +123,5 @@ export interface JourneyObserver {
   /** A stage whose measure `end-to-end` is needed has finished with a message. */
   finished(stage: string, message: Stored): void;
 }
+
+export type ObservedJob = Pick<Job, 'slot' | 'work'>;

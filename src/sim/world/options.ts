@@ -1,5 +1,6 @@
 /** The options for creating a world, including its observers. */
 
+import type { Kernel } from '../../kernel/kernel.js';
 import type { EventQueue } from '../../kernel/queue.js';
 import type { Streams } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
@@ -10,6 +11,7 @@ import type { Topology } from '../places/regions.js';
 import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
+import type { StationClass } from './stations.js';
 import type { Tracer } from './trace.js';
 import type { GroupSizes } from './wire/sizes.js';
 import type { Bandwidths } from './wire/transfers.js';
@@ -21,6 +23,8 @@ export interface WorldOptions {
   readonly seed: string;
   /** Replaces the random streams that the seed would give. */
   readonly streams?: Streams | undefined;
+  /** What the compiled tier puts in place of the kernel and of the resources. */
+  readonly tier?: { readonly kernel: Kernel; readonly Station: StationClass } | undefined;
   readonly queue: EventQueue;
   /** The start of each cell of the record. By default it has one. */
   readonly borders?: readonly Instant[] | undefined;

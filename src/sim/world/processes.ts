@@ -405,13 +405,13 @@ const IN_PROGRESS: CallResult = {
   error: unknownOutcome('still in progress'),
 };
 
-function resultOf({ status, value, error = status, code, degraded }: Response): CallResult {
+export function resultOf({ status, value, error = status, code, degraded }: Response): CallResult {
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };
   if (status === 'unknown') return { ok: false, status, error: unknownOutcome(error), code };
   return { ok: false, status: status === 'no' ? status : 'failed', error, code };
 }
 
-function relayedOf(response: Response): Relayed {
+export function relayedOf(response: Response): Relayed {
   const timedOut = response.status === 'unknown' && response.from === undefined;
   const kind = response.failure?.kind;
   const unsent = response.code === 'timeout' ? 'unreachable' : 'refused';

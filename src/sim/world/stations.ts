@@ -19,14 +19,21 @@ import { Station } from './resource/station.js';
 /** What stations need from the world. */
 export type WorldPort = Omit<StationPort, 'event'>;
 
+export type OpenStation = NodeResource & Pick<Station, 'series' | 'awaitJobs' | 'recordUnfinished'>;
+export type StationClass = new (...parts: ConstructorParameters<typeof Station>) => OpenStation;
+
 export class Stations {
   private readonly port: StationPort;
   /** All resources, in the order in which their nodes started, which is the order of node ids. */
-  private readonly all = objectList<Station>();
+  private readonly all = objectList<OpenStation>();
   /** Set if an exception has ended the run during an event, so that the counts may not balance. */
   isInconsistent = false;
 
-  constructor(world: WorldPort, nodes: readonly Node[]) {
+  constructor(
+    world: WorldPort,
+    nodes: readonly Node[],
+    private readonly Kind: StationClass = Station,
+  ) {
     // Use one handler for all resources. Handler numbers are part of the digest, so they must not vary.
     const event = world.kernel.handler((id, which, payload) => {
       const node = nodes[id]!;
@@ -41,7 +48,7 @@ export class Stations {
   open(node: Node, specs: Readonly<Record<string, Resource>>): void {
     invariant(node.stations === undefined, 'stations open once');
     node.stations = Object.entries(specs).map(([name, spec], index) => {
-      const station = new Station(this.port, node, name, index, spec);
+      const station = new this.Kind(this.port, node, name, index, spec);
       this.all.push(station);
       return station;
     });

@@ -71,7 +71,7 @@ export class Work {
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */
-  arrived(node: Node, { f }: Request, count: number): void {
+  arrived(node: Node, { f }: Pick<Request, 'f'>, count: number): void {
     this.onArrival?.(node, count);
     const cell = f === CONNECT.f ? undefined : this.gauges[node.id]?.current();
     if (cell === undefined) return;

@@ -135,7 +135,8 @@ export class World implements WorldCore {
     const shuffleTies = options.shuffleTies === true ? this.streams.named('kernel/ties') : undefined;
     const { queue, digest = true, onEvent } = options;
     const settings = { queue, digest, shuffleTies };
-    this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
+    this.kernel =
+      options.tier?.kernel ?? (onEvent ? createWatchedKernel(settings, onEvent) : createKernel(settings));
     const { kernel, nodes } = this;
     this.recorder = new SeriesRecorder(options.borders ?? [0], kernel);
     this.meters = new Meters(this.recorder);
@@ -175,7 +176,7 @@ export class World implements WorldCore {
       stream: (purpose: string) => this.stream(purpose),
       asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
     };
-    this.stations = new Stations(stations, nodes);
+    this.stations = new Stations(stations, nodes, options.tier?.Station);
     this.network = networkOf(this, this.event.deliver, options);
     this.callers = new Callers(this);
     this.payloads =
@@ -248,6 +249,12 @@ export class World implements WorldCore {
     this.kernel.stop();
   }
 
+  /** Ends the run with an exception that is not the fault of the node whose code is running. */
+  abort(error: Error): never {
+    this.current = undefined;
+    throw error;
+  }
+
   guard(count: number, what: string, max = BACKLOG_MAX): void {
     if (count > max) this.stopAtGuard(guardText(what, max));
   }
@@ -305,7 +312,7 @@ export class World implements WorldCore {
       kernel.postNow(this.event.self, to, this.nodes[to]!.incarnation, message);
   }
 
-  private deliver(node: Node, from: NodeId, message: Message): void {
+  deliver(node: Node, from: NodeId, message: Message): void {
     // A request that a node passes on within its group has been counted already.
     if (message.kind === 'request')
       this.work.arrived(node, message as Request, Number(this.nodes[from]?.group !== node.group));

@@ -15,6 +15,10 @@ import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
 import { bandwidthsIn, sizesIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
+import { Loop } from '../../../sim/compiled/loop.js';
+import { hosted } from '../../../sim/compiled/lowering.js';
+import { Station } from '../../../sim/compiled/station.js';
+import { Tier } from '../../../sim/compiled/tier.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
 import { attachPods } from '../../../sim/pods/attach.js';
@@ -27,6 +31,7 @@ import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
 import { slotsIn } from './deployments.js';
+import { loweringOf } from './engine.js';
 import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
 import { programsOf } from './programs.js';
@@ -42,10 +47,11 @@ export function buildWorld(
     readonly trace: Trace | undefined;
     readonly borders: readonly Instant[];
     readonly needs: Needs;
+    readonly isCompiled: boolean;
     readonly preparation: Preparation | undefined;
   },
 ): World {
-  const { trace, borders, needs, preparation } = observers;
+  const { trace, borders, needs, preparation, isCompiled } = observers;
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const settings: WorldOptions = {
     seed: options.seed,
@@ -54,6 +60,7 @@ export function buildWorld(
     onEvent: options.onEvent,
     spans: options.spans,
     queue,
+    tier: isCompiled ? { kernel: new Loop(), Station } : undefined,
     operations: scenario.operations,
     keyClasses: scenario.keyClasses,
     link: compileLink(scenario.network),
@@ -69,6 +76,7 @@ export function buildWorld(
     byOperation: needs.byOperation,
   };
   const world: World = options.journal ? new JournalledWorld(settings, options.journal) : new World(settings);
+  const tier = isCompiled ? new Tier(world, trace) : undefined;
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
   const numbers = numberNodes(scenario.nodes, slots);
@@ -82,7 +90,9 @@ export function buildWorld(
       name: group.name,
       count: slots.get(group.name) ?? group.count,
       placement: group.placement,
-      model: programs?.hosting(model) ?? model,
+      model: tier
+        ? hosted(tier, loweringOf(scenario, model)!, group.params)
+        : (programs?.hosting(model) ?? model),
       params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
       conditions: conditionsOf(model, group.params, group.count),
       prepared:

@@ -79,7 +79,7 @@ export class Job {
   key: Json | undefined = undefined;
   weight = 1;
   dropped: Message | undefined = undefined;
-  /** The job's position in the order of arrival. Set only if the resource needs that order. */
+  /** The job's position in the order of arrival. */
   order = 0;
   arrivedAt: Instant = 0;
   /** Its total work. */
@@ -162,9 +162,9 @@ export class Jobs {
     return job !== undefined && job.phase !== FREE && job.ticket === ticket ? job : undefined;
   }
 
-  /** All jobs, in the order of their slots. */
+  /** All jobs, in the order of their arrival. */
   present(): readonly Job[] {
-    return this.all.filter(({ phase }) => phase !== FREE);
+    return this.all.filter(({ phase }) => phase !== FREE).sort((a, b) => a.order - b.order);
   }
 }
 

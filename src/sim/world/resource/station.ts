@@ -65,8 +65,6 @@ export class Station implements NodeResource, JobOwner {
   private readonly fullSpeed: boolean;
   private inService = 0;
   private present = 0;
-  /** Whether the order of arrivals matters. */
-  private readonly ordered: boolean;
   private order = 0;
   private readonly cpu: NodeCpu | undefined;
   private readonly memory: NodeMemory | undefined;
@@ -91,7 +89,6 @@ export class Station implements NodeResource, JobOwner {
     this.slots = discipline === 'processor-sharing' ? Number.POSITIVE_INFINITY : spec.servers;
     this.room = spec.servers + spec.queueLimit;
     this.fullSpeed = spec.pace === undefined;
-    this.ordered = !['fifo', 'lifo', 'random'].includes(discipline) || spec.pace !== undefined;
     const queue = createJobQueue(discipline, () => port.stream(`resource/${node.name}/${name}`));
     this.waiting =
       spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
@@ -101,18 +98,7 @@ export class Station implements NodeResource, JobOwner {
     if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers | ServersOnCpu);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
-    const station = { nodes: node.group.members.length, isHeld: spec.isHeld };
-    const series = {
-      group: node.group.name,
-      name,
-      kind: 'units',
-      queueLimit: spec.queueLimit,
-      station,
-    } as const;
-    this.series = spec.hasMetrics === false ? undefined : series;
-    this.gauge = this.series
-      ? port.recorder.gauge(series, node.name, spec.servers)
-      : port.recorder.gauge({ group: series.group, name, kind: 'unlisted' }, node.name);
+    ({ series: this.series, gauge: this.gauge } = recordedStation(port.recorder, node, name, spec));
     this.visitsOf(undefined);
   }
 
@@ -154,7 +140,7 @@ export class Station implements NodeResource, JobOwner {
     job.served = 0;
     job.delayed = this.inService >= this.count || this.isQueue;
     this.arrive();
-    if (this.ordered === true) job.order = this.order++;
+    job.order = this.order++;
     if (options !== undefined) applyOptions(job, options);
     if (full) this.enterOrbit(job, options!);
     else this.admit(job, options?.queueTimeout);
@@ -451,6 +437,16 @@ export class Station implements NodeResource, JobOwner {
     invariant(served.length === this.inService, 'the servers hold exactly the jobs in service');
     return [...this.waiting.jobs(), ...served, ...this.orbit.jobs()];
   }
+}
+
+/** Adds a node's resource to the record. */
+export function recordedStation(recorder: StationPort['recorder'], node: Node, name: string, spec: Resource) {
+  const { name: group, members } = node.group;
+  if (spec.hasMetrics === false)
+    return { series: undefined, gauge: recorder.gauge({ group, name, kind: 'unlisted' }, node.name) };
+  const station = { nodes: members.length, isHeld: spec.isHeld };
+  const series: ResourceSpec = { group, name, kind: 'units', queueLimit: spec.queueLimit, station };
+  return { series, gauge: recorder.gauge(series, node.name, spec.servers) };
 }
 
 function createServers(

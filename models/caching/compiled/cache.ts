@@ -1,0 +1,158 @@
+/** The cache in the compiled tier, for cache-aside. It equals `cache/aside.ts`, and uses the model's own entries. */
+
+import type { Draw, Json } from '../../../src/model/index.js';
+import {
+  type Behaviour,
+  type Call,
+  type Caller,
+  isEmpty,
+  type Lowering,
+  OK,
+  type Op,
+  type Outcome,
+  type Request,
+  type Response,
+  relay,
+  relayed,
+  type Server,
+  type Station,
+  withField,
+} from '../../../src/sim/compiled/index.js';
+import { CACHED_NULL, fill, type Miss } from '../cache/aside.js';
+import { applyChange } from '../cache/entries.js';
+import { measureRead, plainHit } from '../cache/read.js';
+import { type Ctx, entryNameOf, isRead, isSet, type State } from '../cache/state.js';
+import { cache } from '../cache.js';
+import { hasPlainRatio } from '../plain-ratio.js';
+
+const ENTRIES = [
+  'hitRatio',
+  'start',
+  'like',
+  'eviction',
+  'capacity',
+  'memory',
+  'valueSize',
+  'ttl',
+  'jitter',
+  'admitAfter',
+  'admitShare',
+  'admitSize',
+  'samples',
+  'negativeTtl',
+  'holdOff',
+];
+/** These apply only with values that are refused. */
+const WITHOUT_EFFECT = ['flushAfter', 'eventDelay', 'eventLoss', 'lockRetry', 'lockTimeout', 'beta'];
+
+export const cacheLowering: Lowering = {
+  model: cache,
+  params: (count) => ({
+    any: ['threads', 'service', 'cachedOperations', 'setOperations', ...ENTRIES, ...WITHOUT_EFFECT],
+    only: {
+      upstream: isEmpty,
+      versionStore: isEmpty,
+      writePolicy: 'around',
+      invalidation: (how) => how === 'sync' || how === 'ttl',
+      leases: false,
+      stampede: 'none',
+      refreshAhead: 0,
+      partitioner: (name) => name !== 'none' || count === 1,
+      replicas: 1,
+      warmFor: 0,
+    },
+  }),
+  measures: ['hit', 'fetch', 'wait', 'lost'],
+  acceptsFaults: true,
+  lower: () => ({ behaviourOf: (server) => new Cache(server) }),
+};
+
+type Action = 'read' | 'fill' | 'set' | 'delete';
+
+class Cache implements Behaviour, Caller {
+  private readonly ctx: Ctx;
+  private readonly threads: Station;
+  private readonly service: Draw;
+  private readonly isPlain: boolean;
+  /** By the index of the operation. */
+  private readonly actions: Action[] = [];
+
+  constructor(private readonly server: Server) {
+    this.ctx = server.node.ctx;
+    this.threads = server.station('threads');
+    this.service = server.node.ctx.params.service;
+    this.isPlain = hasPlainRatio(this.ctx.params);
+  }
+
+  receive(request: Request): void {
+    const { server } = this;
+    const holder =
+      this.ctx.members.length === 1 ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
+    this.actions[request.op.index] ??= this.actionOf(request);
+    server.addTasks(1);
+    if (holder === server.id) this.threads.work(this.service(), request);
+    else relay(server, this, request, holder);
+  }
+
+  /** The holder of the key has responded. */
+  onResponse(response: Response, { source }: Call): void {
+    this.respond(source, relayed(response), response.status === 'ok' ? response.value : null);
+  }
+
+  proceed(request: Request): void {
+    const { ctx, state } = this;
+    const action = this.actions[request.op.index];
+    const name = entryNameOf(request.key);
+    if (action === 'read') {
+      const value = this.isPlain ? plainHit(request, ctx) : this.lookUp(request, name);
+      this.respond(request, value === null ? CACHED_NULL : OK, value ?? null);
+      return;
+    }
+    if (action === 'fill') fill(state, request.shared, ctx);
+    else if (!this.isPlain)
+      applyChange(state, action === 'set' ? { name, value: request.value } : { name }, ctx);
+    this.respond(request, OK, null);
+  }
+
+  /** Returns `undefined` for a miss, which gets the token that a fill needs. */
+  private lookUp(request: Request, name: Json): Json | undefined {
+    const { ctx } = this;
+    const result = this.state.entries.get(name)?.value.result;
+    measureRead(ctx, result !== undefined, result === undefined);
+    if (result?.ok) {
+      ctx.sometimes('a read hits');
+      return result.value;
+    }
+    const now = ctx.monotonicClock();
+    request.seen = withField(undefined, this.server.node.group.name, [
+      request.sequence,
+      -now,
+      now,
+      0,
+    ] satisfies Miss);
+    return undefined;
+  }
+
+  private respond(request: Request, outcome: Outcome, value: Json): void {
+    this.server.addTasks(-1);
+    this.server.respond(request, outcome, value);
+  }
+
+  private actionOf(request: Request): Action {
+    const { f } = request;
+    if (f === 'invalidate') return 'delete';
+    if (isRead(request, this.ctx)) return 'read';
+    if (f === 'fill') return f;
+    if (isSet(request, this.ctx)) return 'set';
+    if (f !== 'delete') this.server.tier.giveUp(`the operation ${f} of a cache`);
+    return 'delete';
+  }
+
+  private get state(): State {
+    return this.server.node.state as State;
+  }
+
+  needsIdentity(_op: Op): boolean {
+    return false;
+  }
+}

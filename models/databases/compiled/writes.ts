@@ -1,0 +1,162 @@
+/**
+ * The writes of single rows at a compiled primary: lock the row, use a core, wait for the log, unlock and respond.
+ *
+ * It equals `kit/transactions/` for a transaction of one write under read committed.
+ */
+
+import { Fifo, type Instant, type Json, type Meter } from '../../../src/model/index.js';
+import {
+  type Event,
+  failure,
+  type Owner,
+  type Request,
+  type Server,
+  type Station,
+  unknown,
+} from '../../../src/sim/compiled/index.js';
+import { keyInData, REUSED } from '../../kit/key-value.js';
+import { remember, type SessionResponse } from '../../kit/transactions/data.js';
+import { TIMEOUT_CHECK, WAKE_UP } from '../database/start.js';
+import type { Ctx } from '../database/types.js';
+import type { Entry, Machine, Primary } from './log.js';
+
+class Write implements Owner, Entry {
+  readonly key: Json;
+  readonly value: Json;
+  jobClass: string | undefined;
+  /** When it began to wait for its lock, and then when it got it. */
+  since: Instant = -0;
+
+  /** @param first the request that began it. `request` is the latest retry of that. */
+  constructor(
+    private readonly primary: Primary,
+    readonly first: Request,
+    public request = first,
+  ) {
+    this.key = keyInData(first.key ?? null);
+    this.value = first.value;
+    this.jobClass = first.jobClass;
+  }
+
+  get tracedId(): number | undefined {
+    return this.request.tracedId;
+  }
+
+  proceed(): void {
+    this.primary.propose(this);
+  }
+}
+
+/** The work of waiters that wake up and lose the race for a lock. */
+const LOSERS: Owner = { jobClass: undefined, tracedId: undefined, proceed() {} };
+
+export class Writes implements Machine, Event {
+  /** The last response in each session. */
+  readonly responses = new Map<number, SessionResponse>();
+  private readonly running = new Map<number, Write>();
+  /** The waiters for each locked row. */
+  private readonly locks = new Map<Json, Write[]>();
+  private waiting = 0;
+  /** The writes that have just got their lock. */
+  private readonly ready = new Fifo<Write>();
+  private isTicking = false;
+  private readonly ctx: Ctx;
+  private readonly cores: Station;
+  private readonly meter: Meter;
+
+  constructor(
+    private readonly server: Server,
+    private readonly primary: Primary,
+    private readonly succeed: (request: Request, value: Json) => void,
+  ) {
+    this.ctx = server.node.ctx;
+    this.cores = server.station('cores');
+    this.meter = this.ctx.meter({ name: 'row locks', capacity: 1 });
+  }
+
+  begin(request: Request): void {
+    if (this.isRepeated(request)) return;
+    const write = new Write(this.primary, request);
+    const waiters = this.locks.get(write.key);
+    write.since = this.server.tier.loop.now;
+    this.running.set(request.identity!.session, write);
+    this.meter.offered();
+    if (waiters === undefined) {
+      this.locks.set(write.key, []);
+      this.meter.completed();
+      this.execute(write);
+    } else {
+      waiters.push(write);
+      this.ctx.waiting(request.id, 'a lock');
+      this.meter.queued(++this.waiting);
+    }
+    if (!this.isTicking) this.run();
+  }
+
+  private execute(write: Write): void {
+    this.cores.work(this.ctx.params.service(write.first.f), write);
+  }
+
+  committed(write: Write): void {
+    const { request, value } = write;
+    const { session, sequence } = request.identity!;
+    remember(this, { session, sequence, requestValue: value, status: 'ok', value: null });
+    this.unlock(write);
+    this.succeed(request, null);
+    if (this.running.get(session) === write) this.running.delete(session);
+  }
+
+  flushed(): void {
+    while (this.ready.length > 0) this.execute(this.ready.shift()!);
+  }
+
+  private unlock({ key, since }: Write): void {
+    const { ctx, meter } = this;
+    const { now } = this.server.tier.loop;
+    const waiters = this.locks.get(key)!;
+    meter.held(now - since, typeof key === 'number' || typeof key === 'string' ? key : JSON.stringify(key));
+    if (waiters.length === 0) {
+      this.locks.delete(key);
+      return;
+    }
+    const isRace = waiters.length > 1 && ctx.params.lockOrder === 'random';
+    if (isRace && ctx.params.cores < Infinity) this.cores.work((waiters.length - 1) * WAKE_UP, LOSERS);
+    const next = isRace ? waiters.splice(Math.floor(ctx.random() * waiters.length), 1)[0]! : waiters.shift()!;
+    meter.queued(--this.waiting);
+    meter.completed();
+    ctx.measure('waited', now - next.since);
+    ctx.waiting(next.first.id);
+    next.since = now;
+    next.jobClass = undefined;
+    this.ready.push(next);
+  }
+
+  /** Responds to a request that is not new in its session, or lets it take the place of its earlier attempt. */
+  private isRepeated(request: Request): boolean {
+    const { server } = this;
+    const { session, sequence } = request.identity!;
+    const running = this.running.get(session);
+    const response = this.responses.get(session);
+    const last = Math.max(running?.request.sequence ?? -1, response?.sequence ?? -1);
+    if (sequence > last) return false;
+    const value = response?.sequence === last ? response.requestValue : running!.value;
+    if (sequence < last)
+      server.respond(request, unknown('superseded by a later operation of its session'), null);
+    else if (JSON.stringify(value) !== JSON.stringify(request.value))
+      server.respond(request, failure(REUSED), null);
+    else if (response?.sequence === last) {
+      this.ctx.sometimes('a repeated request receives its original response');
+      this.succeed(request, null);
+    } else {
+      server.respond(running!.request, unknown('replaced by a retry'), null);
+      running!.request = request;
+    }
+    return true;
+  }
+
+  /** The model's check for timeouts. None is accepted, but budgets count the event. */
+  run(): void {
+    this.isTicking = this.locks.size > 0;
+    if (this.isTicking) this.server.tier.loop.after(TIMEOUT_CHECK, this);
+  }
+}

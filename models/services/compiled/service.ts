@@ -1,0 +1,75 @@
+/** `service` in the compiled tier: a request takes a thread, and runs the instructions of its operation. */
+
+import {
+  type Behaviour,
+  isEmpty,
+  type Lowering,
+  type Op,
+  type OperationSteps,
+  Program,
+  type Request,
+  type Server,
+  type Station,
+  Task,
+} from '../../../src/sim/compiled/index.js';
+import { NO_THREAD } from '../../kit/service.js';
+import { service } from '../service.js';
+
+export const serviceLowering: Lowering = {
+  model: service,
+  params: () => ({
+    any: ['threads', 'queueLimit', 'cores', 'operations', 'kind'],
+    only: {
+      discipline: 'fifo',
+      keyWeights: isEmpty,
+      priorities: isEmpty,
+      lifoAfter: Infinity,
+      codelTarget: Infinity,
+      codelInterval: 0,
+      shed: 'newest',
+      schedule: isEmpty,
+      idempotencyKeyTtl: 0,
+    },
+  }),
+  measures: [],
+  acceptsFaults: true,
+  lower: ({ operations }) => ({
+    behaviourOf: (server) => new Service(server, (operations as { steps: OperationSteps[] }).steps),
+  }),
+};
+
+class Service implements Behaviour {
+  private readonly threads: Station;
+  private readonly program: Program;
+
+  constructor(
+    private readonly server: Server,
+    operations: readonly OperationSteps[],
+  ) {
+    this.threads = server.station('threads');
+    this.program = new Program(server, 'operations', operations);
+  }
+
+  receive(request: Request): void {
+    this.server.addTasks(1);
+    const thread = this.threads.hold(request);
+    if (typeof thread === 'object') {
+      request.hold = thread;
+      this.proceed(request);
+    } else if (thread === 'refused') this.server.later(0, this.reject.bind(this, request));
+  }
+
+  proceed(request: Request): void {
+    const { op, first } = this.program.entryOf(request.op);
+    new Task(request, op, first, undefined).proceed();
+  }
+
+  private reject(request: Request): void {
+    this.server.addTasks(-1);
+    this.server.respond(request, NO_THREAD, null);
+  }
+
+  needsIdentity(op: Op): boolean {
+    return this.program.needsIdentity(op);
+  }
+}

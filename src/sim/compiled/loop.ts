@@ -1,0 +1,93 @@
+/**
+ * The event loop of a compiled run: the kernel, with two more queues for the events of requests.
+ *
+ * All three queues take their sequence numbers from one counter. The tier schedules an event wherever the general engine
+ * does, so both engines run the same number of events, and resolve every tie alike.
+ */
+
+import { Kernel } from '../../kernel/kernel.js';
+import type { EventQueue } from '../../kernel/queue.js';
+import { type Duration, END_OF_TIME, type Instant } from '../../kernel/time.js';
+import { Heap, Ring } from './queues.js';
+
+/** A request, a job or a task is its own event. */
+export interface Event {
+  run(): void;
+}
+
+export class Loop extends Kernel {
+  /** Messages that arrive in the order in which they were sent, as all do if the latency is constant. */
+  private readonly inOrder = new Ring<Event>();
+  private lastInOrder: Instant = -0;
+  private readonly others = new Heap<Event>();
+
+  /** @param control the kernel's own events: arrivals, timeouts, faults and health checks */
+  constructor(private readonly control = new Heap<number>()) {
+    super({ queue: new ControlQueue(control) });
+  }
+
+  after(delay: Duration, event: Event): void {
+    this.others.push(this.now + delay, this.seq++, event);
+  }
+
+  /** Like {@link after}, but faster if most delays are equal. */
+  afterLatency(delay: Duration, event: Event): void {
+    const at = this.now + delay;
+    if (at < this.lastInOrder || at > END_OF_TIME) this.after(delay, event);
+    else {
+      this.lastInOrder = at;
+      this.inOrder.push(at, this.seq++, event);
+    }
+  }
+
+  /** Cancels events that {@link after} has scheduled. It searches all of them. */
+  withdraw(events: readonly Event[]): void {
+    if (events.length > 0) this.others.remove(new Set(events));
+  }
+
+  scheduled(): readonly Event[] {
+    return this.others.all().concat(Array.from(this.inOrder.entries(), ([, event]) => event));
+  }
+
+  protected override step(until: Instant): boolean {
+    const { inOrder, others, control } = this;
+    const isInOrder = inOrder.at < others.at || (inOrder.at === others.at && inOrder.second < others.seq);
+    const at = isInOrder ? inOrder.at : others.at;
+    if (control.at < at || (control.at === at && control.seq < (isInOrder ? inOrder.second : others.seq)))
+      return super.step(until);
+    if (at > until) return false;
+    this.now = at;
+    this.events++;
+    if (isInOrder) inOrder.shift().run();
+    else others.shift().run();
+    return true;
+  }
+}
+
+class ControlQueue implements EventQueue {
+  at: Instant = -0;
+  seq = -0;
+
+  constructor(private readonly heap: Heap<number>) {}
+
+  get size(): number {
+    return this.heap.size;
+  }
+
+  push(at: Instant, seq: number, item: number): void {
+    this.heap.push(at, seq, item);
+  }
+
+  /** An event in one of the other queues may always be due. */
+  mayHaveUntil(): boolean {
+    return true;
+  }
+
+  popUntil(limit: Instant): number {
+    const { heap } = this;
+    if (heap.at > limit) return -1;
+    this.at = heap.at;
+    this.seq = heap.seq;
+    return heap.shift();
+  }
+}

@@ -1,0 +1,227 @@
+/** Lowers the steps of a node to a table of instructions, which `task.ts` runs. The steps are defined in `sim/steps/`. */
+
+import { put } from '../../kernel/collect.js';
+import { onFirstUse } from '../../kernel/random.js';
+import type { Distribution } from '../../language/distributions/index.js';
+import type { Callee, Relayed } from '../../model/index.js';
+import type { Edge } from '../calls/edge.js';
+import { handlerFor, type OperationSteps } from '../steps/compile.js';
+import { allSteps } from '../steps/parts.js';
+import type { Step } from '../steps/step.js';
+import { compileDraw } from '../world/draw.js';
+import { failure, type Op } from './request.js';
+import type { Server } from './server.js';
+import type { Station } from './station.js';
+
+/** The steps that can be lowered, with the fields that each may have. */
+const FIELDS = {
+  compute: ['time'],
+  wait: ['time'],
+  call: ['group', 'f'],
+  'call every': ['group', 'f'],
+  'if failed': ['steps'],
+  'if no': ['steps'],
+  'if missing': ['steps'],
+  'by chance': ['ways'],
+  parallel: ['steps'],
+  repeat: ['times', 'steps'],
+  fail: ['share', 'samples'],
+  respond: ['ok'],
+};
+
+interface Accepted {
+  readonly kind: keyof typeof FIELDS;
+  readonly time: Distribution;
+  readonly group: string;
+  readonly f: string | undefined;
+  readonly steps: readonly Step[];
+  readonly ways: readonly { readonly share: number; readonly steps: readonly Step[] }[];
+  readonly times: number;
+  readonly share: number;
+  readonly ok?: true;
+}
+
+/** The first step that cannot be lowered. */
+export const refusedStep = (operations: readonly OperationSteps[]): string | undefined =>
+  operations
+    .flatMap(({ steps }) => [...allSteps(steps)])
+    .find(({ kind, ...rest }) => {
+      const known = FIELDS[kind as Accepted['kind']];
+      return known === undefined || Object.keys(rest).some((field) => !known.includes(field));
+    })?.kind;
+
+type Opcode =
+  | 'work'
+  | 'call'
+  | 'if failed'
+  | 'if no'
+  | 'if missing'
+  | 'choose'
+  | 'fork'
+  | 'repeat'
+  | 'again'
+  | 'end';
+
+/** One class for all opcodes, so that the loop sees one shape. */
+export class Instruction {
+  /** `undefined` at the end of a request or a branch. */
+  next: Instruction | undefined = undefined;
+  /** Whether it is the start of a step, at which a failed call or the deadline ends the request. */
+  isStep = true;
+  testsResult = false;
+  /** Whether the task goes on in a later event. */
+  readonly waits: boolean;
+  /** `work`: where, and for how long. `end`: a uniform number, unless it always ends. */
+  station: Station | undefined = undefined;
+  draw: (() => number) | undefined = undefined;
+  /** `call`: the callee, and the operation unless it is that of the request. */
+  callee: Callee = -1;
+  edge: Edge | undefined = undefined;
+  op: Op | undefined = undefined;
+  /** The first instruction of each body, way or branch. */
+  targets: (Instruction | undefined)[] = [];
+  /** `choose`: the share of each way. `again`: the number of rounds. `end`: the share of requests. */
+  amounts: readonly number[] = [];
+  /** `end`: the response, or `undefined` for a success. */
+  failure: Relayed | undefined = undefined;
+
+  /** @param name that of its step, which names its random numbers and its counter */
+  constructor(
+    readonly opcode: Opcode,
+    readonly name: string,
+  ) {
+    this.waits = opcode === 'work' || opcode === 'call' || opcode === 'fork';
+  }
+}
+
+/** Where a request begins, and the operation that its calls inherit. */
+export interface Entry {
+  readonly first: Instruction | undefined;
+  readonly op: Op;
+}
+
+export class Program {
+  private readonly lowered = new Map<string, Instruction | undefined>();
+  private readonly entries: (Entry | undefined)[] = [];
+  /** All steps that call a group share an edge, which is found by the identity of this list. */
+  private readonly callees = new Map<string, readonly number[]>();
+
+  /** @param param the parameter that has the steps */
+  constructor(
+    private readonly server: Server,
+    private readonly param: string,
+    private readonly operations: readonly OperationSteps[],
+  ) {}
+
+  entryOf(op: Op): Entry {
+    return (op.index < this.entries.length ? this.entries[op.index] : undefined) ?? this.addEntry(op);
+  }
+
+  needsIdentity(op: Op): boolean {
+    const { server } = this;
+    const handler = handlerFor(this.operations, op.name, server.tier.world.kinds);
+    return ([...allSteps(handler?.steps ?? [])] as Accepted[]).some(
+      ({ kind, group, f }) =>
+        kind === 'by chance' ||
+        (group !== undefined &&
+          server.passesIdentity(this.membersOf(group)[0]!, server.tier.op(f ?? handler!.f))),
+    );
+  }
+
+  private addEntry(op: Op): Entry {
+    const { lowered } = this;
+    const { tier } = this.server;
+    const handler = handlerFor(this.operations, op.name, tier.world.kinds);
+    if (handler !== undefined && !lowered.has(handler.operation))
+      lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
+    const entry = handler
+      ? { first: lowered.get(handler.operation), op: tier.op(handler.f) }
+      : { first: create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op };
+    this.entries[op.index] = entry;
+    return entry;
+  }
+
+  /** Steps are named from the first to the last, and linked from the last to the first. */
+  private sequence(steps: readonly Step[], nameOf: Namer): Unlinked {
+    const all = steps.map((step) => this.lower(step as Accepted, nameOf));
+    return (next) => all.reduceRight((after, link) => link(after), next);
+  }
+
+  private lower(step: Accepted, nameOf: Namer): Unlinked {
+    const { node, tier } = this.server;
+    const { kind } = step;
+    const name = nameOf(step);
+    const stream = () => tier.world.stream(`params/${node.name}/${this.param}/${name}`);
+    const plain =
+      (opcode: Opcode, fields: Partial<Instruction>, bodies?: readonly Unlinked[]): Unlinked =>
+      (next) =>
+        create(opcode, name, { next, targets: bodies?.map((link) => link(next)) ?? [], ...fields });
+    switch (kind) {
+      case 'compute':
+      case 'wait': {
+        const station = this.server.station(kind === 'compute' ? 'cores' : 'waits');
+        return plain('work', { station, draw: compileDraw(step.time).bind(stream) });
+      }
+      case 'call':
+        return plain('call', { callee: this.membersOf(step.group), op: this.opOf(step) });
+      case 'if failed':
+      case 'if no':
+      case 'if missing':
+        return plain(kind, { testsResult: true }, [this.sequence(step.steps, nameOf)]);
+      case 'by chance': {
+        const ways = step.ways.map(({ steps }) => this.sequence(steps, nameOf));
+        return plain('choose', { amounts: step.ways.map(({ share }) => share) }, ways);
+      }
+      case 'call every':
+        return plain('fork', { targets: this.branches(step, nameOf) });
+      case 'parallel':
+        return plain('fork', {
+          targets: step.steps.flatMap((each) => this.branches(each as Accepted, nameOf)),
+        });
+      case 'repeat': {
+        const body = this.sequence(step.steps, nameOf);
+        return (next) => {
+          const again = create('again', name, { next, isStep: false, amounts: [step.times] });
+          again.targets = [body(again)];
+          return create('repeat', name, { next: again.targets[0] });
+        };
+      }
+      case 'fail': {
+        const draw = step.share === 1 ? undefined : onFirstUse(stream);
+        return plain('end', { draw, amounts: [step.share], failure: failure('internal error') });
+      }
+      case 'respond':
+        return plain('end', { failure: step.ok ? undefined : { ok: false, status: 'no', error: 'no' } });
+    }
+  }
+
+  private branches(step: Accepted, nameOf: Namer): Instruction['targets'] {
+    if (step.kind !== 'call every') return [this.lower(step, nameOf)(undefined)];
+    return this.membersOf(step.group).map((callee) =>
+      create('call', '', { callee, op: this.opOf(step), isStep: false }),
+    );
+  }
+
+  private opOf({ f }: Accepted): Op | undefined {
+    return f === undefined ? undefined : this.server.tier.op(f);
+  }
+
+  private membersOf(group: string): readonly number[] {
+    return (
+      this.callees.get(group) ??
+      put(this.callees, group, [...this.server.tier.world.groups.get(group)!.members])
+    );
+  }
+}
+
+/** Takes the instruction that follows some steps, and returns their first one. */
+type Unlinked = (next: Instruction | undefined) => Instruction | undefined;
+type Namer = (step: Step) => string;
+
+const create = (opcode: Opcode, name: string, fields: Partial<Instruction>): Instruction =>
+  Object.assign(new Instruction(opcode, name), fields);
+
+function namer(operation: string): Namer {
+  const seen = new Map<string, number>();
+  return ({ kind }) => `${operation}/${kind}/${put(seen, kind, (seen.get(kind) ?? 0) + 1)}`;
+}

@@ -1,0 +1,128 @@
+/** A request of the compiled tier. One object is the message to the server, the visit there, and the reply. */
+
+import type { Json } from '../../kernel/json.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Message, NodeId, Relayed, Reply, Request as RequestMessage } from '../../model/index.js';
+import { unknownOutcome } from '../../model/message.js';
+import type { Tokens } from '../calls/identity.js';
+import type { Event } from './loop.js';
+import type { Job, Owner } from './station.js';
+
+/** The name of an operation. There is one such object for each name in a run. */
+export interface Op {
+  readonly index: number;
+  readonly name: string;
+  /** `read` or `write` if the scenario declares that, or else the name. */
+  readonly kind: string;
+  readonly isRead: boolean;
+  readonly jobClass: string | undefined;
+}
+
+/** How a request has ended. The value travels separately, so that a success needs no object. */
+export type Outcome =
+  | Relayed
+  | { readonly ok: false; readonly status: 'redirect'; readonly to: NodeId | undefined };
+
+export const OK: Relayed = { ok: true, value: null, degraded: false };
+export const DEGRADED: Relayed = { ok: true, value: null, degraded: true };
+export const failure = (error: string): Relayed => ({ ok: false, status: 'failed', error });
+export const unknown = (why: string): Relayed => ({
+  ok: false,
+  status: 'unknown',
+  error: unknownOutcome(why),
+});
+
+/** An event that crosses the network. */
+export interface Packet extends Event {
+  /** The same as a message of the general engine. */
+  message(): Message;
+}
+
+/** What happens to a request; see `server.ts`. */
+interface Receiver {
+  readonly id: NodeId;
+  readonly tier: { arrive(request: Request): void; returned(request: Request): void };
+  proceed(request: Request, isAdmitted: boolean): void;
+}
+
+export class Request implements Packet, Owner {
+  /** Set when it becomes the reply. `value` is then that of the reply. */
+  outcome: Outcome | undefined = undefined;
+  /** The tokens for the reply. */
+  seen: Tokens | undefined = undefined;
+  /** The thread or connection that it holds until the reply. */
+  hold: Job | undefined = undefined;
+  tracedId: number | undefined = undefined;
+
+  /**
+   * @param deadline the time that is left while it travels, and the instant once it has arrived
+   * @param identity its session and seed, if they can matter; see `Server.needsIdentity`
+   */
+  constructor(
+    readonly server: Receiver,
+    readonly from: NodeId,
+    readonly id: number,
+    readonly op: Op,
+    readonly key: Json | undefined,
+    public value: Json,
+    readonly sequence: number,
+    readonly tokens: Tokens | undefined,
+    readonly depth: number,
+    public deadline: Duration | Instant | undefined,
+    readonly identity: RequestMessage | undefined,
+  ) {}
+
+  get f(): string {
+    return this.op.name;
+  }
+
+  get jobClass(): string | undefined {
+    return this.op.jobClass;
+  }
+
+  /** This object, for code of the general engine that reads only the fields that both kinds of request have. */
+  get shared(): RequestMessage {
+    return this as unknown as RequestMessage;
+  }
+
+  run(): void {
+    if (this.outcome === undefined) this.server.tier.arrive(this);
+    else this.server.tier.returned(this);
+  }
+
+  proceed(hold: Job | undefined): void {
+    if (hold !== undefined) this.hold = hold;
+    this.server.proceed(this, hold !== undefined);
+  }
+
+  message(): Message {
+    if (this.outcome !== undefined) return this.reply();
+    const { from, id, f, key, value, sequence, tokens, depth, deadline: left } = this;
+    return (
+      this.identity ??
+      ({ kind: 'request', from, id, f, key, value, sequence, tokens, depth, left } as Message)
+    );
+  }
+
+  /** Equals the reply of `ctx.respond` or `ctx.redirect`, also in the order of its fields. */
+  reply(): Reply {
+    const outcome = this.outcome!;
+    const failed = outcome.ok || outcome.status === 'redirect' ? undefined : outcome;
+    return {
+      kind: 'reply',
+      from: this.server.id,
+      id: this.id,
+      status: outcome.ok ? 'ok' : outcome.status === 'failed' ? 'fail' : outcome.status,
+      value: this.value,
+      error: failed && String(failed.error),
+      tokens: this.seen,
+      degraded: outcome === DEGRADED || undefined,
+      duplicated: undefined,
+      to: outcome.ok || outcome.status !== 'redirect' ? undefined : outcome.to,
+      routing: undefined,
+      failure: failed?.failure,
+      meta: undefined,
+      code: failed?.code,
+    } as Reply;
+  }
+}

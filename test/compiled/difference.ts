@@ -1,0 +1,65 @@
+/** Runs a scenario on both engines, and finds the first difference. */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { RunRecord } from '../../src/analysis/run-record.js';
+import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { models } from '../support/small-scenario.js';
+
+export interface Compared {
+  /** The engine that ran without being asked for. If it is the general one, nothing is compared. */
+  readonly engine: RunRecord['engine'];
+  readonly operations: number;
+  readonly difference: string | undefined;
+}
+
+/** @param isTraced also compares the critical paths and the times of messages, as a report has them */
+export function compareEngines(scenario: Scenario, seed: string, isTraced = false): Compared {
+  const window = { from: Math.round(scenario.duration / 3), to: Math.round(scenario.duration / 2) };
+  const run = (engine: 'auto' | 'general') => {
+    const options = { seed, engine, ...(isTraced && { trace: window }) };
+    const { record, traced, trace } = simulateAndFollow(
+      scenario,
+      models,
+      options,
+      isTraced ? 'system' : undefined,
+    );
+    const messages = trace?.messages.map((each) => ({ ...each, message: each.message.kind }));
+    const operations = record.clients.flatMap((each) => each.operations);
+    return { engine: record.engine, operations, rest: { ...comparable(record), traced, messages } };
+  };
+  const compiled = run('auto');
+  const result = { engine: compiled.engine, operations: compiled.operations.length };
+  if (compiled.engine.name === 'general') return { ...result, difference: undefined };
+  const general = run('general');
+  const [first] = general.operations
+    .map((each, i) => [each, compiled.operations[i]] as const)
+    .filter(([a, b]) => !isDeepStrictEqual(a, b))
+    .sort(([a], [b]) => (a.completedAt ?? Infinity) - (b.completedAt ?? Infinity));
+  return {
+    ...result,
+    difference: first
+      ? sides('The first differing operation', ...first)
+      : differenceOf(general.rest, compiled.rest, 'record'),
+  };
+}
+
+/** The digest comes last, because it says least. */
+function comparable({ engine, rules, duringOutage, digest, ...record }: RunRecord): object {
+  return { ...record, duringOutage: duringOutage && comparable(duringOutage), digest };
+}
+
+function differenceOf(a: unknown, b: unknown, path: string): string | undefined {
+  if (a === b || Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')) return undefined;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return sides(path, a, b);
+  if (ArrayBuffer.isView(a) && isDeepStrictEqual(a, b)) return undefined;
+  const [left, right] = [a, b].map((each) => (each instanceof Map || each instanceof Set ? [...each] : each));
+  for (const key of Object.keys({ ...left, ...right })) {
+    const found = differenceOf(Reflect.get(left!, key), Reflect.get(right!, key), `${path}.${key}`);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+const sides = (what: string, general: unknown, compiled: unknown): string =>
+  `${what}:\n  general:  ${JSON.stringify(general)?.slice(0, 500)}\n  compiled: ${JSON.stringify(compiled)?.slice(0, 500)}`;

@@ -1,0 +1,393 @@
+/**
+ * Generates systems over all that the compiled tier accepts.
+ *
+ * Most times are a few whole milliseconds, and most limits are small, so that ties, timeouts and overload are common.
+ */
+
+import fc, { type Arbitrary } from 'fast-check';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { parsed } from '../support/evaluated.js';
+
+type Choices = Record<string, readonly unknown[] | Arbitrary<unknown>>;
+
+const oneOf = (choice: Choices[string]) =>
+  choice instanceof fc.Arbitrary ? choice : fc.constantFrom(...choice);
+
+/** Each of `rare` is stated in one case of `oneIn`. */
+const some = (always: Choices, rare: Choices = {}, oneIn = 4) =>
+  fc.record(
+    Object.fromEntries([
+      ...Object.entries(always).map(([name, each]) => [name, oneOf(each)]),
+      ...Object.entries(rare).map(([name, each]) => [
+        name,
+        fc.oneof(
+          { withCrossShrink: true },
+          { arbitrary: fc.constant(undefined), weight: oneIn - 1 },
+          oneOf(each),
+        ),
+      ]),
+    ]),
+  );
+
+const FLAG = [true, false];
+const FEW = [1, 2, 3];
+const TIMES = [
+  '1ms',
+  '2ms',
+  '5ms',
+  '8ms',
+  '0ms',
+  'exponential(4ms)',
+  'uniform(1ms, 9ms)',
+  'lognormal(p50=3ms, p99=80ms)',
+];
+const TIMEOUTS = ['4ms', '7ms', '10ms', '20ms', '100ms', '1500ms'];
+
+export const POLICY = {
+  like: ['got', 'hikari', 'go-sql', 'pg', 'undici', 'opossum', 'aws-sdk-js'],
+  deadline: TIMEOUTS,
+  passDeadline: FLAG,
+  retry: ['safe', 'failed', 'on([error, refused, throttled])'],
+  backoff: ['constant(2ms)', 'full-jitter(2ms, 50ms)'],
+  pushback: ['exactly(cap=30ms)'],
+  budget: ['share(20%)', 'tokens(20)'],
+  pace: ['throttle'],
+  hedge: ['after(3ms)', 'after(2ms, max=2, onFailure=true)', 'percentile(80%, last=30)'],
+  breaker: ['failures(3, open=50ms)'],
+  keyLimit: ['pool(1)', 'pool(1, queueTimeout=5ms)'],
+  connection: ['tcp', 'tls', 'tcp(idle=10ms)'],
+  resolve: ['on-connect'],
+  eject: ['share(50%, members=2, every=100ms)'],
+  reconnect: ['constant(20ms)'],
+  idempotencyKeys: FLAG,
+};
+
+const policy = (...balances: string[]) =>
+  fc
+    .tuple(
+      some(
+        {},
+        {
+          timeout: TIMEOUTS,
+          attempts: [2, 3],
+          limit: [
+            'pool(2)',
+            'pool(20)',
+            'pool(3, queueLimit=2, order=lifo)',
+            'pool(2, queueTimeout=5ms)',
+            'aimd',
+          ],
+          fallback: ['value(null)', 'value(7)', 'call(leaf)'],
+          balance: [
+            ...balances,
+            'round-robin',
+            'random',
+            'hash',
+            'in-order',
+            'sticky',
+            'least-connections',
+            'peak-ewma',
+          ],
+        },
+        3,
+      ),
+      some({}, POLICY, 12),
+    )
+    .map(([common, rare]) => ({ ...common, ...rare }));
+
+const STORES = [
+  'call db.read',
+  'call db.write',
+  'call db',
+  'call cache',
+  'call cache.fill',
+  'call cache.write',
+  'call cache.invalidate',
+];
+const ASIDE = ['call cache.read', { 'if missing': ['call db.read', 'call cache.fill'] }];
+
+function steps(calls: readonly string[], depth = 2): Arbitrary<unknown[]> {
+  const work = fc.tuple(oneOf(['compute', 'wait']), oneOf(TIMES)).map((words) => words.join(' '));
+  const all: Arbitrary<unknown>[] = [
+    work,
+    work,
+    oneOf(['fail 10%', { 'by chance': { '10%': ['respond no'], '20%': ['respond ok'] } }]),
+  ];
+  if (calls.length > 0) all.push(oneOf(calls), oneOf(calls), fc.constant(ASIDE));
+  if (calls.length > 0 && depth > 0) {
+    const inner = steps(calls, depth - 1);
+    const nested = (...names: string[]) =>
+      fc.tuple(fc.constantFrom(...names), inner).map(([name, body]) => ({ [name]: body }));
+    all.push(
+      nested('parallel', 'repeat 2'),
+      fc.tuple(oneOf(calls), nested('if failed', 'if no', 'if missing')),
+      some({ 'by chance': some({ '30%': inner }, { '50%': inner }) }),
+    );
+  }
+  return fc.array(fc.oneof(...all), { minLength: 1, maxLength: 3 }).map((each) => each.flat());
+}
+
+const service = (calls: readonly string[], policies: Choices) =>
+  some({
+    model: ['service'],
+    count: FEW,
+    params: some(
+      {
+        operations: fc.oneof(
+          steps(calls),
+          some({ read: steps(calls) }, { write: steps(calls), other: steps([]) }, 2),
+        ),
+      },
+      { cores: FEW, threads: [1, 4, 20], queueLimit: [0, 3], kind: ['store'] },
+      2,
+    ),
+    calls: some(policies),
+  });
+
+const STORE_POLICIES = {
+  cache: policy('by-key'),
+  db: policy('read-replicas', 'read-replicas', 'primary'),
+  leaf: policy(),
+};
+
+export const BALANCER = {
+  like: ['nginx', 'haproxy'],
+  local: ['inner'],
+  backup: ['leaf'],
+  backups: ['all', 'first'],
+  spillBelow: ['70%'],
+  weights: [[3], [1, 2]],
+  balance: [
+    'random',
+    'least-connections',
+    'power-of-d',
+    'peak-ewma',
+    'hash',
+    'ip-hash',
+    'consistent-hash',
+    'first',
+    'smooth-weighted',
+    'static-round-robin',
+  ],
+  choices: [3],
+  decay: ['50ms'],
+  hashBy: ['client'],
+  loadBound: [125],
+  timeout: TIMEOUTS,
+  connections: ['keep-alive', 'close'],
+  connectTimeout: ['5ms'],
+  attempts: [2, 3],
+  redispatch: FLAG,
+  retryResets: FLAG,
+  retryTimeouts: [true],
+  retryErrors: [true],
+  resend: ['all'],
+  idempotent: [['write']],
+  check: ['none', 'request'],
+  checkOperation: [['read']],
+  checkInterval: ['20ms', '100ms'],
+  checkTimeout: ['5ms'],
+  fall: [1],
+  rise: [1],
+  maxFails: FEW,
+  failTimeout: ['100ms'],
+  maxEjected: ['100%'],
+  panicBelow: ['60%'],
+  slowStart: ['200ms'],
+  resolve: ['once'],
+  abortOnClose: FLAG,
+  queueScope: ['per-server', 'none'],
+};
+
+export const CACHE = {
+  threads: [1],
+  service: TIMES,
+  cachedOperations: [['read']],
+  setOperations: [['buy']],
+  hitRatio: ['70%'],
+  start: ['cold'],
+  like: ['redis', 'memcached'],
+  eviction: ['fifo', 'lfu'],
+  capacity: [3, 20],
+  memory: ['20kB'],
+  valueSize: ['2kB'],
+  ttl: ['20ms', '300ms'],
+  jitter: ['20%'],
+  admitAfter: [2],
+  admitShare: ['50%'],
+  admitSize: ['1500B'],
+  samples: [2],
+  negativeTtl: ['10ms'],
+  holdOff: ['10ms'],
+  invalidation: ['ttl'],
+  partitioner: ['modulo', 'none'],
+};
+
+export const DATABASE = {
+  service: [...TIMES, { read: '2ms', write: 'exponential(5ms)' }],
+  cores: FEW,
+  maxConnections: [2, 5, 'unlimited'],
+  queueLimit: [3, 'unlimited'],
+  lockOrder: ['fifo'],
+  replication: ['semi-sync', 'sync'],
+  acks: [2],
+  strictSync: [true],
+  applyTime: TIMES,
+  failover: ['manual'],
+  failoverAfter: ['200ms', '1s'],
+  promotable: [1],
+  failback: ['10ms'],
+  roundTrip: ['1ms'],
+  deadlockTimeout: ['5ms'],
+};
+
+const clients = (targets: readonly string[]) =>
+  fc
+    .tuple(
+      some(
+        {
+          target: targets,
+          arrivals: [
+            'constant(100/s)',
+            'constant(500/s)',
+            'poisson(150/s)',
+            'poisson(600/s)',
+            'closed(think=5ms)',
+            'closed(think=exponential(20ms))',
+            'ramp(10/s, 500/s, over=1s)',
+            'spike(50/s, 1000/s, at=500ms, for=200ms)',
+            'every(300ms, batch=40)',
+            'daily(100/s, peak=3)',
+          ],
+          operations: [
+            { read: '70%', write: '30%' },
+            { read: '100%' },
+            { write: '100%' },
+            { view: '50%', buy: '50%' },
+          ],
+          keys: ['uniform(1)', 'uniform(5)', 'zipf(200, 1)'],
+        },
+        {
+          count: [2, 10],
+          from: ['100ms'],
+          until: ['900ms'],
+          maxInFlight: [5],
+          maxOperations: [100],
+          history: [false],
+        },
+        6,
+      ),
+      policy(),
+    )
+    .map(([own, calls]) => ({ ...own, ...calls }));
+
+const HIT = ['api/1', 'api', 'random(api)', 'cache', 'cache/1', 'inner/1', 'leaf', 'lb/1'];
+const when = {
+  at: ['0ms', '300ms', '302ms', '305ms', '500ms', '1s'],
+  for: ['3ms', '50ms', '200ms', '1200ms', undefined],
+};
+const fault = fc.oneof(
+  some({ ...when, crash: HIT }, { every: ['400ms'], disk: ['lose'], downMax: [1] }),
+  some({ ...when, slow: HIT, by: [2, 2.7, 20] }),
+  some({ ...when, pause: HIT }),
+  some(
+    { ...when, fail: HIT },
+    { share: ['30%'], as: ['throttled', 'permanent', 'reset'], retryAfter: ['5ms'] },
+    2,
+  ),
+  some({
+    ...when,
+    partition: [
+      ...HIT.map((each) => `isolate(${each})`),
+      'one-way(cache, api)',
+      'one-way(api, users)',
+      'halves(cache)',
+    ],
+  }),
+);
+
+const BOUNDS = [
+  'p99(users) < 50ms in every 200ms',
+  'availability(users) > 99% during faults',
+  'throughput(users) > 1/s',
+  'utilisation(api.cores) < 70% in every 200ms',
+  'utilisation(db.cores) < 70%',
+  'request-rate(db) < 500/s',
+  'amplification(db) < 3',
+  'attempts(api -> db) < 2',
+  'hit-ratio(cache) > 80%',
+  'backlog(api) < 100',
+  'backlog(db) < 100',
+  'p99(db.replication-lag) < 1s',
+  'max(lb.imbalance) < 2',
+  'recovers(users) within 500ms',
+];
+
+/** A scenario file as data. Not all of its settings fit together; see {@link readSystem}. */
+export const systems = some(
+  {
+    duration: ['1500ms', '2500ms'],
+    warmUp: ['0s', '200ms'],
+    seed: fc.nat(1000),
+    operations: [{ view: 'read', buy: 'write' }],
+    nodes: some({
+      lb: some({
+        model: ['load-balancer'],
+        count: [1, 2],
+        params: some({ upstream: ['api', ['api', 'inner']] }, BALANCER),
+      }),
+      api: service([...STORES, 'call inner', 'call inner', 'call leaf', 'call every leaf'], {
+        ...STORE_POLICIES,
+        inner: policy(),
+      }),
+      inner: service([...STORES, 'call leaf.read', 'call every cache.read'], STORE_POLICIES),
+      leaf: service([], {}),
+      cache: some({ model: ['caching/cache'], count: FEW, params: some({}, CACHE, 5) }),
+      db: some(
+        { model: ['database'], count: [...FEW, 5], params: some({}, DATABASE, 3) },
+        { disk: some({ sync: TIMES }) },
+      ),
+    }),
+    clients: some(
+      { users: clients(['api', 'lb']) },
+      { others: clients(['lb', 'inner', 'db', 'db', 'cache']) },
+      2,
+    ),
+    faults: fc.array(fault, { maxLength: 4 }),
+    expect: fc.subarray(BOUNDS, { maxLength: 4 }),
+  },
+  {
+    network: some({ latency: ['0ms', '2ms', 'exponential(1ms)', 'uniform(0ms, 6ms)'] }),
+    keyClasses: [{ hot: 'top(1)' }],
+  },
+  2,
+);
+
+const REPAIRS_MAX = 40;
+
+/** Removes the settings that the parser rejects, such as a backoff without retries. Returns `undefined` if that does not help. */
+export function readSystem(
+  system: object,
+  onProblem?: (text: string) => void,
+): { text: string; scenario: Scenario } | undefined {
+  const data = JSON.parse(JSON.stringify(system));
+  for (let i = 0; i < REPAIRS_MAX; i++) {
+    const text = JSON.stringify(data);
+    const read = parsed(text);
+    if (read.ok) return { text, scenario: read.scenario };
+    for (const { path, expected } of read.problems.toReversed()) {
+      onProblem?.(`${path}: ${expected}`);
+      remove(data, path.split(/[.[\]]+/).filter(Boolean));
+    }
+    if (JSON.stringify(data) === text) break;
+  }
+  return undefined;
+}
+
+/** Removes the deepest part of the path that exists. */
+function remove(data: Record<string, object>, [key, ...rest]: readonly string[]): void {
+  const inner = data[key!];
+  if (typeof inner === 'object' && rest[0]! in inner) remove(inner as typeof data, rest);
+  else if (Array.isArray(data)) data.splice(Number(key), 1);
+  else delete data[key!];
+}
