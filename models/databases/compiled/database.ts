@@ -95,6 +95,7 @@ class Database implements Behaviour {
     this.params = server.node.ctx.params;
     this.cores = server.station('cores');
     this.connections = this.params.maxConnections < Infinity ? server.station('connections') : undefined;
+    server.station('connections').hasClasses = false;
     this.member = log.join(server, (primary) => {
       this.writes = new Writes(server, primary, this.succeed.bind(this));
       return this.writes;

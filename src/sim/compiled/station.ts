@@ -56,6 +56,8 @@ export class Station implements OpenStation {
   readonly loop: Loop;
   readonly gauge: Gauge;
   readonly series: OpenStation['series'];
+  /** Whether jobs are measured by their operation. */
+  hasClasses = true;
   private readonly servers: number;
   private readonly room: number;
   private inService = 0;
@@ -146,7 +148,7 @@ export class Station implements OpenStation {
   private begin(job: Job, work: Duration, owner: Owner): void {
     const { node, loop } = this;
     job.owner = owner;
-    job.class = owner.jobClass;
+    job.class = this.hasClasses === true ? owner.jobClass : undefined;
     job.isHold = work === Infinity;
     job.order = this.begun++;
     job.begunAt = loop.now;
@@ -282,7 +284,7 @@ export class Station implements OpenStation {
   private present(): (Visit & Pick<Job, 'owner'>)[] {
     const waiting = Array.from(this.waiting.entries(), ([arrivedAt, owner]) => ({
       owner,
-      class: owner.jobClass,
+      class: this.hasClasses ? owner.jobClass : undefined,
       arrivedAt,
       delayed: true,
       served: 0,

@@ -10,6 +10,7 @@ import { groupsOf } from '../../../language/selectors/selector.js';
 import type { Policy } from '../../../model/index.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { sizesIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
 import { withProgram } from '../../../sim/calls/programs.js';
 import { type Accepted, isEmpty, type Lowering, refusedIn } from '../../../sim/compiled/lowering.js';
@@ -190,5 +191,6 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
     const known = SAMPLED_MEASURES.concat(lowerings.get(name)?.measures ?? []);
     for (const key of keys) yield !known.includes(key) && `the measure ${name}.${key}`;
   }
+  yield sizesIn(scenario, models) && 'the sizes of messages';
   yield recordings && 'a chart that observes messages';
 }
