@@ -3,7 +3,6 @@
 import type { Draw, Json } from '../../../src/model/index.js';
 import {
   type Behaviour,
-  type Call,
   type Caller,
   isEmpty,
   type Lowering,
@@ -12,8 +11,7 @@ import {
   type Outcome,
   type Request,
   type Response,
-  relay,
-  relayed,
+  relayedOf,
   type Server,
   type Station,
   withField,
@@ -91,12 +89,16 @@ class Cache implements Behaviour, Caller {
     this.actions[request.op.index] ??= this.actionOf(request);
     server.addTasks(1);
     if (holder === server.id) this.threads.work(this.service(), request);
-    else relay(server, this, request, holder);
+    else server.relay(this, request, holder);
   }
 
   /** The holder of the key has responded. */
-  onResponse(response: Response, { source }: Call): void {
-    this.respond(source, relayed(response), response.status === 'ok' ? response.value : null);
+  succeeded(source: Request, _: Op, value: Json, outcome: Outcome): void {
+    this.respond(source, outcome, value);
+  }
+
+  failed(source: Request, _: Op, response: Response): void {
+    this.respond(source, relayedOf(response), null);
   }
 
   proceed(request: Request): void {

@@ -27,15 +27,20 @@ class Write implements Owner, Entry {
   /** When it began to wait for its lock, and then when it got it. */
   since: Instant = -0;
 
-  /** @param first the request that began it. `request` is the latest retry of that. */
+  /** Those of the request that began it. */
+  readonly id: number;
+  readonly f: string;
+
+  /** @param request is replaced by each retry */
   constructor(
     private readonly primary: Primary,
-    readonly first: Request,
-    public request = first,
+    public request: Request,
   ) {
-    this.key = keyInData(first.key ?? null);
-    this.value = first.value;
-    this.jobClass = first.jobClass;
+    this.id = request.id;
+    this.f = request.f;
+    this.key = keyInData(request.key ?? null);
+    this.value = request.value;
+    this.jobClass = request.jobClass;
   }
 
   get tracedId(): number | undefined {
@@ -94,7 +99,7 @@ export class Writes implements Machine, Event {
   }
 
   private execute(write: Write): void {
-    this.cores.work(this.ctx.params.service(write.first.f), write);
+    this.cores.work(this.ctx.params.service(write.f), write);
   }
 
   committed(write: Write): void {
@@ -125,7 +130,7 @@ export class Writes implements Machine, Event {
     meter.queued(--this.waiting);
     meter.completed();
     ctx.measure('waited', now - next.since);
-    ctx.waiting(next.first.id);
+    ctx.waiting(next.id);
     next.since = now;
     next.jobClass = undefined;
     this.ready.push(next);

@@ -60,8 +60,7 @@ class Service implements Behaviour {
   }
 
   proceed(request: Request): void {
-    const { op, first } = this.program.entryOf(request.op);
-    new Task(request, op, first, undefined).proceed();
+    Task.start(request, this.program.entryOf(request.op));
   }
 
   private reject(request: Request): void {

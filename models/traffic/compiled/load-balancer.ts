@@ -4,6 +4,7 @@
  * The model keeps the rotation and runs the health checks. Its functions choose the server and decide on retries.
  */
 
+import type { Json, Relayed } from '../../../src/model/index.js';
 import {
   type Behaviour,
   type Caller,
@@ -12,8 +13,7 @@ import {
   type Op,
   type Request,
   type Response,
-  relay,
-  relayed,
+  relayedOf,
   type Server,
 } from '../../../src/sim/compiled/index.js';
 import { COMMANDS } from '../load-balancer/admin.js';
@@ -91,7 +91,11 @@ class Balancer implements Behaviour {
   constructor(private readonly own: Server) {}
 
   receive(request: Request): void {
-    new Proxied(request).attempt();
+    request.handler ??= new Proxied(request);
+    const job = request.handler as Proxied;
+    job.tried = NONE;
+    job.result = undefined;
+    job.attempt();
   }
 
   needsIdentity(op: Op): boolean {
@@ -125,15 +129,23 @@ class Proxied implements Job, Caller {
     if (this.server === undefined) takeSlot(state, this, server, ctx);
     this.since = own.tier.loop.now;
     noteAttempt(state, server, ctx);
-    relay(own, this, this.source, server.id, state.policies.request);
+    own.relay(this, this.source, server.id, state.policies.request);
   }
 
-  onResponse(response: Response): void {
+  failed(_source: Request, _op: Op, response: Response): void {
+    this.ended(relayedOf(response), null);
+  }
+
+  succeeded(_source: Request, _op: Op, value: Json, outcome: Relayed): void {
+    this.ended(outcome, value);
+  }
+
+  private ended(outcome: Relayed, value: Json): void {
     const own = this.source.server as Server;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
     const server = this.server!;
-    const failed = attemptEnded(state, this, server, relayed(response), own.tier.loop.now - this.since);
+    const failed = attemptEnded(state, this, server, outcome, own.tier.loop.now - this.since);
     if (!own.isLate(this.source)) {
       if (failed !== undefined) this.tried = [...this.tried, server];
       const retry = failed && retryOf(state, this, server, failed, ctx);
@@ -146,7 +158,7 @@ class Proxied implements Job, Caller {
         return;
       }
     }
-    own.respond(this.source, this.result!, this.result!.ok ? response.value : null);
+    own.respond(this.source, this.result!, value);
     freeSlot(state, this, ctx);
   }
 

@@ -12,6 +12,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Failure, Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
 import { CONNECT } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
+import type { Carrier } from './carrier.js';
 import type { Release } from './connection/transport.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
 import { type Engine, noReply, REFUSED, RESET, reasonOf, type Step, TIMEOUT, UNREACHABLE } from './engine.js';
@@ -30,25 +31,25 @@ import { Waiting } from './waiting.js';
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
 const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
-const DEPTH_MAX = 100;
+export const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
 
 export class Calls implements Engine {
-  private readonly waiting = new Waiting();
-  readonly ledger = new Ledger(this.waiting);
+  readonly waiting = new Waiting();
+  readonly ledger = new Ledger(this);
   /** Set in a compiled run. It carries the requests that it can, and keeps the tokens of their calls itself. */
-  carrier: { send(attempt: Attempt, left: Duration | undefined): boolean } | undefined = undefined;
+  carrier: Carrier | undefined = undefined;
   private readonly kernel: Kernel;
   /** Created by the first call that fails. */
   private repeated: RepeatedCalls | undefined = undefined;
-  private nextId = 1;
-  private readonly timeouts: Timeouts;
+  nextId = 1;
+  readonly timeouts: Timeouts;
   private readonly event: number;
 
   constructor(readonly port: CallsPort) {
     const { kernel } = port;
     this.kernel = kernel;
-    this.timeouts = new Timeouts(kernel, this.waiting, (attempt) =>
+    this.timeouts = new Timeouts(kernel, this, (attempt) =>
       this.run(attempt.operation.edge, () => this.timedOut(attempt)),
     );
     this.event = kernel.handler((_caller, _, step) => this.run((step as Step).edge, (step as Step).go));
@@ -168,8 +169,13 @@ export class Calls implements Engine {
   }
 
   attemptOf(caller: NodeId, id: number): Attempt | undefined {
-    const attempt = this.waiting.find(id);
+    const attempt = this.waiting.find(id) ?? this.carrier?.direct.promote(id);
     return attempt === undefined || attempt.operation.edge.caller !== caller ? undefined : attempt;
+  }
+
+  /** Whether a call on behalf of this request may repeat one that has failed. */
+  mayRepeat(parent: number | undefined): boolean {
+    return this.repeated !== undefined && parent !== undefined && this.repeated.hasFailed(parent);
   }
 
   // ---- attempts

@@ -41,4 +41,8 @@ export class RepeatedCalls {
     this.failedFor.delete(parent!);
     if (earlier.flow === flow && earlier.f === outgoing.request.f) flow.count(dueAt, 'repeated');
   }
+
+  hasFailed(parent: number): boolean {
+    return parent <= this.parentMax && this.failedFor.has(parent);
+  }
 }

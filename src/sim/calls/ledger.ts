@@ -2,20 +2,21 @@
  * Counts calls, so that an audit can verify that the simulator loses none. Every call in progress must either be
  * waiting for a reply or be registered as paused.
  */
+
 import type { NodeId } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
+import type { UnderWay } from './carrier.js';
 import type { Operation } from './edge.js';
-import type { Waiting } from './waiting.js';
 
 export class Ledger {
   began = 0;
-  private completed = 0;
+  completed = 0;
   private abandoned = 0;
   private crashed = 0;
   /** Calls in progress that have had to wait for a retry, a redirect, a connection pool or an admission check. */
   readonly paused = new Set<Operation>();
 
-  constructor(private readonly waiting: Waiting) {}
+  constructor(private readonly calls: UnderWay) {}
 
   get inProgress(): number {
     return this.began - this.completed - this.abandoned - this.crashed;
@@ -52,17 +53,23 @@ export class Ledger {
   /** Records the calls that are in progress at the end of the run. */
   recordUnfinished(): void {
     for (const { flow, dueAt } of this.pending()) flow?.unfinished(dueAt);
+    this.calls.carrier?.direct.recordUnfinished();
   }
 
   balance(): Balance {
     const { began, completed, abandoned, crashed } = this;
     const ended = { 'completed, rejected or timed out': completed, abandoned, 'lost in a crash': crashed };
-    return { of: 'calls', entered: began, ended, pending: this.pending().size };
+    return {
+      of: 'calls',
+      entered: began,
+      ended,
+      pending: this.pending().size + (this.calls.carrier?.direct.size ?? 0),
+    };
   }
 
   private pending(): ReadonlySet<Operation> {
     const pending = new Set<Operation>();
-    for (const operation of [...this.waiting.all().map((attempt) => attempt.operation), ...this.paused])
+    for (const operation of [...this.calls.waiting.all().map((attempt) => attempt.operation), ...this.paused])
       for (let each: Operation | undefined = operation; each !== undefined; each = each.insteadOf)
         if (!each.over) pending.add(each);
     return pending;

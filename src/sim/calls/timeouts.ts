@@ -4,10 +4,11 @@
  * A single timer is set to the earliest timeout among the recently sent attempts. When it fires, a separate timeout
  * event is scheduled for each attempt that is still waiting.
  */
+
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
+import type { Carrier, Timed, UnderWay } from './carrier.js';
 import type { Attempt } from './edge.js';
-import type { Waiting } from './waiting.js';
 
 export class Timeouts {
   private readonly event: number;
@@ -20,11 +21,11 @@ export class Timeouts {
   /** `expired` is called for an attempt that is not over at its `endsAt`. */
   constructor(
     private readonly kernel: Kernel,
-    private readonly waiting: Waiting,
+    private readonly calls: UnderWay,
     private readonly expired: (attempt: Attempt) => void,
   ) {
-    this.event = kernel.handler((_caller, _, armed) => {
-      const { attempt } = armed as NonNullable<Attempt['armed']>;
+    this.event = kernel.handler((_caller, id, armed) => {
+      const { attempt = calls.carrier?.direct.promote(id) } = armed as NonNullable<Attempt['armed']>;
       if (attempt !== undefined && !attempt.over && attempt.endsAt <= kernel.now) expired(attempt);
     });
     const sweep = kernel.handler(() => this.sweep());
@@ -34,7 +35,7 @@ export class Timeouts {
   }
 
   /** Registers an attempt that has just been sent. */
-  add(attempt: Attempt): void {
+  add(attempt: Timed): void {
     this.lastId = attempt.id;
     this.wakeFor(attempt);
   }
@@ -49,7 +50,7 @@ export class Timeouts {
     this.arm(attempt);
   }
 
-  private wakeFor(attempt: Attempt): void {
+  private wakeFor(attempt: Timed): void {
     if (attempt.endsAt >= this.earliest || attempt.armed) return;
     this.earliest = attempt.endsAt;
     this.kernel.setTimer(this.timer, attempt.endsAt);
@@ -65,12 +66,23 @@ export class Timeouts {
     this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.caller, 0, attempt.armed);
   }
 
+  /** A direct call stays one until it times out. */
+  private sweepDirect({ direct }: Carrier, id: number): Attempt | undefined {
+    const call = direct.find(id);
+    if (call === undefined) return undefined;
+    if (call.endsAt <= this.kernel.now) return direct.promote(id);
+    call.armed = { attempt: undefined };
+    this.kernel.post(call.endsAt, this.event, 0, id, call.armed);
+    return undefined;
+  }
+
   private sweep(): void {
-    const { seenId, lastId, waiting } = this;
+    const { seenId, lastId } = this;
+    const { waiting, carrier } = this.calls;
     this.seenId = lastId;
     this.earliest = Infinity;
-    for (let id = seenId + 1; id <= lastId && waiting.size > 0; id++) {
-      const attempt = waiting.find(id);
+    for (let id = seenId + 1; id <= lastId && (waiting.size > 0 || carrier !== undefined); id++) {
+      const attempt = waiting.find(id) ?? (carrier && this.sweepDirect(carrier, id));
       if (attempt === undefined || attempt.armed) continue;
       if (attempt.endsAt > this.kernel.now) this.arm(attempt);
       else {

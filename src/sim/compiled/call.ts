@@ -1,41 +1,27 @@
 /**
- * A call that a compiled node makes on behalf of a request.
+ * A call of a compiled node as the call engine sees it, which then applies the policy as for any caller.
  *
- * The call engine applies the policy, as it does for every caller. This object is its input, and derives nearly all
- * fields from the request, as `Callers.outgoingOf` does.
+ * It derives nearly all fields from the request, as `Callers.outgoingOf` does.
  */
 
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
-import type { NodeId, Policy, Relayed, RequestSpec } from '../../model/index.js';
-import type { Edge, Operation } from '../calls/edge.js';
+import type { RequestSpec } from '../../model/index.js';
+import type { OnResponse } from '../calls/carrier.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
-import type { OutgoingRequest, Response } from '../calls/outgoing.js';
-import { relayedOf } from '../world/processes.js';
-import { DEGRADED, OK, type Op, type Request } from './request.js';
-import type { Server } from './server.js';
-
-export interface Caller {
-  onResponse(response: Response, call: Call): void;
-}
+import type { OutgoingRequest } from '../calls/outgoing.js';
+import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
 
 export class Call implements OutgoingRequest, RequestSpec {
-  readonly tokens: Tokens | undefined;
-
   /** @param identity that of `source` if the call passes that request on */
   constructor(
     readonly caller: Caller,
     readonly source: Request,
     readonly op: Op,
     readonly value: Json,
+    readonly tokens: Tokens | undefined,
     private readonly identity: Identity | undefined,
-  ) {
-    this.tokens = source.seen === undefined ? source.tokens : joinTokens(source.tokens, source.seen);
-  }
-
-  start({ tier }: Server, edge: Edge, policy?: Partial<Policy>): void {
-    tier.calls.call(edge, this, ended, policy);
-  }
+  ) {}
 
   get request(): RequestSpec {
     return this;
@@ -73,24 +59,10 @@ export class Call implements OutgoingRequest, RequestSpec {
   }
 }
 
-function ended(response: Response, { outgoing }: Operation): void {
-  const call = outgoing as Call;
-  if (response.tokens !== undefined) call.source.seen = joinTokens(call.source.seen, response.tokens);
-  call.caller.onResponse(response, call);
-}
-
-/** Passes a request on unchanged, like `ctx.relay`. */
-export function relay(
-  server: Server,
-  caller: Caller,
-  request: Request,
-  to: NodeId,
-  policy?: Partial<Policy>,
-): void {
-  const edge = server.tier.world.callers.edge(server.node, to, policy);
-  new Call(caller, request, request.op, request.value, request.identity).start(server, edge, policy);
-}
-
-/** The outcome that a proxy passes back. */
-export const relayed = (response: Response): Relayed =>
-  response.status !== 'ok' ? relayedOf(response) : response.degraded === true ? DEGRADED : OK;
+export const ended: OnResponse = (response, { outgoing }) => {
+  const { caller, source, op } = outgoing as Call;
+  if (response.tokens !== undefined) source.seen = joinTokens(source.seen, response.tokens);
+  if (response.status === 'ok')
+    caller.succeeded(source, op, response.value, response.degraded === true ? DEGRADED : OK);
+  else caller.failed(source, op, response);
+};

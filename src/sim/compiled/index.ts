@@ -8,11 +8,20 @@ export { withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
-export { type Call, type Caller, relay, relayed } from './call.js';
+export { relayedOf } from '../world/processes.js';
 export type { Event } from './loop.js';
 export { isEmpty, type Lowering } from './lowering.js';
 export { Program } from './program.js';
-export { failure, OK, type Op, type Outcome, type Packet, type Request, unknown } from './request.js';
+export {
+  type Caller,
+  failure,
+  OK,
+  type Op,
+  type Outcome,
+  type Packet,
+  type Request,
+  unknown,
+} from './request.js';
 export type { Behaviour, Server } from './server.js';
 export type { Owner, Station } from './station.js';
 export { Task } from './task.js';

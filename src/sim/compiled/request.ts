@@ -4,7 +4,11 @@ import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Relayed, Reply, Request as RequestMessage } from '../../model/index.js';
 import { unknownOutcome } from '../../model/message.js';
+import type { Policy } from '../../model/policy.js';
+import type { OnResponse, Timed } from '../calls/carrier.js';
+import type { Edge } from '../calls/edge.js';
 import type { Tokens } from '../calls/identity.js';
+import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import type { Event } from './loop.js';
 import type { Job, Owner } from './station.js';
 
@@ -38,39 +42,68 @@ export interface Packet extends Event {
   message(): Message;
 }
 
-/** What happens to a request; see `server.ts`. */
+/** The node that receives a request; see `server.ts`. */
 interface Receiver {
   readonly id: NodeId;
-  readonly tier: { arrive(request: Request): void; returned(request: Request): void };
+  arrive(request: Request): void;
   proceed(request: Request, isAdmitted: boolean): void;
+  returned(request: Request): void;
 }
 
+/** What waits for a call that is made on behalf of the request `source`. */
+export interface Caller {
+  succeeded(source: Request, op: Op, value: Json, outcome: Relayed): void;
+  /** Also called for a negative response. */
+  failed(source: Request, op: Op, response: Response): void;
+}
+
+/** Its server uses it again when the reply has arrived. */
 export class Request implements Packet, Owner {
-  /** Set when it becomes the reply. `value` is then that of the reply. */
-  outcome: Outcome | undefined = undefined;
-  /** The tokens for the reply. */
-  seen: Tokens | undefined = undefined;
-  /** The thread or connection that it holds until the reply. */
-  hold: Job | undefined = undefined;
+  id = 0;
+  from: NodeId = 0;
+  key: Json | undefined = undefined;
+  value: Json = null;
+  sequence = 0;
+  depth = 0;
+  tokens: Tokens | undefined = undefined;
+  /** The time that is left while it travels, and the instant once it has arrived. */
+  deadline: Duration | Instant | undefined = undefined;
+  /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
+  identity: RequestMessage | undefined = undefined;
   tracedId: number | undefined = undefined;
 
-  /**
-   * @param deadline the time that is left while it travels, and the instant once it has arrived
-   * @param identity its session and seed, if they can matter; see `Server.needsIdentity`
-   */
+  // At the server.
+  /** The thread or connection that it holds until the reply. */
+  hold: Job | undefined = undefined;
+  /** What the model keeps for it. That stays for the next use. */
+  handler: unknown = undefined;
+
+  // The reply.
+  outcome: Outcome | undefined = undefined;
+  result: Json = null;
+  /** The tokens that it has gathered. */
+  seen: Tokens | undefined = undefined;
+
+  // At the caller, for as long as the call is direct; see `direct.ts`.
+  edge: Edge | undefined = undefined;
+  policy: Policy | undefined = undefined;
+  dueAt: Instant = -0;
+  isAtCallee = false;
+  armed: Timed['armed'] = undefined;
+  /** Either the first two are set, or the last two. */
+  caller: Caller | undefined = undefined;
+  source: Request | undefined = undefined;
+  outgoing: OutgoingRequest | undefined = undefined;
+  onResponse: OnResponse | undefined = undefined;
+
   constructor(
     readonly server: Receiver,
-    readonly from: NodeId,
-    readonly id: number,
-    readonly op: Op,
-    readonly key: Json | undefined,
-    public value: Json,
-    readonly sequence: number,
-    readonly tokens: Tokens | undefined,
-    readonly depth: number,
-    public deadline: Duration | Instant | undefined,
-    readonly identity: RequestMessage | undefined,
+    public op: Op,
   ) {}
+
+  get endsAt(): Instant {
+    return this.dueAt + this.policy!.timeout;
+  }
 
   get f(): string {
     return this.op.name;
@@ -86,8 +119,8 @@ export class Request implements Packet, Owner {
   }
 
   run(): void {
-    if (this.outcome === undefined) this.server.tier.arrive(this);
-    else this.server.tier.returned(this);
+    if (this.outcome === undefined) this.server.arrive(this);
+    else this.server.returned(this);
   }
 
   proceed(hold: Job | undefined): void {
@@ -113,7 +146,7 @@ export class Request implements Packet, Owner {
       from: this.server.id,
       id: this.id,
       status: outcome.ok ? 'ok' : outcome.status === 'failed' ? 'fail' : outcome.status,
-      value: this.value,
+      value: this.result,
       error: failed && String(failed.error),
       tokens: this.seen,
       degraded: outcome === DEGRADED || undefined,

@@ -1,11 +1,18 @@
 /** The compiled side of one node. The lowering of each model says what the node does with a request. */
 
+import type { Gauge } from '../../analysis/record/gauge.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { NodeId } from '../../model/index.js';
+import type { Policy } from '../../model/policy.js';
+import type { Edge } from '../calls/edge.js';
+import { type Identity, joinTokens } from '../calls/identity.js';
+import type { Response } from '../calls/outgoing.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Node } from '../world/node.js';
-import type { Op, Outcome, Request } from './request.js';
+import { Call, ended } from './call.js';
+import { mayBeDirect } from './direct.js';
+import { type Caller, DEGRADED, OK, type Op, type Outcome, Request } from './request.js';
 import type { Station } from './station.js';
 import type { Endpoint, Tier } from './tier.js';
 
@@ -21,6 +28,13 @@ export interface Behaviour {
 export class Server implements Endpoint {
   readonly id: NodeId;
   readonly behaviour: Behaviour;
+  private readonly free: Request[] = [];
+  /** Counts the requests that reach the node. */
+  private readonly gauge: Gauge;
+  /** The edges to single nodes, by their id. */
+  private readonly edges: Edge[] = [];
+  /** What a balancer sees of the next direct call. */
+  private readonly picked = { f: '', key: undefined as Json | undefined, value: null };
   private tasks = 0;
   private readonly identities: (boolean | undefined)[] = [];
 
@@ -30,7 +44,35 @@ export class Server implements Endpoint {
     lower: (server: Server) => Behaviour,
   ) {
     this.id = node.id;
+    this.gauge = tier.world.work.gaugeOf(node);
     this.behaviour = lower(this);
+  }
+
+  // ---- the way of a request, in order
+
+  /** Returns a request to this node, for the sender to complete. */
+  take(op: Op, from: NodeId, id: number): Request {
+    const request = this.free.pop() ?? new Request(this, op);
+    request.op = op;
+    request.from = from;
+    request.id = id;
+    return request;
+  }
+
+  /** Does what `World.deliver` does. */
+  arrive(request: Request): void {
+    const { tier, node } = this;
+    const { world } = tier;
+    if (!tier.delivers(request, request.from, node)) return;
+    const count = world.nodes[request.from]!.group === node.group ? 0 : 1;
+    const cell = this.gauge.current();
+    cell.offered += count;
+    cell.completed++;
+    world.work.onArrival?.(node, count);
+    if (node.listener !== undefined && world.callers.handshakes.rejects(node, request.shared)) return;
+    this.setAtCallee(request, true);
+    if (request.deadline !== undefined) request.deadline += tier.loop.now;
+    this.receive(request);
   }
 
   receive(request: Request): void {
@@ -41,13 +83,89 @@ export class Server implements Endpoint {
     this.behaviour.proceed!(request, isAdmitted);
   }
 
+  /**
+   * Calls another node on behalf of a request.
+   *
+   * @param identity that of the call, if the request has one
+   */
+  call(
+    caller: Caller,
+    source: Request,
+    edge: Edge,
+    op: Op,
+    value: Json,
+    identity: Identity | undefined,
+    given?: Partial<Policy>,
+  ): void {
+    const { tier, picked } = this;
+    const { calls } = tier;
+    const tokens = source.seen === undefined ? source.tokens : joinTokens(source.tokens, source.seen);
+    const policy = edge.with(given);
+    const isPlain = identity === undefined && source.deadline === undefined && source.tracedId === undefined;
+    if (!isPlain || !mayBeDirect(edge, policy, source.depth + 1) || calls.mayRepeat(source.id)) {
+      tier.call(edge, new Call(caller, source, op, value, tokens, identity), ended, given);
+      return;
+    }
+    picked.f = op.name;
+    picked.key = source.key;
+    const request = tier.servers[edge.balancer.pick(picked)]!.take(op, this.id, calls.nextId++);
+    request.key = source.key;
+    request.value = value;
+    request.sequence = source.sequence;
+    request.depth = source.depth + 1;
+    request.tokens = tokens;
+    request.caller = caller;
+    request.source = source;
+    tier.sendDirectly(request, edge, policy);
+  }
+
+  /** Passes a request on unchanged, like `ctx.relay`. */
+  relay(caller: Caller, request: Request, to: NodeId, given?: Partial<Policy>): void {
+    this.edges[to] ??= this.tier.world.callers.edge(this.node, to, given);
+    this.call(caller, request, this.edges[to], request.op, request.value, request.identity, given);
+  }
+
   /** Releases what the request holds, and sends it back. */
   respond(request: Request, outcome: Outcome, value: Json): void {
     request.hold?.station.leave(request.hold);
     request.outcome = outcome;
-    request.value = value;
-    this.tier.reply(request);
+    request.result = value;
+    this.setAtCallee(request, false);
+    this.tier.transmit(this.id, request.from, request);
   }
+
+  /** The reply reaches the caller. */
+  returned(request: Request): void {
+    const { tier } = this;
+    const { edge, outcome, outgoing, source, seen } = request;
+    if (!tier.delivers(request, this.id, tier.world.nodes[request.from]!)) return;
+    if (
+      edge === undefined ||
+      (outcome !== OK && outcome !== DEGRADED && (outcome as { status?: string }).status !== 'no')
+    )
+      tier.calls.reply(request.from, request.reply());
+    else {
+      tier.direct.succeed(request, edge);
+      if (outgoing !== undefined)
+        request.onResponse!(request.reply() as Response, { outgoing, unknownOutcome: undefined });
+      else {
+        if (seen !== undefined) source!.seen = joinTokens(source!.seen, seen);
+        if (outcome === OK || outcome === DEGRADED)
+          request.caller!.succeeded(source!, request.op, request.result, outcome);
+        else request.caller!.failed(source!, request.op, request.reply() as Response);
+      }
+    }
+    request.outcome = request.seen = request.hold = request.deadline = request.identity = undefined;
+    request.outgoing = request.onResponse = undefined;
+    this.free.push(request);
+  }
+
+  private setAtCallee(request: Request, isAtCallee: boolean): void {
+    if (request.edge === undefined) this.tier.calls.setAtCallee(request, isAtCallee);
+    else request.isAtCallee = isAtCallee;
+  }
+
+  // ---- for the behaviour
 
   station(name: string): Station {
     return this.tier.world.stations.of(this.node, name) as Station;
@@ -69,6 +187,7 @@ export class Server implements Endpoint {
 
   started(): void {
     this.tasks = 0;
+    this.edges.length = 0;
   }
 
   /** Deriving an identity takes several hashes for each call, so only requests that need one get one. */

@@ -9,10 +9,9 @@ import { type Identity, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
 import { LATE } from '../steps/execution.js';
 import { resultOf } from '../world/processes.js';
-import { Call, type Caller } from './call.js';
 import type { Event } from './loop.js';
-import type { Instruction } from './program.js';
-import { DEGRADED, OK, type Op, type Request } from './request.js';
+import type { Entry, Instruction } from './program.js';
+import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
 import type { Server } from './server.js';
 import type { Owner } from './station.js';
 
@@ -53,10 +52,22 @@ export class Task implements Owner, Caller, Event {
 
   constructor(
     private readonly request: Request,
-    private readonly op: Op,
+    private op: Op,
     private next: Instruction | undefined,
     private readonly fork: Fork | undefined,
   ) {}
+
+  /** Runs a request from its first instruction. */
+  static start(request: Request, { op, first }: Entry): void {
+    request.handler ??= new Task(request, op, first, undefined);
+    const task = request.handler as Task;
+    task.op = op;
+    task.next = first;
+    task.value = null;
+    task.last = task.counts = undefined;
+    task.isOpen = task.isDegraded = task.hasChanged = false;
+    task.proceed();
+  }
 
   /** Runs instructions until one of them waits. */
   proceed(): void {
@@ -138,7 +149,7 @@ export class Task implements Owner, Caller, Event {
       at.edge = server.tier.world.callers.edge(server.node, at.callee, undefined);
     const op = at.op ?? this.op;
     const identity = request.identity && this.identityOf(request.identity, at.edge, op);
-    new Call(this, request, op, request.value ?? this.value, identity).start(server, at.edge);
+    server.call(this, request, at.edge, op, request.value ?? this.value, identity);
   }
 
   private identityOf(own: Identity, edge: Edge, { name }: Op): Identity {
@@ -147,17 +158,20 @@ export class Task implements Owner, Caller, Event {
     return stepOf(own, step, counts.next(step));
   }
 
-  onResponse(response: Response, { op }: Call): void {
-    const { status, value } = response;
-    if (op.isRead === false && (status === 'ok' || status === 'unknown')) this.hasChanged = true;
-    if (status === 'ok' || response.code === 'known-null') {
-      this.last = status === 'ok' && value === null ? MISSING : OK;
-      if (op.isRead === true || value !== null) this.value = value;
-      if (response.degraded === true && status === 'ok') this.isDegraded = true;
-    } else {
-      this.last = resultOf(response);
-      this.isOpen = true;
-    }
+  succeeded(_: Request, { isRead }: Op, value: Json, outcome: Relayed): void {
+    this.last = value === null ? MISSING : OK;
+    if (isRead === false) this.hasChanged = true;
+    if (isRead === true || value !== null) this.value = value;
+    if (outcome === DEGRADED) this.isDegraded = true;
+    this.proceed();
+  }
+
+  failed(_: Request, { isRead }: Op, response: Response): void {
+    // A cache knows that the key has no value. That is neither a failure nor a miss.
+    this.isOpen = response.code !== 'known-null';
+    this.last = this.isOpen ? resultOf(response) : OK;
+    if (isRead && !this.isOpen) this.value = null;
+    if (!isRead && response.status === 'unknown') this.hasChanged = true;
     this.proceed();
   }
 

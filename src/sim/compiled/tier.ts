@@ -9,32 +9,40 @@ import { put } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId, Request as RequestMessage } from '../../model/index.js';
 import { CONNECT } from '../../model/index.js';
+import type { Policy } from '../../model/policy.js';
 import type { Calls } from '../calls/calls.js';
-import type { Attempt } from '../calls/edge.js';
+import type { Carrier, OnResponse } from '../calls/carrier.js';
+import type { Attempt, Edge } from '../calls/edge.js';
+import type { OutgoingRequest } from '../calls/outgoing.js';
 import { requestOf } from '../calls/request.js';
 import type { Network } from '../world/network.js';
 import type { Node } from '../world/node.js';
 import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
+import { DirectCalls, mayBeDirect } from './direct.js';
 import type { Loop } from './loop.js';
-import { type Op, type Packet, Request } from './request.js';
+import type { Op, Packet, Request } from './request.js';
 
 /** What the tier needs of a compiled node; see `server.ts`. */
 export type Endpoint = Request['server'] & {
   needsIdentity(op: Op): boolean;
+  take(op: Op, from: NodeId, id: number): Request;
   receive(request: Request): void;
 };
 
 /** The run has met something that only the general engine can do, and must begin again there. */
 export class Unsupported extends Error {}
 
-export class Tier {
+export class Tier implements Carrier {
   readonly loop: Loop;
   readonly calls: Calls;
+  readonly direct: DirectCalls;
   /** By node id. */
   readonly servers: Endpoint[] = [];
-  private readonly network: Network;
-  private readonly nodes: readonly Node[];
+  readonly network: Network;
+  /** The latency if it is constant, or else -1. */
+  private readonly latency: Duration;
+  private lastOp: Op | undefined = undefined;
   private readonly ops = new Map<string, Op>();
   /** The messages that stand for packets in the trace. */
   private readonly traced = new WeakMap<Packet, Message>();
@@ -46,7 +54,8 @@ export class Tier {
     this.loop = world.kernel as Loop;
     this.calls = world.callers.calls;
     this.network = world.network;
-    this.nodes = world.nodes;
+    this.latency = world.network.always;
+    this.direct = new DirectCalls(this.calls, this.loop);
     this.calls.carrier = this;
     this.network.carrier = this;
   }
@@ -69,75 +78,100 @@ export class Tier {
     this.world.abort(new Unsupported(what));
   }
 
-  // ---- the way to the server
+  // ---- calls
 
-  /** Sends the request of an attempt. Returns false if the call engine must send a message instead. */
-  send({ operation, id, to, traced }: Attempt, left: Duration | undefined): boolean {
-    const { edge, outgoing, policy } = operation;
-    const spec: typeof outgoing.request & { readonly op?: Op } = outgoing.request;
-    if (traced !== undefined || spec === CONNECT || !this.isDirect(edge.caller, to)) return false;
-    const server = this.servers[to]!;
-    const op = spec.op ?? this.op(spec.f);
-    const identity = server.needsIdentity(op) ? requestOf(edge, outgoing, id, policy, left) : undefined;
-    const { sequence, tokens, depth } = outgoing;
-    const { key, value = null } = spec;
-    this.carry(
-      edge.caller,
-      to,
-      new Request(server, edge.caller, id, op, key, value, sequence, tokens, depth, left, identity),
+  /** Starts a call of a client, or one that needs an identity. */
+  call(edge: Edge, outgoing: OutgoingRequest, onResponse: OnResponse, given?: Partial<Policy>): void {
+    const { calls } = this;
+    const policy = edge.with(given);
+    if (
+      this.world.spans !== undefined ||
+      outgoing.until < Infinity ||
+      !mayBeDirect(edge, policy, outgoing.depth) ||
+      calls.mayRepeat(outgoing.parent)
+    ) {
+      calls.call(edge, outgoing, onResponse, given);
+      return;
+    }
+    const request = this.requestOf(
+      edge,
+      outgoing,
+      policy,
+      edge.balancer.pick(outgoing.request),
+      calls.nextId++,
+      undefined,
     );
+    request.outgoing = outgoing;
+    request.onResponse = onResponse;
+    this.sendDirectly(request, edge, policy);
+  }
+
+  sendDirectly(request: Request, edge: Edge, policy: Policy): void {
+    this.direct.begin(request, edge, policy);
+    this.transmit(request.from, request.server.id, request);
+  }
+
+  send(
+    { operation: { edge, outgoing, policy }, id, to, traced }: Attempt,
+    left: Duration | undefined,
+  ): boolean {
+    if (traced !== undefined || outgoing.request === CONNECT) return false;
+    this.transmit(edge.caller, to, this.requestOf(edge, outgoing, policy, to, id, left));
     return true;
   }
 
-  arrive(request: Request): void {
-    const { world, nodes } = this;
-    const server = request.server as Endpoint;
-    const node = nodes[server.id]!;
-    if (!this.delivers(request, request.from, node)) return;
-    world.work.arrived(node, request, nodes[request.from]!.group === node.group ? 0 : 1);
-    if (node.listener !== undefined && world.callers.handshakes.rejects(node, request.shared)) return;
-    node.requests++;
-    this.calls.setAtCallee(request, true);
-    if (request.deadline !== undefined) request.deadline += this.loop.now;
-    server.receive(request);
+  private requestOf(
+    edge: Edge,
+    outgoing: OutgoingRequest,
+    policy: Policy,
+    to: NodeId,
+    id: number,
+    left: Duration | undefined,
+  ): Request {
+    const { f, key, value = null } = outgoing.request;
+    if (this.lastOp?.name !== f) this.lastOp = this.op(f);
+    const server = this.servers[to]!;
+    const request = server.take(this.lastOp!, edge.caller, id);
+    request.key = key;
+    request.value = value;
+    request.sequence = outgoing.sequence;
+    request.depth = outgoing.depth;
+    request.tokens = outgoing.tokens;
+    request.deadline = left;
+    if (server.needsIdentity(request.op)) request.identity = requestOf(edge, outgoing, id, policy, left);
+    return request;
   }
 
   /** Takes over a request that has arrived as a message. */
   adopt(message: RequestMessage, to: NodeId): void {
-    const { from, id, key, value = null, sequence, tokens, depth = 0, until } = message;
+    const { from, id, key, value = null, sequence, tokens, depth = 0, until: deadline } = message;
     const server = this.servers[to]!;
-    const op = this.op(message.name ?? message.f);
-    const identity = server.needsIdentity(op) ? message : undefined;
-    const request = new Request(server, from, id, op, key, value, sequence, tokens, depth, until, identity);
+    const request = server.take(this.op(message.name ?? message.f), from, id);
+    Object.assign(request, { key, value, sequence, tokens, depth, deadline });
+    if (server.needsIdentity(request.op)) request.identity = message;
     if (this.world.spans !== undefined) request.tracedId = id;
     server.receive(request);
   }
 
-  // ---- the way back
-
-  reply(request: Request): void {
-    const from = request.server.id;
-    this.calls.setAtCallee(request, false);
-    if (request.tracedId === undefined && this.isDirect(from, request.from))
-      this.carry(from, request.from, request);
-    else this.world.send(from, request.from, request.reply());
-  }
-
-  returned(request: Request): void {
-    if (this.delivers(request, request.server.id, this.nodes[request.from]!))
-      this.calls.reply(request.from, request.reply());
-  }
-
   // ---- the network
 
-  isDirect(from: NodeId, to: NodeId): boolean {
-    const { rules } = this.network;
-    for (let i = 0; i < rules.length; i++) if (rules[i]!.blocks(from, to)) return false;
-    return from !== to;
+  /** Sends a request or its reply. */
+  transmit(from: NodeId, to: NodeId, request: Request): void {
+    if (
+      from === to ||
+      request.tracedId !== undefined ||
+      (this.network.rules.length > 0 && this.isCut(from, to))
+    )
+      this.world.send(from, to, request.message());
+    else this.carry(from, to, request);
+  }
+
+  private isCut(from: NodeId, to: NodeId): boolean {
+    return this.network.rules.some((rule) => rule.blocks(from, to));
   }
 
   carry(from: NodeId, to: NodeId, packet: Packet): void {
-    const latency = this.network.latency(from, to);
+    const latency = this.latency >= 0 ? this.latency : this.network.latency(from, to);
     this.network.sent++;
     this.loop.afterLatency(latency, packet);
     if (this.trace !== undefined) this.note(this.trace, from, to, packet, latency);

@@ -24,8 +24,9 @@ import { openLoop } from '../../language/arrivals/index.js';
 import { ownKey } from '../../language/keys/own.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
+import type { OnResponse } from '../calls/carrier.js';
 import { policyOf } from '../calls/defaults.js';
-import type { Edge, Operation } from '../calls/edge.js';
+import type { Edge } from '../calls/edge.js';
 import { reasonOf } from '../calls/engine.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
@@ -293,7 +294,8 @@ class Driver {
     const edge = this.edges[client]!;
     const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);
     const outgoing = receivers === undefined ? pending : { ...pending, receivers };
-    world.callers.calls.call(edge, outgoing, this.responseHandler);
+    const { calls } = world.callers;
+    (calls.carrier ?? calls).call(edge, outgoing, this.responseHandler);
   }
 
   private draw(client: number, connection: number, operationSeed: number): RequestSpec {
@@ -307,7 +309,7 @@ class Driver {
 
   private readonly responseHandler = this.onResponse.bind(this);
 
-  private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Operation): void {
+  private onResponse(response: Response, { outgoing, unknownOutcome }: Parameters<OnResponse>[1]): void {
     const { request, of: session, client, recorded, transaction, open } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
@@ -325,7 +327,12 @@ class Driver {
       outcome === 'ok' ? OK : { outcome, code, error, isTimeout, reason: reasonOf(response, 'error') },
     );
     world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
-    this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - open.dueAt);
+    this.nodes.responses?.ended(
+      this.nodes.members[client]!,
+      request.f,
+      status,
+      world.kernel.now - open.dueAt,
+    );
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);

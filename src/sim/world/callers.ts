@@ -455,6 +455,7 @@ export class Callers {
   }
 
   crash(node: Node): void {
+    this.calls.carrier?.direct.crashed(node.id);
     if (node.listener !== undefined) this.handshakes.crashed(node);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());

@@ -141,7 +141,7 @@ export class Network {
   private transferring = 0;
   private readonly lastArrival = new Map<number, Instant>();
   /** The fixed latency for the fast path in `send`, or -1 if the network is not simple enough for that path. */
-  private readonly always: Duration;
+  readonly always: Duration;
 
   constructor(
     private readonly port: NetworkPort,

@@ -59,6 +59,10 @@ export class Work {
     this.gauges[id].set(1);
   }
 
+  gaugeOf({ id }: Node): Gauge {
+    return this.gauges[id]!;
+  }
+
   /** A model delivers or forwards a request with `ctx.send`, so that the call engine does not see it. */
   sent(sender: Node, node: Node, request: Request): void {
     if (request.from === sender.id) this.world.spans?.calls.notifies(sender.id, request, request.id);
@@ -71,7 +75,7 @@ export class Work {
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */
-  arrived(node: Node, { f }: Pick<Request, 'f'>, count: number): void {
+  arrived(node: Node, { f }: Request, count: number): void {
     this.onArrival?.(node, count);
     const cell = f === CONNECT.f ? undefined : this.gauges[node.id]?.current();
     if (cell === undefined) return;
