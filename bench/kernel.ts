@@ -24,9 +24,9 @@ const ROUND_MS = 80;
 const BATCH = 20_000;
 const DRAWS = 1 << 16;
 
-/** Each event schedules itself again, using the kernel with its slots, handlers and optionally its digest. */
-function holdKernel({ first, delays }: Load, digest: boolean): Contender {
-  const kernel = createKernel({ queue: createFastQueue(), digest });
+/** Each event schedules itself again, using the kernel with its slots and handlers. */
+function holdKernel({ first, delays }: Load): Contender {
+  const kernel = createKernel({ queue: createFastQueue() });
   const mask = delays.length - 1;
   let next = 0;
   let left = 0;
@@ -89,7 +89,7 @@ function passHeapJs(): Contender {
 
 function passKernel(): Contender {
   const uniform = xorshift();
-  const kernel = createKernel({ queue: createFastQueue(), digest: false });
+  const kernel = createKernel({ queue: createFastQueue() });
   const received = new Int32Array(1000);
   const message = { kind: 'ball' };
   let left = 0;
@@ -114,7 +114,7 @@ function passKernel(): Contender {
   };
 }
 
-/** The same workload through the full network model, with random latency, a loss check and the digest. */
+/** The same workload through the full network model, with random latency and a loss check. */
 function passNetwork(): Contender {
   const uniform = xorshift();
   const link = compileLink({
@@ -148,7 +148,7 @@ function passNetwork(): Contender {
 /** 1,000 nodes each postpone a timer by 10 ms whenever a message arrives: one reset per counted event. */
 function resetTimers(): Contender {
   const uniform = xorshift();
-  const kernel = createKernel({ queue: createFastQueue(), digest: false });
+  const kernel = createKernel({ queue: createFastQueue() });
   let fired = 0;
   const fire = kernel.handler(() => {
     fired++;
@@ -203,19 +203,14 @@ const line = (...cells: readonly (string | number)[]) =>
   );
 
 function main(): void {
-  console.log('millions of events per second; the right half compares the kernel without digest\n');
-  line('hold model', 'pending', 'kernel', 'digest', 'heap', 'heap-js', 'of heap', 'heap-js');
+  console.log('millions of events per second\n');
+  line('hold model', 'pending', 'kernel', 'heap', 'heap-js', 'of heap', 'heap-js');
   for (const kind of Object.keys(DELAYS) as (keyof typeof DELAYS)[]) {
     for (const pending of [1_000, 100_000, 1_000_000]) {
       const load = holdLoad(kind, pending);
-      const contenders = [
-        holdKernel(load, false),
-        holdKernel(load, true),
-        holdHeap(load).hold,
-        holdHeapJs(load).hold,
-      ];
+      const contenders = [holdKernel(load), holdHeap(load).hold, holdHeapJs(load).hold];
       const rates = race(contenders, 2 * pending + 100_000);
-      const [kernel, , heap, heapJs] = rates as [number, number, number, number];
+      const [kernel, heap, heapJs] = rates as [number, number, number];
       const ratios = [`${(heap / kernel).toFixed(2)}x time`, `${(kernel / heapJs).toFixed(1)}x fast`];
       line(kind, pending.toLocaleString('en'), ...rates, ...ratios);
     }

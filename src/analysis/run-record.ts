@@ -30,7 +30,7 @@ export interface RunRecord extends Observed {
   readonly seed: string;
   /** Which engine ran, and why. Only `rules` depends on it, because the compiled tier runs no monitors. */
   readonly engine: { readonly name: 'compiled' | 'general'; readonly reason: string };
-  /** Digest of every event and every operation, 16 hex digits. */
+  /** Digest of every client operation and of the totals of the record, 16 hex digits. */
   readonly digest: string;
   /** Number of events. */
   readonly events: number;

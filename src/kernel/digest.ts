@@ -1,7 +1,7 @@
 /**
- * A rolling 64-bit hash of a run's events.
+ * A rolling 64-bit hash.
  *
- * Equal runs have equal digests; different ones collide with probability 2^-64. Not cryptographic. Uses only 32-bit
+ * Equal inputs have equal digests; different ones collide with probability 2^-64. Not cryptographic. Uses only 32-bit
  * integer operations, so it is the same on every engine.
  */
 import { invariant } from './invariant.js';
@@ -17,7 +17,7 @@ const TWO_MINUS_32 = 1 / 4294967296;
 const scratchDouble = new Float64Array(1);
 const scratchWords = new Int32Array(scratchDouble.buffer);
 
-/** The hash state. It is a class so that V8 stores its two 32-bit halves unboxed, because this is the hottest code. */
+/** The hash state. It is a class so that V8 stores its two 32-bit halves unboxed, because every operation is hashed. */
 export class Digest {
   private lane1 = 0x243f6a88;
   private lane2 = 0x13198a2e;
@@ -103,6 +103,14 @@ export class Digest {
     }
   }
 
+  /** Returns a digest that continues from the same state. */
+  copy(): Digest {
+    const copy = new Digest();
+    copy.lane1 = this.lane1;
+    copy.lane2 = this.lane2;
+    return copy;
+  }
+
   /** Returns a 32-bit summary of the state. It is cheaper than `hex`, and enough to detect that two runs differ. */
   glance(): number {
     return this.lane1 ^ Math.imul(this.lane2, HIGH);
@@ -117,6 +125,12 @@ export class Digest {
 
 /** An empty digest. */
 export const createDigest = (): Digest => new Digest();
+
+/** A 32-bit hash of a double. A sum of such hashes does not depend on the order of the values. */
+export function hashOfNumber(x: number): number {
+  scratchDouble[0] = Number.isNaN(x) ? 0 : x;
+  return finish(scratchWords[0]! ^ Math.imul(~scratchWords[1]!, HIGH));
+}
 
 /** The digest of a sequence of digests. */
 export function combineDigests(hexes: readonly string[]): string {

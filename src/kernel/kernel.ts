@@ -29,8 +29,6 @@ export type Handle = number;
 
 export interface KernelOptions {
   readonly queue: EventQueue;
-  /** Whether to compute a digest; only benchmarks disable it. Default true. */
-  readonly digest?: boolean;
   /** Random stream to shuffle simultaneous events, which exposes models that depend on their order. */
   readonly shuffleTies?: Stream | undefined;
 }
@@ -68,11 +66,10 @@ export class Kernel {
   now: Instant = 0;
   /** Events handled so far. */
   events = 0;
-  /** Digest of every event so far. */
+  /** Digest of the client operations and the bytes on sockets so far. The kernel adds nothing to it. */
   readonly digest: Digest = createDigest();
 
   private readonly queue: EventQueue;
-  private readonly digesting: boolean;
   private shuffle: Stream | undefined;
   private readonly handlers = objectList<EventHandler>();
   private readonly describers = objectList<EventDescriber | undefined>();
@@ -94,12 +91,11 @@ export class Kernel {
 
   constructor(options: KernelOptions) {
     this.queue = options.queue;
-    this.digesting = options.digest ?? true;
     this.shuffle = options.shuffleTies;
     this.handlers.push(() => invariant(false, 'a cancelled event was run'));
   }
 
-  /** Registers a handler and returns its number for {@link schedule}. The order of registrations affects the digest. */
+  /** Registers a handler and returns its number for {@link schedule}. */
   handler(run: EventHandler): number {
     return this.handlers.push(run) - 1;
   }
@@ -245,7 +241,6 @@ export class Kernel {
       this.now = queue.at;
     }
     this.events++;
-    if (this.digesting === true) this.digest.event(this.now, what, a, b);
     this.handlers[what]!(a, b, payload);
     return true;
   }
@@ -280,7 +275,6 @@ export class Kernel {
     const what = this.timers.handler(timer);
     const a = this.timers.a(timer);
     const b = this.timers.b(timer);
-    if (this.digesting === true) this.digest.event(this.now, what, a, b);
     this.handlers[what]!(a, b, undefined);
   }
 

@@ -1,7 +1,7 @@
 /**
  * A tracing kernel. Before each event runs, it passes the event and its cause to a callback.
  *
- * Runs the same events with the same digest, but several times slower. It is a separate class, so that normal runs have no
+ * Runs the same events, but several times slower. It is a separate class, so that normal runs have no
  * overhead.
  */
 import { type EventHandler, Kernel, type KernelOptions, type Slot } from './kernel.js';
@@ -17,7 +17,7 @@ export interface WatchedEvent {
   readonly by: number;
 }
 
-/** The tracing callback. It runs after the event is added to the digest, and before the event's handler. */
+/** The tracing callback. It runs before the event's handler. */
 export type EventWatch = (event: WatchedEvent, kernel: Kernel) => void;
 
 /** A payload with the number of the event that scheduled it. */

@@ -51,7 +51,7 @@ for (const [file, runs, set = {}] of SCENARIOS.filter(([path]) => path.includes(
   if (file === SCENARIOS[0][0]) await renderReport(report, { charts: parsed.scenario.report });
   const parts = {
     verdict: result.verdict,
-    events: result.digest,
+    runs: result.digest,
     history: sha(historyJsonl(record)),
     rows: sha(JSON.stringify(result.rows)),
     charts: sha(specs.join('\n')),

@@ -1,4 +1,4 @@
-/** A few scenarios give the same events, histories, results and reports as when `golden/digests.txt` was written. */
+/** A few scenarios give the same digests, histories, results and reports as when `golden/digests.txt` was written. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -205,7 +205,7 @@ describe('a difference that events do not show', () => {
     const found = (noise: number) => {
       const comparing = new Comparing(recording);
       watchRun((event, kernel) => void comparing.note(event, kernel), noise);
-      comparing.end(noise === 1);
+      comparing.end();
       return comparing.difference;
     };
     expect(found(1)).toBeUndefined();
@@ -257,6 +257,16 @@ describe('with more events than can be stored', () => {
       expect(found.from).toBeLessThanOrEqual(exact.number);
       expect(found.to).toBeGreaterThanOrEqual(exact.number);
       expect(found.to - found.from).toBeLessThan(1000);
+    }
+  });
+
+  test('a difference only in the kind of a message is detected, also in the last block', () => {
+    for (const tick of [500, 999]) {
+      let calls = 0;
+      const model = ticking((state, ctx) => {
+        if (state.ticks === tick) ctx.after(1, { kind: calls++ === 0 ? 'odd' : 'other' });
+      });
+      expect(run(model, 0).comparisons[0]!.difference).toMatchObject({ kind: 'stretch' });
     }
   });
 

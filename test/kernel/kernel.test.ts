@@ -1,6 +1,8 @@
 /** Tests the event loop: event order, cancellation, limits, shuffled ties, and equal results with both event queues. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { createDigest } from '../../src/kernel/digest.js';
 import { InvariantViolation } from '../../src/kernel/invariant.js';
 import { createKernel, type Kernel } from '../../src/kernel/kernel.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
@@ -242,7 +244,9 @@ describe('the fast queue and the reference queue', () => {
     });
     let next = 0;
     let last = 0;
-    const step: number = kernel.handler((a) => {
+    const digest = createDigest();
+    const step: number = kernel.handler((a, b) => {
+      digest.event(kernel.now, step, a, b);
       const { delay, what } = steps[(a + next++) % steps.length]!;
       if (what === 0) kernel.cancel(last);
       if (what === 1) kernel.setTimer(timer, kernel.now + delay + offset);
@@ -257,7 +261,7 @@ describe('the fast queue and the reference queue', () => {
       kernel.schedule(delay, step, i, 0, undefined);
     });
     kernel.run(50_000, 2000);
-    return `${kernel.digest.hex()} ${kernel.events} ${kernel.now}`;
+    return `${digest.hex()} ${kernel.events} ${kernel.now}`;
   }
 
   test('give the same digest for any program, also where events skip the queue', () => {

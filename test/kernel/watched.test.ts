@@ -1,4 +1,4 @@
-/** An observed kernel has the same events and digest as an unobserved one, and reports the cause of each event. */
+/** An observed kernel has the same events as an unobserved one, and reports the cause of each event. */
 import { expect, test } from 'vitest';
 import { createKernel, type Kernel } from '../../src/kernel/kernel.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
@@ -23,7 +23,7 @@ function busy(kernel: Kernel, seed: string) {
   for (let i = 0; i < 5; i++) timers.push(kernel.timer(step, i, 3));
   for (let i = 0; i < 20; i++) kernel.post(i, step, i, 0, undefined);
   kernel.run(1e6, 5000);
-  return { ran, digest: kernel.digest.hex(), events: kernel.events };
+  return { ran, events: kernel.events };
 }
 
 test('observing a kernel does not change its run', () => {

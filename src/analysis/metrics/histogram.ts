@@ -205,6 +205,9 @@ export function maxOf(histogram: Histogram): number | undefined {
 /** The sum of the finite values. */
 export const sumOfValues = ({ totals }: Histogram): number => totals[SUM_HIGH]! * CARRY + totals[SUM_LOW]!;
 
+/** The sum of the finite values modulo 2^32, which is never rounded. */
+export const wrappedSumOf = ({ totals }: Histogram): number => totals[SUM_LOW]! | 0;
+
 /** The exact mean of the finite values; `undefined` if there are none. */
 export function meanOf(histogram: Histogram): number | undefined {
   const count = finiteCountOf(histogram);

@@ -6,6 +6,8 @@
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { Allowance } from './allowance.js';
+import { flowChecksum, totalsChecksum, visitChecksum } from './checksum.js';
+import { CounterRecorder } from './counter.js';
 import { FlowRecorder } from './flow.js';
 import { Gauge, type LevelListener } from './gauge.js';
 import { ALL_TIME, type Grid } from './grid.js';
@@ -13,7 +15,6 @@ import type { KeyUseRecorder } from './key-use.js';
 import { MeasureRecorder } from './measure.js';
 import { type OperationOptions, OperationRecorder } from './operations.js';
 import {
-  type Counter,
   groupOfNode,
   type Measure,
   type MeterSeries,
@@ -56,7 +57,7 @@ export class SeriesRecorder implements Timeline {
   private readonly allowances = new Map<string, Allowance>();
   private readonly measures: MeasureRecorder[] = [];
   private readonly undeclared = new Map<string, Map<string, MeasureRecorder>>();
-  private readonly counters: (Omit<Counter, 'cells'> & { readonly track: Track<{ sum: number }> })[] = [];
+  private readonly counters: CounterRecorder[] = [];
   private readonly events = new Map<
     string,
     { readonly kept: RecordedEvent[]; omitted?: Track<{ sum: number }> }
@@ -131,10 +132,8 @@ export class SeriesRecorder implements Timeline {
     measure.add(this.clock.now, value);
   }
 
-  counter(node: string, name: string): Track<{ sum: number }> {
-    const track = new Track(this, COUNT);
-    this.counters.push({ node, name, track });
-    return track;
+  counter(node: string, name: string): CounterRecorder {
+    return this.counters[this.counters.push(new CounterRecorder(this, node, name)) - 1]!;
   }
 
   /** Records an event. What holds at time 0 is the initial state, and not an event. */
@@ -154,6 +153,15 @@ export class SeriesRecorder implements Timeline {
     if (own?.kept.at(-1)?.at === this.clock.now && !own.omitted) own.kept.pop();
     if (count !== before) this.event('scaling', group, name, `${before} to ${count}`);
     this.level(group, name, count);
+  }
+
+  /** A 32-bit hash of the totals of the edges, consumers, stations and counters, in whatever order they were created. */
+  checksum(): number {
+    let all = 0;
+    for (const [key, flow] of this.flows) all ^= flowChecksum(key, flow);
+    for (const [key, { visits }] of this.resources) if (visits.length > 0) all ^= visitChecksum(key, visits);
+    for (const { node, name, sum } of this.counters) all ^= totalsChecksum(`${node} ${name}`, [sum]);
+    return all;
   }
 
   /** Changes the cells of the future. */
@@ -207,7 +215,7 @@ export class SeriesRecorder implements Timeline {
         .filter((each) => each.in(ALL_TIME).length > 0)
         .map((each) => withCells(each, grid))
         .sort((a, b) => a.cells.findIndex(Boolean) - b.cells.findIndex(Boolean)),
-      counters: this.counters.map(({ node, name, track }) => ({ node, name, cells: track.on(grid) })),
+      counters: this.counters.map((each) => ({ node: each.node, name: each.name, cells: each.on(grid) })),
       events: faults.concat(...events).sort((a, b) => a.at - b.at),
     };
   }

@@ -99,7 +99,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   ).exactOptional(),
   verdict,
   reasons,
-  digest: digest('Digest of the events and histories of all runs.'),
+  digest: digest('Digest of the client operations and recorded totals of all runs.'),
   expectations: list('The expectations, in scenario order.', expectation),
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('Measurements.', row),

@@ -32,6 +32,7 @@ interface Evidence {
   readonly lost: readonly string[];
   /** The fields that restarts have changed, such as `db votedFor`. */
   readonly forgotten: readonly string[];
+  /** The digest of the run, and its number of events. */
   readonly digest: string;
 }
 
@@ -129,7 +130,7 @@ function evidenceOf(
     },
     log() {},
   };
-  const { failures, faults, digest } = runCase(scenario, models, { ...options, journal });
+  const { failures, faults, digest, events } = runCase(scenario, models, { ...options, journal });
   const failure = failures.find((each) => each.signature === signature);
   return (
     failure && {
@@ -137,7 +138,7 @@ function evidenceOf(
       hits: faults.map(({ hit }) => hit),
       lost: [...lost].sort(),
       forgotten: [...forgotten],
-      digest,
+      digest: `${digest} ${events}`,
     }
   );
 }

@@ -9,22 +9,28 @@ import { type CaseOptions, type CaseOutcome, type Failure, runCase } from './cas
 const REPEATS_MAX = 6;
 
 /**
- * Returns `undefined` if the case gives the same digest and the same failure again. The digest alone would not do,
+ * Returns `undefined` if the case gives the same digest, number of events and failure again. The digest alone would not do,
  * because it does not cover data that no program reads. What `first` omits is taken from the first repeated run.
  */
 export function repeatCase(
   scenario: Scenario,
   models: Models,
-  first: Pick<Failure, 'signature'> & Partial<Pick<Failure, 'explanation'> & Pick<CaseOutcome, 'digest'>>,
+  first: Pick<Failure, 'signature'> &
+    Partial<Pick<Failure, 'explanation'> & Pick<CaseOutcome, 'digest' | 'events'>>,
   options?: CaseOptions,
 ): NotRepeated | undefined {
   let expected = first;
   for (let i = 0; i < REPEATS_MAX && hasRealServer(scenario, models); i++) {
-    const { digest, failures, uncontrolled } = runCase(scenario, models, options);
+    const { digest, events, failures, uncontrolled } = runCase(scenario, models, options);
     const failure = failures.find(({ signature }) => signature === first.signature);
     if (failure === undefined) return 'passes';
-    expected = { digest, explanation: failure.explanation, ...expected };
-    if (digest !== expected.digest || failure.explanation !== expected.explanation) return 'differs';
+    expected = { digest, events, explanation: failure.explanation, ...expected };
+    if (
+      digest !== expected.digest ||
+      events !== expected.events ||
+      failure.explanation !== expected.explanation
+    )
+      return 'differs';
     if (uncontrolled === undefined && (i > 0 || first.digest !== undefined)) break;
   }
   return undefined;

@@ -73,7 +73,7 @@ function compared(
       if (comparing.note(event, kernel)) kernel.stop();
     },
   });
-  comparing.end(first.digest === second.digest);
+  comparing.end();
   const { difference } = comparing;
   if (difference === undefined) return recordDifference(first, second);
   if (difference.kind !== 'event' || !difference.differs.includes('end')) return difference;

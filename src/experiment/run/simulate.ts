@@ -53,6 +53,7 @@ import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
+import { digestOfRun } from './simulate/digest.js';
 import { engineOf } from './simulate/engine.js';
 import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
 import { stopIfHopeless } from './simulate/hopeless.js';
@@ -235,6 +236,7 @@ export class Run {
     const { world, parts, models, preparation } = this;
     const { kernel, recorder } = world;
     const reached = this.reached!;
+    const digest = digestOfRun(world);
     const period = measuredPeriod(grid);
     this.current = scenario;
     const faults = parts.faults.records(kernel.now, scenario.faults);
@@ -259,7 +261,7 @@ export class Run {
     const record: RunRecord = {
       seed: this.options.seed,
       engine: this.engine,
-      digest: kernel.digest.hex(),
+      digest,
       // Budgets need the cost of a run of this duration.
       events: Math.round(kernel.events * (reached.duration / reached.horizon)),
       endedAt: kernel.now,

@@ -70,13 +70,14 @@ export interface RunSummary
   readonly disturbed: readonly (Evaluation | undefined)[];
 }
 
-/** A text that is equal for two runs if they have the same events, costs and results. */
+/** A text that is equal for two runs if they have the same digest, number of events, costs and results. */
 export const fingerprintOf = ({
   digest,
+  events,
   costs,
   evaluations,
-}: Pick<RunSummary, 'digest' | 'costs' | 'evaluations'>): string =>
-  JSON.stringify([digest, costs, evaluations.map(({ observed }) => observed)]);
+}: Pick<RunSummary, 'digest' | 'events' | 'costs' | 'evaluations'>): string =>
+  JSON.stringify([digest, events, costs, evaluations.map(({ observed }) => observed)]);
 
 /** Measures and evaluates one run. */
 export function summarise(

@@ -188,7 +188,11 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
     successes = sumOfSuccesses([...successes, ...(outcome.activity.successes ?? [])], () => 0);
     const [failure] = outcome.failures;
     if (failure !== undefined) {
-      const notRepeated = repeatCase(scenario, models, { ...failure, digest: outcome.digest });
+      const notRepeated = repeatCase(scenario, models, {
+        ...failure,
+        digest: outcome.digest,
+        events: outcome.events,
+      });
       found = { failure, drawn: { scenario, outcome }, notRepeated };
       isSame = controlsOf({ ...scenario, expect: failure.expect }, models, failure.signature);
       throw new Error(failure.signature);

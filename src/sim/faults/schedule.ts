@@ -57,7 +57,7 @@ export interface FaultPlan {
 export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPlan {
   const { kernel } = world;
   const admin = createAdministrator(world);
-  /** The occurrences of each entry of the file. Events name both, so their digest does not depend on the number of repetitions. */
+  /** The occurrences of each entry of the file. Events name both, so they do not depend on the number of repetitions. */
   const entries: { readonly occurrences: Planned[]; post?: Kernel['post'] }[] = [];
   const begun: Planned[] = [];
   const plannedAt = (i: number, k: number) => entries[i]!.occurrences[k]!;

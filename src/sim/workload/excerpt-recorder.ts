@@ -46,7 +46,7 @@ export class ExcerptRecorder implements Recorder {
     this.timings?.push(now, Infinity);
     if (this.keeps(now)) this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
     else {
-      digestRequest(this.digest, request);
+      digestRequest(this.digest, request, now);
       this.positions.next++;
     }
     return this.count++;
@@ -75,7 +75,7 @@ export class ExcerptRecorder implements Recorder {
   ): void {
     if (id < this.kept) this.excerpt.complete(id, reported, value, now, node, error, code);
     else {
-      digestResponse(this.digest, reported, value);
+      digestResponse(this.digest, reported, value, now);
       this.positions.next++;
     }
     const isResponse = reported === 'ok' || reported === 'no' || reported === 'degraded';

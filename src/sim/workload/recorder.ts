@@ -54,7 +54,7 @@ export function createRecorder(
     },
     invoke(process, request, now, intendedAt) {
       const id = forgotten + operations.length;
-      digestRequest(digest, request);
+      digestRequest(digest, request, now);
       const f = kinds.kindOf(request.f);
       operations.push({
         id,
@@ -77,7 +77,7 @@ export function createRecorder(
     },
     complete(id, reported, value, now, node, error, code) {
       const end = positions.next++;
-      digestResponse(digest, reported, value);
+      digestResponse(digest, reported, value, now);
       if (id < forgotten) return;
       const operation = operations[id - forgotten]!;
       const outcome = outcomeOf(reported);
@@ -103,13 +103,16 @@ export function createRecorder(
 const outcomeOf = (reported: Reported): Outcome =>
   reported === 'no' || reported === 'restarted' ? 'fail' : reported === 'degraded' ? 'info' : reported;
 
-export function digestRequest(digest: Digest, request: RequestSpec): void {
+/** The low 32 bits of an instant are enough to tell runs apart. */
+export function digestRequest(digest: Digest, request: RequestSpec, now: Instant): void {
+  digest.word(now | 0);
   digest.name(request.f);
   digest.value(request.key);
   digest.value(request.value);
 }
 
-export function digestResponse(digest: Digest, reported: Reported, value: Json): void {
+export function digestResponse(digest: Digest, reported: Reported, value: Json, now: Instant): void {
+  digest.word(now | 0);
   digest.word(reported === 'ok' ? 1 : reported === 'info' ? 3 : reported === 'degraded' ? 4 : 2);
   digest.value(value);
 }

@@ -354,7 +354,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   measure(measure: string, value: number | boolean, options?: MeasureOptions): void {
-    this.world.measures.note(this.node.group.name, measure, value, options);
+    this.world.measures.report(this.node.group.name, measure, value, options);
   }
 
   emit<Event>(channel: Channel<Event>, event: Event): void {

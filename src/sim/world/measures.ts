@@ -16,6 +16,7 @@ import type { SeriesRecorder } from '../../analysis/record/recorder.js';
 import { numbers } from '../../analysis/record/track.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
+import { hashOfNumber } from '../../kernel/digest.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { compileKeyClasses } from '../../language/keys/classes.js';
 import type { MeasureOptions } from '../../model/context.js';
@@ -45,6 +46,8 @@ export class MeasureRegistry {
   taps: Map<string, ((value: number) => void)[]> | undefined = undefined;
   /** Receives the time of each message in a stage; see `stageMeasures`. */
   onMessage: ((stage: string, id: number, time: Duration) => void) | undefined = undefined;
+  /** The sum of the hashes of the values that models and sessions have reported, for the run's digest. */
+  checksum = 0;
   /** The period that is being read. Monitors then report work in progress, and values for the whole run. */
   private reading: Period | undefined = undefined;
   /** The measures, keyed by group and then by name. */
@@ -81,6 +84,16 @@ export class MeasureRegistry {
     return this.groups.get(group)!.get(key)?.series;
   }
 
+  get isReading(): boolean {
+    return this.reading !== undefined;
+  }
+
+  /** Like {@link note}, for a value that is reported whatever the expectations are. It counts in the run's digest. */
+  report(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {
+    this.addToChecksum(Number(value), 1);
+    this.note(group, key, value, options);
+  }
+
   note(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {
     if (options?.message !== undefined) {
       this.onMessage?.(group, options.message, Number(value));
@@ -101,9 +114,14 @@ export class MeasureRegistry {
     const measure = this.groups.get(group)!.get(key)!;
     measure.hasStarts = true;
     return (at, value, count, isUndecided) => {
+      this.addToChecksum(value, count);
       if (isUndecided) measure.series.addUndecided(at, value, count);
       else if (count > 0) measure.series.add(at, value, count);
     };
+  }
+
+  private addToChecksum(value: number, count: number): void {
+    if (!this.isReading) this.checksum = (this.checksum + Math.imul(hashOfNumber(value), count)) | 0;
   }
 
   private record(group: string, key: string, value: number, options?: MeasureOptions): void {

@@ -4,7 +4,7 @@
  * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
  */
 
-import type { Track } from '../../analysis/record/track.js';
+import type { CounterRecorder } from '../../analysis/record/counter.js';
 import type { Kill } from '../../analysis/results/pods.js';
 import type { GcPause } from '../../analysis/run-record.js';
 import type { Fifo } from '../../kernel/fifo.js';
@@ -107,7 +107,7 @@ export interface Responses {
   crashed(node: NodeId): void;
 }
 
-/** A model's message handler. Its `id` is hashed into the run's digest whenever it runs. */
+/** A model's message handler. Its `id` is its index among the handlers of its group. */
 export interface CompiledHandler {
   readonly kind: string;
   readonly id: number;
@@ -186,7 +186,7 @@ export interface Node {
   workedAt: Instant;
   /** Jobs whose completion or timeout event occurred while the node was paused. */
   readonly frozen: { readonly station: { catchUp(job: object): void } }[];
-  readonly counters: Map<string, Track<{ sum: number }>>;
+  readonly counters: Map<string, CounterRecorder>;
   readonly tracked: Map<string, number | string>;
   /** The last value passed to `ctx.persist`. Each assignment and each read makes a copy; see `snapshot.ts`. */
   persisted: unknown;

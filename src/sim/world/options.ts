@@ -36,8 +36,6 @@ export interface WorldOptions {
   readonly topology?: Topology | undefined;
   readonly keyClasses?: readonly KeyClass[] | undefined;
   readonly operations?: DeclaredOperations;
-  /** Disabled only in benchmarks. */
-  readonly digest?: boolean;
   /** Freezes every message and disk record, to detect models that modify them. Slow; used in tests. */
   readonly freeze?: boolean;
   /** Runs simultaneous events in a random order, drawn from the seed. */

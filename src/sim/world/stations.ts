@@ -34,7 +34,7 @@ export class Stations {
     nodes: readonly Node[],
     private readonly Kind: StationClass = Station,
   ) {
-    // Use one handler for all resources. Handler numbers are part of the digest, so they must not vary.
+    // Use one handler for all resources.
     const event = world.kernel.handler((id, which, payload) => {
       const node = nodes[id]!;
       if (payload === undefined) node.stations![which]!.onTimer();

@@ -35,7 +35,7 @@ export function count(
   by: number,
 ): void {
   const counter = node.counters.get(name) ?? put(node.counters, name, recorder.counter(node.name, name));
-  counter.at(recorder.clock.now).sum += by;
+  counter.add(by);
 }
 
 /** A number is a level, and a text is an event. A crash sets each series of its node to `down`. */

@@ -59,12 +59,20 @@ export function monitored(
   const { [END_TO_END]: _, ...always } = model?.measures ?? {};
   measures.declare(group, { ...(bounded.includes(END_TO_END) ? model?.measures : always), ...more });
   if (model?.monitor === undefined) return { monitor: undefined, checked: {} };
+  // Once a monitor has asked about the expectations, its values may depend on them.
+  let hasAsked = false;
   const watched = watchedBy(model, {
     members,
     name: (node) => nodes[node]!.name,
-    measure: (measure, value, options) => measures.note(group, measure, value, options),
+    measure: (measure, value, options) =>
+      hasAsked
+        ? measures.note(group, measure, value, options)
+        : measures.report(group, measure, value, options),
     params: () => (params?.(members[0]!, group) ?? {}) as ReturnType<AnyMonitoredGroup['params']>,
-    isBounded: (measure) => bounded.includes(measure),
+    isBounded(measure) {
+      hasAsked ||= !measures.isReading;
+      return bounded.includes(measure);
+    },
     peerMessages: () => nodes[members[0]!]!.group.peerMessages,
     isHonest: (node) => nodes[node]!.isHonest,
     reaches: (from, to) => !network.rules.some((rule) => rule.action !== 'copy' && rule.blocks(from, to)),

@@ -1,8 +1,7 @@
 /**
  * The simulated world. It holds the nodes and the network, and dispatches messages, timers and disk syncs.
  *
- * Every event is hashed into the run's digest, with its time, kind, nodes and handler. The contents of messages are not
- * hashed, nor are lost messages. `core.ts` documents the members that other modules use.
+ * `core.ts` documents the members that other modules use.
  */
 
 import type { OrderRecord } from '../../analysis/history/version-order.js';
@@ -133,8 +132,8 @@ export class World implements WorldCore {
     this.trace = options.trace;
     this.spans = options.spans?.(this);
     const shuffleTies = options.shuffleTies === true ? this.streams.named('kernel/ties') : undefined;
-    const { queue, digest = true, onEvent } = options;
-    const settings = { queue, digest, shuffleTies };
+    const { queue, onEvent } = options;
+    const settings = { queue, shuffleTies };
     this.kernel =
       options.tier?.kernel ?? (onEvent ? createWatchedKernel(settings, onEvent) : createKernel(settings));
     const { kernel, nodes } = this;
@@ -364,7 +363,6 @@ export class World implements WorldCore {
     }
     this.current = node;
     if (group.hasClasses === true) this.operation = operationOf(message);
-    this.kernel.digest.word(handler.id);
     const received = kind === 'request' ? this.callers.received(node, message as Request) : message;
     const process = handler.run(node.state, received, node.ctx);
     if (process !== undefined) this.begin(node, process as Process, received);

@@ -102,10 +102,20 @@ export function scenarioWith(models: Models, place: Place, param: string, value:
  */
 export function outcomeOf(models: Models, scenario: Scenario, maxEvents: number): string {
   const { record } = simulate({ ...scenario, maxEvents }, models, { seed: scenario.seed, isShown: false });
-  const { digest, counters, series, violations, costs, deployments } = record;
+  const { digest, events, counters, series, violations, costs, deployments } = record;
   const measures = record.measures.map((measure) => ({ ...measure, theory: undefined }));
   const observed = [...record.observed];
-  return JSON.stringify([digest, measures, counters, series, violations, costs, deployments, observed]);
+  return JSON.stringify([
+    digest,
+    events,
+    measures,
+    counters,
+    series,
+    violations,
+    costs,
+    deployments,
+    observed,
+  ]);
 }
 
 /** Whether both values are valid, and give different runs. */

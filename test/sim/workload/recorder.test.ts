@@ -71,9 +71,11 @@ test('every part of each request and response affects the digest', () => {
     value: number,
     outcome: 'ok' | 'fail' | 'info',
     output: number,
+    start = 1,
+    end = 3,
   ) => {
     const { a, digest } = recorders();
-    a.complete(a.invoke(0, { f, key, value }, 1, 1), outcome, output, 2, 'db/1', undefined);
+    a.complete(a.invoke(0, { f, key, value }, start, 1), outcome, output, end, 'db/1', undefined);
     return digest.hex();
   };
   const all = [
@@ -84,6 +86,8 @@ test('every part of each request and response affects the digest', () => {
     digestOf('write', 1, 1, 'fail', 1),
     digestOf('write', 1, 1, 'info', 1),
     digestOf('write', 1, 1, 'ok', 2),
+    digestOf('write', 1, 1, 'ok', 1, 2),
+    digestOf('write', 1, 1, 'ok', 1, 1, 4),
   ];
   expect(new Set(all).size).toBe(all.length);
   expect(digestOf('write', 1, 1, 'ok', 1)).toBe(all[0]);

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { respond } from '../../../models/caching/plugin/respond.js';
 import type { ConditionRecord } from '../../../src/analysis/run-record.js';
+import { EventDigest } from '../../../src/experiment/run/determinism/event-digest.js';
 import type { Request } from '../../../src/model/index.js';
 import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
 import { kindOf } from '../../../src/sim/faults/index.js';
@@ -235,7 +236,8 @@ describe('conditions of a model', () => {
 
 test('recording conditions does not affect the run', () => {
   const digest = (notes: boolean) => {
-    const world = createWorld();
+    const events = new EventDigest();
+    const world = createWorld({ onEvent: events.note.bind(events) });
     const model = modelOf(
       {
         tick(_s: unknown, _m: unknown, ctx: Ctx) {
@@ -248,7 +250,7 @@ test('recording conditions does not affect the run', () => {
     world.addGroup({ name: 'db', count: 2, model, conditions: ['it ticks'] });
     scheduleFaults(world, [fault({ kind: 'pause', nodes: ofGroup('db') }, S, S)]);
     world.run(3 * S, 1e5);
-    return [world.kernel.digest.hex(), world.kernel.events];
+    return [events.glance(), world.kernel.events];
   };
   expect(digest(true)).toEqual(digest(false));
 });

@@ -1,5 +1,8 @@
 /** Faults: what each kind affects and reports, waiting for a target, overlaps, and stable random draws. */
+
 import { describe, expect, test } from 'vitest';
+import { EventDigest } from '../../../src/experiment/run/determinism/event-digest.js';
+import type { EventWatch } from '../../../src/kernel/watched.js';
 import type { Request } from '../../../src/model/index.js';
 import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
 import { scheduleFaults } from '../../../src/sim/faults/schedule.js';
@@ -26,8 +29,8 @@ const END = 10 * S;
 const noLeader = (_id: number, _now: number): boolean => false;
 
 /** Three nodes that exchange messages and sync every 100 ms. They take turns as leader. */
-function cluster(faults: readonly Fault[], { leads = noLeader, seed = '1' } = {}) {
-  const world = createWorld({ seed });
+function cluster(faults: readonly Fault[], { leads = noLeader, seed = '1' } = {}, onEvent?: EventWatch) {
+  const world = createWorld({ seed, onEvent });
   const requests: Request[] = [];
   const model = modelOf(
     {
@@ -303,8 +306,9 @@ describe('random choices', () => {
     const faults = [...plan(), ...EVERY_KIND.map(([action], i) => fault(action, i * S, S / 2))];
     const again = JSON.parse(JSON.stringify(faults)) as Fault[];
     const digest = (f: readonly Fault[]) => {
-      const { world, run } = cluster(f);
-      return [run(), world.kernel.digest.hex()];
+      const events = new EventDigest();
+      const { run } = cluster(f, {}, events.note.bind(events));
+      return [run(), events.glance()];
     };
     expect(digest(again)).toEqual(digest(faults));
     expect(digest(faults.slice(1))).not.toEqual(digest(faults));

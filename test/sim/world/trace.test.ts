@@ -1,5 +1,7 @@
 /** Traces record the outcome of each message in a window, without affecting the run. */
+
 import { describe, expect, test } from 'vitest';
+import { EventDigest } from '../../../src/experiment/run/determinism/event-digest.js';
 import { crash, start } from '../../../src/sim/world/lifecycle.js';
 import type { Rule } from '../../../src/sim/world/network.js';
 import { createTrace } from '../../../src/sim/world/trace.js';
@@ -18,7 +20,8 @@ const noop = modelOf({ numbered: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.tra
 
 function timeline(traced: boolean, link = {}) {
   const trace = traced ? createTrace(2 * MS, 20 * MS) : undefined;
-  const world = createWorld({ trace, link });
+  const events = new EventDigest();
+  const world = createWorld({ trace, link, onEvent: events.note.bind(events) });
   world.addGroup({ name: 'db', count: 1, model: noop });
   addListeners(world, 1, 'app');
   const rule: Rule = { action: 'drop', blocks: () => true, affected: 0, held: [] };
@@ -33,7 +36,7 @@ function timeline(traced: boolean, link = {}) {
   at(world, 13 * MS, () => world.network.lift(rule));
   send(30 * MS); // after the window
   world.run(40 * MS, 1000);
-  return { trace, digest: world.kernel.digest.hex() };
+  return { trace, digest: events.glance() };
 }
 
 describe('a trace', () => {

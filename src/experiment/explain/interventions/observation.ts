@@ -12,6 +12,7 @@ import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
 import { relevantResources } from '../../run/key-classes.js';
+import { fingerprintOf } from '../../run/summary.js';
 import type { Candidate } from './candidate.js';
 
 export interface Observation extends Outcome {
@@ -38,7 +39,7 @@ export interface Observation extends Outcome {
   readonly queued: number;
   /** The mean number of events in a run. */
   readonly events: number;
-  /** Equal for two variants if their runs have the same events. */
+  /** Equal for two variants if their runs have the same digests, numbers of events and results. */
   readonly digest: string;
 }
 
@@ -91,7 +92,9 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     pressures: pressuresOf(scenario, merged, windows),
     queued: sumOf(queues, (length) => length),
     events: sumOf(runs, ({ events }) => events) / runs.length,
-    digest: runs.map(({ digest }) => digest).join(),
+    digest: runs
+      .map(({ digest, events, evaluations }) => fingerprintOf({ digest, events, evaluations }))
+      .join(),
   };
 }
 

@@ -9,12 +9,14 @@ import type {
 } from '../../../analysis/results/determinism.js';
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { WatchedEvent } from '../../../kernel/watched.js';
+import { EventDigest } from './event-digest.js';
 import { describeEvent, type RecordedEvent, type Recording, readEvent, STRETCH } from './recording.js';
 
 export class Comparing {
   /** The first difference, if one was found. */
   difference: Difference | undefined;
   private events = 0;
+  private readonly digest = new EventDigest();
   private kernel: Kernel | undefined;
   /** Number of events known to be equal. */
   private agreed = 0;
@@ -26,6 +28,7 @@ export class Comparing {
   note(event: WatchedEvent, kernel: Kernel): boolean {
     if (this.difference !== undefined) return true;
     this.kernel = kernel;
+    this.digest.note(event, kernel);
     const { first } = this;
     const index = this.events++;
     if (index < first.kept) this.compare(index, readEvent(index, event, kernel));
@@ -33,16 +36,17 @@ export class Comparing {
       if (first.events > first.kept) this.difference = this.stretch();
       else this.differs(index, undefined, readEvent(index, event, kernel), ['end']);
     } else if (index % STRETCH === 0) {
-      if (first.stretches[this.stretches++] === kernel.digest.glance()) this.agreed = index + 1;
+      if (first.stretches[this.stretches++] === this.digest.glance()) this.agreed = index + 1;
       else this.difference = this.stretch();
     }
     return this.difference !== undefined;
   }
 
-  /** Called when the run has ended. `same` is true if the digests of both runs are equal. */
-  end(same: boolean): void {
+  /** Called when the run has ended. */
+  end(): void {
     const { first, events } = this;
     if (this.difference !== undefined) return;
+    const same = first.digest.glance() === this.digest.glance();
     if (events < first.kept) this.differs(events, first.event(events), undefined, ['end']);
     else if (events < first.events || (!same && first.events > first.kept)) this.difference = this.stretch();
     else if (!same) this.effects(events - 1);

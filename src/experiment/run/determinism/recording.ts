@@ -9,6 +9,7 @@ import type { Kernel } from '../../../kernel/kernel.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { WatchedEvent } from '../../../kernel/watched.js';
 import { fingerprint } from './content.js';
+import { EventDigest, kindOf } from './event-digest.js';
 
 /** Maximum number of events recorded in full: 144 MiB. */
 export const EVENTS_KEPT_MAX = 2 ** 22;
@@ -24,7 +25,7 @@ const B = 2;
 const KIND = 3;
 /** The column for the number of the event that scheduled this event. */
 const BY = 4;
-/** The columns for the hash of the event's payload, and for the hash of all earlier events. */
+/** The columns for the hash of the event's payload, and for the hash of all earlier operations. */
 const CONTENT = 5;
 const DIGEST = 6;
 const CELLS = 7;
@@ -41,7 +42,7 @@ export interface RecordedEvent {
   readonly content: number;
   /** The number (from 1) of the event that scheduled this event, or 0 if no event did. */
   readonly by: number;
-  /** Digest of all events so far, including this one, and of the effects of all earlier ones. */
+  /** Digest of the client operations and the bytes on sockets before this event. */
   readonly digest: number;
 }
 
@@ -49,14 +50,13 @@ export interface RecordedEvent {
 export function readEvent(index: number, event: WatchedEvent, kernel: Kernel): RecordedEvent {
   const { what, a, b, payload, by } = event;
   const carried = kernel.describerOf(what)?.carries?.(a, b, payload);
-  const kind = (carried as { readonly kind?: unknown } | undefined)?.kind;
   return {
     index,
     at: kernel.now,
     what,
     a,
     b,
-    kind: typeof kind === 'string' ? kind : '',
+    kind: kindOf(carried),
     content: carried === undefined ? 0 : fingerprint(carried),
     by,
     digest: kernel.digest.glance(),
@@ -75,6 +75,7 @@ export class Recording {
   events = 0;
   /** The run's kernel, which can describe events. */
   kernel: Kernel | undefined;
+  readonly digest = new EventDigest();
   /** Digest after each thousand events. */
   readonly stretches: number[] = [];
   private capacity: number;
@@ -93,8 +94,9 @@ export class Recording {
   note(watched: WatchedEvent, kernel: Kernel): void {
     const index = this.events++;
     this.kernel = kernel;
+    this.digest.note(watched, kernel);
     if (index >= this.keptMax) {
-      if (index % STRETCH === 0) this.stretches.push(kernel.digest.glance());
+      if (index % STRETCH === 0) this.stretches.push(this.digest.glance());
       return;
     }
     if (index === this.capacity) this.grow();

@@ -5,12 +5,12 @@ import type { RunRecord } from '../../../analysis/run-record.js';
 const DEPTH_MAX = 100;
 const SHOWN_MAX = 60;
 
-/** These fields are compared separately, because they show that the runs differ but not where. */
-const ELSEWHERE: ReadonlySet<string> = new Set(['digest', 'events']);
+/** These fields are compared last, because they show that the runs differ but not where. */
+const LAST: readonly string[] = ['events', 'digest'];
 
 export function recordDifference(first: RunRecord, second: RunRecord): RecordDifference | null {
-  for (const part of Object.keys(first) as (keyof RunRecord)[]) {
-    if (ELSEWHERE.has(part)) continue;
+  const parts = [...Object.keys(first).filter((part) => !LAST.includes(part)), ...LAST];
+  for (const part of parts as (keyof RunRecord)[]) {
     const found = firstDifference(first[part], second[part], '', DEPTH_MAX);
     if (found !== undefined) return { kind: 'record', part, ...found };
   }

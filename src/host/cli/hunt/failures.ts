@@ -135,7 +135,8 @@ function confirmedMinimum(
   const { signature, outcome } = found;
   const drawn = generateScenario(cases, models, outcome.seed);
   const ofCase =
-    outcome.uncontrolled && repeatCase(drawn, models, { ...found, digest: outcome.digest }, runner.options);
+    outcome.uncontrolled &&
+    repeatCase(drawn, models, { ...found, digest: outcome.digest, events: outcome.events }, runner.options);
   if (ofCase !== undefined) return ofCase;
   try {
     const minimised = shrinkFailure(hunted, found, options, runner);

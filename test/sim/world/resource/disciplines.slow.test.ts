@@ -1,6 +1,8 @@
 /** Compares each queueing discipline with a slow reference simulator on random lists of jobs. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { EventDigest } from '../../../../src/experiment/run/determinism/event-digest.js';
 import type { Discipline } from '../../../../src/kernel/discipline.js';
 import type { Resource } from '../../../../src/model/index.js';
 import { drive, type Job } from './drive.js';
@@ -142,7 +144,11 @@ describe('for every discipline', () => {
     fc.assert(
       fc.property(list, fc.constantFrom(...ALL), (jobs, discipline) => {
         const spec = { servers: 2, queueLimit: 4, discipline };
-        const digest = (heap: boolean) => drive(spec, jobs, { heap }).world.kernel.digest.hex();
+        const digest = (heap: boolean) => {
+          const events = new EventDigest();
+          drive(spec, jobs, { heap, onEvent: events.note.bind(events) });
+          return events.glance();
+        };
         expect(digest(true)).toBe(digest(false));
         drive(spec, jobs, { shuffleTies: true });
       }),

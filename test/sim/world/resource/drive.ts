@@ -3,6 +3,7 @@
 import { stationsIn } from '../../../../src/analysis/metrics/of-record.js';
 import type { StationMetrics } from '../../../../src/analysis/metrics/station.js';
 import { createGrid, measuredPeriod } from '../../../../src/analysis/record/grid.js';
+import type { EventWatch } from '../../../../src/kernel/watched.js';
 import type { AnyModel, Resource } from '../../../../src/model/index.js';
 import { problemsIn, recordOf } from '../../../support/record.js';
 import { type Ctx, modelOf, pair } from '../../../support/world.js';
@@ -34,6 +35,7 @@ export interface DriveOptions {
   readonly warmUp?: number;
   readonly seed?: string;
   readonly heap?: boolean;
+  readonly onEvent?: EventWatch;
   readonly shuffleTies?: boolean;
   /** Further events, which come before those of the jobs at the same instant. */
   readonly events?: readonly Event[];
@@ -62,6 +64,7 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
     borders: grid.borders,
     seed,
     heap,
+    onEvent: options.onEvent,
     shuffleTies,
   });
   const { world, db, when } = whole;

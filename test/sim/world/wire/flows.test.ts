@@ -26,7 +26,7 @@ interface Sent {
 
 /** The seconds that each transfer takes. */
 function timesOf(capacities: readonly number[], transfers: readonly Sent[]): number[] {
-  const kernel = createKernel({ queue: createReferenceQueue(), digest: false });
+  const kernel = createKernel({ queue: createReferenceQueue() });
   const flows = new Flows(kernel);
   const inlets = capacities.map((capacity, i) => new Inlet(i, new Channel(capacity), meter));
   const times = transfers.map(() => Number.NaN);
