@@ -105,6 +105,8 @@ export const cache: Model<Server> = {
     const router: Router = { nodeFor: ({ key = null }) => holders(key)[0]!, learn: () => router };
     return router;
   },
+  // The router knows only a key's owner. It is the forwarding node that turns to a replica if the owner does not respond.
+  isRoutedByKey: ({ partitioner, replicas }, nodes) => nodes > 1 && partitioner !== 'none' && replicas === 1,
   demand: {
     request(p, load) {
       const isSharded = p.partitioner !== 'none';

@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. The CPU of Redis is idle, but 160/s × 90 % × 800 kB = 922 Mbit/s nearly fill its network card.
 #
-#     foretell run scenarios/caching/large-values.yaml --set nodes.redis.count=2 --set nodes.api.calls.redis.balance=by-key
+#     foretell run scenarios/caching/large-values.yaml --set nodes.redis.count=2
 name: Large values in Redis
 question: Can one Redis node serve 160 values of 800 kB a second?
 nodes:

@@ -356,8 +356,11 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   >;
   /** Creates the initial router of a client. Clients can use `balance: by-key` only if the model defines this. */
   readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name' | 'controlPlane'>) => Router;
-  /** Whether callers that set no `balance` use `by-key`. This requires a `router`. */
-  readonly isRoutedByKey?: true;
+  /**
+   * Whether callers that set no `balance` use `by-key`. This requires a `router`. A function decides for each group,
+   * from its size and from those parameters that are plain numbers, flags or choices.
+   */
+  readonly isRoutedByKey?: true | ((params: Readonly<Record<string, unknown>>, nodes: number) => boolean);
   /**
    * Declares that one node at a time accepts writes and calls `ctx.announcePrimary`. Callers can then use
    * `balance: primary` and `balance: read-replicas`. With `default`, callers that set no `balance` use `primary`.

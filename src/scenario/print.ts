@@ -344,7 +344,8 @@ export function clientTree(
   { nodes, duration, timing, operations: declared }: Scenario,
   models: ReadonlyMap<string, AnyModel>,
 ): Fields {
-  const target = models.get(nodes.find(({ name }) => name === group.target)?.model ?? '');
+  const called = nodes.find(({ name }) => name === group.target);
+  const target = models.get(called?.model ?? '');
   const transactions = Object.entries(group.transactions ?? {}).map(([f, kind]) => [
     f,
     printTransaction(kind),
@@ -367,7 +368,7 @@ export function clientTree(
     object: unless(group.object, inferredObject(group)),
     ...printPolicy({ like: group.like, timeout: group.timeout }, { like: 'none' }),
     ...(target && hasEqualNodes(target) && !group.sessions && printPolicy({ balance: group.balance })),
-    ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target)),
+    ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target, called)),
     priority: group.priority,
     from: unless(durationNotation(group.from), '0s'),
     until:

@@ -1,9 +1,11 @@
 /** The load balancing of callers that state none. */
+
 import { scalable } from '../../model/control-plane.js';
 import { forwards } from '../../model/extensions.js';
 import type { AnyModel } from '../../model/model.js';
 import { balanceFor, POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
 import { groupsInSteps } from '../called-groups.js';
+import type { NodeGroup } from '../node-group.js';
 import type { Scenario } from '../scenario.js';
 import type { IsStated, Unstated } from './unstated.js';
 
@@ -19,8 +21,8 @@ export const hasEqualNodes = (model: AnyModel): boolean =>
   ((scalable.of(model) ?? forwards.of(model) ?? model.program) !== undefined || FRONTS.includes(model.kind));
 
 /** Whether the model is a store whose direct clients stay with one node until a request to it fails. */
-export const hasStickyClients = (model: AnyModel): boolean =>
-  !hasEqualNodes(model) && !FRONTS.includes(model.kind) && balanceFor(model) === undefined;
+export const hasStickyClients = (model: AnyModel, group: NodeGroup | undefined): boolean =>
+  !hasEqualNodes(model) && !FRONTS.includes(model.kind) && balanceFor(model, group) === undefined;
 
 /** Clients spread their requests as services do. Neither checks the health of a node. */
 export function unstatedBalancers(

@@ -62,7 +62,8 @@ export function unstatedTimeouts(scenario: Scenario, modelOf: ModelOf, isStated:
     const stated = Object.entries(client).filter(([key]) => isStated('clients', name, key));
     if (hasTimeout({ ...programOf(like)?.policy, ...Object.fromEntries(stated) })) return [];
     // Only a timeout moves a sticky client off a silent node, so it starts from the engine's one second.
-    const least = hasStickyClients(modelOf(target)) ? timeout : TIMEOUT_MIN;
+    const called = scenario.nodes.find((each) => each.name === target);
+    const least = hasStickyClients(modelOf(target), called) ? timeout : TIMEOUT_MIN;
     const ordinary = timeoutOf(name, target, client, least);
     return [{ section: 'clients', group: name, path: ['timeout'], ...entry([target], ordinary, timeout) }];
   });

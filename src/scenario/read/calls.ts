@@ -149,10 +149,13 @@ export function checkPolicy(
       received: fallback.group,
       hint: didYouMean(fallback.group, known),
     });
-  const { model, changesSize } = groups.get(target ?? '') ?? {};
+  const { model, changesSize, params, count } = groups.get(target ?? '') ?? {};
   const isName = nameService.of(model) !== undefined;
   if (values.prefer !== undefined && values.prefer.kind !== 'none') {
-    const isFixed = balance === undefined ? balanceFor(model) !== undefined : FIXED.includes(balance.kind);
+    const isFixed =
+      balance === undefined
+        ? balanceFor(model, { params: params?.(), count }) !== undefined
+        : FIXED.includes(balance.kind);
     const [needs, hint] =
       context.regions?.length === 0
         ? ['a scenario with regions', 'add regions at the top level of the file, or remove prefer']

@@ -55,7 +55,9 @@ export function readClients(
     checkPolicy(context, section, path, sketch.groups, values.target);
     const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
     const model = sketch.groups.get(values.target ?? '')?.model;
-    const defaults = values.sessions === undefined ? defaultsFor(CLIENT_DEFAULTS, model) : SESSION_DEFAULTS;
+    const called = nodes.find(({ name }) => name === values.target);
+    const defaults =
+      values.sessions === undefined ? defaultsFor(CLIENT_DEFAULTS, model, called) : SESSION_DEFAULTS;
     const causes = [`nodes.${values.target}.count`, join(path, 'target')];
     reportUnused(context, section, path, usage, causes, { balance: defaults.balance });
     const object =

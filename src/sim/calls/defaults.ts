@@ -44,13 +44,23 @@ export const PRIMARY: Balance = { kind: 'primary', failoverDelay: 0 };
 
 type Callee = Pick<AnyModel, 'primary' | 'isRoutedByKey'> | undefined;
 
+/** The group that is called. Its fields are unknown after an error in the file. */
+interface CalledGroup {
+  readonly params: Readonly<Record<string, unknown>> | undefined;
+  readonly count: number | undefined;
+}
+
 /** The default load balancing that the callee's model declares, if any. */
-export const balanceFor = (callee: Callee): Balance | undefined =>
-  callee?.primary === 'default' ? PRIMARY : callee?.isRoutedByKey && { kind: 'by-key' };
+export function balanceFor(callee: Callee, group: CalledGroup | undefined): Balance | undefined {
+  if (callee?.primary === 'default') return PRIMARY;
+  const declared = callee?.isRoutedByKey;
+  const isByKey = declared === true || (group?.params && declared?.(group.params, group.count ?? 1));
+  return isByKey ? { kind: 'by-key' } : undefined;
+}
 
 /** Replaces the default balancer with the one that the callee's model declares. */
-export function defaultsFor(defaults: Policy, callee: Callee): Policy {
-  const balance = balanceFor(callee);
+export function defaultsFor(defaults: Policy, callee: Callee, group: CalledGroup | undefined): Policy {
+  const balance = balanceFor(callee, group);
   return balance === undefined ? defaults : { ...defaults, balance };
 }
 

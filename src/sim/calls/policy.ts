@@ -193,7 +193,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   balance: variantProperty(
     BALANCES,
     'a balancing algorithm',
-    'Load balancing: how to choose the node that receives a request. Calls to a database go to its primary by default. Direct clients of other replicated stores, clients with a `connection`, and clients in hunts are `sticky` by default.',
+    'Load balancing: how to choose the node that receives a request. Calls to a database go to its primary by default, and calls to a sharded cache without replicas use `by-key`. Otherwise, direct clients of replicated stores, clients with a `connection`, and clients in hunts are `sticky` by default.',
   ),
   prefer: variantProperty(
     PREFERS,

@@ -139,7 +139,10 @@ export class Callers {
     const all = first.group.members;
     const isWholeGroup =
       members === all || (members.length === all.length && members.every((id, i) => id === all[i]));
-    const balance = isWholeGroup && given?.balance === undefined ? balanceFor(model) : undefined;
+    const balance =
+      isWholeGroup && given?.balance === undefined
+        ? balanceFor(model, { params: first.ctx.params, count: all.length })
+        : undefined;
     const isOneGroup = isWholeGroup || members.every((id) => world.nodes[id]?.group === first.group);
 
     const edge: Edge = new Edge(

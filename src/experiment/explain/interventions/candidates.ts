@@ -263,7 +263,8 @@ function ofConnections(group: NodeGroup, scenario: Scenario, stated: Stated): Ca
 
 function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candidate[] {
   const { nodes, clients } = scenario;
-  const modelOf = (name: string) => models.get(nodes.find((group) => group.name === name)?.model ?? '');
+  const groupOf = (name: string) => nodes.find((group) => group.name === name);
+  const modelOf = (name: string) => models.get(groupOf(name)?.model ?? '');
   const ofEdge = (group: string, callee: string, policy: Policy, isClient: boolean) => {
     const printed = printPolicy({ ...policy, like: 'none' });
     const siteOf = (key: string): Site => ({
@@ -304,7 +305,12 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
     ...nodes.flatMap(({ name, params, calls }) =>
       [...new Set([...Object.keys(calls), ...Object.values(params).flatMap(groupsInSteps)])].flatMap(
         (callee) =>
-          ofEdge(name, callee, { ...defaultsFor(POLICY_DEFAULTS, modelOf(callee)), ...calls[callee] }, false),
+          ofEdge(
+            name,
+            callee,
+            { ...defaultsFor(POLICY_DEFAULTS, modelOf(callee), groupOf(callee)), ...calls[callee] },
+            false,
+          ),
       ),
     ),
     ...clients.flatMap((group) => ofEdge(group.name, group.target, group, true)),

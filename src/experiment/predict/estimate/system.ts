@@ -295,7 +295,7 @@ export class System implements Surroundings {
       if (to.model!.demand === undefined) this.ignore('the requests to the name', to.name, 'all');
       return walk(this.demandOf(asked, 'request', to), { ...at, visit: asked, policy: stated });
     }
-    const policy = withoutLostAffinity({ ...defaultsFor(POLICY_DEFAULTS, to.model), ...stated });
+    const policy = withoutLostAffinity({ ...defaultsFor(POLICY_DEFAULTS, to.model, to.stated), ...stated });
     const nodes = node.to ?? nodesFor(policy.balance, this.kinds.isRead(operation));
     const uneven = node.to === undefined ? skewed(policy.balance, from.nodes, to.nodes) : undefined;
     const spread = uneven ?? spreadOf(nodes, source.hottest);

@@ -62,7 +62,7 @@ export function outlineOf(scenario: Scenario, text: string, models: Models): Out
     expectations: scenario.expect.map((each) => each.text),
     parts: [
       ...clients.flatMap((group) => clientParts(group, written)),
-      ...nodes.flatMap((group) => nodeParts(group, modelOf, written)),
+      ...nodes.flatMap((group) => nodeParts(group, nodes, modelOf, written)),
       { name: 'All links', about: 'network', groups: [{ title: 'Network', parameters: links }] },
     ],
     duration_s: written.has('duration') ? scenario.duration / 1e9 : undefined,
@@ -105,6 +105,7 @@ function callsPart(from: string, to: string, groups: Part['groups']): Part {
 
 function nodeParts(
   group: NodeGroup,
+  nodes: readonly NodeGroup[],
   modelOf: (group: string) => AnyModel,
   written: Written,
 ): readonly Part[] {
@@ -142,7 +143,8 @@ function nodeParts(
   const calls = [...(calleesOf(group, model) ?? Object.keys(group.calls))].map((to): Part => {
     // Calls made by a model's code may have different defaults than calls made by steps.
     const hasDefaults = isCalledBySteps(group, to);
-    const defaults = defaultsFor(POLICY_DEFAULTS, modelOf(to));
+    const called = nodes.find(({ name }) => name === to);
+    const defaults = defaultsFor(POLICY_DEFAULTS, modelOf(to), called);
     const policy = { ...(hasDefaults && defaults), ...withTimeoutOfDeadline(group.calls[to] ?? {}) };
     return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy));
   });
