@@ -127,12 +127,13 @@ export function startCache<V>(
     return past !== undefined;
   };
   const recall = (name: Json) => {
-    if (!learn(name)) return;
+    if (!learn(name)) return false;
     const place = format.placeOf(name);
     const recalled = place && past!.recall(place, monotonicClock(), cache.count(), evicted);
-    if (recalled === undefined) return;
+    if (recalled === undefined) return false;
     const { value, expiresAt } = format.restore(recalled);
     cache.restore({ key: name, value, expiresAt });
+    return true;
   };
   const record = (use: UseKind, name: Json, sample?: () => Sample<V>) => {
     const place = past?.record && format.placeOf(name);
@@ -142,8 +143,8 @@ export function startCache<V>(
     ...cache,
     get(name) {
       record('lookup', name);
-      recall(name);
-      return cache.get(name);
+      // An entry that is present has been recalled already.
+      return cache.get(name) ?? (recall(name) ? cache.get(name) : undefined);
     },
     peek(name) {
       recall(name);

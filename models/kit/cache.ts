@@ -78,7 +78,10 @@ export function createCache<V = Json>(
     keys.advance(host.monotonicClock() - origin);
     return keys;
   };
-  const entryAt = (id: number) => entries.get(keys.slotOf(id), keys.expiresAt(id) + origin);
+  const entryAt = (id: number) => {
+    const slot = keys.slotOf(id);
+    return entries.get(slot, keys.expiryOf(slot) + origin);
+  };
   /** Returns the entry only if its key matches, because two different keys can hash to the same id. */
   const entryOf = (id: number, key: Json) => {
     const entry = entryAt(id);

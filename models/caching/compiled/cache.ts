@@ -9,19 +9,19 @@ import {
   OK,
   type Op,
   type Outcome,
+  type Reporter,
   type Request,
   type Response,
-  relayedOf,
+  relayed,
   type Server,
   type Station,
   withField,
 } from '../../../src/sim/compiled/index.js';
 import { CACHED_NULL, fill, type Miss } from '../cache/aside.js';
 import { applyChange } from '../cache/entries.js';
-import { measureRead, plainHit } from '../cache/read.js';
 import { type Ctx, entryNameOf, isRead, isSet, type State } from '../cache/state.js';
 import { cache } from '../cache.js';
-import { hasPlainRatio } from '../plain-ratio.js';
+import { drawHit, hasPlainRatio } from '../plain-ratio.js';
 
 const ENTRIES = [
   'hitRatio',
@@ -72,6 +72,7 @@ class Cache implements Behaviour, Caller {
   private readonly threads: Station;
   private readonly service: Draw;
   private readonly isPlain: boolean;
+  private readonly measures: Record<'hit' | 'fetch', Reporter>;
   /** By the index of the operation. */
   private readonly actions: Action[] = [];
 
@@ -79,6 +80,7 @@ class Cache implements Behaviour, Caller {
     this.ctx = server.node.ctx;
     this.threads = server.station('threads');
     this.service = server.node.ctx.params.service;
+    this.measures = { hit: server.measure('hit'), fetch: server.measure('fetch') };
     this.isPlain = hasPlainRatio(this.ctx.params);
   }
 
@@ -93,12 +95,12 @@ class Cache implements Behaviour, Caller {
   }
 
   /** The holder of the key has responded. */
-  succeeded(source: Request, _: Op, value: Json, outcome: Outcome): void {
-    this.respond(source, outcome, value);
+  succeeded({ source, outcome, result }: Request): void {
+    this.respond(source!, outcome!, result);
   }
 
-  failed(source: Request, _: Op, response: Response): void {
-    this.respond(source, relayedOf(response), null);
+  ended(source: Request, _: Op, response: Response): void {
+    this.respond(source, relayed(response), response.value);
   }
 
   proceed(request: Request): void {
@@ -106,7 +108,10 @@ class Cache implements Behaviour, Caller {
     const action = this.actions[request.op.index];
     const name = entryNameOf(request.key);
     if (action === 'read') {
-      const value = this.isPlain ? plainHit(request, ctx) : this.lookUp(request, name);
+      const value = this.isPlain ? drawHit(request.key, ctx) : this.lookUp(request, name);
+      this.measures.hit(value === undefined ? 0 : 1);
+      this.measures.fetch(value === undefined ? 1 : 0);
+      if (value !== undefined) ctx.sometimes('a read hits');
       this.respond(request, value === null ? CACHED_NULL : OK, value ?? null);
       return;
     }
@@ -120,11 +125,7 @@ class Cache implements Behaviour, Caller {
   private lookUp(request: Request, name: Json): Json | undefined {
     const { ctx } = this;
     const result = this.state.entries.get(name)?.value.result;
-    measureRead(ctx, result !== undefined, result === undefined);
-    if (result?.ok) {
-      ctx.sometimes('a read hits');
-      return result.value;
-    }
+    if (result?.ok) return result.value;
     const now = ctx.monotonicClock();
     request.seen = withField(undefined, this.server.node.group.name, [
       request.sequence,

@@ -15,6 +15,7 @@ import {
 } from '../../../src/sim/compiled/index.js';
 import { TOO_MANY } from '../../kit/capacity.js';
 import { keyInData } from '../../kit/key-value.js';
+import { withLosses } from '../database/dropped-table/losses.js';
 import type { Params } from '../database/params.js';
 import { database } from '../database.js';
 import { Log, type Member } from './log.js';
@@ -67,10 +68,11 @@ export const databaseLowering: Lowering = {
   lower() {
     let log: Log;
     return {
-      monitor(group) {
-        log = new Log(group.members, (lag) => group.measure('replication-lag', lag));
-        return { hasNoRules: true, after: () => undefined, ended: (now) => log.lag.ended(now) };
-      },
+      monitor: (watched) =>
+        withLosses(watched, (group) => {
+          log = new Log(group.members, (lag) => group.measure('replication-lag', lag));
+          return { hasNoRules: true, after: () => undefined, ended: (now) => log.lag.ended(now) };
+        }),
       behaviourOf: (server) => new Database(server, log),
       init: () => null,
       after() {},
@@ -81,7 +83,7 @@ export const databaseLowering: Lowering = {
 const REFUSED = failure(TOO_MANY);
 
 class Database implements Behaviour {
-  private readonly params: Params;
+  private readonly service: Params['service'];
   private readonly cores: Station;
   private readonly connections: Station | undefined;
   private readonly member: Member;
@@ -92,9 +94,10 @@ class Database implements Behaviour {
     private readonly server: Server,
     log: Log,
   ) {
-    this.params = server.node.ctx.params;
+    const params: Params = server.node.ctx.params;
+    this.service = params.service;
     this.cores = server.station('cores');
-    this.connections = this.params.maxConnections < Infinity ? server.station('connections') : undefined;
+    this.connections = params.maxConnections < Infinity ? server.station('connections') : undefined;
     server.station('connections').hasClasses = false;
     this.member = log.join(server, (primary) => {
       this.writes = new Writes(server, primary, this.succeed.bind(this));
@@ -122,7 +125,7 @@ class Database implements Behaviour {
       this.writes!.begin(request);
       return;
     }
-    const time = this.params.service(request.f);
+    const time = this.service(request.f);
     if (time > 0) this.cores.work(time, request);
     else this.proceed(request, false);
   }

@@ -7,7 +7,7 @@
  */
 
 import type { Instant, Json, NodeId } from '../../../src/model/index.js';
-import type { Event, Owner, Packet, Server, Station } from '../../../src/sim/compiled/index.js';
+import { Action, type Packet, type Server, type Station } from '../../../src/sim/compiled/index.js';
 import { SYNC_TIMEOUT } from '../../kit/group-commit.js';
 import { BATCH_MAX } from '../../kit/leader-follower/sending.js';
 import { LagMeter } from '../../kit/replay.js';
@@ -69,8 +69,8 @@ export class Log {
   }
 }
 
-/** The log and the rows of one node. Its event is the end of a sync. */
-export abstract class Member implements Event {
+/** The log and the rows of one node. */
+export abstract class Member {
   readonly rows = new Map<Json, Json>();
   /** The primary, once this node knows it. */
   leader: NodeId | undefined = undefined;
@@ -78,6 +78,7 @@ export abstract class Member implements Event {
   durable = 0;
   applied = 0;
   private syncing = 0;
+  private readonly syncEnd = new Action(this.endSync.bind(this));
   protected readonly ctx: Ctx;
 
   constructor(
@@ -95,10 +96,10 @@ export abstract class Member implements Event {
     if (time >= SYNC_TIMEOUT) tier.giveUp('a disk sync that a database repeats');
     if (time > 0) tier.world.recorder.duration(node.group.name, 'disk sync', time);
     this.syncing = this.last;
-    tier.loop.after(time, this);
+    tier.loop.after(time, this.syncEnd);
   }
 
-  run(): void {
+  private endSync(): void {
     this.durable = this.syncing;
     this.synced();
   }
@@ -133,7 +134,7 @@ export class Primary extends Member {
   /** The number of replicas that must have an entry on disk. */
   private readonly acks: number;
   private readonly streams: Streams = new Map();
-  private readonly heartbeat: Event = { run: this.beat.bind(this) };
+  private readonly heartbeat = new Action(this.beat.bind(this));
 
   constructor(
     server: Server,
@@ -239,15 +240,14 @@ export class Primary extends Member {
   }
 }
 
-class Replica extends Member implements Owner {
-  readonly jobClass = undefined;
-  readonly tracedId = undefined;
+class Replica extends Member {
   heardAt: Instant = -0;
   private latest: Append | undefined = undefined;
   private round = 0;
   /** The last entry that has been given to `replay`. */
   private queued = 0;
   private readonly replay: Station = this.server.station('replay');
+  private readonly replayEnd = new Action(this.replayed.bind(this));
 
   receive(append: Append): void {
     this.leader = append.primary.server.id;
@@ -279,13 +279,12 @@ class Replica extends Member implements Owner {
     while (this.queued < index) {
       const isIdle = this.applied === this.queued;
       const time = isWrite(++this.queued) ? this.ctx.params.applyTime() : 0;
-      if (time === 0 && isIdle) this.proceed();
-      else this.replay.work(time, this);
+      if (time === 0 && isIdle) this.replayed();
+      else this.replay.work(time, this.replayEnd);
     }
   }
 
-  /** An entry has been replayed. */
-  proceed(): void {
+  private replayed(): void {
     this.applyNext();
     this.log.lag.applied(this.server.id, this.applied, this.server.tier.loop.now);
   }

@@ -6,9 +6,8 @@
 
 import { Fifo, type Instant, type Json, type Meter } from '../../../src/model/index.js';
 import {
-  type Event,
+  Action,
   failure,
-  type Owner,
   type Request,
   type Server,
   type Station,
@@ -20,10 +19,11 @@ import { TIMEOUT_CHECK, WAKE_UP } from '../database/start.js';
 import type { Ctx } from '../database/types.js';
 import type { Entry, Machine, Primary } from './log.js';
 
-class Write implements Owner, Entry {
+class Write implements Entry {
   readonly key: Json;
   readonly value: Json;
-  jobClass: string | undefined;
+  /** The owner of its job on a core. */
+  readonly job: Action;
   /** When it began to wait for its lock, and then when it got it. */
   since: Instant = -0;
 
@@ -33,29 +33,22 @@ class Write implements Owner, Entry {
 
   /** @param request is replaced by each retry */
   constructor(
-    private readonly primary: Primary,
+    primary: Primary,
     public request: Request,
   ) {
     this.id = request.id;
     this.f = request.f;
     this.key = keyInData(request.key ?? null);
     this.value = request.value;
-    this.jobClass = request.jobClass;
-  }
-
-  get tracedId(): number | undefined {
-    return this.request.tracedId;
-  }
-
-  proceed(): void {
-    this.primary.propose(this);
+    this.job = new Action(() => primary.propose(this));
+    this.job.jobClass = request.jobClass;
   }
 }
 
 /** The work of waiters that wake up and lose the race for a lock. */
-const LOSERS: Owner = { jobClass: undefined, tracedId: undefined, proceed() {} };
+const LOSERS = new Action(() => {});
 
-export class Writes implements Machine, Event {
+export class Writes implements Machine {
   /** The last response in each session. */
   readonly responses = new Map<number, SessionResponse>();
   private readonly running = new Map<number, Write>();
@@ -95,11 +88,12 @@ export class Writes implements Machine, Event {
       this.ctx.waiting(request.id, 'a lock');
       this.meter.queued(++this.waiting);
     }
-    if (!this.isTicking) this.run();
+    if (!this.isTicking) this.tick();
   }
 
   private execute(write: Write): void {
-    this.cores.work(this.ctx.params.service(write.f), write);
+    write.job.tracedId = write.request.tracedId;
+    this.cores.work(this.ctx.params.service(write.f), write.job);
   }
 
   committed(write: Write): void {
@@ -132,7 +126,7 @@ export class Writes implements Machine, Event {
     ctx.measure('waited', now - next.since);
     ctx.waiting(next.id);
     next.since = now;
-    next.jobClass = undefined;
+    next.job.jobClass = undefined;
     this.ready.push(next);
   }
 
@@ -160,8 +154,8 @@ export class Writes implements Machine, Event {
   }
 
   /** The model's check for timeouts. None is accepted, but budgets count the event. */
-  run(): void {
+  private tick(): void {
     this.isTicking = this.locks.size > 0;
-    if (this.isTicking) this.server.tier.loop.after(TIMEOUT_CHECK, this);
+    if (this.isTicking) this.server.tier.loop.after(TIMEOUT_CHECK, new Action(this.tick.bind(this)));
   }
 }

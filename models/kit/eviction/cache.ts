@@ -118,7 +118,11 @@ export class KeyCache {
 
   /** When a cached key expires, jitter included. */
   expiresAt(key: number): number {
-    return this.store.expiry.get(this.table.find(key));
+    return this.expiryOf(this.table.find(key));
+  }
+
+  expiryOf(slot: Slot): number {
+    return this.store.expiry.get(slot);
   }
 
   /**

@@ -13,7 +13,7 @@ import {
   type Op,
   type Request,
   type Response,
-  relayedOf,
+  relayed,
   type Server,
 } from '../../../src/sim/compiled/index.js';
 import { COMMANDS } from '../load-balancer/admin.js';
@@ -91,7 +91,7 @@ class Balancer implements Behaviour {
   constructor(private readonly own: Server) {}
 
   receive(request: Request): void {
-    request.handler ??= new Proxied(request);
+    request.handler ??= new Proxied(request, this.own.node.ctx.params);
     const job = request.handler as Proxied;
     job.tried = NONE;
     job.result = undefined;
@@ -107,6 +107,7 @@ class Balancer implements Behaviour {
 }
 
 const NONE: Job['tried'] = [];
+const hasWeight = ({ weight }: { weight: number }) => weight > 0;
 
 /** A request on its way through the balancer. */
 class Proxied implements Job, Caller {
@@ -115,13 +116,26 @@ class Proxied implements Job, Caller {
   tried = NONE;
   result: Job['result'] = undefined;
 
-  constructor(private readonly source: Request) {}
+  /** Whether the picker alone chooses for a first attempt, and failures eject no server. */
+  private readonly isPlain: boolean;
+
+  constructor(
+    private readonly source: Request,
+    { like, maxFails }: Ctx['params'],
+  ) {
+    this.isPlain = like === 'none' && maxFails === 0;
+  }
 
   attempt(): void {
     const own = this.source.server as Server;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
-    const server = this.server ?? choose(state, this, ctx);
+    const { levels } = state;
+    const server =
+      this.server ??
+      (this.isPlain && this.tried === NONE && levels.length === 1 && levels[0]!.usable > 0
+        ? levels[0]!.picker.pick(hasWeight, this.request)
+        : choose(state, this, ctx));
     if (typeof server !== 'object') {
       this.reject(own, state, server);
       return;
@@ -132,15 +146,15 @@ class Proxied implements Job, Caller {
     own.relay(this, this.source, server.id, state.policies.request);
   }
 
-  failed(_source: Request, _op: Op, response: Response): void {
-    this.ended(relayedOf(response), null);
+  succeeded({ outcome, result }: Request): void {
+    this.conclude(outcome as Relayed, result);
   }
 
-  succeeded(_source: Request, _op: Op, value: Json, outcome: Relayed): void {
-    this.ended(outcome, value);
+  ended(_source: Request, _op: Op, response: Response): void {
+    this.conclude(relayed(response), response.value);
   }
 
-  private ended(outcome: Relayed, value: Json): void {
+  private conclude(outcome: Relayed, value: Json): void {
     const own = this.source.server as Server;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
@@ -149,7 +163,7 @@ class Proxied implements Job, Caller {
     if (!own.isLate(this.source)) {
       if (failed !== undefined) this.tried = [...this.tried, server];
       const retry = failed && retryOf(state, this, server, failed, ctx);
-      observe(state, server, failed, retry !== undefined, ctx);
+      if (!this.isPlain) observe(state, server, failed, retry !== undefined, ctx);
       if (retry !== undefined) {
         ctx.count('retries');
         if (retry.moves) freeSlot(state, this, ctx);

@@ -11,29 +11,32 @@ import {
   meanOf,
   mergeHistogram,
   recordEqualValues,
-  recordValue,
   recordValues,
   sumOfValues,
 } from '../metrics/histogram.js';
 import type { Durations } from './time-series.js';
 
-/** Up to this many durations are kept in a list, which is smaller than a histogram. */
-const BATCH_MAX = 256;
+/** A list of this many durations takes about as much memory as a histogram, and is cheaper to fill. */
+const BATCH_MAX = 1024;
+/** A cell that has a histogram moves its durations there in batches of this size. */
+const BATCH = 128;
+
+/** V8 stores it as a list of doubles from the start. */
+export const emptyBatch = (): number[] => [Number.NaN];
 
 export const DURATIONS = {
-  create: (): Durations => ({ histogram: undefined, batch: [], unfinished: 0 }),
+  create: (): Durations => ({ histogram: undefined, batch: emptyBatch(), size: 0, unfinished: 0 }),
   merge(into: Durations, from: Durations): void {
     if (from.histogram) mergeHistogram(ownHistogram(into), from.histogram);
-    into.batch = into.batch.concat(from.batch);
+    for (let i = 0; i < from.size; i++) addDuration(into, from.batch[i]!);
     into.unfinished += from.unfinished;
-    if (into.batch.length >= BATCH_MAX) fold(into);
   },
 };
 
 /** Adds a duration, which is a whole number of nanoseconds. */
 export function addDuration(cell: Durations, duration: Duration): void {
-  if (cell.histogram !== undefined) recordValue(cell.histogram, duration);
-  else if (cell.batch.push(duration) >= BATCH_MAX) fold(cell);
+  cell.batch[cell.size++] = duration;
+  if (cell.size >= (cell.histogram === undefined ? BATCH_MAX : BATCH)) fold(cell);
 }
 
 /** Adds `count` equal durations. */
@@ -45,27 +48,28 @@ export function addDurations(cell: Durations, duration: Duration, count: number)
 const ownHistogram = (cell: Durations): Histogram => (cell.histogram ??= createHistogram());
 
 function fold(cell: Durations): void {
-  recordValues(ownHistogram(cell), cell.batch, cell.batch.length);
-  cell.batch = [];
+  recordValues(ownHistogram(cell), cell.batch, cell.size);
+  if (cell.size > BATCH) cell.batch = cell.batch.slice(0, BATCH);
+  cell.size = 0;
 }
 
 /** Adds the durations of some cells to a histogram, and returns it. */
 export function histogramOf(cells: readonly Durations[], all = createHistogram()): Histogram {
-  for (const { histogram, batch } of cells) {
+  for (const { histogram, batch, size } of cells) {
     if (histogram !== undefined) mergeHistogram(all, histogram);
-    recordValues(all, batch, batch.length);
+    recordValues(all, batch, size);
   }
   return all;
 }
 
-export function durationSum({ histogram, batch }: Durations): Duration {
+export function durationSum({ histogram, batch, size }: Durations): Duration {
   let sum = histogram === undefined ? 0 : sumOfValues(histogram);
-  for (let i = 0; i < batch.length; i++) sum += batch[i]!;
+  for (let i = 0; i < size; i++) sum += batch[i]!;
   return sum;
 }
 
-export const durationCount = ({ histogram, batch }: Durations): number =>
-  batch.length + (histogram === undefined ? 0 : finiteCountOf(histogram));
+export const durationCount = ({ histogram, size }: Durations): number =>
+  size + (histogram === undefined ? 0 : finiteCountOf(histogram));
 
 /**
  * Returns a quantile (by nearest rank, to within 0.4 %), the mean or the maximum, or `undefined` if there is no value.

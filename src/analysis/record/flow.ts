@@ -2,7 +2,7 @@
 
 import type { Instant } from '../../kernel/time.js';
 import { createOutcomes, mergeOutcomes } from '../metrics/metrics.js';
-import { addDuration, addDurations, DURATIONS } from './durations.js';
+import { addDuration, addDurations, DURATIONS, emptyBatch } from './durations.js';
 import { ALL_TIME } from './grid.js';
 import type { Durations, Flow, FlowCell } from './time-series.js';
 import { type CellKind, type Timeline, Track } from './track.js';
@@ -15,7 +15,8 @@ export type FlowCount = Exclude<keyof FlowCell, keyof Durations | 'reasons' | 'o
 const FLOW: CellKind<FlowCell> = {
   create: () => ({
     histogram: undefined,
-    batch: [],
+    batch: emptyBatch(),
+    size: 0,
     unfinished: 0,
     due: 0,
     failed: 0,
@@ -43,7 +44,7 @@ const FLOW: CellKind<FlowCell> = {
 };
 
 const COUNTS = Object.entries(FLOW.create(ALL_TIME)).flatMap(([name, value]) =>
-  value === 0 && name !== 'unfinished' ? (name as FlowCount) : [],
+  value === 0 && name !== 'unfinished' && name !== 'size' ? (name as FlowCount) : [],
 );
 
 export const othersIn = (cell: FlowCell) =>

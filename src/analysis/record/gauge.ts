@@ -72,6 +72,22 @@ export class Gauge extends Track<GaugeCell> {
     this.present += present;
   }
 
+  /** Like {@link shift} and {@link current} together, for jobs that either wait or are busy. */
+  move(waiting: number, busy: number): GaugeCell {
+    const { since, cell } = this;
+    const { now } = this.clock;
+    if (now >= this.to || since < this.from || this.listeners.length > 0) {
+      this.shift(waiting, busy, waiting + busy);
+      return this.current();
+    }
+    if (this.present !== 0 && now > since) this.integrate(cell, now - since);
+    this.since = now;
+    this.waiting += waiting;
+    this.busy += busy;
+    this.present += waiting + busy;
+    return cell;
+  }
+
   /** Sets the levels from the instant `at` on, which must not precede an earlier change. */
   set(busy: number, waiting = 0, at = this.clock.now): void {
     if (this.present !== 0) this.advance(at === this.clock.now ? this.clock : { now: at });

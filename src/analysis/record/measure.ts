@@ -16,9 +16,10 @@ const binsOf = (cell: MeasureCell): Map<number, Bin> => (cell.bins ??= new Map()
 export const MEASURE: CellKind<MeasureCell> = {
   create: () => ({ values: [], bins: undefined, count: 0, sum: 0, lost: 0, ages: [], undecided: [] }),
   merge(into, from) {
-    for (const value of from.values)
-      if (into.values.length < EXACT_MAX) into.values.push(value);
-      else addToBins(binsOf(into), value);
+    const exact = Math.min(from.values.length, EXACT_MAX - into.values.length);
+    for (let i = 0; i < from.values.length; i++)
+      if (i < exact) into.values[into.values.length] = from.values[i]!;
+      else addToBins(binsOf(into), from.values[i]!);
     for (const { count, sum, max } of from.bins?.values() ?? []) addToBins(binsOf(into), max, count, sum);
     into.count += from.count;
     into.sum += from.sum;
@@ -53,7 +54,7 @@ export class MeasureRecorder extends Track<MeasureCell> {
     cell.count += count;
     cell.sum += count * value;
     const room = Math.max(0, EXACT_MAX - this.exact, EXACT_IN_CELL_MAX - cell.values.length);
-    for (let i = 0; i < count && i < room; i++) cell.values.push(value);
+    for (let i = 0; i < count && i < room; i++) cell.values[cell.values.length] = value;
     this.exact += count;
     if (count > room) addToBins(binsOf(cell), value, count - room);
   }

@@ -25,10 +25,13 @@ const OUTAGES: CellKind<OutageCell> = {
 
 const TRIM_AT = 512;
 
+/** An empty list that V8 stores as doubles from the start, so that it inlines `push`. */
+const doubles = (): Instant[] => [Number.NaN].slice(1);
+
 export class OutageRecorder extends Track<OutageCell> {
   /** The start and the end of each operation from number `trimmed` on. Those before `head` no longer matter. */
-  private readonly starts: Instant[] = [];
-  private readonly ends: Instant[] = [];
+  private readonly starts = doubles();
+  private readonly ends = doubles();
   private trimmed = 0;
   private head = 0;
   /** The end of the last success, or -1. */

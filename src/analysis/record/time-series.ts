@@ -33,6 +33,8 @@ export type Cells<Cell> = readonly (Cell | undefined)[];
 export interface Durations {
   histogram: Histogram | undefined;
   batch: number[];
+  /** The number of entries of `batch` that count. */
+  size: number;
   /** How many of the durations are only the age of work that had not ended with the run. */
   unfinished: number;
 }

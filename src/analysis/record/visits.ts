@@ -2,7 +2,7 @@
 
 import type { Duration, Instant } from '../../kernel/time.js';
 import { addCounts } from '../metrics/station.js';
-import { addDuration, DURATIONS } from './durations.js';
+import { addDuration, DURATIONS, emptyBatch } from './durations.js';
 import type { VisitCell } from './time-series.js';
 import { type CellKind, type Timeline, Track } from './track.js';
 
@@ -22,7 +22,8 @@ const droppedIn = (cell: VisitCell): Map<string, number> => (cell.dropped ??= ne
 const VISITS: CellKind<VisitCell> = {
   create: () => ({
     histogram: undefined,
-    batch: [],
+    batch: emptyBatch(),
+    size: 0,
     unfinished: 0,
     waits: DURATIONS.create(),
     delayed: 0,

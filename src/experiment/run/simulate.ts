@@ -24,7 +24,8 @@ import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { asSimulated, earlierRun } from '../../scenario/timing.js';
-import { Unsupported } from '../../sim/compiled/tier.js';
+import { CompiledClients } from '../../sim/compiled/clients.js';
+import { Tier, Unsupported } from '../../sim/compiled/tier.js';
 import { Control } from '../../sim/deployments/control-plane.js';
 import { isInstant } from '../../sim/faults/index.js';
 import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
@@ -450,6 +451,8 @@ function addClientGroups(
       group.history && !isExcerpt
         ? createRecorder(name, positions, digest, world.kinds)
         : new ExcerptRecorder(name, positions, excerpt, digest, world.kinds);
+    const { carrier } = world.callers.calls;
+    if (carrier instanceof Tier) return new CompiledClients(carrier, group, recorder, () => sessions++);
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     return addClients(
       world,

@@ -174,8 +174,8 @@ export class Calls implements Engine {
   }
 
   /** Whether a call on behalf of this request may repeat one that has failed. */
-  mayRepeat(parent: number | undefined): boolean {
-    return this.repeated !== undefined && parent !== undefined && this.repeated.hasFailed(parent);
+  mayRepeat(parent: number): boolean {
+    return this.repeated !== undefined && this.repeated.hasFailed(parent);
   }
 
   // ---- attempts

@@ -41,8 +41,11 @@ export function takeSlots(engine: Engine, attempt: Attempt): string | undefined 
 
 /** Passes the slots of an attempt that was sent to the next queued attempts. */
 export function releaseSlots(engine: Engine, attempt: Attempt): void {
-  const { edge } = attempt.operation;
   releaseKey(engine, attempt, true);
+  leavePool(engine, attempt.operation.edge);
+}
+
+export function leavePool(engine: Engine, edge: Edge): void {
   let next = edge.pool?.leave(true);
   for (; next !== undefined && engine.isLate(next.operation); next = edge.pool?.leave(false))
     fail(engine, next, noneBecameFree(edge));

@@ -68,7 +68,7 @@ export class Timeouts {
 
   /** A direct call stays one until it times out. */
   private sweepDirect({ direct }: Carrier, id: number): Attempt | undefined {
-    const call = direct.find(id);
+    const call = direct.waiting.find(id);
     if (call === undefined) return undefined;
     if (call.endsAt <= this.kernel.now) return direct.promote(id);
     call.armed = { attempt: undefined };
@@ -81,7 +81,10 @@ export class Timeouts {
     const { waiting, carrier } = this.calls;
     this.seenId = lastId;
     this.earliest = Infinity;
-    for (let id = seenId + 1; id <= lastId && (waiting.size > 0 || carrier !== undefined); id++) {
+    const ids = waiting
+      .idsBetween(seenId, lastId)
+      .concat(carrier?.direct.waiting.idsBetween(seenId, lastId) ?? []);
+    for (const id of ids.sort((a, b) => a - b)) {
       const attempt = waiting.find(id) ?? (carrier && this.sweepDirect(carrier, id));
       if (attempt === undefined || attempt.armed) continue;
       if (attempt.endsAt > this.kernel.now) this.arm(attempt);

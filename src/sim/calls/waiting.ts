@@ -49,6 +49,16 @@ export class Waiting<T extends { readonly id: number } = Attempt> {
     this.slots = slots;
   }
 
+  /** The ids above `after` and up to `last` that are waiting. */
+  idsBetween(after: number, last: number): number[] {
+    const ids: number[] = [];
+    if (this.size === 0) return ids;
+    if (last - after > this.slots.length + this.size)
+      return this.all().flatMap(({ id }) => (id > after ? id : []));
+    for (let id = after + 1; id <= last; id++) if (this.find(id) !== undefined) ids.push(id);
+    return ids;
+  }
+
   /** Returns all waiting attempts in the order of their ids. */
   all(): readonly T[] {
     return [...this.slots.filter((attempt) => attempt !== undefined), ...this.others.values()].sort(

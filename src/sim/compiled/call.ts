@@ -7,9 +7,11 @@
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 import type { RequestSpec } from '../../model/index.js';
-import type { OnResponse } from '../calls/carrier.js';
+import type { Relayed } from '../../model/message.js';
+import type { Operation } from '../calls/edge.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
-import type { OutgoingRequest } from '../calls/outgoing.js';
+import type { OutgoingRequest, Response } from '../calls/outgoing.js';
+import { relayedOf } from '../world/processes.js';
 import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
 
 export class Call implements OutgoingRequest, RequestSpec {
@@ -44,8 +46,8 @@ export class Call implements OutgoingRequest, RequestSpec {
   get priority(): undefined {
     return undefined;
   }
-  get parent(): number {
-    return this.source.id;
+  get parent(): number | undefined {
+    return this.source.depth < 0 ? undefined : this.source.id;
   }
   get depth(): number {
     return this.source.depth + 1;
@@ -59,10 +61,12 @@ export class Call implements OutgoingRequest, RequestSpec {
   }
 }
 
-export const ended: OnResponse = (response, { outgoing }) => {
+export function ended(response: Response, { outgoing }: Operation): void {
   const { caller, source, op } = outgoing as Call;
   if (response.tokens !== undefined) source.seen = joinTokens(source.seen, response.tokens);
-  if (response.status === 'ok')
-    caller.succeeded(source, op, response.value, response.degraded === true ? DEGRADED : OK);
-  else caller.failed(source, op, response);
-};
+  caller.ended(source, op, response);
+}
+
+/** The outcome that a proxy passes back. */
+export const relayed = (response: Response): Relayed =>
+  response.status !== 'ok' ? relayedOf(response) : response.degraded === true ? DEGRADED : OK;

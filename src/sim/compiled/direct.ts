@@ -8,7 +8,10 @@
 import type { Policy } from '../../model/index.js';
 import type { Calls } from '../calls/calls.js';
 import { DEPTH_MAX } from '../calls/calls.js';
+import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
+import { FixedPool, type Pool } from '../calls/limit.js';
+import { leavePool } from '../calls/slots.js';
 import { Waiting } from '../calls/waiting.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import { Call, ended } from './call.js';
@@ -16,23 +19,25 @@ import type { Loop } from './loop.js';
 import { DEGRADED, type Request } from './request.js';
 
 export const mayBeDirect = (edge: Edge, policy: Policy, depth: number): boolean =>
-  edge.isPlain === true &&
   edge.hasGates === false &&
-  edge.transport === undefined &&
   policy.deadline === Infinity &&
-  depth <= DEPTH_MAX;
+  depth <= DEPTH_MAX &&
+  ((edge.isPlain === true && edge.transport === undefined) || hasOnlyFreeSlot(edge));
+
+/** Whether the policy is just a pool with a free slot, whose connections cost nothing. */
+const hasOnlyFreeSlot = ({ pool, transport, breaker, budget, hedge, keyPools }: Edge): boolean =>
+  pool instanceof FixedPool &&
+  pool.taken < pool.size &&
+  (breaker ?? budget ?? hedge ?? keyPools) === undefined &&
+  (transport === undefined || (transport as ConnectionPool).spec === FREE);
 
 export class DirectCalls {
-  private readonly waiting = new Waiting<Request>();
+  readonly waiting = new Waiting<Request>();
 
   constructor(
     private readonly calls: Calls,
     private readonly loop: Loop,
   ) {}
-
-  get size(): number {
-    return this.waiting.size;
-  }
 
   /** Does what `Calls.call` does for a request that has its edge and its policy. */
   begin(request: Request, edge: Edge, policy: Policy): void {
@@ -51,20 +56,27 @@ export class DirectCalls {
     this.waiting.add(request);
     calls.timeouts.add(request);
     edge.balancer.sent?.(request.server.id);
+    if (edge.pool !== undefined) this.enterPool(request, edge);
+  }
+
+  private enterPool(request: Request, { pool, transport }: Edge): void {
+    (pool as Pool<unknown>).enter(request);
+    if (transport === undefined) return;
+    request.connection = (transport as ConnectionPool).borrow(request.server.id);
+    if (request.connection === undefined) transport.acquire(this.promote(request.id)!);
   }
 
   /** Does what `Calls.reply` does for a success, up to the caller's part. */
-  succeed(request: Request, { balancer, flow }: Edge): void {
+  succeed(request: Request, edge: Edge): void {
+    const { balancer, flow } = edge;
     const { now } = this.loop;
     balancer.prefer?.(request.server.id);
     balancer.ended?.(request.server.id, now - request.dueAt, now);
+    request.connection?.pool.giveBack(request.connection);
+    if (edge.pool !== undefined) leavePool(this.calls, edge);
     this.calls.ledger.completed++;
     flow.end(request, request.outcome === DEGRADED);
     this.remove(request);
-  }
-
-  find(id: number): Request | undefined {
-    return this.waiting.find(id);
   }
 
   promote(id: number): Attempt | undefined {
@@ -72,16 +84,9 @@ export class DirectCalls {
     if (request === undefined) return undefined;
     const { caller, source, op, value, tokens, dueAt, armed } = request;
     const edge = request.edge!;
-    const outgoing = request.outgoing ?? new Call(caller!, source!, op, value, tokens, undefined);
-    const operation = new Operation(
-      edge,
-      request.policy!,
-      outgoing,
-      Infinity,
-      request.onResponse ?? ended,
-      dueAt,
-      edge.flow,
-    );
+    const outgoing =
+      (request.call as Call | undefined) ?? new Call(caller!, source!, op, value, tokens, undefined);
+    const operation = new Operation(edge, request.policy!, outgoing, Infinity, ended, dueAt, edge.flow);
     const attempt = new Attempt(operation, 0);
     operation.tries = 1;
     operation.last = attempt;
@@ -90,11 +95,13 @@ export class DirectCalls {
     attempt.sentAt = dueAt;
     attempt.endsAt = request.endsAt;
     attempt.isAtCallee = request.isAtCallee;
+    attempt.connection = request.connection;
+    request.connection?.attempts.push(attempt);
     attempt.armed = armed;
     if (armed !== undefined) armed.attempt = attempt;
     this.calls.waiting.add(attempt);
     this.remove(request);
-    request.outgoing = request.caller = request.source = undefined;
+    request.call = request.caller = request.source = undefined;
     return attempt;
   }
 
@@ -110,7 +117,6 @@ export class DirectCalls {
 
   private remove(request: Request): void {
     this.waiting.remove(request);
-    request.edge = undefined;
-    request.armed = undefined;
+    request.edge = request.connection = request.armed = undefined;
   }
 }

@@ -8,8 +8,9 @@ export { withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
-export { relayedOf } from '../world/processes.js';
-export type { Event } from './loop.js';
+export type { Reporter } from '../world/measures.js';
+export { relayed } from './call.js';
+export { Action } from './loop.js';
 export { isEmpty, type Lowering } from './lowering.js';
 export { Program } from './program.js';
 export {

@@ -15,6 +15,22 @@ export interface Event {
   run(): void;
 }
 
+/** Any other event, or the owner of any other job. One class for all of them keeps the calls in the loop fast. */
+export class Action implements Event {
+  jobClass: string | undefined = undefined;
+  tracedId: number | undefined = undefined;
+
+  constructor(private readonly act: () => void) {}
+
+  run(): void {
+    this.act();
+  }
+
+  proceed(): void {
+    this.act();
+  }
+}
+
 export class Loop extends Kernel {
   /** Messages that arrive in the order in which they were sent, as all do if the latency is constant. */
   private readonly inOrder = new Ring<Event>();

@@ -7,14 +7,11 @@ const FIRST_CAPACITY = 8;
 /** First in, first out. */
 export class Ring<Item> {
   size = 0;
+  /** The instant of the first entry, or `Infinity`. */
+  at: Instant = Infinity;
   private head = 0;
   private numbers = new Float64Array(2 * FIRST_CAPACITY);
   private items = new Array<Item | undefined>(FIRST_CAPACITY).fill(undefined);
-
-  /** The instant of the first entry. */
-  get at(): Instant {
-    return this.size === 0 ? Infinity : this.numbers[2 * this.head]!;
-  }
 
   get second(): number {
     return this.numbers[2 * this.head + 1]!;
@@ -22,6 +19,7 @@ export class Ring<Item> {
 
   push(at: Instant, second: number, item: Item): void {
     if (this.size === this.items.length) this.grow();
+    if (this.size === 0) this.at = at;
     const place = (this.head + this.size++) & (this.items.length - 1);
     this.numbers[2 * place] = at;
     this.numbers[2 * place + 1] = second;
@@ -33,7 +31,7 @@ export class Ring<Item> {
     const item = items[head]!;
     items[head] = undefined;
     this.head = (head + 1) & (items.length - 1);
-    this.size--;
+    this.at = --this.size === 0 ? Infinity : this.numbers[2 * this.head]!;
     return item;
   }
 
@@ -60,13 +58,10 @@ export class Ring<Item> {
 /** A binary heap in the order of `(at, seq)`. */
 export class Heap<Item> {
   size = 0;
-  private numbers = new Float64Array(2 * FIRST_CAPACITY).fill(Infinity);
-  private readonly items: (Item | undefined)[] = [undefined];
-
   /** The instant of the first entry, or `Infinity`. */
-  get at(): Instant {
-    return this.numbers[0]!;
-  }
+  at: Instant = Infinity;
+  private numbers = new Float64Array(2 * FIRST_CAPACITY);
+  private readonly items: (Item | undefined)[] = [undefined];
 
   get seq(): number {
     return this.numbers[1]!;
@@ -88,6 +83,7 @@ export class Heap<Item> {
     numbers[2 * hole] = at;
     numbers[2 * hole + 1] = seq;
     items[hole] = item;
+    if (hole === 0) this.at = at;
   }
 
   shift(): Item {
@@ -111,7 +107,7 @@ export class Heap<Item> {
     numbers[2 * hole] = at;
     numbers[2 * hole + 1] = seq;
     items[hole] = items[size];
-    numbers[2 * size] = Infinity;
+    this.at = size === 0 ? Infinity : numbers[0]!;
     items[size] = undefined;
     return first;
   }

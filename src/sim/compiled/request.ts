@@ -5,7 +5,8 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Relayed, Reply, Request as RequestMessage } from '../../model/index.js';
 import { unknownOutcome } from '../../model/message.js';
 import type { Policy } from '../../model/policy.js';
-import type { OnResponse, Timed } from '../calls/carrier.js';
+import type { Timed } from '../calls/carrier.js';
+import type { Connection } from '../calls/connection/pool.js';
 import type { Edge } from '../calls/edge.js';
 import type { Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
@@ -52,18 +53,20 @@ interface Receiver {
 
 /** What waits for a call that is made on behalf of the request `source`. */
 export interface Caller {
-  succeeded(source: Request, op: Op, value: Json, outcome: Relayed): void;
-  /** Also called for a negative response. */
-  failed(source: Request, op: Op, response: Response): void;
+  /** The reply to a direct call is a success. */
+  succeeded(request: Request): void;
+  /** Any other end of a call. */
+  ended(source: Request, op: Op, response: Response): void;
 }
 
-/** Its server uses it again when the reply has arrived. */
+/** Its group uses it again when the reply has arrived. */
 export class Request implements Packet, Owner {
   id = 0;
   from: NodeId = 0;
   key: Json | undefined = undefined;
   value: Json = null;
   sequence = 0;
+  /** The number of calls above it. */
   depth = 0;
   tokens: Tokens | undefined = undefined;
   /** The time that is left while it travels, and the instant once it has arrived. */
@@ -90,14 +93,14 @@ export class Request implements Packet, Owner {
   dueAt: Instant = -0;
   isAtCallee = false;
   armed: Timed['armed'] = undefined;
-  /** Either the first two are set, or the last two. */
+  connection: Connection | undefined = undefined;
   caller: Caller | undefined = undefined;
   source: Request | undefined = undefined;
-  outgoing: OutgoingRequest | undefined = undefined;
-  onResponse: OnResponse | undefined = undefined;
+  /** Set if the call has an identity. */
+  call: OutgoingRequest | undefined = undefined;
 
   constructor(
-    readonly server: Receiver,
+    public server: Receiver,
     public op: Op,
   ) {}
 

@@ -8,7 +8,9 @@ import type { Policy } from '../../model/policy.js';
 import type { Edge } from '../calls/edge.js';
 import { type Identity, joinTokens } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
+import { requestOf } from '../calls/request.js';
 import { BACKLOG_MAX } from '../world/guards.js';
+import type { Reporter } from '../world/measures.js';
 import type { Node } from '../world/node.js';
 import { Call, ended } from './call.js';
 import { mayBeDirect } from './direct.js';
@@ -28,7 +30,6 @@ export interface Behaviour {
 export class Server implements Endpoint {
   readonly id: NodeId;
   readonly behaviour: Behaviour;
-  private readonly free: Request[] = [];
   /** Counts the requests that reach the node. */
   private readonly gauge: Gauge;
   /** The edges to single nodes, by their id. */
@@ -38,14 +39,19 @@ export class Server implements Endpoint {
   private tasks = 0;
   private readonly identities: (boolean | undefined)[] = [];
 
+  /**
+   * @param free the unused requests of its group
+   * @param lower is omitted for a client, which only calls
+   */
   constructor(
     readonly tier: Tier,
     readonly node: Node,
-    lower: (server: Server) => Behaviour,
+    private readonly free: Request[] = [],
+    lower?: (server: Server) => Behaviour,
   ) {
     this.id = node.id;
     this.gauge = tier.world.work.gaugeOf(node);
-    this.behaviour = lower(this);
+    this.behaviour = lower?.(this) as Behaviour;
   }
 
   // ---- the way of a request, in order
@@ -53,6 +59,7 @@ export class Server implements Endpoint {
   /** Returns a request to this node, for the sender to complete. */
   take(op: Op, from: NodeId, id: number): Request {
     const request = this.free.pop() ?? new Request(this, op);
+    request.server = this;
     request.op = op;
     request.from = from;
     request.id = id;
@@ -69,7 +76,12 @@ export class Server implements Endpoint {
     cell.offered += count;
     cell.completed++;
     world.work.onArrival?.(node, count);
-    if (node.listener !== undefined && world.callers.handshakes.rejects(node, request.shared)) return;
+    if (
+      node.listener !== undefined &&
+      request.connection === undefined &&
+      world.callers.handshakes.rejects(node, request.shared)
+    )
+      return;
     this.setAtCallee(request, true);
     if (request.deadline !== undefined) request.deadline += tier.loop.now;
     this.receive(request);
@@ -99,16 +111,18 @@ export class Server implements Endpoint {
   ): void {
     const { tier, picked } = this;
     const { calls } = tier;
-    const tokens = source.seen === undefined ? source.tokens : joinTokens(source.tokens, source.seen);
+    const tokens = source.tokens === undefined ? source.seen : joinTokens(source.tokens, source.seen);
     const policy = edge.with(given);
-    const isPlain = identity === undefined && source.deadline === undefined && source.tracedId === undefined;
+    const call = identity && new Call(caller, source, op, value, tokens, identity);
+    const isPlain = source.deadline === undefined && source.tracedId === undefined;
     if (!isPlain || !mayBeDirect(edge, policy, source.depth + 1) || calls.mayRepeat(source.id)) {
-      tier.call(edge, new Call(caller, source, op, value, tokens, identity), ended, given);
+      calls.call(edge, call ?? new Call(caller, source, op, value, tokens, undefined), ended, given);
       return;
     }
     picked.f = op.name;
     picked.key = source.key;
-    const request = tier.servers[edge.balancer.pick(picked)]!.take(op, this.id, calls.nextId++);
+    const callee = tier.servers[edge.balancer.pick(picked)]!;
+    const request = callee.take(op, this.id, calls.nextId++);
     request.key = source.key;
     request.value = value;
     request.sequence = source.sequence;
@@ -116,7 +130,11 @@ export class Server implements Endpoint {
     request.tokens = tokens;
     request.caller = caller;
     request.source = source;
-    tier.sendDirectly(request, edge, policy);
+    if (call !== undefined && callee.needsIdentity(op))
+      request.identity = requestOf(edge, call, request.id, policy, undefined);
+    request.call = call;
+    tier.direct.begin(request, edge, policy);
+    tier.transmit(this.id, callee.id, request);
   }
 
   /** Passes a request on unchanged, like `ctx.relay`. */
@@ -137,38 +155,37 @@ export class Server implements Endpoint {
   /** The reply reaches the caller. */
   returned(request: Request): void {
     const { tier } = this;
-    const { edge, outcome, outgoing, source, seen } = request;
+    const { edge, outcome, source, seen } = request;
     if (!tier.delivers(request, this.id, tier.world.nodes[request.from]!)) return;
-    if (
-      edge === undefined ||
-      (outcome !== OK && outcome !== DEGRADED && (outcome as { status?: string }).status !== 'no')
-    )
-      tier.calls.reply(request.from, request.reply());
-    else {
+    const isOk = outcome === OK || outcome === DEGRADED;
+    if (edge !== undefined && (isOk || (!outcome!.ok && outcome!.status === 'no'))) {
       tier.direct.succeed(request, edge);
-      if (outgoing !== undefined)
-        request.onResponse!(request.reply() as Response, { outgoing, unknownOutcome: undefined });
-      else {
-        if (seen !== undefined) source!.seen = joinTokens(source!.seen, seen);
-        if (outcome === OK || outcome === DEGRADED)
-          request.caller!.succeeded(source!, request.op, request.result, outcome);
-        else request.caller!.failed(source!, request.op, request.reply() as Response);
-      }
-    }
+      if (seen !== undefined)
+        source!.seen = source!.seen === undefined ? seen : joinTokens(source!.seen, seen);
+      if (isOk) request.caller!.succeeded(request);
+      else request.caller!.ended(source!, request.op, request.reply() as Response);
+    } else tier.calls.reply(request.from, request.reply());
     request.outcome = request.seen = request.hold = request.deadline = request.identity = undefined;
-    request.outgoing = request.onResponse = undefined;
     this.free.push(request);
   }
 
   private setAtCallee(request: Request, isAtCallee: boolean): void {
     if (request.edge === undefined) this.tier.calls.setAtCallee(request, isAtCallee);
-    else request.isAtCallee = isAtCallee;
+    else {
+      request.isAtCallee = isAtCallee;
+      request.connection?.server!.serving(isAtCallee);
+    }
   }
 
   // ---- for the behaviour
 
   station(name: string): Station {
     return this.tier.world.stations.of(this.node, name) as Station;
+  }
+
+  /** Returns a faster `ctx.measure` for one plain measure. */
+  measure(name: string): Reporter {
+    return this.tier.world.measures.reporter(this.node.group.name, name);
   }
 
   later(delay: Duration, run: () => void): void {

@@ -5,6 +5,7 @@
  */
 
 import type { Gauge } from '../../analysis/record/gauge.js';
+import type { GaugeCell } from '../../analysis/record/time-series.js';
 import type { Visit, VisitRecorder } from '../../analysis/record/visits.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -15,7 +16,7 @@ import type { StationPort } from '../world/resource/port.js';
 import { recordedStation } from '../world/resource/station.js';
 import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
-import type { Event, Loop } from './loop.js';
+import { Action, type Event, type Loop } from './loop.js';
 import { Ring } from './queues.js';
 
 /** What a job is done for. It has at most one job at each station. */
@@ -101,10 +102,12 @@ export class Station implements OpenStation {
 
   /** A job leaves its server, and the next one begins. */
   leave(job: Job): void {
-    const { waiting, gauge } = this;
+    const { waiting } = this;
+    const begins = waiting.size === 0 ? 0 : 1;
+    const cell = this.gauge.move(0 - begins, begins - 1);
     if (this.series !== undefined) {
       this.visitsOf(job.class).served(job);
-      gauge.current().completed++;
+      cell.completed++;
     }
     if (job.arrivedAt < this.awaitedBefore) this.awaited!();
     this.spans?.left(job.owner!);
@@ -113,26 +116,24 @@ export class Station implements OpenStation {
       job.nextFree = this.free;
       this.free = job;
       this.inService--;
-      gauge.shift(0, -1, -1);
       return;
     }
     job.arrivedAt = waiting.at;
     job.delayed = true;
     this.begin(job, waiting.second, waiting.shift());
     if (job.isHold) this.loop.after(0, job);
-    gauge.shift(-1, 0, -1);
   }
 
   private enter(work: Duration, owner: Owner): Job | undefined {
-    this.arrive();
+    const waits = this.inService >= this.servers ? 1 : 0;
+    this.arrive(this.gauge.move(waits, 1 - waits));
     if (this.inService + this.waiting.size === this.peak) {
       this.peak++;
       this.port.onNewJob();
     }
-    if (this.inService >= this.servers) {
+    if (waits === 1) {
       this.waiting.push(this.loop.now, work, owner);
       this.spans?.changed('waits', owner, work);
-      this.gauge.shift(1, 0, 1);
       return undefined;
     }
     const job = this.free ?? this.jobs[this.jobs.push(new Job(this)) - 1]!;
@@ -141,7 +142,6 @@ export class Station implements OpenStation {
     job.delayed = false;
     this.inService++;
     this.begin(job, work, owner);
-    this.gauge.shift(0, 1, 1);
     return job;
   }
 
@@ -173,8 +173,8 @@ export class Station implements OpenStation {
     else this.port.done(node, owner.proceed.bind(owner, hold));
   }
 
-  private arrive(): void {
-    this.gauge.current().offered++;
+  private arrive(cell: GaugeCell): void {
+    cell.offered++;
     if (this.series !== undefined) this.port.recorder.onArrival?.('station');
   }
 
@@ -185,7 +185,7 @@ export class Station implements OpenStation {
   }
 
   recordRejection(why: string): void {
-    this.arrive();
+    this.arrive(this.gauge.current());
     this.gauge.current().rejected++;
     if (this.series !== undefined) this.visitsOf(undefined).refused(why);
   }
@@ -269,7 +269,7 @@ export class Station implements OpenStation {
 
   /** Of the general engine, only the handshake of a connection has work at a compiled node. */
   serve(work: Duration, done: unknown): Ticket {
-    this.work(work, { jobClass: undefined, tracedId: undefined, proceed: done as () => void });
+    this.work(work, new Action(done as () => void));
     return 1;
   }
 

@@ -158,15 +158,24 @@ export class Task implements Owner, Caller, Event {
     return stepOf(own, step, counts.next(step));
   }
 
-  succeeded(_: Request, { isRead }: Op, value: Json, outcome: Relayed): void {
+  succeeded({ op, result, outcome }: Request): void {
+    this.resume(op, result, outcome === DEGRADED);
+  }
+
+  ended(_: Request, op: Op, response: Response): void {
+    if (response.status === 'ok') this.resume(op, response.value, response.degraded === true);
+    else this.failed(op, response);
+  }
+
+  private resume({ isRead }: Op, value: Json, isDegraded: boolean): void {
     this.last = value === null ? MISSING : OK;
     if (isRead === false) this.hasChanged = true;
     if (isRead === true || value !== null) this.value = value;
-    if (outcome === DEGRADED) this.isDegraded = true;
+    if (isDegraded) this.isDegraded = true;
     this.proceed();
   }
 
-  failed(_: Request, { isRead }: Op, response: Response): void {
+  private failed({ isRead }: Op, response: Response): void {
     // A cache knows that the key has no value. That is neither a failure nor a miss.
     this.isOpen = response.code !== 'known-null';
     this.last = this.isOpen ? resultOf(response) : OK;

@@ -9,17 +9,15 @@ import { put } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId, Request as RequestMessage } from '../../model/index.js';
 import { CONNECT } from '../../model/index.js';
-import type { Policy } from '../../model/policy.js';
 import type { Calls } from '../calls/calls.js';
-import type { Carrier, OnResponse } from '../calls/carrier.js';
-import type { Attempt, Edge } from '../calls/edge.js';
-import type { OutgoingRequest } from '../calls/outgoing.js';
+import type { Carrier } from '../calls/carrier.js';
+import type { Attempt } from '../calls/edge.js';
 import { requestOf } from '../calls/request.js';
 import type { Network } from '../world/network.js';
 import type { Node } from '../world/node.js';
 import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
-import { DirectCalls, mayBeDirect } from './direct.js';
+import { DirectCalls } from './direct.js';
 import type { Loop } from './loop.js';
 import type { Op, Packet, Request } from './request.js';
 
@@ -61,6 +59,11 @@ export class Tier implements Carrier {
   }
 
   op(name: string): Op {
+    if (this.lastOp === undefined || this.lastOp.name !== name) this.lastOp = this.findOp(name);
+    return this.lastOp;
+  }
+
+  private findOp(name: string): Op {
     const { kinds, byOperation } = this.world;
     return (
       this.ops.get(name) ??
@@ -78,60 +81,16 @@ export class Tier implements Carrier {
     this.world.abort(new Unsupported(what));
   }
 
-  // ---- calls
-
-  /** Starts a call of a client, or one that needs an identity. */
-  call(edge: Edge, outgoing: OutgoingRequest, onResponse: OnResponse, given?: Partial<Policy>): void {
-    const { calls } = this;
-    const policy = edge.with(given);
-    if (
-      this.world.spans !== undefined ||
-      outgoing.until < Infinity ||
-      !mayBeDirect(edge, policy, outgoing.depth) ||
-      calls.mayRepeat(outgoing.parent)
-    ) {
-      calls.call(edge, outgoing, onResponse, given);
-      return;
-    }
-    const request = this.requestOf(
-      edge,
-      outgoing,
-      policy,
-      edge.balancer.pick(outgoing.request),
-      calls.nextId++,
-      undefined,
-    );
-    request.outgoing = outgoing;
-    request.onResponse = onResponse;
-    this.sendDirectly(request, edge, policy);
-  }
-
-  sendDirectly(request: Request, edge: Edge, policy: Policy): void {
-    this.direct.begin(request, edge, policy);
-    this.transmit(request.from, request.server.id, request);
-  }
+  // ---- requests that the call engine sends
 
   send(
     { operation: { edge, outgoing, policy }, id, to, traced }: Attempt,
     left: Duration | undefined,
   ): boolean {
     if (traced !== undefined || outgoing.request === CONNECT) return false;
-    this.transmit(edge.caller, to, this.requestOf(edge, outgoing, policy, to, id, left));
-    return true;
-  }
-
-  private requestOf(
-    edge: Edge,
-    outgoing: OutgoingRequest,
-    policy: Policy,
-    to: NodeId,
-    id: number,
-    left: Duration | undefined,
-  ): Request {
     const { f, key, value = null } = outgoing.request;
-    if (this.lastOp?.name !== f) this.lastOp = this.op(f);
     const server = this.servers[to]!;
-    const request = server.take(this.lastOp!, edge.caller, id);
+    const request = server.take(this.op(f), edge.caller, id);
     request.key = key;
     request.value = value;
     request.sequence = outgoing.sequence;
@@ -139,7 +98,8 @@ export class Tier implements Carrier {
     request.tokens = outgoing.tokens;
     request.deadline = left;
     if (server.needsIdentity(request.op)) request.identity = requestOf(edge, outgoing, id, policy, left);
-    return request;
+    this.transmit(edge.caller, to, request);
+    return true;
   }
 
   /** Takes over a request that has arrived as a message. */

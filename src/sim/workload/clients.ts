@@ -8,6 +8,7 @@
 import type { Reported } from '../../analysis/history/history.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import {
+  type Ending,
   isFailure,
   OK,
   type OpenOperation,
@@ -15,18 +16,18 @@ import {
 } from '../../analysis/record/operations.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
-import { mapped, sumOf } from '../../kernel/collect.js';
+import { mapped, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
+import type { Distribution } from '../../language/distributions/types.js';
 import { ownKey } from '../../language/keys/own.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
-import type { OnResponse } from '../calls/carrier.js';
 import { policyOf } from '../calls/defaults.js';
-import type { Edge } from '../calls/edge.js';
+import type { Edge, Operation } from '../calls/edge.js';
 import { reasonOf } from '../calls/engine.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
@@ -100,16 +101,16 @@ const ON_SESSION = {
   prefer: { kind: 'none' },
 } as const;
 
-const callsOf = cached((group: ClientGroup) => ({
+export const callsOf = cached((group: ClientGroup) => ({
   [group.target]: { ...policyOf(group), ...(group.sessions && ON_SESSION) },
 }));
 
-const SHED = 'shed: too many operations in flight';
+export const SHED = 'shed: too many operations in flight';
 
 const nothing = () => undefined;
 
 /** A benchmark may install this counter before Foretell is loaded: see `bench/questions/preload.ts`. */
-const countOperation: (() => void) | undefined = Reflect.get(
+export const countOperation: (() => void) | undefined = Reflect.get(
   globalThis,
   Symbol.for('foretell.countOperation'),
 );
@@ -169,7 +170,7 @@ class Driver {
     this.ownKeys = isOwnKeys(group.keys) ? members.map((id) => ownKey(id - firstClient)) : undefined;
     this.transactions = keyspace && new Transactions(group, keyspace, stream);
     this.sessions = new Sessions(group.count, allocate);
-    this.firstOperationSeed = Math.floor(stream('operationSeed')() * OPERATIONS_MAX) * OPERATIONS_MAX;
+    this.firstOperationSeed = firstSeedOf(stream);
     const { kernel } = world;
     this.event = {
       arrive: kernel.handler((client, connection) => this.arrive(client, connection)),
@@ -190,24 +191,18 @@ class Driver {
   }
 
   balance(): Balance {
-    const ended = { 'completed, rejected or timed out': this.ended };
-    return {
-      of: `operations of ${this.group.name}`,
-      entered: this.started,
-      ended,
-      pending: this.operations.inProgress().length,
-    };
+    return balanceOf(this.operations, this.started, this.ended);
   }
 
   start(): void {
     const { group, world } = this;
     if (group.arrivals.kind === 'closed') {
-      // With a constant think time, clients that began together would arrive as one batch in every round.
-      const isSpread = group.arrivals.think.kind === 'constant';
-      for (let client = 0; client < group.count; client++) {
-        const first = Math.round(this.thinkTime() * (isSpread ? (client + 1) / group.count : 1));
-        world.kernel.post(group.from + first, this.event.think, client, 0, undefined);
-      }
+      for (const [client, time] of firstThinkTimes(
+        group.arrivals.think,
+        group.count,
+        this.thinkTime,
+      ).entries())
+        world.kernel.post(group.from + time, this.event.think, client, 0, undefined);
       return;
     }
     this.next = openLoop(group.arrivals, world.stream(`workload/${group.name}/arrivals`));
@@ -294,8 +289,7 @@ class Driver {
     const edge = this.edges[client]!;
     const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);
     const outgoing = receivers === undefined ? pending : { ...pending, receivers };
-    const { calls } = world.callers;
-    (calls.carrier ?? calls).call(edge, outgoing, this.responseHandler);
+    world.callers.calls.call(edge, outgoing, this.responseHandler);
   }
 
   private draw(client: number, connection: number, operationSeed: number): RequestSpec {
@@ -309,7 +303,7 @@ class Driver {
 
   private readonly responseHandler = this.onResponse.bind(this);
 
-  private onResponse(response: Response, { outgoing, unknownOutcome }: Parameters<OnResponse>[1]): void {
+  private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Operation): void {
     const { request, of: session, client, recorded, transaction, open } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
@@ -321,18 +315,9 @@ class Driver {
       if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, response)) return;
     }
     this.inFlight--;
-    const isTimeout = outcome === 'info' && code === 'timeout' && node === undefined;
-    this.operations.end(
-      open,
-      outcome === 'ok' ? OK : { outcome, code, error, isTimeout, reason: reasonOf(response, 'error') },
-    );
+    this.operations.end(open, endingOf(outcome, response));
     world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
-    this.nodes.responses?.ended(
-      this.nodes.members[client]!,
-      request.f,
-      status,
-      world.kernel.now - open.dueAt,
-    );
+    this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - open.dueAt);
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
@@ -385,6 +370,31 @@ class Driver {
     else if (f === 'cas') this.mix.saw(request.key, (request.value as readonly Json[])[1]!);
   }
 }
+
+export const firstSeedOf = (stream: (purpose: string) => Stream): number =>
+  Math.floor(stream('operationSeed')() * OPERATIONS_MAX) * OPERATIONS_MAX;
+
+/** With a constant think time, clients that began together would arrive as one batch in every round. */
+export const firstThinkTimes = (
+  { kind }: Distribution,
+  count: number,
+  draw: () => Duration,
+): readonly Duration[] =>
+  mapped(numbersFrom(1, count), (number) => Math.round(draw() * (kind === 'constant' ? number / count : 1)));
+
+export function endingOf(outcome: Reported, response: Response): Ending {
+  if (outcome === 'ok') return OK;
+  const { code, error, from } = response;
+  const isTimeout = outcome === 'info' && code === 'timeout' && from === undefined;
+  return { outcome, code, error, isTimeout, reason: reasonOf(response, 'error') };
+}
+
+export const balanceOf = (operations: OperationRecorder, entered: number, ended: number): Balance => ({
+  of: `operations of ${operations.group}`,
+  entered,
+  ended: { 'completed, rejected or timed out': ended },
+  pending: operations.inProgress().length,
+});
 
 /** Returns a function that draws the index of a client, so that each place has its share of the load. */
 function clientPicker(

@@ -18,6 +18,7 @@ export type DiskEvent = (typeof DISK_EVENTS)[number];
 export class Conditions {
   /** The kind of each active fault. */
   private readonly active: string[] = [];
+  private last: Condition | undefined = undefined;
   private readonly groups = new Map<string, Condition[]>();
 
   /** Registers conditions with a count of 0, so that conditions that are never reached can be reported. */
@@ -30,7 +31,12 @@ export class Conditions {
 
   /** A condition was reached in the group. */
   reached(group: string, condition: string): void {
-    const found = this.groups.get(group)?.find((each) => each.condition === condition);
+    const { last } = this;
+    const found =
+      last?.condition === condition && last.group === group
+        ? last
+        : this.groups.get(group)?.find((each) => each.condition === condition);
+    this.last = found;
     if (found === undefined)
       invariant(false, `"${condition}" is not declared in the sometimes list of the model of ${group}`);
     found.times += 1;

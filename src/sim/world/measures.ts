@@ -41,6 +41,8 @@ interface Measure {
 /** Records `count` equal values that belong to the instant `at`. With `isUndecided`, a duration is the time so far. */
 export type NoteMany = (at: Instant, value: number, count: number, isUndecided?: boolean) => void;
 
+export type Reporter = (value: number) => void;
+
 export class MeasureRegistry {
   /** Listeners for every value, by `group.key`. */
   taps: Map<string, ((value: number) => void)[]> | undefined = undefined;
@@ -100,6 +102,17 @@ export class MeasureRegistry {
       if (key === END_TO_END) return;
     }
     this.record(group, key, Number(value), options);
+  }
+
+  /** Like {@link report} without its look-ups, for a measure that is not `elapsed`, in a run without taps. */
+  reporter(group: string, key: string): Reporter {
+    const measure = this.groups.get(group)!.get(key)!;
+    const { clock } = this.recorder;
+    return (value) => {
+      this.addToChecksum(value, 1);
+      if (clock.now < measure.changedAt && clock.now > 0) measure.changedAt = clock.now;
+      measure.series.add(clock.now, value);
+    };
   }
 
   /** Records the value of work that began at `since`. */

@@ -3,6 +3,7 @@
  * lowering of its model. The generator in `test/compiled/` draws all of them.
  */
 
+import { isOwnKeys } from '../../../analysis/history/own-keys.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
 import { isZero } from '../../../language/distributions/index.js';
@@ -107,7 +108,6 @@ const CLIENTS: Accepted = {
     'count',
     'target',
     'arrivals',
-    'keys',
     'object',
     'from',
     'until',
@@ -116,7 +116,11 @@ const CLIENTS: Accepted = {
     'history',
     ...POLICY.any,
   ],
-  only: { ...POLICY.only, operations: (all: readonly { f: string }[]) => all.every(({ f }) => f !== 'cas') },
+  only: {
+    ...POLICY.only,
+    keys: (keys) => !isOwnKeys(keys),
+    operations: (all: readonly { f: string }[]) => all.every(({ f }) => f !== 'cas'),
+  },
 };
 
 /** The faults, with their fields. */

@@ -57,9 +57,10 @@ export class FreeConnections<C extends Linked<C>> {
 
 /** Removes an item, and returns whether it was there. */
 export function without<T>(items: T[], item: T): boolean {
-  const at = items.lastIndexOf(item);
+  const last = items.length - 1;
+  const at = last >= 0 && items[last] === item ? last : items.lastIndexOf(item);
   if (at < 0) return false;
-  if (at === items.length - 1) items.pop();
+  if (at === last) items.pop();
   else items.splice(at, 1);
   return true;
 }

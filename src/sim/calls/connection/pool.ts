@@ -116,6 +116,18 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
         : undefined;
   }
 
+  /** Takes an idle connection that the server knows, for a direct call of the compiled tier. The pool must be `FREE`. */
+  borrow(to: NodeId): Connection | undefined {
+    const connection = this.free.last(to);
+    if (connection?.server === undefined) return undefined;
+    this.free.remove(connection);
+    return connection;
+  }
+
+  giveBack(connection: Connection): void {
+    this.free.push(connection);
+  }
+
   hasFree(): boolean {
     return this.find(undefined) !== undefined;
   }

@@ -1,0 +1,209 @@
+/** The clients of a compiled run. They equal `workload/clients.ts` without transactions, sessions and schedules. */
+
+import type { Reported } from '../../analysis/history/history.js';
+import {
+  type Ending,
+  type OpenOperation,
+  type OperationRecorder,
+  OK as SUCCESS,
+} from '../../analysis/record/operations.js';
+import type { Json } from '../../kernel/json.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { openLoop } from '../../language/arrivals/index.js';
+import type { RequestSpec } from '../../model/index.js';
+import type { Edge } from '../calls/edge.js';
+import type { Response } from '../calls/outgoing.js';
+import type { ClientGroup } from '../workload/client-group.js';
+import {
+  balanceOf,
+  type Clients,
+  callsOf,
+  countOperation,
+  endingOf,
+  firstSeedOf,
+  firstThinkTimes,
+  SHED,
+} from '../workload/clients.js';
+import { Mix } from '../workload/mix.js';
+import type { Recorder } from '../workload/recorder.js';
+import { type Session, Sessions } from '../workload/sessions.js';
+import { compileDraw } from '../world/draw.js';
+import { Action } from './loop.js';
+import { type Caller, OK, type Op, Request } from './request.js';
+import { Server } from './server.js';
+import type { Tier } from './tier.js';
+
+/** Operations are drawn in batches, in which the processor overlaps the look-ups of their keys. */
+const BATCH = 32;
+
+interface Client {
+  readonly number: number;
+  readonly server: Server;
+  readonly edge: Edge;
+  /** The end of its think time. */
+  readonly wake: Action;
+}
+
+/** An operation in progress. The object is used again. */
+class Pending implements Caller {
+  recorded = 0;
+
+  /** @param source stands for the request on whose behalf a server would call */
+  constructor(
+    private readonly group: CompiledClients,
+    readonly source: Request,
+    public client: Client,
+    public session: Session,
+    public open: OpenOperation,
+  ) {}
+
+  succeeded(request: Request): void {
+    if (request.outcome === OK) this.group.complete(this, SUCCESS, request.result, request.server.id);
+    else this.ended(this.source, request.op, request.reply() as Response);
+  }
+
+  ended(_source: Request, _op: Op, response: Response): void {
+    const { degraded, status, value, from } = response;
+    this.group.complete(
+      this,
+      endingOf(degraded ? 'degraded' : status === 'unknown' ? 'info' : status, response),
+      value,
+      from,
+    );
+  }
+}
+
+export class CompiledClients implements Clients {
+  private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'>;
+  private readonly clients: readonly Client[];
+  private readonly target: Server['id'];
+  private readonly mix: Mix;
+  private readonly drawn: RequestSpec[] = [];
+  private readonly sessions: Sessions;
+  private readonly operations: OperationRecorder;
+  private readonly free: Pending[] = [];
+  private readonly firstSeed: number;
+  private readonly hasFallbackCall: boolean;
+  private readonly thinkTime: (() => Duration) | undefined = undefined;
+  private started = 0;
+  private ended = 0;
+
+  constructor(
+    private readonly tier: Tier,
+    group: ClientGroup,
+    private readonly recorder: Recorder,
+    allocate: () => number,
+  ) {
+    const { world, loop } = tier;
+    const { name, count, arrivals, until, maxOperations, maxInFlight } = group;
+    const stream = (purpose: string) => world.stream(`workload/${name}/${purpose}`);
+    const targets = world.groups.get(group.target)!.members;
+    this.limits = { until, maxOperations, maxInFlight };
+    this.target = targets[0]!;
+    this.hasFallbackCall = group.fallback.kind === 'call';
+    this.clients = world.addGroup({ name, count, calls: callsOf(group) }).members.map((id, number) => ({
+      number,
+      server: new Server(tier, world.nodes[id]!),
+      edge: world.callers.edge(world.nodes[id]!, targets, undefined),
+      wake: new Action(() => this.start(this.clients[number]!)),
+    }));
+    this.operations = world.recorder.operations(name);
+    this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
+    this.sessions = new Sessions(count, allocate);
+    this.firstSeed = firstSeedOf(stream);
+    if (arrivals.kind !== 'closed') {
+      this.arriveFrom(group.from, openLoop(arrivals, stream('arrivals')), stream('client'));
+      return;
+    }
+    this.thinkTime = compileDraw(arrivals.think).bind(() => stream('think'));
+    for (const [i, time] of firstThinkTimes(arrivals.think, count, this.thinkTime).entries())
+      loop.after(group.from + time, this.clients[i]!.wake);
+  }
+
+  private arriveFrom(
+    from: Instant,
+    next: (previous: Instant) => Instant | undefined,
+    uniform: () => number,
+  ): void {
+    const {
+      clients,
+      limits,
+      tier: { loop },
+    } = this;
+    const schedule = (at: Instant | undefined) => {
+      if (at !== undefined && at < limits.until && this.started < limits.maxOperations)
+        loop.after(Math.max(0, at - loop.now), arrival);
+    };
+    const arrival = new Action(() => {
+      this.start(clients[clients.length === 1 ? 0 : Math.floor(uniform() * clients.length)]!);
+      schedule(next(loop.now));
+    });
+    schedule(next(from));
+  }
+
+  private start(client: Client): void {
+    const { tier, limits, drawn } = this;
+    const { world } = tier;
+    const { now } = tier.loop;
+    if (now >= limits.until || this.started >= limits.maxOperations) return;
+    if (this.started % BATCH === 0) this.draw();
+    const spec = drawn[this.started++ % BATCH]!;
+    const op = tier.op(spec.f);
+    countOperation?.();
+    const session = this.sessions.take(client.number);
+    const open = this.operations.begin(op.name, spec.key, world.keyClasses.of(spec.key), client.number);
+    const pending =
+      this.free.pop() ?? new Pending(this, new Request(client.server, op), client, session, open);
+    pending.client = client;
+    pending.session = session;
+    pending.open = open;
+    pending.recorded = this.recorder.invoke(session.number, spec, now, now);
+    world.work.onArrival?.(client.server.node, 1);
+    world.recorder.onArrival?.('client');
+    if (this.started - this.ended > limits.maxInFlight) {
+      world.spans?.calls.shed(client.edge, op.name);
+      this.complete(pending, { outcome: 'fail', error: SHED }, null, undefined);
+    } else this.send(pending, op, spec);
+  }
+
+  private draw(): void {
+    for (let i = 0; i < BATCH; i++) this.drawn[i] = this.mix.next();
+  }
+
+  /** A session sends no tokens, because that of a cache is valid for one operation only. */
+  private send(pending: Pending, op: Op, { key, value = null }: RequestSpec): void {
+    const { source, session, client } = pending;
+    const sequence = ++session.sequence;
+    source.key = key;
+    source.sequence = sequence;
+    source.depth = -1;
+    source.seen = undefined;
+    source.tracedId = this.tier.world.spans && 0;
+    const identity =
+      this.hasFallbackCall || this.tier.servers[this.target]!.needsIdentity(op)
+        ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
+        : undefined;
+    client.server.call(pending, source, client.edge, op, value, identity);
+  }
+
+  complete(pending: Pending, ending: Ending, value: Json, from: number | undefined): void {
+    const { world, loop } = this.tier;
+    const { outcome, error, code } = ending;
+    const node = from === undefined ? undefined : world.nodes[from]!.name;
+    this.ended++;
+    this.operations.end(pending.open, ending);
+    this.recorder.complete(pending.recorded, outcome as Reported, value, loop.now, node, error, code);
+    if (outcome !== 'info' && outcome !== 'degraded')
+      this.sessions.release(pending.client.number, pending.session);
+    if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), pending.client.wake);
+    this.free.push(pending);
+  }
+
+  balance() {
+    return balanceOf(this.operations, this.started, this.ended);
+  }
+
+  record() {
+    return { ...this.recorder.record(), clientOfProcess: new Map(this.sessions.clients) };
+  }
+}
