@@ -73,7 +73,12 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
     components: [...resourceBlocks(result.resources), ...systemInDetail(data, drawn)],
     reproduce: reproduce(result, {
       rerun: detail.rerun,
-      digests: [['digest', result.digest]],
+      digests: [
+        ['digest', result.digest],
+        ...(result.engine
+          ? [['engine', `${result.engine.name}, because ${result.engine.reason}`] as const]
+          : []),
+      ],
       files: result.files,
     }),
   });

@@ -179,7 +179,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     result: () => withAllExpectations(resultOf(), decision),
     conclude: () => present(replay()),
     async concludeWithCause(
-      runner = createLocalRunner(version, { queue, shuffleTies }),
+      runner = createLocalRunner(version, { engine: options.engine, queue, shuffleTies }),
       requested = undefined,
       inputs = undefined,
       onFailure = undefined,
@@ -205,7 +205,7 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
   const { seeds, queue = 'fast', shuffleTies = false, histories = 'all' } = options;
   const kept = new Map<string, Kept>();
   let following = options.follow === 'system' && !isSystem(scenario, models) ? undefined : options.follow;
-  const common = { queue, shuffleTies, histories };
+  const common = { engine: options.engine, queue, shuffleTies, histories };
   const follow = (seed: string, recording: Partial<SimulateOptions>, execute = simulate) =>
     simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following, execute);
   const repeat = (seed: string): Repeated<FollowedRun> => {

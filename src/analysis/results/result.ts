@@ -99,6 +99,10 @@ export const result = record('Output of foretell run and foretell replay.', {
   ).exactOptional(),
   verdict,
   reasons,
+  engine: record('The engine that simulated the runs. Both give the same results.', {
+    name: oneOf('`general` if any run needed that engine.', ['compiled', 'general']),
+    reason: text('Why this engine ran.'),
+  }).optional(),
   digest: digest('Digest of the client operations and recorded totals of all runs.'),
   expectations: list('The expectations, in scenario order.', expectation),
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),

@@ -244,6 +244,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     seeds: runs.map(({ seed }) => seed),
     verdict,
     reasons,
+    engine: (runs.find(({ engine }) => engine.name === 'general') ?? runs[0])?.engine,
     digest: combineDigests(runs.map(({ digest }) => digest)),
     expectations: final.expectations,
     informational: evaluator.informational(),

@@ -15,7 +15,7 @@ import type { RunSummary } from './summary.js';
 import type { Pilot } from './warm-up.js';
 
 /** Options that must be the same for all runs of an experiment. */
-export type RunOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies' | 'histories'>;
+export type RunOptions = Pick<SimulateOptions, 'engine' | 'queue' | 'shuffleTies' | 'histories'>;
 
 /** A scenario to run with many seeds, such as one point of a sweep. Worker threads load its models from `modelFiles`. */
 export interface Point {

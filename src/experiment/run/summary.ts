@@ -28,6 +28,7 @@ export interface RunSummary
   extends Pick<
     RunRecord,
     | 'seed'
+    | 'engine'
     | 'digest'
     | 'events'
     | 'endedAt'
@@ -87,7 +88,7 @@ export function summarise(
   disturbance?: Disturbance,
   trials?: (metrics: Metrics) => { readonly evaluation: Evaluation; readonly events: number },
 ): RunSummary {
-  const { seed, digest, endedAt, stopped, faults, counters, measures, violations } = record;
+  const { seed, engine, digest, endedAt, stopped, faults, counters, measures, violations } = record;
   const metrics = metricsOfRun(scenario, record);
   let { events } = record;
   // Budgets count simulated events, so those of trials belong to the run.
@@ -105,7 +106,7 @@ export function summarise(
   const evaluations = all(scenario.expect);
   const informational = all(scenario.observe);
   for (const { mistake } of [...evaluations, ...informational]) if (mistake) throw new UsageError(mistake);
-  const facts = { seed, digest, events, endedAt, stopped, faults, counters, measures, violations };
+  const facts = { seed, engine, digest, events, endedAt, stopped, faults, counters, measures, violations };
   const collected = new Map<string, unknown>();
   for (const dataset of datasetsIn(scenario.families, record)) {
     const data = dataset.collect?.({ scenario, record, metrics });

@@ -16,7 +16,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Diagnosis:': ['--sensitivity', '--margin', '--mean-time', '--no-advice', '--no-shrink', '--shrink-for'],
   'Output:': ['--verbose', '--json', '--out', '--force', '--no-report', '--open'],
   'Additional files:': ['--png', '--junit', '--history', '--spans'],
-  'Execution:': ['--jobs', '--on', '--shard', '--log-progress', '--queue'],
+  'Execution:': ['--jobs', '--on', '--shard', '--log-progress', '--engine', '--queue'],
 };
 
 const nameInGroups = (item: Command | Option) => (item instanceof Option ? item.long : item.name());

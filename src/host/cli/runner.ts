@@ -82,12 +82,13 @@ export async function withRunner<T>(
     for: limitMs = Infinity,
     logProgress = false,
     history = false,
+    engine = 'auto',
     queue = 'fast',
     shuffleTies = false,
   }: RunnerOptions & { readonly out?: string | undefined },
   use: (runner: Runner) => Promise<T>,
 ): Promise<T> {
-  const options: RunOptions = { queue, shuffleTies, histories: history ? 'all' : 'needed' };
+  const options: RunOptions = { engine, queue, shuffleTies, histories: history ? 'all' : 'needed' };
   const here = createInProcess(options);
   const threads = createThreads(here, options, jobs);
   /** The executor for other machines, if one was started. */

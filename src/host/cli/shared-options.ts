@@ -108,6 +108,14 @@ export function simulates(command: Command): Command {
     .addOption(logProgress())
     .addOption(
       new Option(
+        '--engine <kind>',
+        'auto compiles the scenario if it can, and general uses the slower reference engine; does not affect the result',
+      )
+        .choices(['auto', 'general'])
+        .default('auto'),
+    )
+    .addOption(
+      new Option(
         '--queue <kind>',
         'implementation of the simulator’s event queue; does not affect the result',
       )

@@ -41,6 +41,7 @@ const file = z.strictObject({ path: z.string(), file: z.string() });
 
 const chunk = z.strictObject({
   options: z.strictObject({
+    engine: z.enum(['auto', 'general']).optional(),
     queue: z.enum(['fast', 'heap']),
     shuffleTies: z.boolean(),
     histories: z.enum(['all', 'needed']).exactOptional(),

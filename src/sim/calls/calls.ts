@@ -175,7 +175,7 @@ export class Calls implements Engine {
 
   /** Whether a call on behalf of this request may repeat one that has failed. */
   mayRepeat(parent: number): boolean {
-    return this.repeated !== undefined && this.repeated.hasFailed(parent);
+    return this.repeated?.hasFailed(parent) === true;
   }
 
   // ---- attempts

@@ -173,7 +173,7 @@ export class Server implements Endpoint {
     if (request.edge === undefined) this.tier.calls.setAtCallee(request, isAtCallee);
     else {
       request.isAtCallee = isAtCallee;
-      request.connection?.server!.serving(isAtCallee);
+      request.connection?.server?.serving(isAtCallee);
     }
   }
 
