@@ -17,12 +17,7 @@ export const KNOWN_FAILURES = [
   {
     id: 'agreement/designs/news-feed.yaml: full',
     right: 'every estimate within 10 % of the runs',
-    today: 'writers threads, feeds threads, feeds requests',
-  },
-  {
-    id: 'agreement/designs/url-shortener.yaml: full',
-    right: 'every estimate within 10 % of the runs',
-    today: 'api execution, redis requests',
+    today: 'feeds threads',
   },
   { id: 'agreement/70', right: 'every estimate within 10 % of the runs', today: 'part3 throughput' },
 

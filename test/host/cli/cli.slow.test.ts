@@ -79,7 +79,13 @@ test('the digest depends on the seed and on tie shuffling, but not on the event 
     JSON.parse(foretell('run', file('tiny.yaml', TINY), '--json', '--no-report', ...more).stdout).digest;
   expect(run('--seed', '7')).toBe(run('--seed', '7', '--queue', 'heap'));
   expect(run('--seed', '7')).not.toBe(run('--seed', '8'));
-  expect(run('--seed', '7')).not.toBe(run('--seed', '7', '--shuffle-ties'));
+  // The order of simultaneous events counts only if it has an effect, as it has for clients in lockstep.
+  const ties = [
+    'network.latency=1ms',
+    'clients.app.count=4',
+    'clients.app.arrivals=closed(think=10ms)',
+  ].flatMap((each) => ['--set', each]);
+  expect(run(...ties)).not.toBe(run(...ties, '--shuffle-ties'));
 });
 
 test('a failing scenario exits with 1, and its history also fails the check command', () => {
