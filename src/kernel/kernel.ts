@@ -77,7 +77,7 @@ export class Kernel {
   /** For each handler, the number of events that were posted beyond the end of virtual time. */
   private readonly beyond = new Map<number, number>();
   protected seq = 0;
-  private stopping = false;
+  protected stopping = false;
 
   private readonly slots = [new Slot(0)];
   /** Index of the first free slot; there always is one. */

@@ -53,12 +53,22 @@ function differenceOf(a: unknown, b: unknown, path: string): string | undefined 
   if (a === b || Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')) return undefined;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return sides(path, a, b);
   if (ArrayBuffer.isView(a) && isDeepStrictEqual(a, b)) return undefined;
-  const [left, right] = [a, b].map((each) => (each instanceof Map || each instanceof Set ? [...each] : each));
+  const [left, right] = [a, b].map(inOrder);
   for (const key of Object.keys({ ...left, ...right })) {
     const found = differenceOf(Reflect.get(left!, key), Reflect.get(right!, key), `${path}.${key}`);
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** The order of the durations in a cell has no meaning. */
+function inOrder(data: object): object {
+  if (data instanceof Map || data instanceof Set) return [...data];
+  if (!('batch' in data)) return data;
+  const { histogram, batch, size } = data as Durations;
+  return histogram
+    ? { ...data, batch: undefined, size: 0, histogram: histogramOf([data as Durations]) }
+    : { ...data, batch: Float64Array.from(batch.slice(0, size)).sort() };
 }
 
 const sides = (what: string, general: unknown, compiled: unknown): string =>

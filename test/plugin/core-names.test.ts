@@ -25,6 +25,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/scenario/read/unsent.ts': 'the operation publish',
   'src/sim/steps/push.ts': 'the operation publish',
   'src/sim/world/wire/sizes.ts': 'the operation publish',
+  'src/sim/compiled/program.ts': 'the step respond',
   'src/sim/steps/respond.ts': 'the step respond',
   'src/import/traces/spans.ts': 'the messaging operation publish of OpenTelemetry',
   'src/import/traces/write-messaging.ts': 'the text of the scenario that the import writes',

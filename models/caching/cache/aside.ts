@@ -8,7 +8,7 @@ import { isVersioned, versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
 /** The response for a key whose cached value is null. It lets the steps of a service distinguish that value from a miss. */
-export const CACHED_NULL: CallResult = {
+const CACHED_NULL: CallResult = {
   ok: false,
   status: 'no',
   error: 'the cached response is null',

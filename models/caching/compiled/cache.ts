@@ -5,6 +5,8 @@ import {
   type Behaviour,
   type Caller,
   isEmpty,
+  type Job,
+  KNOWN_NULL,
   type Lowering,
   OK,
   type Op,
@@ -17,7 +19,7 @@ import {
   type Station,
   withField,
 } from '../../../src/sim/compiled/index.js';
-import { CACHED_NULL, fill, type Miss } from '../cache/aside.js';
+import { fill, type Miss } from '../cache/aside.js';
 import { applyChange } from '../cache/entries.js';
 import { type Ctx, entryNameOf, isRead, isSet, type State } from '../cache/state.js';
 import { cache } from '../cache.js';
@@ -90,12 +92,12 @@ class Cache implements Behaviour, Caller {
       this.ctx.members.length === 1 ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
     this.actions[request.op.index] ??= this.actionOf(request);
     server.addTasks(1);
-    if (holder === server.id) this.threads.work(this.service(), request);
+    if (holder === server.id) this.threads.work(this.service(), server.jobs.take(request));
     else server.relay(this, request, holder);
   }
 
   /** The holder of the key has responded. */
-  succeeded({ source, outcome, result }: Request): void {
+  answered({ source, outcome, result }: Request): void {
     this.respond(source!, outcome!, result);
   }
 
@@ -103,7 +105,9 @@ class Cache implements Behaviour, Caller {
     this.respond(source, relayed(response), response.value);
   }
 
-  proceed(request: Request): void {
+  proceed(job: Job): void {
+    const { request } = job;
+    job.end();
     const { ctx, state } = this;
     const action = this.actions[request.op.index];
     const name = entryNameOf(request.key);
@@ -112,7 +116,7 @@ class Cache implements Behaviour, Caller {
       this.measures.hit(value === undefined ? 0 : 1);
       this.measures.fetch(value === undefined ? 1 : 0);
       if (value !== undefined) ctx.sometimes('a read hits');
-      this.respond(request, value === null ? CACHED_NULL : OK, value ?? null);
+      this.respond(request, value === null ? KNOWN_NULL : OK, value ?? null);
       return;
     }
     if (action === 'fill') fill(state, request.shared, ctx);

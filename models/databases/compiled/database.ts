@@ -6,6 +6,7 @@ import {
   failure,
   isEmpty,
   isZero,
+  type Job,
   type Lowering,
   OK,
   type Op,
@@ -111,33 +112,29 @@ class Database implements Behaviour {
     if (kind !== 'read' && kind !== 'write') server.tier.giveUp(`the operation ${kind} of a database`);
     else if (this.writes === undefined && (kind === 'write' || member.leader === server.id))
       server.respond(request, { ok: false, status: 'redirect', to: member.leader }, null);
-    else {
-      const connection = this.connections?.hold(request);
-      if (typeof connection !== 'string') {
-        request.hold = connection;
-        this.begin(request);
-      } else if (connection === 'refused') server.respond(request, REFUSED, null);
-    }
+    else if (this.connections?.refuses()) server.respond(request, REFUSED, null);
+    else
+      (this.connections === undefined ? server.jobs.take(request) : this.connections.hold(request))?.proceed(
+        true,
+      );
   }
 
-  private begin(request: Request): void {
-    if (request.op.kind === 'write') {
-      this.writes!.begin(request);
+  proceed(job: Job, isAdmitted: boolean): void {
+    const { op, key = null } = job.request;
+    if (op.kind === 'write') {
+      this.writes!.begin(job);
       return;
     }
-    const time = this.service(request.f);
-    if (time > 0) this.cores.work(time, request);
-    else this.proceed(request, false);
+    const time = isAdmitted ? this.service(op.name) : 0;
+    if (time > 0) this.cores.work(time, job);
+    else this.succeed(job, this.member.rows.get(keyInData(key)) ?? null);
   }
 
-  proceed(request: Request, isAdmitted: boolean): void {
-    if (isAdmitted) this.begin(request);
-    else this.succeed(request, this.member.rows.get(keyInData(request.key ?? null)) ?? null);
-  }
-
-  private succeed(request: Request, value: Json): void {
+  private succeed(job: Job, value: Json): void {
+    const { request } = job;
     const { server } = this;
     server.tier.world.storedValues?.of(server.node.group.name)?.responded(request.shared, 'ok', value);
+    job.end();
     server.respond(request, OK, value);
   }
 

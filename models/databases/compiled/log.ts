@@ -247,7 +247,7 @@ class Replica extends Member {
   /** The last entry that has been given to `replay`. */
   private queued = 0;
   private readonly replay: Station = this.server.station('replay');
-  private readonly replayEnd = new Action(this.replayed.bind(this));
+  private readonly replayEnd = { done: this.replayed.bind(this) };
 
   receive(append: Append): void {
     this.leader = append.primary.server.id;
@@ -280,7 +280,7 @@ class Replica extends Member {
       const isIdle = this.applied === this.queued;
       const time = isWrite(++this.queued) ? this.ctx.params.applyTime() : 0;
       if (time === 0 && isIdle) this.replayed();
-      else this.replay.work(time, this.replayEnd);
+      else this.replay.chore(time, this.replayEnd);
     }
   }
 

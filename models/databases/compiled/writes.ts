@@ -7,8 +7,10 @@
 import { Fifo, type Instant, type Json, type Meter } from '../../../src/model/index.js';
 import {
   Action,
+  type Chore,
   failure,
-  type Request,
+  type Job,
+  type Outcome,
   type Server,
   type Station,
   unknown,
@@ -19,11 +21,12 @@ import { TIMEOUT_CHECK, WAKE_UP } from '../database/start.js';
 import type { Ctx } from '../database/types.js';
 import type { Entry, Machine, Primary } from './log.js';
 
-class Write implements Entry {
+class Write implements Entry, Chore {
   readonly key: Json;
   readonly value: Json;
-  /** The owner of its job on a core. */
-  readonly job: Action;
+  readonly done: () => void;
+  jobClass: string | undefined;
+  tracedId: number | undefined = undefined;
   /** When it began to wait for its lock, and then when it got it. */
   since: Instant = -0;
 
@@ -31,22 +34,23 @@ class Write implements Entry {
   readonly id: number;
   readonly f: string;
 
-  /** @param request is replaced by each retry */
+  /** @param job is replaced by each retry */
   constructor(
     primary: Primary,
-    public request: Request,
+    public job: Job,
   ) {
+    const { request } = job;
     this.id = request.id;
     this.f = request.f;
     this.key = keyInData(request.key ?? null);
     this.value = request.value;
-    this.job = new Action(() => primary.propose(this));
-    this.job.jobClass = request.jobClass;
+    this.done = primary.propose.bind(primary, this);
+    this.jobClass = request.op.jobClass;
   }
 }
 
 /** The work of waiters that wake up and lose the race for a lock. */
-const LOSERS = new Action(() => {});
+const LOSERS: Chore = { done() {} };
 
 export class Writes implements Machine {
   /** The last response in each session. */
@@ -65,16 +69,17 @@ export class Writes implements Machine {
   constructor(
     private readonly server: Server,
     private readonly primary: Primary,
-    private readonly succeed: (request: Request, value: Json) => void,
+    private readonly succeed: (job: Job, value: Json) => void,
   ) {
     this.ctx = server.node.ctx;
     this.cores = server.station('cores');
     this.meter = this.ctx.meter({ name: 'row locks', capacity: 1 });
   }
 
-  begin(request: Request): void {
-    if (this.isRepeated(request)) return;
-    const write = new Write(this.primary, request);
+  begin(job: Job): void {
+    const { request } = job;
+    if (this.isRepeated(job)) return;
+    const write = new Write(this.primary, job);
     const waiters = this.locks.get(write.key);
     write.since = this.server.tier.loop.now;
     this.running.set(request.identity!.session, write);
@@ -92,16 +97,16 @@ export class Writes implements Machine {
   }
 
   private execute(write: Write): void {
-    write.job.tracedId = write.request.tracedId;
-    this.cores.work(this.ctx.params.service(write.f), write.job);
+    write.tracedId = write.job.request.tracedId;
+    this.cores.chore(this.ctx.params.service(write.f), write);
   }
 
   committed(write: Write): void {
-    const { request, value } = write;
-    const { session, sequence } = request.identity!;
+    const { job, value } = write;
+    const { session, sequence } = job.request.identity!;
     remember(this, { session, sequence, requestValue: value, status: 'ok', value: null });
     this.unlock(write);
-    this.succeed(request, null);
+    this.succeed(job, null);
     if (this.running.get(session) === write) this.running.delete(session);
   }
 
@@ -119,38 +124,42 @@ export class Writes implements Machine {
       return;
     }
     const isRace = waiters.length > 1 && ctx.params.lockOrder === 'random';
-    if (isRace && ctx.params.cores < Infinity) this.cores.work((waiters.length - 1) * WAKE_UP, LOSERS);
+    if (isRace && ctx.params.cores < Infinity) this.cores.chore((waiters.length - 1) * WAKE_UP, LOSERS);
     const next = isRace ? waiters.splice(Math.floor(ctx.random() * waiters.length), 1)[0]! : waiters.shift()!;
     meter.queued(--this.waiting);
     meter.completed();
     ctx.measure('waited', now - next.since);
     ctx.waiting(next.id);
     next.since = now;
-    next.job.jobClass = undefined;
+    next.jobClass = undefined;
     this.ready.push(next);
   }
 
   /** Responds to a request that is not new in its session, or lets it take the place of its earlier attempt. */
-  private isRepeated(request: Request): boolean {
-    const { server } = this;
+  private isRepeated(job: Job): boolean {
+    const { request } = job;
     const { session, sequence } = request.identity!;
     const running = this.running.get(session);
     const response = this.responses.get(session);
-    const last = Math.max(running?.request.sequence ?? -1, response?.sequence ?? -1);
+    const last = Math.max(running?.job.request.sequence ?? -1, response?.sequence ?? -1);
     if (sequence > last) return false;
     const value = response?.sequence === last ? response.requestValue : running!.value;
-    if (sequence < last)
-      server.respond(request, unknown('superseded by a later operation of its session'), null);
-    else if (JSON.stringify(value) !== JSON.stringify(request.value))
-      server.respond(request, failure(REUSED), null);
+    if (sequence < last) this.refuse(job, unknown('superseded by a later operation of its session'));
+    else if (JSON.stringify(value) !== JSON.stringify(request.value)) this.refuse(job, failure(REUSED));
     else if (response?.sequence === last) {
       this.ctx.sometimes('a repeated request receives its original response');
-      this.succeed(request, null);
+      this.succeed(job, null);
     } else {
-      server.respond(running!.request, unknown('replaced by a retry'), null);
-      running!.request = request;
+      this.refuse(running!.job, unknown('replaced by a retry'));
+      running!.job = job;
     }
     return true;
+  }
+
+  private refuse(job: Job, outcome: Outcome): void {
+    const { request } = job;
+    job.end();
+    this.server.respond(request, outcome, null);
   }
 
   /** The model's check for timeouts. None is accepted, but budgets count the event. */

@@ -3,6 +3,7 @@
 import {
   type Behaviour,
   isEmpty,
+  type Jobs,
   type Lowering,
   type Op,
   type OperationSteps,
@@ -52,15 +53,16 @@ class Service implements Behaviour {
 
   receive(request: Request): void {
     this.server.addTasks(1);
-    const thread = this.threads.hold(request);
-    if (typeof thread === 'object') {
-      request.hold = thread;
-      this.proceed(request);
-    } else if (thread === 'refused') this.server.later(0, this.reject.bind(this, request));
+    if (this.threads.refuses()) this.server.later(0, this.reject.bind(this, request));
+    else this.threads.hold(request)?.proceed(true);
   }
 
-  proceed(request: Request): void {
-    Task.start(request, this.program.entryOf(request.op));
+  createJob(jobs: Jobs, request: Request): Task {
+    return new Task(jobs, request, this.program);
+  }
+
+  started(): void {
+    this.program.forgetRoutes();
   }
 
   private reject(request: Request): void {

@@ -88,11 +88,14 @@ export const balancerLowering: Lowering = {
 };
 
 class Balancer implements Behaviour {
-  constructor(private readonly own: Server) {}
+  free: Proxied | undefined = undefined;
+
+  constructor(readonly own: Server) {}
 
   receive(request: Request): void {
-    request.handler ??= new Proxied(request, this.own.node.ctx.params);
-    const job = request.handler as Proxied;
+    const job = this.free ?? new Proxied(this, request, this.own.node.ctx.params);
+    this.free = job.nextFree;
+    job.source = request;
     job.tried = NONE;
     job.result = undefined;
     job.attempt();
@@ -113,6 +116,7 @@ const hasWeight = ({ weight }: { weight: number }) => weight > 0;
 class Proxied implements Job, Caller {
   server: Job['server'] = undefined;
   since = -0;
+  nextFree: Proxied | undefined = undefined;
   tried = NONE;
   result: Job['result'] = undefined;
 
@@ -120,14 +124,15 @@ class Proxied implements Job, Caller {
   private readonly isPlain: boolean;
 
   constructor(
-    private readonly source: Request,
+    private readonly balancer: Balancer,
+    public source: Request,
     { like, maxFails }: Ctx['params'],
   ) {
     this.isPlain = like === 'none' && maxFails === 0;
   }
 
   attempt(): void {
-    const own = this.source.server as Server;
+    const { own } = this.balancer;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
     const { levels } = state;
@@ -146,7 +151,7 @@ class Proxied implements Job, Caller {
     own.relay(this, this.source, server.id, state.policies.request);
   }
 
-  succeeded({ outcome, result }: Request): void {
+  answered({ outcome, result }: Request): void {
     this.conclude(outcome as Relayed, result);
   }
 
@@ -155,7 +160,7 @@ class Proxied implements Job, Caller {
   }
 
   private conclude(outcome: Relayed, value: Json): void {
-    const own = this.source.server as Server;
+    const { own } = this.balancer;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
     const server = this.server!;
@@ -174,6 +179,8 @@ class Proxied implements Job, Caller {
     }
     own.respond(this.source, this.result!, value);
     freeSlot(state, this, ctx);
+    this.nextFree = this.balancer.free;
+    this.balancer.free = this;
   }
 
   private reject(own: Server, state: State, choice: 'any' | undefined): void {

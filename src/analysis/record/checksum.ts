@@ -50,8 +50,8 @@ function checksumOf<Cell>(
 }
 
 /** The whole sum can exceed 2^53, and its rounding would then depend on the cells. */
-function wrappedSum({ histogram, batch }: Durations): number {
+function wrappedSum({ histogram, batch, size }: Durations): number {
   let sum = histogram === undefined ? 0 : wrappedSumOf(histogram);
-  for (let i = 0; i < batch.length; i++) sum = (sum + (batch[i]! | 0)) | 0;
+  for (let i = 0; i < size; i++) sum = (sum + (batch[i]! | 0)) | 0;
   return sum;
 }

@@ -52,7 +52,7 @@ export class Gauge extends Track<GaugeCell> {
     timeline: Timeline,
     readonly node: string,
     readonly capacity = Infinity,
-    private readonly listeners: readonly LevelListener[] = [],
+    readonly listeners: readonly LevelListener[] = [],
     private readonly member = 0,
   ) {
     super(timeline, GAUGE);
@@ -70,22 +70,6 @@ export class Gauge extends Track<GaugeCell> {
     this.waiting += waiting;
     this.busy += busy;
     this.present += present;
-  }
-
-  /** Like {@link shift} and {@link current} together, for jobs that either wait or are busy. */
-  move(waiting: number, busy: number): GaugeCell {
-    const { since, cell } = this;
-    const { now } = this.clock;
-    if (now >= this.to || since < this.from || this.listeners.length > 0) {
-      this.shift(waiting, busy, waiting + busy);
-      return this.current();
-    }
-    if (this.present !== 0 && now > since) this.integrate(cell, now - since);
-    this.since = now;
-    this.waiting += waiting;
-    this.busy += busy;
-    this.present += waiting + busy;
-    return cell;
   }
 
   /** Sets the levels from the instant `at` on, which must not precede an earlier change. */

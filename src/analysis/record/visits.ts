@@ -64,6 +64,25 @@ export class VisitRecorder extends Track<VisitCell> {
     if (this.listeners.length > 0) this.tell(visit, 'served');
   }
 
+  /** Like {@link served}, for a job that knows its wait. That is `undefined` if it found a free server. */
+  ended({ arrivedAt, waited }: { readonly arrivedAt: Instant; readonly waited: Duration | undefined }): void {
+    const { cell } = this;
+    const sojourn = this.clock.now - arrivedAt;
+    if (arrivedAt < this.from || arrivedAt >= this.to || this.listeners.length > 0) {
+      this.served({
+        class: this.jobClass,
+        arrivedAt,
+        delayed: waited !== undefined,
+        served: sojourn - (waited ?? 0),
+      });
+      return;
+    }
+    addDuration(cell, sojourn);
+    if (waited === undefined) return;
+    cell.delayed++;
+    if (waited > 0) addDuration(cell.waits, waited);
+  }
+
   /** A job leaves without complete service. */
   dropped(visit: Visit, why: string): void {
     const cell = this.at(visit.arrivedAt);

@@ -39,6 +39,7 @@ export function compareRuns(
   const recording = new Recording(eventsKeptMax);
   const { record } = simulate(scenario, models, {
     seed,
+    engine: 'general',
     onEvent: (event, kernel) => recording.note(event, kernel),
   });
   const comparisons = against.map((each): Comparison => {
@@ -69,6 +70,7 @@ function compared(
   const comparing = new Comparing(recording);
   const { record: second } = simulate(scenario, models, {
     ...options,
+    engine: 'general',
     onEvent(event, kernel) {
       if (comparing.note(event, kernel)) kernel.stop();
     },

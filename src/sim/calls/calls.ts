@@ -169,7 +169,7 @@ export class Calls implements Engine {
   }
 
   attemptOf(caller: NodeId, id: number): Attempt | undefined {
-    const attempt = this.waiting.find(id) ?? this.carrier?.direct.promote(id);
+    const attempt = this.waiting.find(id);
     return attempt === undefined || attempt.operation.edge.caller !== caller ? undefined : attempt;
   }
 

@@ -7,16 +7,15 @@
 
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Carrier, Timed, UnderWay } from './carrier.js';
+import type { DirectCall, UnderWay } from './carrier.js';
 import type { Attempt } from './edge.js';
 
 export class Timeouts {
   private readonly event: number;
   private readonly timer: number;
-  private earliest: Instant = Infinity;
-  /** The ids of the last attempt that the timer has processed and of the last attempt that was sent. */
+  earliest: Instant = Infinity;
+  /** The id of the last attempt that the timer has processed. */
   private seenId = 0;
-  private lastId = 0;
 
   /** `expired` is called for an attempt that is not over at its `endsAt`. */
   constructor(
@@ -24,8 +23,8 @@ export class Timeouts {
     private readonly calls: UnderWay,
     private readonly expired: (attempt: Attempt) => void,
   ) {
-    this.event = kernel.handler((_caller, id, armed) => {
-      const { attempt = calls.carrier?.direct.promote(id) } = armed as NonNullable<Attempt['armed']>;
+    this.event = kernel.handler((_caller, _, armed) => {
+      const attempt = (armed as DirectCall).attempt ?? (armed as Partial<DirectCall>).promote?.();
       if (attempt !== undefined && !attempt.over && attempt.endsAt <= kernel.now) expired(attempt);
     });
     const sweep = kernel.handler(() => this.sweep());
@@ -35,25 +34,24 @@ export class Timeouts {
   }
 
   /** Registers an attempt that has just been sent. */
-  add(attempt: Timed): void {
-    this.lastId = attempt.id;
-    this.wakeFor(attempt);
+  add(attempt: Attempt): void {
+    if (attempt.endsAt < this.earliest && !attempt.armed) this.wakeAt(attempt.endsAt);
   }
 
   /** The `endsAt` of a waiting attempt has changed. */
   moved(attempt: Attempt): void {
     if (!attempt.armed) {
-      this.wakeFor(attempt);
+      this.add(attempt);
       return;
     }
     attempt.armed = undefined;
     this.arm(attempt);
   }
 
-  private wakeFor(attempt: Timed): void {
-    if (attempt.endsAt >= this.earliest || attempt.armed) return;
-    this.earliest = attempt.endsAt;
-    this.kernel.setTimer(this.timer, attempt.endsAt);
+  /** Sets the timer to an instant before `earliest`. */
+  wakeAt(at: Instant): void {
+    this.earliest = at;
+    this.kernel.setTimer(this.timer, at);
   }
 
   /**
@@ -66,32 +64,28 @@ export class Timeouts {
     this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.caller, 0, attempt.armed);
   }
 
-  /** A direct call stays one until it times out. */
-  private sweepDirect({ direct }: Carrier, id: number): Attempt | undefined {
-    const call = direct.waiting.find(id);
-    if (call === undefined) return undefined;
-    if (call.endsAt <= this.kernel.now) return direct.promote(id);
-    call.armed = { attempt: undefined };
-    this.kernel.post(call.endsAt, this.event, 0, id, call.armed);
-    return undefined;
+  private sweep(): void {
+    const { waiting, carrier, nextId } = this.calls;
+    const ids = waiting.idsBetween(this.seenId, nextId - 1);
+    this.seenId = nextId - 1;
+    this.earliest = Infinity;
+    let next = 0;
+    for (const call of carrier?.direct.takeRecent().toSorted((a, b) => a.id - b.id) ?? []) {
+      while (next < ids.length && ids[next]! < call.id) this.sweepOne(ids[next++]!);
+      // A direct call stays one until it times out.
+      if (call.endsAt > this.kernel.now) this.kernel.post(call.endsAt, this.event, 0, 0, call);
+      else this.expired(call.promote()!);
+    }
+    while (next < ids.length) this.sweepOne(ids[next++]!);
   }
 
-  private sweep(): void {
-    const { seenId, lastId } = this;
-    const { waiting, carrier } = this.calls;
-    this.seenId = lastId;
-    this.earliest = Infinity;
-    const ids = waiting
-      .idsBetween(seenId, lastId)
-      .concat(carrier?.direct.waiting.idsBetween(seenId, lastId) ?? []);
-    for (const id of ids.sort((a, b) => a - b)) {
-      const attempt = waiting.find(id) ?? (carrier && this.sweepDirect(carrier, id));
-      if (attempt === undefined || attempt.armed) continue;
-      if (attempt.endsAt > this.kernel.now) this.arm(attempt);
-      else {
-        attempt.armed = { attempt };
-        this.expired(attempt);
-      }
+  private sweepOne(id: number): void {
+    const attempt = this.calls.waiting.find(id);
+    if (attempt === undefined || attempt.armed) return;
+    if (attempt.endsAt > this.kernel.now) this.arm(attempt);
+    else {
+      attempt.armed = { attempt };
+      this.expired(attempt);
     }
   }
 }

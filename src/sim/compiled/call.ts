@@ -15,6 +15,9 @@ import { relayedOf } from '../world/processes.js';
 import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
 
 export class Call implements OutgoingRequest, RequestSpec {
+  readonly key: Json | undefined;
+  readonly sequence: number;
+
   /** @param identity that of `source` if the call passes that request on */
   constructor(
     readonly caller: Caller,
@@ -23,7 +26,11 @@ export class Call implements OutgoingRequest, RequestSpec {
     readonly value: Json,
     readonly tokens: Tokens | undefined,
     private readonly identity: Identity | undefined,
-  ) {}
+    { key, sequence } = source,
+  ) {
+    this.key = key;
+    this.sequence = sequence;
+  }
 
   get request(): RequestSpec {
     return this;
@@ -31,14 +38,8 @@ export class Call implements OutgoingRequest, RequestSpec {
   get f(): string {
     return this.op.name;
   }
-  get key(): Json | undefined {
-    return this.source.key;
-  }
   get session(): number {
     return this.identity?.session ?? 0;
-  }
-  get sequence(): number {
-    return this.source.sequence;
   }
   get operationSeed(): number {
     return this.identity?.operationSeed ?? 0;
@@ -53,7 +54,7 @@ export class Call implements OutgoingRequest, RequestSpec {
     return this.source.depth + 1;
   }
   get until(): Instant {
-    return this.source.deadline ?? Infinity;
+    return this.source.extras?.deadline ?? Infinity;
   }
   get cameWithKey(): boolean | undefined {
     const { identity } = this.source;
@@ -64,6 +65,8 @@ export class Call implements OutgoingRequest, RequestSpec {
 export function ended(response: Response, { outgoing }: Operation): void {
   const { caller, source, op } = outgoing as Call;
   if (response.tokens !== undefined) source.seen = joinTokens(source.seen, response.tokens);
+  // Its next call may repeat a failed one, which only the call engine counts.
+  if (source.depth >= 0 && (response.status !== 'ok' || response.degraded === true)) source.withExtras();
   caller.ended(source, op, response);
 }
 

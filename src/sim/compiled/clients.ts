@@ -11,6 +11,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
 import type { RequestSpec } from '../../model/index.js';
+import type { NodeId } from '../../model/message.js';
 import type { Edge } from '../calls/edge.js';
 import type { Response } from '../calls/outgoing.js';
 import type { ClientGroup } from '../workload/client-group.js';
@@ -28,9 +29,10 @@ import { Mix } from '../workload/mix.js';
 import type { Recorder } from '../workload/recorder.js';
 import { type Session, Sessions } from '../workload/sessions.js';
 import { compileDraw } from '../world/draw.js';
+import type { Node } from '../world/node.js';
 import { Action } from './loop.js';
 import { type Caller, OK, type Op, Request } from './request.js';
-import { Server } from './server.js';
+import { Route } from './route.js';
 import type { Tier } from './tier.js';
 
 /** Operations are drawn in batches, in which the processor overlaps the look-ups of their keys. */
@@ -38,8 +40,10 @@ const BATCH = 32;
 
 interface Client {
   readonly number: number;
-  readonly server: Server;
+  readonly node: Node;
   readonly edge: Edge;
+  /** By the index of the operation. */
+  readonly routes: Route[];
   /** The end of its think time. */
   readonly wake: Action;
 }
@@ -48,18 +52,18 @@ interface Client {
 class Pending implements Caller {
   recorded = 0;
 
-  /** @param source stands for the request on whose behalf a server would call */
+  nextFree: Pending | undefined = undefined;
+
   constructor(
     private readonly group: CompiledClients,
-    readonly source: Request,
     public client: Client,
     public session: Session,
     public open: OpenOperation,
   ) {}
 
-  succeeded(request: Request): void {
+  answered(request: Request): void {
     if (request.outcome === OK) this.group.complete(this, SUCCESS, request.result, request.server.id);
-    else this.ended(this.source, request.op, request.reply() as Response);
+    else this.ended(request.source!, request.op, request.reply() as Response);
   }
 
   ended(_source: Request, _op: Op, response: Response): void {
@@ -76,12 +80,14 @@ class Pending implements Caller {
 export class CompiledClients implements Clients {
   private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'>;
   private readonly clients: readonly Client[];
-  private readonly target: Server['id'];
+  private readonly target: NodeId;
   private readonly mix: Mix;
   private readonly drawn: RequestSpec[] = [];
   private readonly sessions: Sessions;
   private readonly operations: OperationRecorder;
-  private readonly free: Pending[] = [];
+  private free: Pending | undefined = undefined;
+  /** Stands for the request on whose behalf a server would call. */
+  private readonly source: Request;
   private readonly firstSeed: number;
   private readonly hasFallbackCall: boolean;
   private readonly thinkTime: (() => Duration) | undefined = undefined;
@@ -100,10 +106,14 @@ export class CompiledClients implements Clients {
     const targets = world.groups.get(group.target)!.members;
     this.limits = { until, maxOperations, maxInFlight };
     this.target = targets[0]!;
+    this.source = new Request(tier, undefined as never, undefined as never);
+    this.source.depth = -1;
+    if (world.spans !== undefined) this.source.withExtras().isTraced = true;
     this.hasFallbackCall = group.fallback.kind === 'call';
     this.clients = world.addGroup({ name, count, calls: callsOf(group) }).members.map((id, number) => ({
       number,
-      server: new Server(tier, world.nodes[id]!),
+      node: world.nodes[id]!,
+      routes: [],
       edge: world.callers.edge(world.nodes[id]!, targets, undefined),
       wake: new Action(() => this.start(this.clients[number]!)),
     }));
@@ -152,13 +162,13 @@ export class CompiledClients implements Clients {
     countOperation?.();
     const session = this.sessions.take(client.number);
     const open = this.operations.begin(op.name, spec.key, world.keyClasses.of(spec.key), client.number);
-    const pending =
-      this.free.pop() ?? new Pending(this, new Request(client.server, op), client, session, open);
+    const pending = this.free ?? new Pending(this, client, session, open);
+    this.free = pending.nextFree;
     pending.client = client;
     pending.session = session;
     pending.open = open;
     pending.recorded = this.recorder.invoke(session.number, spec, now, now);
-    world.work.onArrival?.(client.server.node, 1);
+    world.work.onArrival?.(client.node, 1);
     world.recorder.onArrival?.('client');
     if (this.started - this.ended > limits.maxInFlight) {
       world.spans?.calls.shed(client.edge, op.name);
@@ -172,18 +182,19 @@ export class CompiledClients implements Clients {
 
   /** A session sends no tokens, because that of a cache is valid for one operation only. */
   private send(pending: Pending, op: Op, { key, value = null }: RequestSpec): void {
-    const { source, session, client } = pending;
+    const { source } = this;
+    const { session, client } = pending;
     const sequence = ++session.sequence;
     source.key = key;
     source.sequence = sequence;
-    source.depth = -1;
     source.seen = undefined;
-    source.tracedId = this.tier.world.spans && 0;
+
     const identity =
       this.hasFallbackCall || this.tier.servers[this.target]!.needsIdentity(op)
         ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
         : undefined;
-    client.server.call(pending, source, client.edge, op, value, identity);
+    client.routes[op.index] ??= new Route(this.tier, client.node, op, client.edge);
+    client.routes[op.index]!.call(pending, source, value, identity);
   }
 
   complete(pending: Pending, ending: Ending, value: Json, from: number | undefined): void {
@@ -196,7 +207,8 @@ export class CompiledClients implements Clients {
     if (outcome !== 'info' && outcome !== 'degraded')
       this.sessions.release(pending.client.number, pending.session);
     if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), pending.client.wake);
-    this.free.push(pending);
+    pending.nextFree = this.free;
+    this.free = pending;
   }
 
   balance() {

@@ -1,122 +1,94 @@
 /**
- * Direct calls: first attempts that no policy can delay or refuse, and that consist of nothing but their request.
+ * The direct calls in progress, for their timeouts and for crashes; see `route.ts`.
  *
- * Nearly all of them succeed. For any other outcome, a call is first *promoted*: it gets the operation and the attempt that
- * the call engine would have by then. Retries, timeouts, resets and fallbacks therefore exist only in `sim/calls/`.
+ * A call costs nothing here unless it is still open when the timer of `calls/timeouts.ts` next fires. Requests are used again, so
+ * the list of those that have been sent since then stays short.
  */
 
-import type { Policy } from '../../model/index.js';
-import type { Calls } from '../calls/calls.js';
-import { DEPTH_MAX } from '../calls/calls.js';
-import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
-import { Attempt, type Edge, Operation } from '../calls/edge.js';
-import { FixedPool, type Pool } from '../calls/limit.js';
-import { leavePool } from '../calls/slots.js';
-import { Waiting } from '../calls/waiting.js';
-import { BACKLOG_MAX } from '../world/guards.js';
-import { Call, ended } from './call.js';
-import type { Loop } from './loop.js';
-import { DEGRADED, type Request } from './request.js';
+import type { FlowRecorder } from '../../analysis/record/flow.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { NodeId } from '../../model/message.js';
+import type { DirectCall } from '../calls/carrier.js';
+import type { Attempt } from '../calls/edge.js';
+import type { Request, Sender } from './request.js';
 
-export const mayBeDirect = (edge: Edge, policy: Policy, depth: number): boolean =>
-  edge.hasGates === false &&
-  policy.deadline === Infinity &&
-  depth <= DEPTH_MAX &&
-  ((edge.isPlain === true && edge.transport === undefined) || hasOnlyFreeSlot(edge));
+/** The route of a direct call. */
+export interface DirectSender extends Sender {
+  readonly flow: FlowRecorder;
+  readonly timeout: Duration;
+  promote(request: Request): Attempt;
+}
 
-/** Whether the policy is just a pool with a free slot, whose connections cost nothing. */
-const hasOnlyFreeSlot = ({ pool, transport, breaker, budget, hedge, keyPools }: Edge): boolean =>
-  pool instanceof FixedPool &&
-  pool.taken < pool.size &&
-  (breaker ?? budget ?? hedge ?? keyPools) === undefined &&
-  (transport === undefined || (transport as ConnectionPool).spec === FREE);
+const routeOf = ({ sender }: Request) => sender as DirectSender;
+const isDirect = ({ caller }: Request) => caller !== undefined;
 
-export class DirectCalls {
-  readonly waiting = new Waiting<Request>();
+/** Hands a call over to the call engine, if it is direct. */
+export function promote(request: Request): void {
+  if (isDirect(request)) routeOf(request).promote(request);
+}
+
+/** The payload of the timeout event of a direct call. */
+class Armed implements DirectCall {
+  attempt: Attempt | undefined = undefined;
 
   constructor(
-    private readonly calls: Calls,
-    private readonly loop: Loop,
+    readonly request: Request,
+    readonly id: number,
   ) {}
 
-  /** Does what `Calls.call` does for a request that has its edge and its policy. */
-  begin(request: Request, edge: Edge, policy: Policy): void {
-    const { calls } = this;
-    const { ledger } = calls;
-    const cell = edge.flow.current();
-    cell.due++;
-    cell.attempts++;
-    cell.sent++;
-    ledger.began++;
-    if (ledger.inProgress > BACKLOG_MAX) calls.port.guard(ledger.inProgress, 'calls in progress');
-    request.edge = edge;
-    request.policy = policy;
-    request.dueAt = this.loop.now;
-    request.isAtCallee = false;
-    this.waiting.add(request);
-    calls.timeouts.add(request);
-    edge.balancer.sent?.(request.server.id);
-    if (edge.pool !== undefined) this.enterPool(request, edge);
+  get endsAt(): Instant {
+    return this.request.dueAt + routeOf(this.request).timeout;
   }
 
-  private enterPool(request: Request, { pool, transport }: Edge): void {
-    (pool as Pool<unknown>).enter(request);
-    if (transport === undefined) return;
-    request.connection = (transport as ConnectionPool).borrow(request.server.id);
-    if (request.connection === undefined) transport.acquire(this.promote(request.id)!);
+  get isDirect(): boolean {
+    return this.request.armed === this;
   }
 
-  /** Does what `Calls.reply` does for a success, up to the caller's part. */
-  succeed(request: Request, edge: Edge): void {
-    const { balancer, flow } = edge;
-    const { now } = this.loop;
-    balancer.prefer?.(request.server.id);
-    balancer.ended?.(request.server.id, now - request.dueAt, now);
-    request.connection?.pool.giveBack(request.connection);
-    if (edge.pool !== undefined) leavePool(this.calls, edge);
-    this.calls.ledger.completed++;
-    flow.end(request, request.outcome === DEGRADED);
-    this.remove(request);
+  promote(): Attempt | undefined {
+    return this.isDirect ? routeOf(this.request).promote(this.request) : undefined;
+  }
+}
+
+export class DirectCalls {
+  private recent: Request[] = [];
+  /** Those that have ended are removed whenever the list has doubled. */
+  private armed: Armed[] = [];
+  private armedMax = 0;
+
+  add(request: Request): void {
+    request.isRecent = true;
+    this.recent.push(request);
   }
 
-  promote(id: number): Attempt | undefined {
-    const request = this.waiting.find(id);
-    if (request === undefined) return undefined;
-    const { caller, source, op, value, tokens, dueAt, armed } = request;
-    const edge = request.edge!;
-    const outgoing =
-      (request.call as Call | undefined) ?? new Call(caller!, source!, op, value, tokens, undefined);
-    const operation = new Operation(edge, request.policy!, outgoing, Infinity, ended, dueAt, edge.flow);
-    const attempt = new Attempt(operation, 0);
-    operation.tries = 1;
-    operation.last = attempt;
-    operation.lastTarget = attempt.to = request.server.id;
-    attempt.id = id;
-    attempt.sentAt = dueAt;
-    attempt.endsAt = request.endsAt;
-    attempt.isAtCallee = request.isAtCallee;
-    attempt.connection = request.connection;
-    request.connection?.attempts.push(attempt);
-    attempt.armed = armed;
-    if (armed !== undefined) armed.attempt = attempt;
-    this.calls.waiting.add(attempt);
-    this.remove(request);
-    request.call = request.caller = request.source = undefined;
-    return attempt;
+  takeRecent(): readonly DirectCall[] {
+    if (this.armed.length > this.armedMax) {
+      this.armed = this.armed.filter((each) => each.isDirect);
+      this.armedMax = 2 * this.armed.length;
+    }
+    const { armed } = this;
+    const first = armed.length;
+    for (const request of this.recent) {
+      request.isRecent = false;
+      if (isDirect(request)) request.armed = armed[armed.push(new Armed(request, request.id)) - 1];
+    }
+    this.recent = [];
+    return armed.slice(first);
   }
 
   /** Promotes the calls from and to a node that has crashed. */
-  crashed(node: number): void {
-    for (const { id, from, server } of this.waiting.all())
-      if (from === node || server.id === node) this.promote(id);
+  crashed(node: NodeId): void {
+    for (const request of this.all())
+      if (request.from === node || request.server.id === node) promote(request);
   }
 
   recordUnfinished(): void {
-    for (const { edge, dueAt } of this.waiting.all()) edge!.flow.unfinished(dueAt);
+    for (const request of this.all()) routeOf(request).flow.unfinished(request.dueAt);
   }
 
-  private remove(request: Request): void {
-    this.waiting.remove(request);
-    request.edge = request.connection = request.armed = undefined;
+  all(): readonly Request[] {
+    return this.armed
+      .filter((each) => each.isDirect)
+      .map(({ request }) => request)
+      .concat(this.recent.filter(isDirect));
   }
 }

@@ -10,12 +10,14 @@ export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
 export type { Reporter } from '../world/measures.js';
 export { relayed } from './call.js';
+export type { Chore, Job, Jobs } from './job.js';
 export { Action } from './loop.js';
 export { isEmpty, type Lowering } from './lowering.js';
 export { Program } from './program.js';
 export {
   type Caller,
   failure,
+  KNOWN_NULL,
   OK,
   type Op,
   type Outcome,
@@ -24,5 +26,5 @@ export {
   unknown,
 } from './request.js';
 export type { Behaviour, Server } from './server.js';
-export type { Owner, Station } from './station.js';
+export type { Station } from './station.js';
 export { Task } from './task.js';

@@ -5,39 +5,38 @@
  * does, so both engines run the same number of events, and resolve every tie alike.
  */
 
+import { cellAt } from '../../analysis/record/grid.js';
+import type { Timeline } from '../../analysis/record/track.js';
 import { Kernel } from '../../kernel/kernel.js';
 import type { EventQueue } from '../../kernel/queue.js';
 import { type Duration, END_OF_TIME, type Instant } from '../../kernel/time.js';
 import { Heap, Ring } from './queues.js';
 
-/** A request, a job or a task is its own event. */
+/** A request or a job is its own event. */
 export interface Event {
   run(): void;
 }
 
-/** Any other event, or the owner of any other job. One class for all of them keeps the calls in the loop fast. */
+/** Any other event. One class for all of them keeps the calls in the loop fast. */
 export class Action implements Event {
-  jobClass: string | undefined = undefined;
-  tracedId: number | undefined = undefined;
-
   constructor(private readonly act: () => void) {}
 
   run(): void {
     this.act();
   }
-
-  proceed(): void {
-    this.act();
-  }
 }
 
 export class Loop extends Kernel {
+  /** Changes when a cell of the record ends or is read. Until then, a writer may keep that cell. */
+  epoch = 0;
+  private epochEnd: Instant = Number.NEGATIVE_INFINITY;
+  private timeline: Timeline | undefined = undefined;
   /** Messages that arrive in the order in which they were sent, as all do if the latency is constant. */
   private readonly inOrder = new Ring<Event>();
   private lastInOrder: Instant = -0;
   private readonly others = new Heap<Event>();
 
-  /** @param control the kernel's own events: arrivals, timeouts, faults and health checks */
+  /** @param control the kernel's own events: timeouts, faults and health checks */
   constructor(private readonly control = new Heap<number>()) {
     super({ queue: new ControlQueue(control) });
   }
@@ -65,17 +64,51 @@ export class Loop extends Kernel {
     return this.others.all().concat(Array.from(this.inOrder.entries(), ([, event]) => event));
   }
 
-  protected override step(until: Instant): boolean {
+  /** Ties the epochs to a record. */
+  follow(timeline: Timeline): void {
+    const end = () => {
+      this.epoch++;
+      this.epochEnd = Number.NEGATIVE_INFINITY;
+    };
+    this.timeline = timeline;
+    timeline.tracks.push({ save: () => end });
+  }
+
+  override run(until: Instant, maxEvents = Infinity): ReturnType<Kernel['run']> {
     const { inOrder, others, control } = this;
-    const isInOrder = inOrder.at < others.at || (inOrder.at === others.at && inOrder.second < others.seq);
-    const at = isInOrder ? inOrder.at : others.at;
-    if (control.at < at || (control.at === at && control.seq < (isInOrder ? inOrder.second : others.seq)))
-      return super.step(until);
-    if (at > until) return false;
+    const lastEvent = this.events + maxEvents;
+    this.stopping = false;
+    while (this.events < lastEvent) {
+      const isInOrder = inOrder.at < others.at || (inOrder.at === others.at && inOrder.second < others.seq);
+      const at = isInOrder ? inOrder.at : others.at;
+      if (at >= control.at || at >= this.epochEnd || at > until) {
+        if (!this.stepWithChecks(until, isInOrder)) return 'done';
+      } else {
+        this.now = at;
+        this.events++;
+        if (isInOrder) inOrder.shift().run();
+        else others.shift().run();
+      }
+      if ((this.stopping as boolean) === true) return 'stopped';
+    }
+    return 'event limit';
+  }
+
+  /** Runs the next event of any queue. Returns false if none is due by `until`. */
+  private stepWithChecks(until: Instant, isInOrder: boolean): boolean {
+    const { inOrder, others, control } = this;
+    const own = isInOrder ? inOrder.at : others.at;
+    const at = Math.min(own, control.at, until);
+    if (at >= this.epochEnd) {
+      this.epoch++;
+      this.epochEnd = this.timeline!.borders[cellAt(this.timeline!, at) + 1] ?? Infinity;
+    }
+    if (control.at === at && (own > at || control.seq < (isInOrder ? inOrder.second : others.seq)))
+      return this.step(until);
     this.now = at;
+    if (own > at) return false;
     this.events++;
-    if (isInOrder) inOrder.shift().run();
-    else others.shift().run();
+    (isInOrder ? inOrder.shift() : others.shift()).run();
     return true;
   }
 }

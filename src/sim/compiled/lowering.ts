@@ -1,7 +1,6 @@
 /** How a model joins the compiled tier, and how a lowering lists the settings that it accepts. */
 
 import type { AnyModel, Request as RequestMessage } from '../../model/index.js';
-import type { Request } from './request.js';
 import { type Behaviour, Server } from './server.js';
 import type { Tier } from './tier.js';
 
@@ -50,12 +49,11 @@ export const isEmpty = (setting: object): boolean =>
 /** The model that the world runs for a compiled group. */
 export function hosted(tier: Tier, { model, lower }: Lowering, params: Settings): AnyModel {
   const { behaviourOf, init = model.init, ...hooks } = lower(params);
-  const free: Request[] = [];
   return {
     ...model,
     ...hooks,
     init(durable, ctx, prepared) {
-      tier.servers[ctx.self] ??= new Server(tier, tier.world.nodes[ctx.self]!, free, behaviourOf);
+      tier.servers[ctx.self] ??= new Server(tier, tier.world.nodes[ctx.self]!, behaviourOf);
       (tier.servers[ctx.self] as Server).started();
       return init(durable, ctx, prepared);
     },

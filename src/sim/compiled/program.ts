@@ -4,12 +4,12 @@ import { put } from '../../kernel/collect.js';
 import { onFirstUse } from '../../kernel/random.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Callee, Relayed } from '../../model/index.js';
-import type { Edge } from '../calls/edge.js';
 import { handlerFor, type OperationSteps } from '../steps/compile.js';
 import { allSteps } from '../steps/parts.js';
 import type { Step } from '../steps/step.js';
 import { compileDraw } from '../world/draw.js';
 import { failure, type Op } from './request.js';
+import { Route } from './route.js';
 import type { Server } from './server.js';
 import type { Station } from './station.js';
 
@@ -69,15 +69,14 @@ export class Instruction {
   /** Whether it is the start of a step, at which a failed call or the deadline ends the request. */
   isStep = true;
   testsResult = false;
-  /** Whether the task goes on in a later event. */
-  readonly waits: boolean;
   /** `work`: where, and for how long. `end`: a uniform number, unless it always ends. */
   station: Station | undefined = undefined;
   draw: (() => number) | undefined = undefined;
-  /** `call`: the callee, and the operation unless it is that of the request. */
-  callee: Callee = -1;
-  edge: Edge | undefined = undefined;
+  /** `call`: the callee, the route once it is known, and the operation unless it is that of the request. */
+  callee: Callee | undefined = undefined;
+  route: Route | undefined = undefined;
   op: Op | undefined = undefined;
+  routes: Route[] = [];
   /** The first instruction of each body, way or branch. */
   targets: (Instruction | undefined)[] = [];
   /** `choose`: the share of each way. `again`: the number of rounds. `end`: the share of requests. */
@@ -89,9 +88,7 @@ export class Instruction {
   constructor(
     readonly opcode: Opcode,
     readonly name: string,
-  ) {
-    this.waits = opcode === 'work' || opcode === 'call' || opcode === 'fork';
-  }
+  ) {}
 }
 
 /** Where a request begins, and the operation that its calls inherit. */
@@ -102,16 +99,38 @@ export interface Entry {
 
 export class Program {
   private readonly lowered = new Map<string, Instruction | undefined>();
+  private readonly routed: Instruction[] = [];
   private readonly entries: (Entry | undefined)[] = [];
   /** All steps that call a group share an edge, which is found by the identity of this list. */
   private readonly callees = new Map<string, readonly number[]>();
 
   /** @param param the parameter that has the steps */
   constructor(
-    private readonly server: Server,
+    readonly server: Server,
     private readonly param: string,
     private readonly operations: readonly OperationSteps[],
   ) {}
+
+  /** A crash has ended the edges of the node. */
+  forgetRoutes(): void {
+    for (const at of this.routed.splice(0)) at.route = undefined;
+  }
+
+  /** Several operations may share the steps of a call. */
+  routeOf(at: Instruction, op: Op): Route {
+    const { tier, node } = this.server;
+    if (at.route === undefined) {
+      this.routed.push(at);
+      at.routes = [];
+    }
+    at.route = at.routes[op.index] ??= new Route(
+      tier,
+      node,
+      op,
+      tier.world.callers.edge(node, at.callee!, undefined),
+    );
+    return at.route;
+  }
 
   entryOf(op: Op): Entry {
     return (op.index < this.entries.length ? this.entries[op.index] : undefined) ?? this.addEntry(op);

@@ -55,66 +55,82 @@ export class Ring<Item> {
   }
 }
 
-/** A binary heap in the order of `(at, seq)`. */
+/** A binary heap in the order of `(at, seq)`. Only instants move in it; an item and its `seq` stay in their slot. */
 export class Heap<Item> {
   size = 0;
   /** The instant of the first entry, or `Infinity`. */
   at: Instant = Infinity;
-  private numbers = new Float64Array(2 * FIRST_CAPACITY);
+  private instants: Float64Array = new Float64Array(0);
+  /** The slot of each entry, followed by the free slots. */
+  private slots: Int32Array = new Int32Array(0);
+  private seqs: Float64Array = new Float64Array(0);
   private readonly items: (Item | undefined)[] = [undefined];
 
+  constructor() {
+    this.grow(FIRST_CAPACITY);
+  }
+
   get seq(): number {
-    return this.numbers[1]!;
+    return this.seqs[this.slots[0]!]!;
   }
 
   push(at: Instant, seq: number, item: Item): void {
-    let hole = this.size++;
-    if (2 * this.size >= this.numbers.length) this.grow();
-    const { numbers, items } = this;
-    while (hole > 0) {
-      const parent = (hole - 1) >> 1;
-      const parentAt = numbers[2 * parent]!;
-      if (parentAt < at || (parentAt === at && numbers[2 * parent + 1]! < seq)) break;
-      numbers[2 * hole] = parentAt;
-      numbers[2 * hole + 1] = numbers[2 * parent + 1]!;
-      items[hole] = items[parent];
-      hole = parent;
-    }
-    numbers[2 * hole] = at;
-    numbers[2 * hole + 1] = seq;
-    items[hole] = item;
-    if (hole === 0) this.at = at;
+    if (this.size === this.slots.length) this.grow(2 * this.size);
+    const slot = this.slots[this.size]!;
+    this.seqs[slot] = seq;
+    this.items[slot] = item;
+    this.instants[this.size] = at;
+    this.rise(this.size, this.size++);
   }
 
   shift(): Item {
-    const { numbers, items } = this;
-    const first = items[0]!;
+    const { instants, slots, items } = this;
+    const slot = slots[0]!;
+    const item = items[slot]!;
     const size = --this.size;
-    const at = numbers[2 * size]!;
-    const seq = numbers[2 * size + 1]!;
+    // The hole sinks to a leaf without a branch that is hard to predict. The last entry seldom rises from there.
     let hole = 0;
-    for (let child = 1; child < size; child = 2 * hole + 1) {
-      const left = numbers[2 * child]!;
-      const right = numbers[2 * child + 2]!;
-      child += left === right ? +(numbers[2 * child + 3]! < numbers[2 * child + 1]!) : +(right < left);
-      const childAt = numbers[2 * child]!;
-      if (at < childAt || (at === childAt && seq <= numbers[2 * child + 1]!)) break;
-      numbers[2 * hole] = childAt;
-      numbers[2 * hole + 1] = numbers[2 * child + 1]!;
-      items[hole] = items[child];
+    for (let child = 1; child < size; child = (hole << 1) | 1) {
+      const left = instants[child]!;
+      const right = instants[child + 1]!;
+      child += +(left === right ? this.isEarlier(slots[child + 1]!, slots[child]!) : right < left);
+      if (child === size) break;
+      instants[hole] = instants[child]!;
+      slots[hole] = slots[child]!;
       hole = child;
     }
-    numbers[2 * hole] = at;
-    numbers[2 * hole + 1] = seq;
-    items[hole] = items[size];
-    this.at = size === 0 ? Infinity : numbers[0]!;
-    items[size] = undefined;
-    return first;
+    if (size === 0) this.at = Infinity;
+    else this.rise(size, hole);
+    slots[size] = slot;
+    items[slot] = undefined;
+    return item;
+  }
+
+  /** Moves the entry at `place` into a hole, or as far above it as it belongs. */
+  private rise(place: number, hole: number): void {
+    const { instants, slots } = this;
+    const at = instants[place]!;
+    const slot = slots[place]!;
+    while (hole > 0) {
+      const parent = (hole - 1) >> 1;
+      const parentAt = instants[parent]!;
+      if (parentAt < at || (parentAt === at && this.isEarlier(slots[parent]!, slot))) break;
+      instants[hole] = parentAt;
+      slots[hole] = slots[parent]!;
+      hole = parent;
+    }
+    instants[hole] = at;
+    slots[hole] = slot;
+    this.at = instants[0]!;
+  }
+
+  private isEarlier(slot: number, other: number): boolean {
+    return this.seqs[slot]! < this.seqs[other]!;
   }
 
   /** The items in no particular order. */
   all(): readonly Item[] {
-    return this.items.slice(0, this.size) as Item[];
+    return this.items.filter((item) => item !== undefined);
   }
 
   remove(unwanted: ReadonlySet<Item>): void {
@@ -122,9 +138,18 @@ export class Heap<Item> {
     for (const entry of entries) if (!unwanted.has(entry[2])) this.push(...entry);
   }
 
-  private grow(): void {
-    const { numbers } = this;
-    this.numbers = new Float64Array(2 * numbers.length);
-    this.numbers.set(numbers);
+  private grow(capacity: number): void {
+    this.instants = extended(new Float64Array(capacity), this.instants);
+    this.seqs = extended(new Float64Array(capacity), this.seqs);
+    this.slots = extended(new Int32Array(capacity), this.slots);
+    for (let slot = this.size; slot < capacity; slot++) {
+      this.slots[slot] = slot;
+      this.items[slot] = undefined;
+    }
   }
+}
+
+function extended<List extends Float64Array | Int32Array>(larger: List, old: List): List {
+  larger.set(old);
+  return larger;
 }

@@ -4,14 +4,11 @@ import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Relayed, Reply, Request as RequestMessage } from '../../model/index.js';
 import { unknownOutcome } from '../../model/message.js';
-import type { Policy } from '../../model/policy.js';
-import type { Timed } from '../calls/carrier.js';
 import type { Connection } from '../calls/connection/pool.js';
-import type { Edge } from '../calls/edge.js';
+import type { Attempt } from '../calls/edge.js';
 import type { Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import type { Event } from './loop.js';
-import type { Job, Owner } from './station.js';
 
 /** The name of an operation. There is one such object for each name in a run. */
 export interface Op {
@@ -30,6 +27,14 @@ export type Outcome =
 
 export const OK: Relayed = { ok: true, value: null, degraded: false };
 export const DEGRADED: Relayed = { ok: true, value: null, degraded: true };
+/** A cache knows that the key has no value. For a service, that is neither a failure nor a miss. */
+export const KNOWN_NULL: Relayed = {
+  ok: false,
+  status: 'no',
+  error: 'the cached response is null',
+  code: 'known-null',
+};
+
 export const failure = (error: string): Relayed => ({ ok: false, status: 'failed', error });
 export const unknown = (why: string): Relayed => ({
   ok: false,
@@ -47,20 +52,35 @@ export interface Packet extends Event {
 interface Receiver {
   readonly id: NodeId;
   arrive(request: Request): void;
-  proceed(request: Request, isAdmitted: boolean): void;
+}
+
+/** Takes the reply to a request: the route of a direct call, or else the tier, for the call engine. */
+export interface Sender {
   returned(request: Request): void;
 }
 
 /** What waits for a call that is made on behalf of the request `source`. */
 export interface Caller {
-  /** The reply to a direct call is a success. */
-  succeeded(request: Request): void;
+  /** The reply to a direct call is `OK`, `DEGRADED` or `KNOWN_NULL`. */
+  answered(request: Request): void;
   /** Any other end of a call. */
   ended(source: Request, op: Op, response: Response): void;
 }
 
-/** Its group uses it again when the reply has arrived. */
-export class Request implements Packet, Owner {
+/** What few requests have. */
+export class Extras {
+  /** The time that is left while it travels, and the instant once it has arrived. */
+  deadline: Duration | Instant | undefined = undefined;
+  /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
+  identity: RequestMessage | undefined = undefined;
+  isTraced = false;
+  /** Those of a direct call. It has a `call` if it has an identity. */
+  call: OutgoingRequest | undefined = undefined;
+  connection: Connection | undefined = undefined;
+}
+
+/** The tier uses it again when the reply has arrived. */
+export class Request implements Packet {
   id = 0;
   from: NodeId = 0;
   key: Json | undefined = undefined;
@@ -69,17 +89,8 @@ export class Request implements Packet, Owner {
   /** The number of calls above it. */
   depth = 0;
   tokens: Tokens | undefined = undefined;
-  /** The time that is left while it travels, and the instant once it has arrived. */
-  deadline: Duration | Instant | undefined = undefined;
-  /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
-  identity: RequestMessage | undefined = undefined;
-  tracedId: number | undefined = undefined;
-
-  // At the server.
-  /** The thread or connection that it holds until the reply. */
-  hold: Job | undefined = undefined;
-  /** What the model keeps for it. That stays for the next use. */
-  handler: unknown = undefined;
+  /** Every step of a request without them takes its shortest path. */
+  extras: Extras | undefined = undefined;
 
   // The reply.
   outcome: Outcome | undefined = undefined;
@@ -87,33 +98,36 @@ export class Request implements Packet, Owner {
   /** The tokens that it has gathered. */
   seen: Tokens | undefined = undefined;
 
-  // At the caller, for as long as the call is direct; see `direct.ts`.
-  edge: Edge | undefined = undefined;
-  policy: Policy | undefined = undefined;
-  dueAt: Instant = -0;
-  isAtCallee = false;
-  armed: Timed['armed'] = undefined;
-  connection: Connection | undefined = undefined;
+  // At the caller. `caller` is set for as long as the call is direct; see `route.ts`.
   caller: Caller | undefined = undefined;
   source: Request | undefined = undefined;
-  /** Set if the call has an identity. */
-  call: OutgoingRequest | undefined = undefined;
+  dueAt: Instant = -0;
+  isAtCallee = false;
+  /** Its place in `DirectCalls`: among the recent ones, or with a timeout event of its own. */
+  isRecent = false;
+  armed: Attempt['armed'] = undefined;
 
   constructor(
+    public sender: Sender,
     public server: Receiver,
     public op: Op,
   ) {}
-
-  get endsAt(): Instant {
-    return this.dueAt + this.policy!.timeout;
-  }
 
   get f(): string {
     return this.op.name;
   }
 
-  get jobClass(): string | undefined {
-    return this.op.jobClass;
+  get identity(): RequestMessage | undefined {
+    return this.extras?.identity;
+  }
+
+  get tracedId(): number | undefined {
+    return this.extras?.isTraced ? this.id : undefined;
+  }
+
+  withExtras(): Extras {
+    this.extras ??= new Extras();
+    return this.extras;
   }
 
   /** This object, for code of the general engine that reads only the fields that both kinds of request have. */
@@ -123,17 +137,13 @@ export class Request implements Packet, Owner {
 
   run(): void {
     if (this.outcome === undefined) this.server.arrive(this);
-    else this.server.returned(this);
-  }
-
-  proceed(hold: Job | undefined): void {
-    if (hold !== undefined) this.hold = hold;
-    this.server.proceed(this, hold !== undefined);
+    else this.sender.returned(this);
   }
 
   message(): Message {
     if (this.outcome !== undefined) return this.reply();
-    const { from, id, f, key, value, sequence, tokens, depth, deadline: left } = this;
+    const { from, id, f, key, value, sequence, tokens, depth } = this;
+    const left = this.extras?.deadline;
     return (
       this.identity ??
       ({ kind: 'request', from, id, f, key, value, sequence, tokens, depth, left } as Message)

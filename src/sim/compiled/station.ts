@@ -1,7 +1,7 @@
 /**
  * A resource of a compiled node: servers with a FIFO queue. It equals `world/resource/station.ts` with `plain.ts`.
  *
- * Only work in service has a {@link Job}. Waiting work is an entry in a ring.
+ * A station either does work, like cores, or is held, like threads. A request that waits to hold one has no job yet.
  */
 
 import type { Gauge } from '../../analysis/record/gauge.js';
@@ -16,62 +16,39 @@ import type { StationPort } from '../world/resource/port.js';
 import { recordedStation } from '../world/resource/station.js';
 import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
-import { Action, type Event, type Loop } from './loop.js';
+import type { Chore, Job, Jobs } from './job.js';
+import type { Loop } from './loop.js';
 import { Ring } from './queues.js';
+import { type Op, Request } from './request.js';
 
-/** What a job is done for. It has at most one job at each station. */
-export interface Owner {
-  /** The operation under which the job is measured. */
-  readonly jobClass: string | undefined;
-  /** The id of the request, if that is traced. */
-  readonly tracedId: number | undefined;
-  /** Called when the work is done. For a hold, it is called with the job when that has waited and now has its server. */
-  proceed(hold: Job | undefined): void;
-}
-
-export class Job implements Event, Visit {
-  /** `undefined` while the job is not in use. */
-  owner: Owner | undefined = undefined;
-  class: string | undefined = undefined;
-  isHold = false;
-  delayed = false;
-  order = 0;
-  arrivedAt: Instant = -0;
-  begunAt: Instant = -0;
-  /** The node's work time at which it is done. */
-  ends: Duration = -0;
-  nextFree: Job | undefined = undefined;
-
-  constructor(readonly station: Station) {}
-
-  get served(): Duration {
-    return this.station.loop.now - this.begunAt;
-  }
-
-  run(): void {
-    this.station.onEvent(this);
-  }
-}
+/** Stands for an unlimited number of servers, so that V8 keeps the counts as small integers. */
+const MANY = 2 ** 30;
 
 export class Station implements OpenStation {
   readonly loop: Loop;
-  readonly gauge: Gauge;
+  /** Those of its node, which its `Server` sets. */
+  jobs = undefined as unknown as Jobs;
+  private readonly servers: number;
+  private inService = 0;
+  private queued = 0;
+  private peak = 0;
+  private begun = 0;
+  /** The levels are recorded up to `since`. `cell` is the current one if the epoch is that of the loop. */
+  private since: Instant = -0;
+  private epoch = -1;
+  private cell: GaugeCell | undefined = undefined;
+  /** The operation of the last job that has left, and where its visits are recorded. */
+  private lastOp: Op | undefined = undefined;
+  private lastVisits: VisitRecorder | undefined = undefined;
+  private awaited: { readonly before: Instant; left(): void } | undefined = undefined;
+  private readonly spans: TracedJobs | undefined;
   readonly series: OpenStation['series'];
+  readonly gauge: Gauge;
+  private readonly visits: VisitRecorder[] = [];
   /** Whether jobs are measured by their operation. */
   hasClasses = true;
-  private readonly servers: number;
-  private readonly room: number;
-  private inService = 0;
-  /** The arrival, the work and the owner of each waiting job. */
-  private readonly waiting = new Ring<Owner>();
-  private jobs: Job[] = [];
-  private free: Job | undefined = undefined;
-  private begun = 0;
-  private peak = 0;
-  private readonly visits: VisitRecorder[] = [];
-  private awaitedBefore: Instant = Number.NEGATIVE_INFINITY;
-  private awaited: (() => void) | undefined = undefined;
-  private readonly spans: TracedJobs | undefined;
+  /** The arrival of each waiting job or request, and its work. That is `Infinity` for a hold. */
+  private readonly waiting = new Ring<Job | Request>();
 
   constructor(
     private readonly port: StationPort,
@@ -81,101 +58,174 @@ export class Station implements OpenStation {
     private readonly spec: Resource,
   ) {
     this.loop = port.kernel as Loop;
-    this.servers = spec.servers;
-    this.room = spec.servers + spec.queueLimit;
+    this.servers = Math.min(spec.servers, MANY) | 0;
     this.spans = port.spans && new TracedJobs(port.spans, node, port.spans.station(node, name, spec.servers));
     ({ series: this.series, gauge: this.gauge } = recordedStation(port.recorder, node, name, spec));
     if (this.series !== undefined) this.visitsOf(undefined);
   }
 
-  /** Occupies a server for some work, and then lets the owner proceed. The queue must have no limit. */
-  work(work: Duration, owner: Owner): void {
-    this.enter(work, owner);
+  /** Occupies a server for some work, and then lets the job proceed. The queue must have no limit. */
+  work(work: Duration, job: Job): void {
+    if (this.enter()) {
+      job.arrivedAt = this.loop.now;
+      job.waited = undefined;
+      this.begin(job, work);
+    } else this.wait(work, job);
   }
 
-  /** Asks for a server until {@link leave}. An owner that `waits` proceeds when it has one. */
-  hold(owner: Owner): Job | 'waits' | 'refused' {
-    if (this.inService + this.waiting.size < this.room) return this.enter(Infinity, owner) ?? 'waits';
-    this.recordRejection('full');
-    return 'refused';
+  chore(work: Duration, chore: Chore): void {
+    const job = this.jobs.take(undefined as unknown as Request);
+    job.chore = chore;
+    this.work(work, job);
   }
 
-  /** A job leaves its server, and the next one begins. */
-  leave(job: Job): void {
-    const { waiting } = this;
-    const begins = waiting.size === 0 ? 0 : 1;
-    const cell = this.gauge.move(0 - begins, begins - 1);
-    if (this.series !== undefined) {
-      this.visitsOf(job.class).served(job);
-      cell.completed++;
-    }
-    if (job.arrivedAt < this.awaitedBefore) this.awaited!();
-    this.spans?.left(job.owner!);
-    if (waiting.size === 0) {
-      job.owner = undefined;
-      job.nextFree = this.free;
-      this.free = job;
-      this.inService--;
-      return;
-    }
-    job.arrivedAt = waiting.at;
-    job.delayed = true;
-    this.begin(job, waiting.second, waiting.shift());
-    if (job.isHold) this.loop.after(0, job);
-  }
-
-  private enter(work: Duration, owner: Owner): Job | undefined {
-    const waits = this.inService >= this.servers ? 1 : 0;
-    this.arrive(this.gauge.move(waits, 1 - waits));
-    if (this.inService + this.waiting.size === this.peak) {
-      this.peak++;
-      this.port.onNewJob();
-    }
-    if (waits === 1) {
-      this.waiting.push(this.loop.now, work, owner);
-      this.spans?.changed('waits', owner, work);
-      return undefined;
-    }
-    const job = this.free ?? this.jobs[this.jobs.push(new Job(this)) - 1]!;
-    this.free = job.nextFree;
-    job.arrivedAt = this.loop.now;
-    job.delayed = false;
-    this.inService++;
-    this.begin(job, work, owner);
+  /** Asks for a server until the job ends. If the request must wait, its job proceeds when it has one. */
+  hold(request: Request): Job | undefined {
+    if (!this.enter()) return void this.wait(Infinity, request);
+    const job = this.grant(request);
+    job.askedAt = this.loop.now;
+    job.waitedToHold = undefined;
     return job;
   }
 
-  private begin(job: Job, work: Duration, owner: Owner): void {
-    const { node, loop } = this;
-    job.owner = owner;
-    job.class = this.hasClasses === true ? owner.jobClass : undefined;
-    job.isHold = work === Infinity;
+  /** Records a rejection if the queue is full, and returns whether it is. */
+  refuses(): boolean {
+    if (this.inService < this.servers || this.queued < this.spec.queueLimit) return false;
+    this.recordRejection('full');
+    return true;
+  }
+
+  /** The event at the end of a job's work. Returns false if a fault has delayed the work. */
+  worked(job: Job): boolean {
+    if (this.node.fullSpeed === false && !this.isDone(job)) return false;
+    job.station = undefined;
+    this.leave(job);
+    return true;
+  }
+
+  free(job: Job): void {
+    job.held = undefined;
+    job.arrivedAt = job.askedAt;
+    job.waited = job.waitedToHold;
+    this.leave(job);
+  }
+
+  /** Records an arrival, and returns whether it has got a server. */
+  private enter(): boolean {
+    (this.epoch === this.loop.epoch ? this.integrate() : this.openCell()).offered++;
+    if (this.inService + this.queued === this.peak) {
+      this.peak++;
+      this.port.onNewJob();
+    }
+    if (this.inService >= this.servers) return false;
+    this.inService++;
+    return true;
+  }
+
+  private wait(work: Duration, waiter: Job | Request): void {
+    this.queued++;
+    this.waiting.push(this.loop.now, work, waiter);
+    this.spans?.changed('waits', waiter, work);
+  }
+
+  private begin(job: Job, work: Duration): void {
+    const { loop } = this;
+    job.station = this;
     job.order = this.begun++;
-    job.begunAt = loop.now;
-    this.spans?.changed('began', owner, work);
-    if (node.fullSpeed === false) this.beginSlowly(job, work);
-    else if (work < Infinity) {
+    if (this.spans !== undefined) this.spans.changed('began', job, work);
+    if (this.node.fullSpeed === false) this.beginSlowly(job, work);
+    else {
       job.ends = loop.now + work;
       loop.after(work, job);
     }
   }
 
-  onEvent(job: Job): void {
+  private grant(request: Request): Job {
     const { node } = this;
-    const { owner, isHold } = job;
-    if (owner === undefined) return; // lost in a crash
-    if (isHold === false) {
-      if (node.fullSpeed === false && !this.isDone(job)) return;
-      this.leave(job);
-    }
-    const hold = isHold === true ? job : undefined;
-    if (node.plain === true) owner.proceed(hold);
-    else this.port.done(node, owner.proceed.bind(owner, hold));
+    const job = this.jobs.take(request);
+    job.held = this;
+    if (this.spans !== undefined) this.spans.changed('began', request, Infinity);
+    if (node.fullSpeed === false && node.slowness !== 1) noteSlowed(node);
+    return job;
   }
 
-  private arrive(cell: GaugeCell): void {
-    cell.offered++;
-    if (this.series !== undefined) this.port.recorder.onArrival?.('station');
+  /** A job leaves its server, and the next one gets it. */
+  private leave(job: Job): void {
+    const cell = this.epoch === this.loop.epoch ? this.integrate() : this.settle();
+    if (this.series !== undefined) {
+      (cell ?? this.gauge.current()).completed++;
+      const isKnown = job.chore === undefined && job.request.op === this.lastOp;
+      (isKnown ? this.lastVisits! : this.visitsFor(job)).ended(job);
+    }
+    if (this.awaited !== undefined && job.arrivedAt < this.awaited.before) this.awaited.left();
+    if (this.spans !== undefined) this.spans.left(job);
+    if (this.queued === 0) this.inService--;
+    else this.admitNext();
+  }
+
+  private admitNext(): void {
+    const { waiting, loop } = this;
+    const { at, second: work } = waiting;
+    this.queued--;
+    if (work < Infinity) {
+      const job = waiting.shift() as Job;
+      job.arrivedAt = at;
+      job.waited = loop.now - at;
+      this.begin(job, work);
+    } else {
+      const job = this.grant(waiting.shift() as Request);
+      job.askedAt = at;
+      job.waitedToHold = loop.now - at;
+      loop.after(0, job);
+    }
+  }
+
+  // ---- the record
+
+  /** Records the levels up to now, as `Gauge` does within one cell. */
+  private integrate(): GaugeCell {
+    const { inService, queued } = this;
+    const cell = this.cell!;
+    const { now } = this.loop;
+    const time = now - this.since;
+    this.since = now;
+    if (time === 0) return cell;
+    cell.busy += time * inService;
+    cell.present += time * (inService + queued);
+    if (inService > cell.busyMax) cell.busyMax = inService;
+    if (queued === 0) return cell;
+    cell.waiting += time * queued;
+    if (queued > cell.queueMax) cell.queueMax = queued;
+    return cell;
+  }
+
+  /** Lets the gauge record the levels up to now, in any number of cells. */
+  private settle(): undefined {
+    this.gauge.set(this.inService, this.queued, this.since);
+    this.gauge.set(0);
+    this.since = this.loop.now;
+  }
+
+  /** The cell is kept unless something watches each change. */
+  private openCell(): GaugeCell {
+    const { onArrival } = this.port.recorder;
+    this.settle();
+    if (onArrival === undefined && this.gauge.listeners.length === 0) this.epoch = this.loop.epoch;
+    if (this.series !== undefined) onArrival?.('station');
+    this.cell = this.gauge.current();
+    return this.cell;
+  }
+
+  private visitsFor(job: Job): VisitRecorder {
+    this.lastOp = job.chore ? undefined : job.request.op;
+    this.lastVisits = this.visitsOf(this.classOf(job));
+    return this.lastVisits;
+  }
+
+  private classOf(of: Job | Request): string | undefined {
+    return this.hasClasses
+      ? (of instanceof Request ? of.op : (of.chore ?? of.request.op)).jobClass
+      : undefined;
   }
 
   private visitsOf(jobClass: string | undefined): VisitRecorder {
@@ -185,9 +235,12 @@ export class Station implements OpenStation {
   }
 
   recordRejection(why: string): void {
-    this.arrive(this.gauge.current());
-    this.gauge.current().rejected++;
-    if (this.series !== undefined) this.visitsOf(undefined).refused(why);
+    const cell = this.gauge.current();
+    cell.offered++;
+    cell.rejected++;
+    if (this.series === undefined) return;
+    this.port.recorder.onArrival?.('station');
+    this.visitsOf(undefined).refused(why);
   }
 
   // ---- faults
@@ -196,7 +249,7 @@ export class Station implements OpenStation {
     const { node, loop } = this;
     if (node.slowness !== 1) noteSlowed(node);
     job.ends = workTime(node, loop.now) + work;
-    if (work < Infinity) loop.after(lengthOfWork(node, work), job);
+    loop.after(lengthOfWork(node, work), job);
   }
 
   /** After a pause, the event of a job comes too early. */
@@ -209,30 +262,26 @@ export class Station implements OpenStation {
 
   catchUp(job: Job): void {
     const { node, loop } = this;
-    if (node.mode === 'paused') node.frozen.push(job);
+    if (node.mode === 'paused') node.frozen.push(job as Node['frozen'][number]);
     else loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
   }
 
   changeSpeed(): void {
-    const working = this.serving().filter(({ isHold }) => !isHold);
+    const working = this.working();
     this.loop.withdraw(working);
     for (const job of working) this.catchUp(job);
   }
 
   crash(): void {
-    const { waiting, inService } = this;
     for (const visit of this.present()) {
       if (this.series !== undefined) this.visitsOf(visit.class).dropped(visit, 'crash');
-      if (visit.arrivedAt < this.awaitedBefore) this.awaited!();
-      this.spans?.left(visit.owner!);
-      visit.owner = undefined;
+      if (this.awaited !== undefined && visit.arrivedAt < this.awaited.before) this.awaited.left();
+      this.spans?.left(visit.of);
     }
-    this.gauge.shift(-waiting.size, -inService, -waiting.size - inService);
-    while (waiting.size > 0) waiting.shift();
-    // The events of the lost jobs are still scheduled, so these are not used again.
-    this.jobs = [];
-    this.free = undefined;
-    this.inService = 0;
+    for (const job of this.jobs.all) job.isAlive = false;
+    this.settle();
+    while (this.waiting.size > 0) this.waiting.shift();
+    this.inService = this.queued = 0;
   }
 
   thaw(): void {}
@@ -240,23 +289,19 @@ export class Station implements OpenStation {
   // ---- what the world reads
 
   awaitJobs(before: Instant, left: () => void): number {
-    this.awaitedBefore = before;
-    this.awaited = left;
+    this.awaited = { before, left };
     return this.present().filter(({ arrivedAt }) => arrivedAt < before).length;
   }
 
+  /** The reading settles the gauge, and then takes that back. */
   recordUnfinished(): void {
+    this.gauge.set(this.inService, this.queued, this.since);
     if (this.series !== undefined)
       for (const visit of this.present()) this.visitsOf(undefined).unfinished(visit);
   }
 
   occupancy() {
     return { waiting: this.waiting.size, inService: this.inService };
-  }
-
-  usage() {
-    const { busy, present } = this.gauge.settle().total();
-    return { servers: this.servers, busy, present };
   }
 
   queueLength(): number {
@@ -269,27 +314,35 @@ export class Station implements OpenStation {
 
   /** Of the general engine, only the handshake of a connection has work at a compiled node. */
   serve(work: Duration, done: unknown): Ticket {
-    this.work(work, new Action(done as () => void));
+    this.chore(work, { done: done as () => void });
     return 1;
   }
 
+  readonly usage = unused;
   readonly release = unused;
   readonly hasFreeServer = unused;
   readonly onTimer = unused;
 
-  private serving(): Job[] {
-    return this.jobs.filter(({ owner }) => owner !== undefined).sort((a, b) => a.order - b.order);
+  private working(): Job[] {
+    return this.inService === 0
+      ? []
+      : this.jobs.all.filter(({ station }) => station === this).sort((a, b) => a.order - b.order);
   }
 
-  private present(): (Visit & Pick<Job, 'owner'>)[] {
-    const waiting = Array.from(this.waiting.entries(), ([arrivedAt, owner]) => ({
-      owner,
-      class: this.hasClasses ? owner.jobClass : undefined,
+  private present(): (Visit & { readonly of: Job | Request })[] {
+    const { now } = this.loop;
+    const visit = (of: Job | Request, arrivedAt: Instant, waited: Duration | undefined) => ({
+      of,
+      class: this.classOf(of),
       arrivedAt,
-      delayed: true,
-      served: 0,
-    }));
-    return [...waiting, ...this.serving()];
+      delayed: waited !== undefined,
+      served: now - arrivedAt - (waited ?? 0),
+    });
+    const holding = this.inService === 0 ? [] : this.jobs.all.filter(({ held }) => held === this);
+    return Array.from(this.waiting.entries(), ([at, of]) => visit(of, at, now - at)).concat(
+      this.working().map((job) => visit(job, job.arrivedAt, job.waited)),
+      holding.sort((a, b) => a.askedAt - b.askedAt).map((job) => visit(job, job.askedAt, job.waitedToHold)),
+    );
   }
 }
 
@@ -299,7 +352,7 @@ function unused(): never {
 
 /** Reports the jobs of traced requests, for their critical paths. */
 class TracedJobs {
-  private readonly jobs = new Map<Owner, ObservedJob>();
+  private readonly jobs = new Map<Job | Request, ObservedJob>();
   private slots = 0;
 
   constructor(
@@ -308,22 +361,21 @@ class TracedJobs {
     private readonly observer: JobObserver,
   ) {}
 
-  changed(how: 'waits' | 'began', owner: Owner, work: Duration): void {
-    const { tracedId: id } = owner;
-    if (id !== undefined && !this.jobs.has(owner)) {
-      this.jobs.set(owner, { slot: this.slots++, work });
+  /** A hold is known by its request, and work by its job. */
+  changed(how: 'waits' | 'began', of: Job | Request, work: Duration): void {
+    const id = of instanceof Request ? of.tracedId : (of.chore ?? of.request).tracedId;
+    if (id === undefined) return;
+    if (!this.jobs.has(of)) {
+      this.jobs.set(of, { slot: this.slots++, work });
       this.spans.requests.serves(this.node, { id });
     }
-    const job = this.jobOf(owner);
-    if (job !== undefined) this.observer[how](job);
+    this.observer[how](this.jobs.get(of)!);
   }
 
-  left(owner: Owner): void {
-    const job = this.jobOf(owner);
-    if (job !== undefined && this.jobs.delete(owner)) this.observer.left(job, undefined);
-  }
-
-  private jobOf(owner: Owner): ObservedJob | undefined {
-    return this.jobs.size === 0 ? undefined : this.jobs.get(owner);
+  left(of: Job | Request): void {
+    if (this.jobs.size === 0) return;
+    const key = of instanceof Request || this.jobs.has(of) ? of : of.request;
+    const job = this.jobs.get(key);
+    if (job !== undefined && this.jobs.delete(key)) this.observer.left(job, undefined);
   }
 }

@@ -9,11 +9,10 @@ import { type Identity, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
 import { LATE } from '../steps/execution.js';
 import { resultOf } from '../world/processes.js';
-import type { Event } from './loop.js';
-import type { Entry, Instruction } from './program.js';
-import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
+import { Job, type Jobs } from './job.js';
+import type { Instruction, Program } from './program.js';
+import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request } from './request.js';
 import type { Server } from './server.js';
-import type { Owner } from './station.js';
 
 /** A success without a value. */
 const MISSING: Relayed = { ...OK };
@@ -21,7 +20,6 @@ const MISSING: Relayed = { ...OK };
 /** Branches that run at the same time. */
 interface Fork {
   readonly parent: Task;
-  readonly incarnation: number;
   readonly branches: Task[];
   open: number;
 }
@@ -39,8 +37,14 @@ class Counts {
   }
 }
 
-export class Task implements Owner, Caller, Event {
-  /** The result of the last call. At the end of a branch, it is that of the branch. */
+export class Task extends Job implements Caller {
+  private readonly server: Server;
+  private next: Instruction | undefined = undefined;
+  /** The operation that its calls inherit. */
+  private op: Op | undefined = undefined;
+  /** Set for a branch. */
+  private fork: Fork | undefined = undefined;
+  /** The result of the last call. */
   private last: Relayed | undefined = undefined;
   /** Whether `last` is a failure that no step has handled. */
   private isOpen = false;
@@ -51,50 +55,46 @@ export class Task implements Owner, Caller, Event {
   private counts: Counts | undefined = undefined;
 
   constructor(
-    private readonly request: Request,
-    private op: Op,
-    private next: Instruction | undefined,
-    private readonly fork: Fork | undefined,
-  ) {}
-
-  /** Runs a request from its first instruction. */
-  static start(request: Request, { op, first }: Entry): void {
-    request.handler ??= new Task(request, op, first, undefined);
-    const task = request.handler as Task;
-    task.op = op;
-    task.next = first;
-    task.value = null;
-    task.last = task.counts = undefined;
-    task.isOpen = task.isDegraded = task.hasChanged = false;
-    task.proceed();
+    jobs: Jobs,
+    request: Request,
+    private readonly program: Program,
+  ) {
+    super(jobs, request);
+    this.server = program.server;
   }
 
-  /** Runs instructions until one of them waits. */
-  proceed(): void {
-    let failure: Relayed | undefined;
-    for (let at = this.next; at !== undefined; at = this.next) {
-      if (at.isStep === true) {
-        if (this.isOpen === true && !at.testsResult) break;
-        if (this.server.isLate(this.request)) {
-          failure = LATE;
-          break;
-        }
-      }
+  /** Runs instructions until one of them waits. A request that has just got its thread begins with the first one. */
+  override proceed(isAdmitted: boolean): void {
+    const { request } = this;
+    let at = this.next;
+    if (isAdmitted === true && this.fork === undefined)
+      ({ first: at, op: this.op } = this.program.entryOf(request.op));
+    for (; at !== undefined; at = this.next) {
+      if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
       this.next = at.next;
-      const { opcode } = at;
-      if (at.waits === true) {
-        if (opcode === 'work') at.station!.work(at.draw!(), this);
-        else if (opcode === 'call') this.call(at);
-        else this.split(at);
-        return;
+      if (at.station !== undefined) at.station.work(at.draw!(), this);
+      else if (at.callee !== undefined) this.call(at);
+      else if (at.opcode === 'fork') this.split(at);
+      else {
+        this.jump(at);
+        continue;
       }
-      if (opcode !== 'end') this.jump(at);
-      else if (at.draw === undefined || at.draw() < at.amounts[0]!) {
-        failure = at.failure;
-        break;
-      }
+      return;
     }
-    this.end(failure ?? (this.isOpen === true ? this.last : undefined));
+    this.finish();
+  }
+
+  /** A failure that the step does not test, or the deadline, ends the request. */
+  private endsBefore({ testsResult }: Instruction): boolean {
+    if (this.isOpen && !testsResult) return true;
+    const isLate = this.server.isLate(this.request);
+    if (isLate) this.failWith(LATE);
+    return isLate;
+  }
+
+  private failWith(failure: Relayed): void {
+    this.last = failure;
+    this.isOpen = true;
   }
 
   private jump(at: Instruction): void {
@@ -102,6 +102,11 @@ export class Task implements Owner, Caller, Event {
     switch (at.opcode) {
       case 'if missing':
         if (last === MISSING) this.next = at.targets[0];
+        return;
+      case 'end':
+        if (at.draw !== undefined && at.draw() >= at.amounts[0]!) return;
+        if (at.failure !== undefined) this.failWith(at.failure);
+        this.next = undefined;
         return;
       case 'if failed':
       case 'if no':
@@ -128,28 +133,46 @@ export class Task implements Owner, Caller, Event {
     if (way < amounts.length) this.next = targets[way];
   }
 
-  private end(failure: Relayed | undefined): void {
-    const { server, request, fork } = this;
+  private finish(): void {
+    const { server, request, fork, isOpen } = this;
     server.addTasks(-1);
     if (fork !== undefined) {
-      this.last = failure;
       if (--fork.open === 0) fork.parent.join(fork.branches);
-    } else if (failure === undefined)
-      server.respond(request, this.isDegraded === true ? DEGRADED : OK, this.value);
-    else if (failure.ok || failure.status !== 'failed' || !this.hasChanged)
-      server.respond(request, failure, null);
-    else server.respond(request, resultOf({ ...failure, status: 'unknown', value: null }), null);
+      return;
+    }
+    const outcome = isOpen === true ? this.failure() : this.isDegraded === true ? DEGRADED : OK;
+    const value = isOpen === true ? null : this.value;
+    this.clear();
+    server.respond(request, outcome, value);
+  }
+
+  private failure(): Relayed {
+    const last = this.last!;
+    return last.ok || last.status !== 'failed' || !this.hasChanged
+      ? last
+      : resultOf({ ...last, status: 'unknown', value: null });
+  }
+
+  private clear(): void {
+    this.value = null;
+    this.last = this.counts = this.fork = undefined;
+    this.isOpen = this.isDegraded = this.hasChanged = false;
+    this.end();
   }
 
   // ---- calls
 
   private call(at: Instruction): void {
-    const { server, request } = this;
-    if (at.edge === undefined || at.edge.alive === false)
-      at.edge = server.tier.world.callers.edge(server.node, at.callee, undefined);
-    const op = at.op ?? this.op;
-    const identity = request.identity && this.identityOf(request.identity, at.edge, op);
-    server.call(this, request, at.edge, op, request.value ?? this.value, identity);
+    const { request } = this;
+    const op = at.op ?? this.op!;
+    const route = at.route !== undefined && at.route.op === op ? at.route : this.program.routeOf(at, op);
+    const own = request.identity;
+    route.call(
+      this,
+      request,
+      request.value ?? this.value,
+      own === undefined ? own : this.identityOf(own, route.edge, op),
+    );
   }
 
   private identityOf(own: Identity, edge: Edge, { name }: Op): Identity {
@@ -158,30 +181,30 @@ export class Task implements Owner, Caller, Event {
     return stepOf(own, step, counts.next(step));
   }
 
-  succeeded({ op, result, outcome }: Request): void {
-    this.resume(op, result, outcome === DEGRADED);
+  answered({ op, result, outcome }: Request): void {
+    if (outcome === KNOWN_NULL) this.knowsNull(op);
+    else this.succeeded(op, result, outcome === DEGRADED);
+    this.proceed(false);
   }
 
   ended(_: Request, op: Op, response: Response): void {
-    if (response.status === 'ok') this.resume(op, response.value, response.degraded === true);
-    else this.failed(op, response);
+    if (response.status === 'ok') this.succeeded(op, response.value, response.degraded === true);
+    else if (response.code === 'known-null') this.knowsNull(op);
+    else this.failWith(resultOf(response));
+    if (!op.isRead && response.status === 'unknown') this.hasChanged = true;
+    this.proceed(false);
   }
 
-  private resume({ isRead }: Op, value: Json, isDegraded: boolean): void {
+  private succeeded({ isRead }: Op, value: Json, isDegraded: boolean): void {
     this.last = value === null ? MISSING : OK;
     if (isRead === false) this.hasChanged = true;
     if (isRead === true || value !== null) this.value = value;
     if (isDegraded) this.isDegraded = true;
-    this.proceed();
   }
 
-  private failed({ isRead }: Op, response: Response): void {
-    // A cache knows that the key has no value. That is neither a failure nor a miss.
-    this.isOpen = response.code !== 'known-null';
-    this.last = this.isOpen ? resultOf(response) : OK;
-    if (isRead && !this.isOpen) this.value = null;
-    if (!isRead && response.status === 'unknown') this.hasChanged = true;
-    this.proceed();
+  private knowsNull({ isRead }: Op): void {
+    this.last = OK;
+    if (isRead === true) this.value = null;
   }
 
   // ---- branches
@@ -190,13 +213,15 @@ export class Task implements Owner, Caller, Event {
     const { server, request } = this;
     const fork: Fork = {
       parent: this,
-      incarnation: server.node.incarnation,
       branches: [],
       open: targets.length,
     };
     server.addTasks(targets.length);
     for (const first of targets) {
-      const branch = new Task(request, this.op, first, fork);
+      const branch = this.jobs.take(request) as Task;
+      branch.fork = fork;
+      branch.op = this.op;
+      branch.next = first;
       branch.value = this.value;
       if (request.identity !== undefined)
         branch.counted().branch = mix(this.counted().branch, ++this.counted().branches);
@@ -205,38 +230,19 @@ export class Task implements Owner, Caller, Event {
     }
   }
 
-  /** A branch begins. */
-  run(): void {
-    const { node, tier } = this.server;
-    if (node.incarnation !== this.fork!.incarnation) return;
-    if (node.plain === true) this.proceed();
-    else tier.world.callback(node, this.proceed.bind(this));
-  }
-
   private join(branches: readonly Task[]): void {
+    const { value } = branches.at(-1)!;
     let failure: Relayed | undefined;
     for (const branch of branches) {
-      failure ??= branch.last;
+      if (branch.isOpen) failure ??= branch.last;
       this.hasChanged ||= branch.hasChanged;
       this.isDegraded ||= branch.isDegraded;
+      branch.clear();
     }
-    const { value } = branches.at(-1)!;
     this.last = failure ?? (value === null ? MISSING : OK);
     this.isOpen = failure !== undefined;
     if (this.last === OK) this.value = value;
-    this.proceed();
-  }
-
-  get jobClass(): string | undefined {
-    return this.request.jobClass;
-  }
-
-  get tracedId(): number | undefined {
-    return this.request.tracedId;
-  }
-
-  private get server(): Server {
-    return this.request.server as Server;
+    this.proceed(false);
   }
 
   private get trunk(): Task {

@@ -17,29 +17,30 @@ import type { Network } from '../world/network.js';
 import type { Node } from '../world/node.js';
 import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
-import { DirectCalls } from './direct.js';
+import { DirectCalls, promote } from './direct.js';
 import type { Loop } from './loop.js';
-import type { Op, Packet, Request } from './request.js';
+import { type Op, type Packet, Request, type Sender } from './request.js';
 
 /** What the tier needs of a compiled node; see `server.ts`. */
 export type Endpoint = Request['server'] & {
   needsIdentity(op: Op): boolean;
-  take(op: Op, from: NodeId, id: number): Request;
-  receive(request: Request): void;
+  readonly behaviour: { receive(request: Request): void };
 };
 
 /** The run has met something that only the general engine can do, and must begin again there. */
 export class Unsupported extends Error {}
 
-export class Tier implements Carrier {
+export class Tier implements Carrier, Sender {
   readonly loop: Loop;
   readonly calls: Calls;
-  readonly direct: DirectCalls;
+  readonly direct = new DirectCalls();
   /** By node id. */
   readonly servers: Endpoint[] = [];
   readonly network: Network;
   /** The latency if it is constant, or else -1. */
   private readonly latency: Duration;
+  /** The unused requests, which are linked by their `source`. */
+  private free: Request | undefined = undefined;
   private lastOp: Op | undefined = undefined;
   private readonly ops = new Map<string, Op>();
   /** The messages that stand for packets in the trace. */
@@ -53,7 +54,7 @@ export class Tier implements Carrier {
     this.calls = world.callers.calls;
     this.network = world.network;
     this.latency = world.network.always;
-    this.direct = new DirectCalls(this.calls, this.loop);
+    this.loop.follow(world.recorder);
     this.calls.carrier = this;
     this.network.carrier = this;
   }
@@ -81,6 +82,24 @@ export class Tier implements Carrier {
     this.world.abort(new Unsupported(what));
   }
 
+  /** Returns a request, for the sender to complete. */
+  take(sender: Sender, server: Endpoint, op: Op): Request {
+    const request = this.free;
+    if (request === undefined) return new Request(sender, server, op);
+    this.free = request.source;
+    request.sender = sender;
+    request.server = server;
+    request.op = op;
+    return request;
+  }
+
+  release(request: Request): void {
+    request.outcome = request.seen = request.extras = undefined;
+    request.isAtCallee = false;
+    request.source = this.free;
+    this.free = request;
+  }
+
   // ---- requests that the call engine sends
 
   send(
@@ -90,14 +109,17 @@ export class Tier implements Carrier {
     if (traced !== undefined || outgoing.request === CONNECT) return false;
     const { f, key, value = null } = outgoing.request;
     const server = this.servers[to]!;
-    const request = server.take(this.op(f), edge.caller, id);
+    const request = this.take(this, server, this.op(f));
+    request.id = id;
+    request.from = edge.caller;
     request.key = key;
     request.value = value;
     request.sequence = outgoing.sequence;
     request.depth = outgoing.depth;
     request.tokens = outgoing.tokens;
-    request.deadline = left;
-    if (server.needsIdentity(request.op)) request.identity = requestOf(edge, outgoing, id, policy, left);
+    if (left !== undefined) request.withExtras().deadline = left;
+    if (server.needsIdentity(request.op))
+      request.withExtras().identity = requestOf(edge, outgoing, id, policy, left);
     this.transmit(edge.caller, to, request);
     return true;
   }
@@ -106,11 +128,24 @@ export class Tier implements Carrier {
   adopt(message: RequestMessage, to: NodeId): void {
     const { from, id, key, value = null, sequence, tokens, depth = 0, until: deadline } = message;
     const server = this.servers[to]!;
-    const request = server.take(this.op(message.name ?? message.f), from, id);
-    Object.assign(request, { key, value, sequence, tokens, depth, deadline });
-    if (server.needsIdentity(request.op)) request.identity = message;
-    if (this.world.spans !== undefined) request.tracedId = id;
-    server.receive(request);
+    const request = this.take(this, server, this.op(message.name ?? message.f));
+    Object.assign(request, { id, from, key, value, sequence, tokens, depth });
+    const extras = request.withExtras();
+    extras.deadline = deadline;
+    extras.isTraced = this.world.spans !== undefined;
+    if (server.needsIdentity(request.op)) extras.identity = message;
+    server.behaviour.receive(request);
+  }
+
+  /** The reply reaches a caller that waits in the call engine, or no longer waits. */
+  returned(request: Request): void {
+    const node = this.world.nodes[request.from]!;
+    this.network.delivered++;
+    if (!node.plain) this.deliverAsMessage(request, request.server.id, node);
+    else {
+      if (this.calls.waiting.find(request.id) !== undefined) this.calls.reply(node.id, request.reply());
+      this.release(request);
+    }
   }
 
   // ---- the network
@@ -119,11 +154,13 @@ export class Tier implements Carrier {
   transmit(from: NodeId, to: NodeId, request: Request): void {
     if (
       from === to ||
-      request.tracedId !== undefined ||
+      request.extras?.isTraced === true ||
       (this.network.rules.length > 0 && this.isCut(from, to))
-    )
+    ) {
+      promote(request);
       this.world.send(from, to, request.message());
-    else this.carry(from, to, request);
+      this.release(request);
+    } else this.carry(from, to, request);
   }
 
   private isCut(from: NodeId, to: NodeId): boolean {
@@ -137,12 +174,11 @@ export class Tier implements Carrier {
     if (this.trace !== undefined) this.note(this.trace, from, to, packet, latency);
   }
 
-  /** Returns false if a fault affects the receiver. The world has then taken the packet. */
-  delivers(packet: Packet, from: NodeId, node: Node): boolean {
-    this.network.delivered++;
-    if (node.plain === true) return true;
-    this.world.deliver(node, from, this.traced.get(packet) ?? packet.message());
-    return false;
+  /** A request or its reply reaches a node that a fault affects. */
+  deliverAsMessage(request: Request, from: NodeId, node: Node): void {
+    promote(request);
+    this.world.deliver(node, from, this.traced.get(request) ?? request.message());
+    this.release(request);
   }
 
   /** The number of packets on their way. */

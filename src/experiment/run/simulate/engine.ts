@@ -147,7 +147,7 @@ export function engineOf(
 ): RunRecord['engine'] {
   if (options.engine === 'general') return { name: 'general', reason: 'it was asked for' };
   const option = refusedIn(options, OPTIONS);
-  const refused = options.unsupported ?? (option && `the option ${option}`) ?? refusalOf(scenario, models);
+  const refused = options.unsupported ?? refusalOf(scenario, models) ?? (option && `the option ${option}`);
   return refused === undefined
     ? { name: 'compiled', reason: 'all settings can be compiled' }
     : { name: 'general', reason: `the compiled tier does not support ${refused}` };

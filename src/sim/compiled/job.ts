@@ -1,0 +1,113 @@
+/** A request in service at a node. It may hold a thread or a connection, and has work at one other station at a time. */
+
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Node } from '../world/node.js';
+import type { World } from '../world/world.js';
+import type { Event } from './loop.js';
+import type { Request } from './request.js';
+
+/** What a job needs of a station; see `station.ts`. */
+interface Place {
+  free(job: Job): void;
+  worked(job: Job): boolean;
+  catchUp(job: Job): void;
+}
+
+/** What the jobs of a node are done for. */
+export interface Owner {
+  /** The job has got what it waited to hold, or else its work is done. */
+  proceed?(job: Job, isAdmitted: boolean): void;
+  /** Replaces `proceed` by jobs of another class. */
+  createJob?(jobs: Jobs, request: Request): Job;
+}
+
+/** Work that belongs to no request in service, such as the replay of a log. */
+export interface Chore {
+  readonly done: () => void;
+  readonly jobClass?: string | undefined;
+  readonly tracedId?: number | undefined;
+}
+
+export class Job implements Event {
+  /** If it is set, `request` has no meaning. */
+  chore: Chore | undefined = undefined;
+  /** The station of its work, the arrival there, and the node's work time at which it is done. */
+  station: Place | undefined = undefined;
+  arrivedAt: Instant = -0;
+  ends: Duration = -0;
+  /** The station at which it holds a server, and the arrival there. */
+  held: Place | undefined = undefined;
+  askedAt: Instant = -0;
+  /** How long it has waited at each. They are `undefined` if a server was free. */
+  waited: Duration | undefined = undefined;
+  waitedToHold: Duration | undefined = undefined;
+  /** Its number among the work that its station has begun. */
+  order = 0;
+  /** False after a crash. */
+  isAlive = true;
+  nextFree: Job | undefined = undefined;
+
+  constructor(
+    readonly jobs: Jobs,
+    public request: Request,
+  ) {}
+
+  /** Its work ends, or else it may begin. */
+  run(): void {
+    if (this.isAlive === false) return;
+    const { station } = this;
+    if (station !== undefined && !station.worked(this)) return;
+    const { node, world } = this.jobs;
+    if (node.plain === true && this.chore === undefined) this.proceed(station === undefined);
+    else world.callback(node, this.takeRest(station === undefined));
+  }
+
+  private takeRest(isAdmitted: boolean): () => void {
+    const { chore } = this;
+    if (chore === undefined) return this.proceed.bind(this, isAdmitted);
+    this.chore = undefined;
+    this.end();
+    return chore.done;
+  }
+
+  proceed(isAdmitted: boolean): void {
+    this.jobs.owner.proceed!(this, isAdmitted);
+  }
+
+  /** Releases what it holds. The node then uses it again. */
+  end(): void {
+    const { jobs, held } = this;
+    if (held !== undefined) held.free(this);
+    this.nextFree = jobs.free;
+    jobs.free = this;
+  }
+}
+
+export class Jobs {
+  owner: Owner = {};
+  free: Job | undefined = undefined;
+  all: Job[] = [];
+
+  constructor(
+    readonly node: Node,
+    readonly world: World,
+  ) {}
+
+  take(request: Request): Job {
+    const job = this.free;
+    if (job === undefined) return this.add(request);
+    this.free = job.nextFree;
+    job.request = request;
+    return job;
+  }
+
+  /** The events of the jobs that a crash has ended are still scheduled, so these jobs are not used again. */
+  clear(): void {
+    this.all = [];
+    this.free = undefined;
+  }
+
+  private add(request: Request): Job {
+    return this.all[this.all.push(this.owner.createJob?.(this, request) ?? new Job(this, request)) - 1]!;
+  }
+}

@@ -1,0 +1,203 @@
+/**
+ * The calls of one operation from one node along one edge.
+ *
+ * A first attempt that no policy can delay or refuse is *direct*: it consists of nothing but its request. Nearly all of them
+ * succeed. For any other outcome, a call is first *promoted*: it gets the operation and the attempt that the call engine would
+ * have by then. Retries, timeouts, resets and fallbacks therefore exist only in `sim/calls/`.
+ */
+
+import type { FlowRecorder } from '../../analysis/record/flow.js';
+import type { Json } from '../../kernel/json.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Policy } from '../../model/index.js';
+import type { Balancer } from '../calls/balance.js';
+import { DEPTH_MAX } from '../calls/calls.js';
+import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
+import { Attempt, type Edge, Operation } from '../calls/edge.js';
+import { type Identity, joinTokens } from '../calls/identity.js';
+import { FixedPool } from '../calls/limit.js';
+import { requestOf } from '../calls/request.js';
+import { leavePool } from '../calls/slots.js';
+import { BACKLOG_MAX } from '../world/guards.js';
+import type { Node } from '../world/node.js';
+import { Call, ended } from './call.js';
+import type { DirectSender } from './direct.js';
+import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request } from './request.js';
+import type { Endpoint, Tier } from './tier.js';
+
+/** In a group of one, these draw no random number and have no state that a direct call would change. */
+const STATELESS_FOR_ONE = ['sticky', 'round-robin', 'pinned', 'hash', 'by-key', 'primary'];
+
+export class Route implements DirectSender {
+  readonly flow: FlowRecorder;
+  readonly timeout: Duration;
+  /** Whether the policy allows every first attempt to be direct. */
+  private readonly isPlain: boolean;
+  /** Set if every first attempt goes to this node. */
+  private readonly only: Endpoint | undefined;
+  /** Whether a pool or the balancer must learn of each call. */
+  private readonly isWatched: boolean;
+  private readonly balancer: Balancer;
+  /** Set if the policy is just a pool whose connections cost nothing. A call that finds a free slot is direct. */
+  private readonly pool: FixedPool<unknown> | undefined;
+  private readonly policy: Policy;
+
+  constructor(
+    private readonly tier: Tier,
+    private readonly node: Node,
+    readonly op: Op,
+    readonly edge: Edge,
+    private readonly given?: Partial<Policy>,
+  ) {
+    const policy = edge.with(given);
+    const { balancer, members, pool, transport } = edge;
+    const { kind } = edge.shared.balance;
+    const isOpen = !edge.hasGates && policy.deadline === Infinity;
+    const isAlone =
+      members.length === 1 &&
+      (kind === 'pinned' || tier.world.nodes[members[0]!]!.group.members.length === 1);
+    const isFree = transport === undefined || (transport as ConnectionPool).spec === FREE;
+    const hasOthers = (edge.breaker ?? edge.budget ?? edge.hedge ?? edge.keyPools) !== undefined;
+    this.flow = edge.flow;
+    this.timeout = policy.timeout;
+    this.isPlain = isOpen && edge.isPlain && transport === undefined;
+    this.only =
+      kind === 'in-order' || (isAlone && STATELESS_FOR_ONE.includes(kind))
+        ? tier.servers[members[0]!]
+        : undefined;
+    this.isWatched =
+      pool !== undefined ||
+      (!this.only && (balancer.sent ?? balancer.prefer ?? balancer.ended) !== undefined);
+    this.balancer = balancer;
+    this.pool = isOpen && isFree && !hasOthers && pool instanceof FixedPool ? pool : undefined;
+    this.policy = policy;
+  }
+
+  /**
+   * Calls on behalf of the request `source`. For a direct call, it does what `Calls.call` does.
+   *
+   * @param identity that of the call, if `source` has one
+   */
+  call(caller: Caller, source: Request, value: Json, identity: Identity | undefined): void {
+    const { tier, op } = this;
+    const { calls } = tier;
+    const { ledger, timeouts } = calls;
+    const tokens = source.tokens === undefined ? source.seen : joinTokens(source.tokens, source.seen);
+    if (
+      (this.isPlain === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
+      !this.mayBeDirect(source)
+    ) {
+      calls.call(this.edge, new Call(caller, source, op, value, tokens, identity), ended, this.given);
+      return;
+    }
+    const { now } = tier.loop;
+    const request = tier.take(this, this.only ?? this.pick(source), op);
+    request.id = calls.nextId++;
+    request.from = this.node.id;
+    request.key = source.key;
+    request.value = value;
+    request.sequence = source.sequence;
+    request.depth = source.depth + 1;
+    request.tokens = tokens;
+    request.caller = caller;
+    request.source = source;
+    request.dueAt = now;
+    const cell = this.flow.current();
+    cell.due++;
+    cell.attempts++;
+    cell.sent++;
+    if (++ledger.began - ledger.completed > BACKLOG_MAX)
+      calls.port.guard(ledger.inProgress, 'calls in progress');
+    if (request.isRecent === false) tier.direct.add(request);
+    if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
+    if (identity !== undefined) this.identify(request, identity);
+    if (this.isWatched === true) this.sent(request);
+    tier.transmit(request.from, request.server.id, request);
+  }
+
+  /** The reply reaches the caller. For an answer, it does what `Calls.reply` does. */
+  returned(request: Request): void {
+    const { tier } = this;
+    const { outcome, seen, caller } = request;
+    if (this.node.plain === false || (outcome !== OK && outcome !== KNOWN_NULL && outcome !== DEGRADED)) {
+      this.promote(request);
+      tier.returned(request);
+      return;
+    }
+    tier.network.delivered++;
+    if (this.isWatched === true) this.succeeded(request);
+    tier.calls.ledger.completed++;
+    this.flow.end(request, outcome === DEGRADED);
+    request.caller = request.armed = undefined;
+    if (seen !== undefined) request.source!.seen = joinTokens(request.source!.seen, seen);
+    caller!.answered(request);
+    tier.release(request);
+  }
+
+  private mayBeDirect({ id, depth, extras }: Request): boolean {
+    const { pool } = this;
+    return (
+      (pool === undefined ? this.isPlain : pool.taken < pool.size) &&
+      depth < DEPTH_MAX &&
+      (extras === undefined ||
+        (extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))
+    );
+  }
+
+  private pick({ key }: Request): Endpoint {
+    return this.tier.servers[this.balancer.pick({ f: this.op.name, key, value: null })]!;
+  }
+
+  private identify(request: Request, identity: Identity): void {
+    const extras = request.withExtras();
+    extras.call = callOf(request, identity);
+    if ((request.server as Endpoint).needsIdentity(this.op))
+      extras.identity = requestOf(this.edge, extras.call, request.id, this.policy, undefined);
+  }
+
+  private sent(request: Request): void {
+    const { transport } = this.edge;
+    this.balancer.sent?.(request.server.id);
+    this.pool?.enter(request);
+    if (transport === undefined) return;
+    const connection = (transport as ConnectionPool).borrow(request.server.id);
+    if (connection === undefined) transport.acquire(this.promote(request));
+    else request.withExtras().connection = connection;
+  }
+
+  private succeeded({ server, dueAt, extras }: Request): void {
+    const { balancer, tier } = this;
+    balancer.prefer?.(server.id);
+    balancer.ended?.(server.id, tier.loop.now - dueAt, tier.loop.now);
+    extras?.connection?.pool.giveBack(extras.connection);
+    if (this.pool !== undefined) leavePool(tier.calls, this.edge);
+  }
+
+  promote(request: Request): Attempt {
+    const { dueAt, armed, extras } = request;
+    const outgoing = extras?.call ?? callOf(request, undefined);
+    const operation = new Operation(this.edge, this.policy, outgoing, Infinity, ended, dueAt, this.flow);
+    const attempt = new Attempt(operation, 0);
+    operation.tries = 1;
+    operation.last = attempt;
+    operation.lastTarget = attempt.to = request.server.id;
+    attempt.id = request.id;
+    attempt.sentAt = dueAt;
+    attempt.endsAt = dueAt + this.timeout;
+    attempt.isAtCallee = request.isAtCallee;
+    attempt.armed = armed;
+    if (armed !== undefined) armed.attempt = attempt;
+    if (extras !== undefined) {
+      attempt.connection = extras.connection;
+      extras.connection?.attempts.push(attempt);
+      extras.connection = extras.call = undefined;
+    }
+    this.tier.calls.waiting.add(attempt);
+    request.sender = this.tier;
+    request.caller = request.source = request.armed = undefined;
+    return attempt;
+  }
+}
+
+const callOf = (request: Request, identity: Identity | undefined): Call =>
+  new Call(request.caller!, request.source!, request.op, request.value, request.tokens, identity, request);
