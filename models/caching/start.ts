@@ -70,7 +70,7 @@ export interface Past<V = unknown> {
   /** The mean number of entries in the steady state. */
   count?(): number;
   /** Uses to apply before the run, so that the eviction policy reaches its own steady state. `from` is negative. */
-  readonly replay?: { readonly from: number; readonly uses: Iterable<PastUse<V>> };
+  readonly replay?: { readonly from: number; readonly uses: Iterable<PastUse<V>> } | undefined;
   /** In a pilot run, receives each use of the cache. */
   record?(use: UseKind, place: Place, sample?: Sample<V>): void;
 }
@@ -110,7 +110,11 @@ export function startCache<V>(
   const onEvict = (_: Entry<V>, cause: Cause) => cause === 'evicted' && evicted();
   if (past === undefined) return createCache(format.settings, host, onEvict);
   const monotonicClock = () => replayedAt ?? host.monotonicClock();
-  const cache = createCache<V>(format.settings, { monotonicClock, random: () => host.random() }, onEvict);
+  const cache = createCache<V>(
+    format.settings,
+    past.replay ? { monotonicClock, random: () => host.random() } : host,
+    onEvict,
+  );
   /** The names that have been used since the start. `past` is no longer consulted for them. */
   const known = new Set<Json>();
   const capacity = entriesMax(format.settings);
@@ -135,14 +139,18 @@ export function startCache<V>(
     cache.restore({ key: name, value, expiresAt });
     return true;
   };
+  const isPilot = past.record !== undefined;
   const record = (use: UseKind, name: Json, sample?: () => Sample<V>) => {
     const place = past?.record && format.placeOf(name);
     if (place !== undefined) past!.record!(use, place, sample?.());
   };
   const started: StartedCache<V> = {
-    ...cache,
+    inspect: cache.inspect,
+    restore: cache.restore,
+    entries: cache.entries,
+    used: cache.used,
     get(name) {
-      record('lookup', name);
+      if (isPilot) record('lookup', name);
       // An entry that is present has been recalled already.
       return cache.get(name) ?? (recall(name) ? cache.get(name) : undefined);
     },
@@ -151,7 +159,7 @@ export function startCache<V>(
       return cache.peek(name);
     },
     set(name, value, options) {
-      record('store', name, () => ({ value, ttl: format.ttlOf(value, options?.ttl) }));
+      if (isPilot) record('store', name, () => ({ value, ttl: format.ttlOf(value, options?.ttl) }));
       learn(name);
       return cache.set(name, value, options);
     },

@@ -70,7 +70,7 @@ export function createCache<V = Json>(
     admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
     random: () => host.random(),
     onEvict(id, cause) {
-      onEvict?.(entryAt(id), cause);
+      onEvict?.(entryAt(keys.slotOf(id)), cause);
       entries.set(keys.slotOf(id));
     },
   });
@@ -78,13 +78,10 @@ export function createCache<V = Json>(
     keys.advance(host.monotonicClock() - origin);
     return keys;
   };
-  const entryAt = (id: number) => {
-    const slot = keys.slotOf(id);
-    return entries.get(slot, keys.expiryOf(slot) + origin);
-  };
+  const entryAt = (slot: number) => entries.get(slot, keys.expiryOf(slot) + origin);
   /** Returns the entry only if its key matches, because two different keys can hash to the same id. */
-  const entryOf = (id: number, key: Json) => {
-    const entry = entryAt(id);
+  const entryOf = (slot: number, key: Json) => {
+    const entry = entryAt(slot);
     return entry.key === key || JSON.stringify(entry.key) === JSON.stringify(key) ? entry : undefined;
   };
   const remove = (id: number) => {
@@ -95,15 +92,15 @@ export function createCache<V = Json>(
   };
   return {
     get(key) {
-      const id = idOf(key);
-      return current().lookup(id) ? entryOf(id, key) : undefined;
+      const slot = current().use(idOf(key));
+      return slot === 0 ? undefined : entryOf(slot, key);
     },
     peek(key) {
       const id = idOf(key);
-      return current().has(id) ? entryOf(id, key) : undefined;
+      return current().has(id) ? entryOf(keys.slotOf(id), key) : undefined;
     },
     inspect(key) {
-      const entry = keys.has(idOf(key)) ? entryOf(idOf(key), key) : undefined;
+      const entry = keys.has(idOf(key)) ? entryOf(keys.slotOf(idOf(key)), key) : undefined;
       const expiresIn = (entry?.expiresAt ?? -Infinity) - host.monotonicClock();
       return expiresIn > 0 ? { value: entry!.value, expiresIn } : undefined;
     },
@@ -127,7 +124,7 @@ export function createCache<V = Json>(
     entries: () =>
       entries
         .keys()
-        .map((key) => entryAt(idOf(key)))
+        .map((key) => entryAt(keys.slotOf(idOf(key))))
         .filter(({ expiresAt }) => expiresAt > host.monotonicClock()),
     count: () => current().count,
     used: () => current().used,

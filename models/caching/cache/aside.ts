@@ -74,7 +74,7 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
 }
 
 /** Stores the value that the caller fetched. The fill is ignored unless it follows a miss in the same operation. */
-export function fill(state: State, request: Request, ctx: Ctx): void {
+function fill(state: State, request: Request, ctx: Ctx): void {
   const miss = ctx.token(request) as Miss | undefined;
   if (miss === undefined) return;
   const [sequence, minusMissedAt, requestedAt, version, ...leases] = miss;

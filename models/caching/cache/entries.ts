@@ -20,9 +20,12 @@ export function fill(state: State, name: Json, item: Item, lease: number, ctx: C
     ctx.sometimes('a fill has lost its lease');
     return;
   }
-  const began = ctx.monotonicClock() - (item.took ?? 0);
-  if (began < (state.holdOffs.get(name) ?? -Infinity)) return;
-  state.leases.delete(name);
+  if (
+    state.holdOffs.size > 0 &&
+    ctx.monotonicClock() - (item.took ?? 0) < (state.holdOffs.get(name) ?? -Infinity)
+  )
+    return;
+  if (state.leases.size > 0) state.leases.delete(name);
   put(state, name, item, ctx, ttl);
 }
 

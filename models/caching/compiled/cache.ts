@@ -19,9 +19,9 @@ import {
   type Station,
   withField,
 } from '../../../src/sim/compiled/index.js';
-import { fill, type Miss } from '../cache/aside.js';
-import { applyChange } from '../cache/entries.js';
-import { type Ctx, entryNameOf, isRead, isSet, type State } from '../cache/state.js';
+import type { Miss } from '../cache/aside.js';
+import { applyChange, fill, NO_LEASE } from '../cache/entries.js';
+import { type Ctx, entryNameOf, isRead, isSet, ok, type State } from '../cache/state.js';
 import { cache } from '../cache.js';
 import { drawHit, hasPlainRatio } from '../plain-ratio.js';
 
@@ -74,6 +74,7 @@ class Cache implements Behaviour, Caller {
   private readonly threads: Station;
   private readonly service: Draw;
   private readonly isPlain: boolean;
+  private readonly isAlone: boolean;
   private readonly measures: Record<'hit' | 'fetch', Reporter>;
   /** By the index of the operation. */
   private readonly actions: Action[] = [];
@@ -83,13 +84,13 @@ class Cache implements Behaviour, Caller {
     this.threads = server.station('threads');
     this.service = server.node.ctx.params.service;
     this.measures = { hit: server.measure('hit'), fetch: server.measure('fetch') };
+    this.isAlone = this.ctx.members.length === 1;
     this.isPlain = hasPlainRatio(this.ctx.params);
   }
 
   receive(request: Request): void {
     const { server } = this;
-    const holder =
-      this.ctx.members.length === 1 ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
+    const holder = this.isAlone ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
     this.actions[request.op.index] ??= this.actionOf(request);
     server.addTasks(1);
     if (holder === server.id) this.threads.work(this.service(), server.jobs.take(request));
@@ -119,7 +120,7 @@ class Cache implements Behaviour, Caller {
       this.respond(request, value === null ? KNOWN_NULL : OK, value ?? null);
       return;
     }
-    if (action === 'fill') fill(state, request.shared, ctx);
+    if (action === 'fill') this.fill(request, name);
     else if (!this.isPlain)
       applyChange(state, action === 'set' ? { name, value: request.value } : { name }, ctx);
     this.respond(request, OK, null);
@@ -138,6 +139,16 @@ class Cache implements Behaviour, Caller {
       0,
     ] satisfies Miss);
     return undefined;
+  }
+
+  /** A fill counts only after a miss of the same operation. */
+  private fill({ tokens, sequence, value }: Request, name: Json): void {
+    const { ctx } = this;
+    const miss = tokens?.[this.server.node.group.name] as Miss | undefined;
+    if (miss === undefined || miss[0] !== sequence) return;
+    const took = Math.max(0, ctx.monotonicClock() - miss[2]);
+    ctx.measure('wait', took);
+    fill(this.state, name, { result: ok(value), took }, NO_LEASE, ctx);
   }
 
   private respond(request: Request, outcome: Outcome, value: Json): void {

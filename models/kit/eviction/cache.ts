@@ -74,6 +74,12 @@ export class KeyCache {
     return this.read(this.find(key), next);
   }
 
+  /** Like {@link lookup}, but returns the slot of the key, or 0. */
+  use(key: number): Slot {
+    const slot = this.find(key);
+    return this.read(slot, Infinity) ? slot : NONE;
+  }
+
   /** Returns whether the key is cached, without counting this as a use. */
   has(key: number): boolean {
     const slot = this.table.find(key);

@@ -98,7 +98,7 @@ class Balancer implements Behaviour {
     job.source = request;
     job.tried = NONE;
     job.result = undefined;
-    job.attempt();
+    job.begin();
   }
 
   needsIdentity(op: Op): boolean {
@@ -119,6 +119,8 @@ class Proxied implements Job, Caller {
   nextFree: Proxied | undefined = undefined;
   tried = NONE;
   result: Job['result'] = undefined;
+  /** Set during a first attempt that the picker alone has decided. */
+  private picker: State['levels'][number]['picker'] | undefined = undefined;
 
   /** Whether the picker alone chooses for a first attempt, and failures eject no server. */
   private readonly isPlain: boolean;
@@ -131,28 +133,65 @@ class Proxied implements Job, Caller {
     this.isPlain = like === 'none' && maxFails === 0;
   }
 
-  attempt(): void {
+  /** Does what `attempt` does, in fewer steps if it can. */
+  begin(): void {
+    const { own } = this.balancer;
+    const state = own.node.state as State;
+    const level = this.isPlain === true && state.levels.length === 1 ? state.levels[0] : undefined;
+    const server =
+      level !== undefined && level.usable > 0 ? level.picker.pick(hasWeight, this.request) : undefined;
+    if (server === undefined) {
+      this.attempt();
+      return;
+    }
+    this.picker = level!.picker;
+    this.server = server;
+    server.active++;
+    server.load++;
+    this.picker.loadChanged?.(server);
+    this.send(state, server);
+  }
+
+  private send(state: State, server: NonNullable<Job['server']>): void {
+    const { own } = this.balancer;
+    this.since = own.tier.loop.now;
+    noteAttempt(state, server, own.node.ctx);
+    own.relay(this, this.source, server.id, state.policies.request);
+  }
+
+  private attempt(): void {
     const { own } = this.balancer;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
-    const { levels } = state;
-    const server =
-      this.server ??
-      (this.isPlain && this.tried === NONE && levels.length === 1 && levels[0]!.usable > 0
-        ? levels[0]!.picker.pick(hasWeight, this.request)
-        : choose(state, this, ctx));
+    const server = this.server ?? choose(state, this, ctx);
+    this.picker = undefined;
     if (typeof server !== 'object') {
       this.reject(own, state, server);
       return;
     }
     if (this.server === undefined) takeSlot(state, this, server, ctx);
-    this.since = own.tier.loop.now;
-    noteAttempt(state, server, ctx);
-    own.relay(this, this.source, server.id, state.policies.request);
+    this.send(state, server);
   }
 
   answered({ outcome, result }: Request): void {
-    this.conclude(outcome as Relayed, result);
+    const { balancer, picker } = this;
+    if (picker === undefined) {
+      this.conclude(outcome as Relayed, result);
+      return;
+    }
+    const server = this.server!;
+    picker.attemptEnded?.(server, balancer.own.tier.loop.now - this.since);
+    balancer.own.respond(this.source, outcome!, result);
+    server.active--;
+    server.load--;
+    picker.loadChanged?.(server);
+    this.release();
+  }
+
+  private release(): void {
+    this.server = undefined;
+    this.nextFree = this.balancer.free;
+    this.balancer.free = this;
   }
 
   ended(_source: Request, _op: Op, response: Response): void {
@@ -179,8 +218,7 @@ class Proxied implements Job, Caller {
     }
     own.respond(this.source, this.result!, value);
     freeSlot(state, this, ctx);
-    this.nextFree = this.balancer.free;
-    this.balancer.free = this;
+    this.release();
   }
 
   private reject(own: Server, state: State, choice: 'any' | undefined): void {

@@ -29,7 +29,7 @@ export function createState(ctx: Ctx): State {
     slots: openSlots([...known.keys()], ctx),
     known,
     servers: listedOf(known),
-    levels: byLevel.map((servers): Level => ({ ...rotationOf(servers, ctx), usable: 0, share: 0 })),
+    levels: byLevel.map((servers): Level => ({ usable: 0, share: 0, ...rotationOf(servers, ctx) })),
     queue: createQueue(),
     places: new Map(),
     nextPlace: 0,

@@ -35,8 +35,8 @@ export const DURATIONS = {
 
 /** Adds a duration, which is a whole number of nanoseconds. */
 export function addDuration(cell: Durations, duration: Duration): void {
+  if (cell.size === cell.batch.length) makeRoom(cell);
   cell.batch[cell.size++] = duration;
-  if (cell.size >= (cell.histogram === undefined ? BATCH_MAX : BATCH)) fold(cell);
 }
 
 /** Adds `count` equal durations. */
@@ -47,7 +47,15 @@ export function addDurations(cell: Durations, duration: Duration, count: number)
 
 const ownHistogram = (cell: Durations): Histogram => (cell.histogram ??= createHistogram());
 
-function fold(cell: Durations): void {
+const UNUSED = Array.from({ length: BATCH_MAX }, () => Number.NaN);
+
+function makeRoom(cell: Durations): void {
+  const { batch, size } = cell;
+  if (size < (cell.histogram === undefined ? BATCH_MAX : BATCH)) {
+    cell.batch = UNUSED.slice(0, size < 16 ? 16 : size < 128 ? 128 : 2 * size);
+    for (let i = 0; i < size; i++) cell.batch[i] = batch[i]!;
+    return;
+  }
   recordValues(ownHistogram(cell), cell.batch, cell.size);
   if (cell.size > BATCH) cell.batch = cell.batch.slice(0, BATCH);
   cell.size = 0;

@@ -18,8 +18,9 @@ export class OpenOperation {
   /** The number of its client in the group. */
   client = 0;
   part: Part | undefined = undefined;
+  nextFree: OpenOperation | undefined = undefined;
   /** Its number in each of `part.outages`. */
-  readonly numbers: number[] = [];
+  readonly numbers = [0, 0, 0];
 }
 
 /** The operations with one name and one class of keys. */
@@ -42,7 +43,8 @@ export interface Ending {
   readonly isTimeout?: boolean;
 }
 
-export const OK: Ending = { outcome: 'ok' };
+/** It has all fields, so that the code that reads endings sees one shape. */
+export const OK: Ending = { outcome: 'ok', code: undefined, error: undefined, isTimeout: false, reason: '' };
 const ASSUMED: Ending = { outcome: 'assumed' };
 const CUT_OFF: Ending = { outcome: 'info', reason: 'no response by the end of the run', isTimeout: true };
 
@@ -65,7 +67,7 @@ export class OperationRecorder {
   private awaited = { until: -Infinity, ended() {} };
   private readonly parts: Part[] = [];
   private readonly all: OpenOperation[] = [];
-  private readonly free: OpenOperation[] = [];
+  private free: OpenOperation | undefined = undefined;
   private readonly outages = new Map<string | undefined, OutageRecorder>();
 
   constructor(
@@ -79,7 +81,8 @@ export class OperationRecorder {
   /** An operation is due now. */
   begin(name: string, key?: Json, keyClass?: string, client = 0): OpenOperation {
     const part = this.partOf(name, keyClass);
-    const operation = this.free.pop() ?? this.all[this.all.push(new OpenOperation()) - 1]!;
+    const operation = this.free ?? this.all[this.all.push(new OpenOperation()) - 1]!;
+    this.free = operation.nextFree;
     operation.dueAt = this.timeline.clock.now;
     operation.key = key;
     operation.client = client;
@@ -91,12 +94,14 @@ export class OperationRecorder {
 
   end(operation: OpenOperation, ending: Ending): void {
     this.write(operation, ending);
-    if (ending.outcome === 'restarted') return;
+    if (ending !== OK && ending.outcome === 'restarted') return;
+    const isResponse = ending === OK || !isFailure(ending);
     const { outages } = operation.part!;
-    for (let i = 0; i < outages.length; i++) outages[i]!.end(operation.numbers[i]!, !isFailure(ending));
+    for (let i = 0; i < outages.length; i++) outages[i]!.end(operation.numbers[i]!, isResponse);
     if (operation.dueAt <= this.awaited.until) this.awaited.ended();
     operation.part = undefined;
-    this.free.push(operation);
+    operation.nextFree = this.free;
+    this.free = operation;
   }
 
   /** Returns the number of operations in progress that were due by an instant, and calls `ended` as each one ends. */
@@ -142,7 +147,7 @@ export class OperationRecorder {
     const { faultySince } = this.options;
     const isDuringFaults = faultySince?.(operation.dueAt) === true;
     const flow = isDuringFaults ? duringFaults : outside;
-    for (const listener of this.listeners) listener(operation, ending, isDuringFaults);
+    for (let i = 0; i < this.listeners.length; i++) this.listeners[i]!(operation, ending, isDuringFaults);
     if (ending !== OK && !this.countOutcome(flow, operation, ending)) return;
     flow.end(operation, ending.outcome === 'degraded');
     // A throughput counts a response by the time of its arrival.
@@ -174,7 +179,9 @@ export class OperationRecorder {
   }
 
   private partOf(name: string, keyClass: string | undefined): Part {
-    for (const part of this.parts) if (part.name === name && part.keyClass === keyClass) return part;
+    const { parts } = this;
+    for (let i = 0; i < parts.length; i++)
+      if (parts[i]!.name === name && parts[i]!.keyClass === keyClass) return parts[i]!;
     return this.addPart(name, keyClass);
   }
 

@@ -23,17 +23,14 @@ const OUTAGES: CellKind<OutageCell> = {
   },
 };
 
-const TRIM_AT = 512;
-
-/** An empty list that V8 stores as doubles from the start, so that it inlines `push`. */
-const doubles = (): Instant[] => [Number.NaN].slice(1);
+const FIRST_CAPACITY = 4;
 
 export class OutageRecorder extends Track<OutageCell> {
-  /** The start and the end of each operation from number `trimmed` on. Those before `head` no longer matter. */
-  private readonly starts = doubles();
-  private readonly ends = doubles();
-  private trimmed = 0;
+  /** A ring with the start and the end of each operation from number `head` up to `count`. Earlier ones no longer matter. */
+  private times = new Float64Array(2 * FIRST_CAPACITY);
+  private mask = FIRST_CAPACITY - 1;
   private head = 0;
+  private count = 0;
   /** The end of the last success, or -1. */
   private last = -1;
   private startUp: readonly Outage[] = [];
@@ -44,28 +41,43 @@ export class OutageRecorder extends Track<OutageCell> {
 
   /** Returns the number of an operation that begins now. */
   begin(): number {
-    this.starts.push(this.clock.now);
-    return this.trimmed + this.ends.push(Infinity) - 1;
+    if (this.count - this.head > this.mask) this.grow();
+    const place = (this.count & this.mask) << 1;
+    this.times[place] = this.clock.now;
+    this.times[place + 1] = Infinity;
+    return this.count++;
   }
 
   end(number: number, isResponse: boolean): void {
-    const { starts, ends } = this;
     const { now } = this.clock;
-    const index = number - this.trimmed;
-    if (index >= 0) ends[index] = now;
+    let { head } = this;
+    if (number >= head) this.times[((number & this.mask) << 1) + 1] = now;
     if (!isResponse) return;
-    const since = this.head < starts.length ? Math.max(this.last, starts[this.head]!) : now;
+    const since = head < this.count ? Math.max(this.last, this.startOf(head)) : now;
     if (this.last < 0) this.startUp = this.current();
     else if (now >= this.to || since < this.from || now - since > this.cell.longest) this.keep();
     this.last = now;
     // An operation is ignored if one that started later has succeeded.
-    const overtaken = index >= 0 ? starts[index]! : -1;
-    while (this.head < starts.length && (starts[this.head]! < overtaken || ends[this.head]! <= now))
-      this.head++;
-    if (this.head < TRIM_AT || 2 * this.head < starts.length) return;
-    for (const times of [starts, ends]) times.copyWithin(0, this.head).length -= this.head;
-    this.trimmed += this.head;
-    this.head = 0;
+    const overtaken = number >= head ? this.startOf(number) : -1;
+    while (head < this.count && (this.startOf(head) < overtaken || this.endOf(head) <= now)) head++;
+    this.head = head;
+  }
+
+  private startOf(number: number): Instant {
+    return this.times[(number & this.mask) << 1]!;
+  }
+
+  private endOf(number: number): Instant {
+    return this.times[((number & this.mask) << 1) + 1]!;
+  }
+
+  /** In two copies in a row, each operation is also at its new place. */
+  private grow(): void {
+    const { times } = this;
+    this.times = new Float64Array(2 * times.length);
+    this.times.set(times);
+    this.times.set(times, times.length);
+    this.mask = times.length - 1;
   }
 
   /** The length of the longest outage in a period. */
@@ -86,15 +98,15 @@ export class OutageRecorder extends Track<OutageCell> {
 
   /** The outages since the last success. */
   private current(): readonly Outage[] {
-    const { starts, ends, head } = this;
+    const { count, head } = this;
     const { now } = this.clock;
-    if (head === starts.length) return [];
-    let pausedAt = starts[head]!;
+    if (head === count) return [];
+    let pausedAt = this.startOf(head);
     let pending = head;
-    for (; pending < ends.length && ends[pending]! < now; pending++)
-      pausedAt = Math.max(pausedAt, ends[pending]!);
-    const from = Math.max(starts[head]!, this.last);
-    const resumedAt = starts[pending] ?? now;
+    for (; pending < count && this.endOf(pending) < now; pending++)
+      pausedAt = Math.max(pausedAt, this.endOf(pending));
+    const from = Math.max(this.startOf(head), this.last);
+    const resumedAt = pending < count ? this.startOf(pending) : now;
     const isContinuous = resumedAt - pausedAt <= now - resumedAt;
     return isContinuous
       ? [{ from, to: now }]

@@ -5,8 +5,10 @@
  * are exact, and they alone decide whether a window meets its bound. The histograms supply only the value of a
  * percentile.
  */
+
 import { highWord, powerOfTwo } from '../../kernel/math/bits.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { Track } from './track.js';
 
 /** A window advances by one slice, which is a tenth of its length unless that would exceed `SLICES_MAX`. */
 const PER_WINDOW = 10;
@@ -46,6 +48,39 @@ export function resolutionOf(window: Duration, length: Duration) {
   let bits = BITS_MAX;
   while (bits > 0 && length > reachWith(bits)) bits--;
   return { perWindow, bits, reach: Math.ceil(reachWith(bits)) };
+}
+
+const PENDING_MAX = 128;
+
+/** The slices of a bound in each cell of the record. Values enter them in batches, because each touches seven lists. */
+export class SliceRecorder extends Track<Slices> {
+  /** The instant and the value of each. */
+  private readonly pending = new Float64Array(2 * PENDING_MAX);
+  private size = 0;
+
+  add(at: Instant, value: number, count: number): void {
+    if (count !== 1) this.flush().at(at).add(at, value, count);
+    else {
+      this.pending[2 * this.size] = at;
+      this.pending[2 * this.size + 1] = value;
+      if (++this.size === PENDING_MAX) this.flush();
+    }
+  }
+
+  flush(): this {
+    const { pending, size } = this;
+    for (let i = 0; i < size; i++) {
+      const at = pending[2 * i]!;
+      (at >= this.from && at < this.to ? this.cell : this.at(at)).add(at, pending[2 * i + 1]!, 1);
+    }
+    this.size = 0;
+    return this;
+  }
+
+  override save(): () => void {
+    this.flush();
+    return super.save();
+  }
 }
 
 export class Slices {

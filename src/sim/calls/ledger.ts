@@ -63,7 +63,7 @@ export class Ledger {
       of: 'calls',
       entered: began,
       ended,
-      pending: this.pending().size + (this.calls.carrier?.direct.all().length ?? 0),
+      pending: this.pending().size + (this.calls.carrier?.direct.count() ?? 0),
     };
   }
 

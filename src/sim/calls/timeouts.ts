@@ -7,8 +7,10 @@
 
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
-import type { DirectCall, UnderWay } from './carrier.js';
+import type { UnderWay } from './carrier.js';
 import type { Attempt } from './edge.js';
+
+export type Armed = NonNullable<Attempt['armed']>;
 
 export class Timeouts {
   private readonly event: number;
@@ -23,10 +25,7 @@ export class Timeouts {
     private readonly calls: UnderWay,
     private readonly expired: (attempt: Attempt) => void,
   ) {
-    this.event = kernel.handler((_caller, _, armed) => {
-      const attempt = (armed as DirectCall).attempt ?? (armed as Partial<DirectCall>).promote?.();
-      if (attempt !== undefined && !attempt.over && attempt.endsAt <= kernel.now) expired(attempt);
-    });
+    this.event = kernel.handler((_caller, _, armed) => this.due(armed as Armed));
     const sweep = kernel.handler(() => this.sweep());
     this.timer = kernel.timer(sweep, 0, 0);
     kernel.describe(this.event, { describe: () => 'a call may have timed out' });
@@ -64,28 +63,31 @@ export class Timeouts {
     this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.caller, 0, attempt.armed);
   }
 
+  /** The timeout event of an attempt. */
+  due({ attempt }: Armed): void {
+    if (attempt !== undefined && !attempt.over && attempt.endsAt <= this.kernel.now) this.expired(attempt);
+  }
+
+  expire(attempt: Attempt): void {
+    attempt.armed = { attempt };
+    this.expired(attempt);
+  }
+
   private sweep(): void {
     const { waiting, carrier, nextId } = this.calls;
     const ids = waiting.idsBetween(this.seenId, nextId - 1);
     this.seenId = nextId - 1;
     this.earliest = Infinity;
     let next = 0;
-    for (const call of carrier?.direct.takeRecent().toSorted((a, b) => a.id - b.id) ?? []) {
-      while (next < ids.length && ids[next]! < call.id) this.sweepOne(ids[next++]!);
-      // A direct call stays one until it times out.
-      if (call.endsAt > this.kernel.now) this.kernel.post(call.endsAt, this.event, 0, 0, call);
-      else this.expired(call.promote()!);
-    }
-    while (next < ids.length) this.sweepOne(ids[next++]!);
-  }
-
-  private sweepOne(id: number): void {
-    const attempt = this.calls.waiting.find(id);
-    if (attempt === undefined || attempt.armed) return;
-    if (attempt.endsAt > this.kernel.now) this.arm(attempt);
-    else {
-      attempt.armed = { attempt };
-      this.expired(attempt);
-    }
+    const sweepBefore = (id: number) => {
+      while (next < ids.length && ids[next]! < id) {
+        const attempt = waiting.find(ids[next++]!);
+        if (attempt === undefined || attempt.armed) continue;
+        if (attempt.endsAt > this.kernel.now) this.arm(attempt);
+        else this.expire(attempt);
+      }
+    };
+    carrier?.direct.sweep(sweepBefore);
+    sweepBefore(nextId);
   }
 }

@@ -6,10 +6,13 @@
  */
 
 import type { FlowRecorder } from '../../analysis/record/flow.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import { objectList, put } from '../../kernel/collect.js';
+import { type Duration, END_OF_TIME } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
-import type { DirectCall } from '../calls/carrier.js';
 import type { Attempt } from '../calls/edge.js';
+import type { Armed, Timeouts } from '../calls/timeouts.js';
+import { Action, type Loop } from './loop.js';
+import { Ring } from './queues.js';
 import type { Request, Sender } from './request.js';
 
 /** The route of a direct call. */
@@ -27,68 +30,96 @@ export function promote(request: Request): void {
   if (isDirect(request)) routeOf(request).promote(request);
 }
 
-/** The payload of the timeout event of a direct call. */
-class Armed implements DirectCall {
-  attempt: Attempt | undefined = undefined;
-
-  constructor(
-    readonly request: Request,
-    readonly id: number,
-  ) {}
-
-  get endsAt(): Instant {
-    return this.request.dueAt + routeOf(this.request).timeout;
-  }
-
-  get isDirect(): boolean {
-    return this.request.armed === this;
-  }
-
-  promote(): Attempt | undefined {
-    return this.isDirect ? routeOf(this.request).promote(this.request) : undefined;
-  }
+/** The timeout events of calls with equal timeouts. These are due in order, so only the first is in the loop. */
+interface Line {
+  /** The instant and the `seq` of each event. Its request may have ended, and may be in use again. */
+  readonly events: Ring<Request>;
+  readonly first: Action;
 }
 
 export class DirectCalls {
-  private recent: Request[] = [];
-  /** Those that have ended are removed whenever the list has doubled. */
-  private armed: Armed[] = [];
-  private armedMax = 0;
+  private recent = objectList<Request>();
+  private readonly lines = new Map<Duration, Line>();
+  /** The calls that have been promoted while they had a timeout event, by its `seq`. */
+  private readonly promoted = new Map<number, Armed>();
+
+  constructor(
+    private readonly loop: Loop,
+    private readonly timeouts: Timeouts,
+  ) {}
 
   add(request: Request): void {
     request.isRecent = true;
     this.recent.push(request);
   }
 
-  takeRecent(): readonly DirectCall[] {
-    if (this.armed.length > this.armedMax) {
-      this.armed = this.armed.filter((each) => each.isDirect);
-      this.armedMax = 2 * this.armed.length;
+  sweep(sweepOthersBefore: (id: number) => void): void {
+    const { loop, recent } = this;
+    this.recent = objectList();
+    for (const request of recent) request.isRecent = false;
+    for (const request of recent.filter(isDirect).sort((a, b) => a.id - b.id)) {
+      const { timeout } = routeOf(request);
+      const at = request.dueAt + timeout;
+      sweepOthersBefore(request.id);
+      if (at <= loop.now) this.expire(request);
+      else if (at > END_OF_TIME) promote(request);
+      else {
+        const { events, first } = this.lines.get(timeout) ?? this.addLine(timeout);
+        request.timeoutSeq = loop.takeSeq();
+        events.push(at, request.timeoutSeq, request);
+        if (events.size === 1) loop.at(at, request.timeoutSeq, first);
+      }
     }
-    const { armed } = this;
-    const first = armed.length;
-    for (const request of this.recent) {
-      request.isRecent = false;
-      if (isDirect(request)) request.armed = armed[armed.push(new Armed(request, request.id)) - 1];
+  }
+
+  private addLine(timeout: Duration): Line {
+    const line: Line = { events: new Ring(), first: new Action(() => this.runFirst(line)) };
+    return put(this.lines, timeout, line);
+  }
+
+  private runFirst({ events, first }: Line): void {
+    const { promoted } = this;
+    const seq = events.second;
+    const request = events.shift();
+    if (events.size > 0) this.loop.at(events.at, events.second, first);
+    if (request.timeoutSeq === seq) this.expire(request);
+    else if (promoted.size > 0 && promoted.has(seq)) {
+      this.timeouts.due(promoted.get(seq)!);
+      promoted.delete(seq);
     }
-    this.recent = [];
-    return armed.slice(first);
+  }
+
+  private expire(request: Request): void {
+    request.timeoutSeq = -1;
+    this.timeouts.expire(routeOf(request).promote(request));
+  }
+
+  /** The timeout event of a request now belongs to its attempt. */
+  passTimeout(request: Request, attempt: Attempt): void {
+    attempt.armed = put(this.promoted, request.timeoutSeq, { attempt });
+    request.timeoutSeq = -1;
   }
 
   /** Promotes the calls from and to a node that has crashed. */
   crashed(node: NodeId): void {
-    for (const request of this.all())
-      if (request.from === node || request.server.id === node) promote(request);
+    this.visit((request) => (request.from === node || request.server.id === node) && promote(request));
   }
 
   recordUnfinished(): void {
-    for (const request of this.all()) routeOf(request).flow.unfinished(request.dueAt);
+    this.visit((request) => routeOf(request).flow.unfinished(request.dueAt));
   }
 
-  all(): readonly Request[] {
-    return this.armed
-      .filter((each) => each.isDirect)
-      .map(({ request }) => request)
-      .concat(this.recent.filter(isDirect));
+  count(): number {
+    let count = 0;
+    this.visit(() => count++);
+    return count;
+  }
+
+  private visit(each: (request: Request) => unknown): void {
+    for (const { events } of this.lines.values())
+      events.forEach((request, _, seq) => {
+        if (request.timeoutSeq === seq) each(request);
+      });
+    for (const request of this.recent) if (isDirect(request)) each(request);
   }
 }

@@ -55,13 +55,24 @@ export class Loop extends Kernel {
     }
   }
 
+  /** Takes the place of an event in the order of ties. {@link at} schedules it later. */
+  takeSeq(): number {
+    return this.seq++;
+  }
+
+  at(at: Instant, seq: number, event: Event): void {
+    this.others.push(at, seq, event);
+  }
+
   /** Cancels events that {@link after} has scheduled. It searches all of them. */
   withdraw(events: readonly Event[]): void {
     if (events.length > 0) this.others.remove(new Set(events));
   }
 
   scheduled(): readonly Event[] {
-    return this.others.all().concat(Array.from(this.inOrder.entries(), ([, event]) => event));
+    const events = this.others.all();
+    this.inOrder.forEach((event) => void events.push(event));
+    return events;
   }
 
   /** Ties the epochs to a record. */

@@ -2,6 +2,7 @@
 
 import { put } from '../../kernel/collect.js';
 import { onFirstUse } from '../../kernel/random.js';
+import type { Duration } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Callee, Relayed } from '../../model/index.js';
 import { handlerFor, type OperationSteps } from '../steps/compile.js';
@@ -72,6 +73,7 @@ export class Instruction {
   /** `work`: where, and for how long. `end`: a uniform number, unless it always ends. */
   station: Station | undefined = undefined;
   draw: (() => number) | undefined = undefined;
+  time: Duration | undefined = undefined;
   /** `call`: the callee, the route once it is known, and the operation unless it is that of the request. */
   callee: Callee | undefined = undefined;
   route: Route | undefined = undefined;
@@ -179,7 +181,8 @@ export class Program {
       case 'compute':
       case 'wait': {
         const station = this.server.station(kind === 'compute' ? 'cores' : 'waits');
-        return plain('work', { station, draw: compileDraw(step.time).bind(stream) });
+        const { constant, of, bind } = compileDraw(step.time);
+        return plain('work', constant ? { station, time: of(0) } : { station, draw: bind(stream) });
       }
       case 'call':
         return plain('call', { callee: this.membersOf(step.group), op: this.opOf(step) });

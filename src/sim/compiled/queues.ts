@@ -35,10 +35,11 @@ export class Ring<Item> {
     return item;
   }
 
-  *entries(): Iterable<readonly [Instant, Item]> {
+  forEach(visit: (item: Item, at: Instant, second: number) => void): void {
+    const { items, numbers } = this;
     for (let i = 0; i < this.size; i++) {
-      const place = (this.head + i) & (this.items.length - 1);
-      yield [this.numbers[2 * place]!, this.items[place]!];
+      const place = (this.head + i) & (items.length - 1);
+      visit(items[place]!, numbers[2 * place]!, numbers[2 * place + 1]!);
     }
   }
 
@@ -93,7 +94,8 @@ export class Heap<Item> {
     for (let child = 1; child < size; child = (hole << 1) | 1) {
       const left = instants[child]!;
       const right = instants[child + 1]!;
-      child += +(left === right ? this.isEarlier(slots[child + 1]!, slots[child]!) : right < left);
+      if (left !== right) child += +(right < left);
+      else if (this.isEarlier(slots[child + 1]!, slots[child]!)) child++;
       if (child === size) break;
       instants[hole] = instants[child]!;
       slots[hole] = slots[child]!;
@@ -129,7 +131,7 @@ export class Heap<Item> {
   }
 
   /** The items in no particular order. */
-  all(): readonly Item[] {
+  all(): Item[] {
     return this.items.filter((item) => item !== undefined);
   }
 

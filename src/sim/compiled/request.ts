@@ -5,7 +5,6 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Relayed, Reply, Request as RequestMessage } from '../../model/index.js';
 import { unknownOutcome } from '../../model/message.js';
 import type { Connection } from '../calls/connection/pool.js';
-import type { Attempt } from '../calls/edge.js';
 import type { Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import type { Event } from './loop.js';
@@ -105,7 +104,7 @@ export class Request implements Packet {
   isAtCallee = false;
   /** Its place in `DirectCalls`: among the recent ones, or with a timeout event of its own. */
   isRecent = false;
-  armed: Attempt['armed'] = undefined;
+  timeoutSeq = -1;
 
   constructor(
     public sender: Sender,

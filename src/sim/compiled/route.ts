@@ -128,7 +128,8 @@ export class Route implements DirectSender {
     if (this.isWatched === true) this.succeeded(request);
     tier.calls.ledger.completed++;
     this.flow.end(request, outcome === DEGRADED);
-    request.caller = request.armed = undefined;
+    request.caller = undefined;
+    request.timeoutSeq = -1;
     if (seen !== undefined) request.source!.seen = joinTokens(request.source!.seen, seen);
     caller!.answered(request);
     tier.release(request);
@@ -174,7 +175,7 @@ export class Route implements DirectSender {
   }
 
   promote(request: Request): Attempt {
-    const { dueAt, armed, extras } = request;
+    const { dueAt, extras } = request;
     const outgoing = extras?.call ?? callOf(request, undefined);
     const operation = new Operation(this.edge, this.policy, outgoing, Infinity, ended, dueAt, this.flow);
     const attempt = new Attempt(operation, 0);
@@ -185,8 +186,7 @@ export class Route implements DirectSender {
     attempt.sentAt = dueAt;
     attempt.endsAt = dueAt + this.timeout;
     attempt.isAtCallee = request.isAtCallee;
-    attempt.armed = armed;
-    if (armed !== undefined) armed.attempt = attempt;
+    if (request.timeoutSeq >= 0) this.tier.direct.passTimeout(request, attempt);
     if (extras !== undefined) {
       attempt.connection = extras.connection;
       extras.connection?.attempts.push(attempt);
@@ -194,7 +194,7 @@ export class Route implements DirectSender {
     }
     this.tier.calls.waiting.add(attempt);
     request.sender = this.tier;
-    request.caller = request.source = request.armed = undefined;
+    request.caller = request.source = undefined;
     return attempt;
   }
 }

@@ -273,11 +273,11 @@ export class Station implements OpenStation {
   }
 
   crash(): void {
-    for (const visit of this.present()) {
+    this.present((visit, of) => {
       if (this.series !== undefined) this.visitsOf(visit.class).dropped(visit, 'crash');
       if (this.awaited !== undefined && visit.arrivedAt < this.awaited.before) this.awaited.left();
-      this.spans?.left(visit.of);
-    }
+      this.spans?.left(of);
+    });
     for (const job of this.jobs.all) job.isAlive = false;
     this.settle();
     while (this.waiting.size > 0) this.waiting.shift();
@@ -290,14 +290,17 @@ export class Station implements OpenStation {
 
   awaitJobs(before: Instant, left: () => void): number {
     this.awaited = { before, left };
-    return this.present().filter(({ arrivedAt }) => arrivedAt < before).length;
+    let count = 0;
+    this.present(({ arrivedAt }) => {
+      if (arrivedAt < before) count++;
+    });
+    return count;
   }
 
   /** The reading settles the gauge, and then takes that back. */
   recordUnfinished(): void {
     this.gauge.set(this.inService, this.queued, this.since);
-    if (this.series !== undefined)
-      for (const visit of this.present()) this.visitsOf(undefined).unfinished(visit);
+    if (this.series !== undefined) this.present((visit) => this.visitsOf(undefined).unfinished(visit));
   }
 
   occupancy() {
@@ -329,20 +332,24 @@ export class Station implements OpenStation {
       : this.jobs.all.filter(({ station }) => station === this).sort((a, b) => a.order - b.order);
   }
 
-  private present(): (Visit & { readonly of: Job | Request })[] {
+  /** Reports each job or request that waits or is in service. */
+  private present(report: (visit: Visit, of: Job | Request) => void): void {
     const { now } = this.loop;
-    const visit = (of: Job | Request, arrivedAt: Instant, waited: Duration | undefined) => ({
-      of,
-      class: this.classOf(of),
-      arrivedAt,
-      delayed: waited !== undefined,
-      served: now - arrivedAt - (waited ?? 0),
-    });
+    const visit = (of: Job | Request, arrivedAt: Instant, waited: Duration | undefined) =>
+      report(
+        {
+          class: this.classOf(of),
+          arrivedAt,
+          delayed: waited !== undefined,
+          served: now - arrivedAt - (waited ?? 0),
+        },
+        of,
+      );
     const holding = this.inService === 0 ? [] : this.jobs.all.filter(({ held }) => held === this);
-    return Array.from(this.waiting.entries(), ([at, of]) => visit(of, at, now - at)).concat(
-      this.working().map((job) => visit(job, job.arrivedAt, job.waited)),
-      holding.sort((a, b) => a.askedAt - b.askedAt).map((job) => visit(job, job.askedAt, job.waitedToHold)),
-    );
+    this.waiting.forEach((of, at) => void visit(of, at, now - at));
+    for (const job of this.working()) visit(job, job.arrivedAt, job.waited);
+    for (const job of holding.sort((a, b) => a.askedAt - b.askedAt))
+      visit(job, job.askedAt, job.waitedToHold);
   }
 }
 

@@ -72,7 +72,7 @@ export class Task extends Job implements Caller {
     for (; at !== undefined; at = this.next) {
       if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
       this.next = at.next;
-      if (at.station !== undefined) at.station.work(at.draw!(), this);
+      if (at.station !== undefined) at.station.work(at.time ?? at.draw!(), this);
       else if (at.callee !== undefined) this.call(at);
       else if (at.opcode === 'fork') this.split(at);
       else {

@@ -33,7 +33,7 @@ export class Unsupported extends Error {}
 export class Tier implements Carrier, Sender {
   readonly loop: Loop;
   readonly calls: Calls;
-  readonly direct = new DirectCalls();
+  readonly direct: DirectCalls;
   /** By node id. */
   readonly servers: Endpoint[] = [];
   readonly network: Network;
@@ -54,6 +54,7 @@ export class Tier implements Carrier, Sender {
     this.calls = world.callers.calls;
     this.network = world.network;
     this.latency = world.network.always;
+    this.direct = new DirectCalls(this.loop, this.calls.timeouts);
     this.loop.follow(world.recorder);
     this.calls.carrier = this;
     this.network.carrier = this;

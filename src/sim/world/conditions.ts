@@ -32,18 +32,22 @@ export class Conditions {
   /** A condition was reached in the group. */
   reached(group: string, condition: string): void {
     const { last } = this;
-    const found =
-      last?.condition === condition && last.group === group
-        ? last
-        : this.groups.get(group)?.find((each) => each.condition === condition);
+    const found = last?.condition === condition && last.group === group ? last : this.find(group, condition);
     this.last = found;
+    found.times += 1;
+    if (this.active.length > 0) this.noteFaults(found);
+  }
+
+  private find(group: string, condition: string): Condition {
+    const found = this.groups.get(group)?.find((each) => each.condition === condition);
     if (found === undefined)
       invariant(false, `"${condition}" is not declared in the sometimes list of the model of ${group}`);
-    found.times += 1;
-    for (const kind of this.active) {
-      if (found.during.includes(kind)) continue;
-      found.during = [...found.during, kind].sort();
-    }
+    return found;
+  }
+
+  private noteFaults(found: Condition): void {
+    for (const kind of this.active)
+      if (!found.during.includes(kind)) found.during = [...found.during, kind].sort();
   }
 
   /** Records a disk event at a node of the group. Unlike conditions, disk events need not be declared. */

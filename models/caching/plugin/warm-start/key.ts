@@ -6,7 +6,7 @@
  */
 
 import { exp, log } from '../../../../src/model/index.js';
-import { type Stream, sumOf } from '../../../../src/plugin.js';
+import { sumOf } from '../../../../src/plugin.js';
 
 /**
  * A stream of lookups in which each gap is a dead time plus an exponential wait. The misses of a cache in front of this
@@ -70,34 +70,62 @@ export function usedWithin(load: KeyLoad, time: number): number {
   return ((1 - unused) * uses) / (uses + deletes);
 }
 
+/** What the sample of one key draws on. */
+export interface History {
+  /** The next uniform number. */
+  draw(): number;
+  /** Whether an entry with this idle time at time 0 has been evicted since. */
+  isEvicted(idle: number): boolean;
+}
+
+const exponential = (mean: number, history: History) =>
+  mean === Infinity ? mean : -mean * log(1 - history.draw());
+
 /**
  * Samples the entry that the first lookup of a run finds at time `now`. It goes back in time to the last write or to a
- * lookup that must have missed, and then follows the entry forward. `isEvicted` returns whether an entry with the given
- * idle time at time 0 has been evicted by `now`.
+ * lookup that must have missed, and then follows the entry forward.
  */
 export function sampleEntry(
   load: KeyLoad,
+  lifetime: Lifetime,
+  now: number,
+  history: History,
+): ReturnType<typeof followEntry> {
+  const { lookups, deletes, writes } = load;
+  if (lifetime.ttl < Infinity || lookups.length !== 1 || lookups[0]!.dead > 0)
+    return followEntry(load, lifetime, now, history);
+  // Without expiry, the last of the Poisson lookups and the last change decide. The draws are those of the general case.
+  history.draw();
+  const lookedUpAt = -exponential(lookups[0]!.wait, history);
+  const changedAt = -exponential(1 / (deletes + writes), history);
+  if (lookedUpAt <= changedAt && history.draw() * (deletes + writes) >= writes) return undefined;
+  const usedAt = Math.max(lookedUpAt, changedAt);
+  return history.isEvicted(-usedAt)
+    ? undefined
+    : { storedAt: Math.floor(usedAt), usedAt: Math.floor(usedAt), expiresAt: Infinity };
+}
+
+function followEntry(
+  { lookups, deletes, writes }: KeyLoad,
   { ttl, jitter, refreshAhead, idleMax }: Lifetime,
   now: number,
-  isEvicted: (idle: number) => boolean,
-  draw: Stream,
+  history: History,
 ): { readonly storedAt: number; readonly usedAt: number; readonly expiresAt: number } | undefined {
-  const { lookups, deletes, writes } = load;
-  const exponential = (mean: number) => (mean === Infinity ? mean : -mean * log(1 - draw()));
+  const draw = () => history.draw();
   const life = () => (jitter === 0 ? ttl : ttl * (1 - jitter * draw()));
   const arriving = pick(lookups, (each) => each.rate * gapBeyond(each, now), draw());
   const previous = lookups.map((each) => {
     // Each stream is conditioned on having had no lookup since time 0.
     const inDeadTime = Math.max(0, each.dead - now);
-    if (each === arriving) return -inDeadTime - exponential(each.wait);
+    if (each === arriving) return -inDeadTime - exponential(each.wait, history);
     const at = draw() * (inDeadTime + each.wait);
-    return at < inDeadTime ? -at : -inDeadTime - exponential(each.wait);
+    return at < inDeadTime ? -at : -inDeadTime - exponential(each.wait, history);
   });
   const changes = deletes + writes;
-  let changedAt = -exponential(1 / changes);
+  let changedAt = -exponential(1 / changes, history);
   const quiet = arriving === undefined ? 0 : arriving.dead - now;
   if (-changedAt < quiet && draw() * changes < arriving!.cutShort)
-    changedAt = -quiet - exponential(1 / changes);
+    changedAt = -quiet - exponential(1 / changes, history);
 
   const times: number[] = [];
   const limit = ttl === Infinity ? 1 : LOOKUPS_BACK * (1 + draw());
@@ -109,12 +137,12 @@ export function sampleEntry(
     else {
       times.push(at);
       const i = previous.indexOf(at);
-      previous[i] = at - lookups[i]!.dead - exponential(lookups[i]!.wait);
+      previous[i] = at - lookups[i]!.dead - exponential(lookups[i]!.wait, history);
     }
   }
   if (begins === 'change' && draw() * changes < writes) times.push(changedAt);
   const usedAt = times[0];
-  if (usedAt === undefined || isEvicted(-usedAt)) return undefined;
+  if (usedAt === undefined || history.isEvicted(-usedAt)) return undefined;
   let storedAt = times.at(-1)!;
   let expiresAt = storedAt + life();
   if (begins === 'unknown' && ttl < Infinity) {

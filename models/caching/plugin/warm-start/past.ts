@@ -4,9 +4,9 @@
  */
 import { createStreams, drawFrom, hashOf, mix } from '../../../../src/plugin.js';
 import type { Behaviour, Past } from '../../start.js';
-import { sampleEntry } from './key.js';
+import { type History, sampleEntry } from './key.js';
 import { pastUses, replaySpan } from './replay.js';
-import { firstAbove, type SteadyStates } from './steady.js';
+import { firstAbove, type Steady, type SteadyStates } from './steady.js';
 import type { Usage } from './usage.js';
 
 export function pastOf(
@@ -18,39 +18,68 @@ export function pastOf(
 ): Past {
   const { group, samples } = usage;
   const steady = states.nodes.get(group.name)![node]!;
-  const { characteristic } = steady;
   // The replicas of a key have the same history.
   const name = `warm start/${group.name}/${behaviour.sharding ? '' : node}`;
   const salt = hashOf(`${seed}/${name}`);
   const span = replaySpan(usage, states) ?? 0;
   const uses = pastUses(usage, behaviour, steady, states.ends, span, createStreams(seed).named(name));
+  const spaces = new Map(
+    Array.from(steady.loads, ([space, loads]) => {
+      const { jitter, refreshAhead, idleMax } = steady.lifetime(space);
+      const stored = samples
+        .get(space)!
+        .map(({ value, ttl }) => ({ value, ttl, jitter, refreshAhead, idleMax }));
+      return [space, { loads, stored, salt: mix(salt, hashOf(space)) }];
+    }),
+  );
+  const history = new KeyHistory(steady);
   return {
-    ...(span > 0 && { replay: { from: -span, uses } }),
+    replay: span > 0 ? { from: -span, uses } : undefined,
     count: steady.count,
     recall({ space, key }, now, count, onEvicted) {
-      const load = steady.loads.get(space)?.[firstAbove(states.ends, key)];
+      const own = spaces.get(space);
+      const load = own?.loads[firstAbove(states.ends, key)];
       if (load === undefined) return undefined;
-      const base = mix(mix(salt, hashOf(space)), key);
-      let draws = 0;
-      const draw = () => drawFrom(base, draws++);
-      const own = samples.get(space)!;
-      const { value, ttl } = own[key % own.length]!;
-      // Sampled entries are older than the entries stored during the run, so they are evicted first.
-      const isEvicted = (idle: number) => {
-        const isGone =
-          characteristic < Infinity &&
-          (idle >= characteristic || steady.occupancy(characteristic - idle) < count);
-        if (isGone) onEvicted?.();
-        return isGone;
-      };
-      const entry = sampleEntry(load, { ...steady.lifetime(space), ttl }, now + span, isEvicted, draw);
+      const stored = own!.stored[key % own!.stored.length]!;
+      history.begin(mix(own!.salt, key), count, onEvicted);
+      const entry = sampleEntry(load, stored, now + span, history);
       if (entry === undefined) return undefined;
       return {
-        value,
+        value: stored.value,
         storedAt: entry.storedAt - span,
         usedAt: entry.usedAt - span,
         expiresAt: entry.expiresAt - span,
       };
     },
   };
+}
+
+/** One object serves all keys of a node in turn. */
+class KeyHistory implements History {
+  private seed = -0;
+  private draws = 0;
+  private count = 0;
+  private onEvicted: (() => void) | undefined = undefined;
+
+  constructor(private readonly steady: Steady) {}
+
+  begin(seed: number, count: number, onEvicted: (() => void) | undefined): void {
+    this.seed = seed;
+    this.draws = 0;
+    this.count = count;
+    this.onEvicted = onEvicted;
+  }
+
+  draw(): number {
+    return drawFrom(this.seed, this.draws++);
+  }
+
+  /** Sampled entries are older than the entries stored during the run, so they are evicted first. */
+  isEvicted(idle: number): boolean {
+    const { characteristic, occupancy } = this.steady;
+    const isGone =
+      characteristic < Infinity && (idle >= characteristic || occupancy(characteristic - idle) < this.count);
+    if (isGone) this.onEvicted?.();
+    return isGone;
+  }
 }

@@ -1,5 +1,5 @@
 /** Computes the steady state of every cache node: the load on each key, and the characteristic time of the node. */
-import { countHolding, exp, log } from '../../../../src/model/index.js';
+import { exp, log } from '../../../../src/model/index.js';
 import { groupedBy, put, sumOf } from '../../../../src/plugin.js';
 import { entriesMax, policyOf } from '../../../kit/cache.js';
 import {
@@ -183,5 +183,9 @@ function solve(occupancy: (time: number) => number, capacity: number): number {
 }
 
 /** The index of the first number in an ascending list that exceeds `value`, or the length of the list. */
-export const firstAbove = (ascending: readonly number[], value: number): number =>
-  countHolding(ascending.length, (i) => ascending[i]! <= value);
+export function firstAbove(ascending: readonly number[], value: number): number {
+  let first = 0;
+  for (let length = ascending.length; length > 0; length >>= 1)
+    first += ((length + 1) >> 1) * +(ascending[first + ((length - 1) >> 1)]! <= value);
+  return first;
+}

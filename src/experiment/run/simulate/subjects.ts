@@ -8,9 +8,9 @@ import { imbalanceOf, isImbalanced, isUnevenlyLoaded } from '../../../analysis/m
 import { measuredPeriod, type Period } from '../../../analysis/record/grid.js';
 import { KeyTallyRecorder } from '../../../analysis/record/key-tally.js';
 import type { ValueListener } from '../../../analysis/record/measure.js';
-import { isAborted, isFailure, type OperationListener } from '../../../analysis/record/operations.js';
-import { resolutionOf, Slices } from '../../../analysis/record/slices.js';
-import { Track } from '../../../analysis/record/track.js';
+import { isAborted, isFailure, OK, type OperationListener } from '../../../analysis/record/operations.js';
+import { resolutionOf, SliceRecorder, Slices } from '../../../analysis/record/slices.js';
+import type { Track } from '../../../analysis/record/track.js';
 import type { VisitListener } from '../../../analysis/record/visits.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { greatest, put } from '../../../kernel/collect.js';
@@ -31,7 +31,7 @@ interface Sliced {
   /** The time for which the run has slices, or will have. */
   range: Period;
   /** One for the subject. A utilisation has one for the running nodes, and then one for each resource. */
-  readonly tracks: readonly Track<Slices>[];
+  readonly tracks: readonly SliceRecorder[];
 }
 
 export class BoundedSubjects {
@@ -90,7 +90,7 @@ export class BoundedSubjects {
     if (bounds.length + this.tallies.size === 0) return {};
     const slicesOf = (bound: Windowed) => {
       const { key, period } = planOf(bound, scenario);
-      const all = this.sliced.get(key)!.tracks.map((track) => track.total(period));
+      const all = this.sliced.get(key)!.tracks.map((track) => track.flush().total(period));
       return bound.inner.metric.kind === 'utilisation'
         ? utilisationIn(all, bound.inner as Bound, record)
         : all[0]!;
@@ -110,8 +110,10 @@ export class BoundedSubjects {
   ): Sliced {
     const { recorder } = this.world;
     const around = statisticOf(inner).kind === 'quantile' ? inner.bound : undefined;
-    const isBeyond = (value: number) => !holds(inner, value);
-    const sliced = { range: { from: 0, to: 0 }, tracks: [] as Track<Slices>[] };
+    const [below, equal, above] = [-1, 0, 1].map((side) => !holds({ ...inner, bound: 0 }, side));
+    const { bound } = inner;
+    const isBeyond = (value: number) => (value < bound ? below! : value > bound ? above! : equal!);
+    const sliced = { range: { from: 0, to: 0 }, tracks: [] as SliceRecorder[] };
     const create = ({ from, to }: Period) =>
       new Slices(
         {
@@ -125,12 +127,12 @@ export class BoundedSubjects {
         resolution,
       );
     const addTrack = (subject?: Bound | Measured) => {
-      const track = new Track(recorder, { create, merge: (into, from) => into.merge(from) });
+      const track = new SliceRecorder(recorder, { create, merge: (into, from) => into.merge(from) });
       if (subject)
         listen(
           this.world,
           subject,
-          (at, value, count) => track.at(at).add(at, value, count),
+          (at, value, count) => track.add(at, value, count),
           (at) => track.at(at).dropMaximum(at),
         );
       sliced.tracks.push(track);
@@ -232,6 +234,14 @@ function utilisationIn(
   return Object.assign(slices, { levelIn });
 }
 
+const VALUES_OF_SUCCESS: Readonly<Record<string, number>> = {
+  availability: 1,
+  errors: 0,
+  degraded: 0,
+  aborted: 0,
+  deadlocks: 0,
+};
+
 /**
  * Passes each value of a bound's subject to `add`: a time, or 1 or 0 for a share. It follows the definitions in `metrics/metrics.ts`.
  *
@@ -265,6 +275,13 @@ export function listen(
     else add(dueAt, hasFailed ? Infinity : kernel.now - dueAt, 1, key);
     if (kind === 'max' && ending.isTimeout) timedOut?.(dueAt);
   };
+  const valueOfSuccess = VALUES_OF_SUCCESS[kind];
+  /** Does the same in fewer steps, for a bound on all operations. */
+  const ofAnyOperation: OperationListener = (operation, ending, isDuringFaults) =>
+    ending === OK
+      ? add(operation.dueAt, valueOfSuccess ?? kernel.now - operation.dueAt, 1, operation.key)
+      : ofOperation(operation, ending, isDuringFaults);
+  const isOfAll = wanted === undefined && during === 'always' && kind !== 'throughput';
   const ofVisit: VisitListener = ({ class: own, arrivedAt, served, delayed }, fate) => {
     if (wanted !== undefined && own !== wanted && fate !== 'refused') return;
     if (kind === 'utilisation' || kind === 'queue') add(arrivedAt, 0, 1, undefined);
@@ -276,6 +293,6 @@ export function listen(
     else if (kind === 'throughput') add(kernel.now, 1, 1, undefined);
     else add(arrivedAt, kernel.now - arrivedAt - (station!.statistic === 'wait' ? served : 0), 1, undefined);
   };
-  if (station === undefined) recorder.clients.get(of)?.listeners.push(ofOperation);
+  if (station === undefined) recorder.clients.get(of)?.listeners.push(isOfAll ? ofAnyOperation : ofOperation);
   else recorder.listenersOf({ group: of, name: station.resource, kind: 'units' }).visits.push(ofVisit);
 }
