@@ -118,8 +118,11 @@ export function joined(
 /** Adds numbers, or a metric of each item, in the given order. */
 export function sumOf(values: readonly number[]): number;
 export function sumOf<T>(items: readonly T[], metric: (item: T) => number): number;
-export function sumOf<T>(items: readonly T[], metric: (item: T) => number = Number): number {
-  return items.reduce((sum, item) => sum + metric(item), 0);
+export function sumOf<T>(items: readonly T[], metric?: (item: T) => number): number {
+  if (metric !== undefined) return items.reduce((sum, item) => sum + metric(item), 0);
+  let sum = 0;
+  for (let i = 0; i < items.length; i++) sum += (items[i] as number | undefined) ?? 0;
+  return sum;
 }
 
 /** The middle value, or the upper of the two middle values; 0 without values. */

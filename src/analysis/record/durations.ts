@@ -52,7 +52,7 @@ const UNUSED = Array.from({ length: BATCH_MAX }, () => Number.NaN);
 function makeRoom(cell: Durations): void {
   const { batch, size } = cell;
   if (size < (cell.histogram === undefined ? BATCH_MAX : BATCH)) {
-    cell.batch = UNUSED.slice(0, size < 16 ? 16 : size < 128 ? 128 : 2 * size);
+    cell.batch = UNUSED.slice(0, (size < 64 ? 4 : 2) * size);
     for (let i = 0; i < size; i++) cell.batch[i] = batch[i]!;
     return;
   }

@@ -19,8 +19,10 @@ export class OpenOperation {
   client = 0;
   part: Part | undefined = undefined;
   nextFree: OpenOperation | undefined = undefined;
-  /** Its number in each of `part.outages`. */
-  readonly numbers = [0, 0, 0];
+  /** Its number among all operations, among those of its name, and among those of its class of keys. */
+  inAll = 0;
+  inName = 0;
+  inClass = 0;
 }
 
 /** The operations with one name and one class of keys. */
@@ -29,7 +31,13 @@ interface Part {
   readonly keyClass: string | undefined;
   readonly flow: FlowRecorder;
   readonly duringFaults: FlowRecorder;
-  readonly outages: readonly OutageRecorder[];
+  readonly outages:
+    | {
+        readonly all: OutageRecorder;
+        readonly name: OutageRecorder;
+        readonly keyClass: OutageRecorder | undefined;
+      }
+    | undefined;
 }
 
 export interface Ending {
@@ -87,7 +95,12 @@ export class OperationRecorder {
     operation.key = key;
     operation.client = client;
     operation.part = part;
-    for (let i = 0; i < part.outages.length; i++) operation.numbers[i] = part.outages[i]!.begin();
+    const { outages } = part;
+    if (outages !== undefined) {
+      operation.inAll = outages.all.begin();
+      operation.inName = outages.name.begin();
+      operation.inClass = outages.keyClass?.begin() ?? 0;
+    }
     part.flow.start();
     return operation;
   }
@@ -97,7 +110,9 @@ export class OperationRecorder {
     if (ending !== OK && ending.outcome === 'restarted') return;
     const isResponse = ending === OK || !isFailure(ending);
     const { outages } = operation.part!;
-    for (let i = 0; i < outages.length; i++) outages[i]!.end(operation.numbers[i]!, isResponse);
+    outages?.all.end(operation.inAll, isResponse);
+    outages?.name.end(operation.inName, isResponse);
+    outages?.keyClass?.end(operation.inClass, isResponse);
     if (operation.dueAt <= this.awaited.until) this.awaited.ended();
     operation.part = undefined;
     operation.nextFree = this.free;
@@ -190,12 +205,11 @@ export class OperationRecorder {
     const flowOf = (isDuringFaults: boolean) =>
       new FlowRecorder(timeline, { kind: 'client', group, part: name, keyClass, isDuringFaults });
     const flow = flowOf(false);
-    const watched = [
-      undefined,
-      name,
-      ...(keyClass && options.outages === 'by name and class' ? [keyClass] : []),
-    ];
-    const outages = options.outages ? watched.map((each) => this.outagesOf(each)) : [];
+    const outages = options.outages && {
+      all: this.outagesOf(undefined),
+      name: this.outagesOf(name),
+      keyClass: keyClass && options.outages === 'by name and class' ? this.outagesOf(keyClass) : undefined,
+    };
     parts.push({ name, keyClass, flow, duringFaults: options.faultySince ? flowOf(true) : flow, outages });
     return parts.at(-1)!;
   }

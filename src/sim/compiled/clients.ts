@@ -35,10 +35,8 @@ import { type Caller, OK, type Op, Request } from './request.js';
 import { Route } from './route.js';
 import type { Tier } from './tier.js';
 
-/** Operations are drawn in batches, in which the processor overlaps the look-ups of their keys. */
-const BATCH = 32;
-
 interface Client {
+  readonly group: CompiledClients;
   readonly number: number;
   readonly node: Node;
   readonly edge: Edge;
@@ -55,20 +53,19 @@ class Pending implements Caller {
   nextFree: Pending | undefined = undefined;
 
   constructor(
-    private readonly group: CompiledClients,
     public client: Client,
     public session: Session,
     public open: OpenOperation,
   ) {}
 
   answered(request: Request): void {
-    if (request.outcome === OK) this.group.complete(this, SUCCESS, request.result, request.server.id);
+    if (request.outcome === OK) this.client.group.complete(this, SUCCESS, request.result, request.server.id);
     else this.ended(request.source!, request.op, request.reply() as Response);
   }
 
   ended(_source: Request, _op: Op, response: Response): void {
     const { degraded, status, value, from } = response;
-    this.group.complete(
+    this.client.group.complete(
       this,
       endingOf(degraded ? 'degraded' : status === 'unknown' ? 'info' : status, response),
       value,
@@ -82,7 +79,6 @@ export class CompiledClients implements Clients {
   private readonly clients: readonly Client[];
   private readonly target: NodeId;
   private readonly mix: Mix;
-  private readonly drawn: RequestSpec[] = [];
   private readonly sessions: Sessions;
   private readonly operations: OperationRecorder;
   private free: Pending | undefined = undefined;
@@ -111,6 +107,7 @@ export class CompiledClients implements Clients {
     if (world.spans !== undefined) this.source.withExtras().isTraced = true;
     this.hasFallbackCall = group.fallback.kind === 'call';
     this.clients = world.addGroup({ name, count, calls: callsOf(group) }).members.map((id, number) => ({
+      group: this,
       number,
       node: world.nodes[id]!,
       routes: [],
@@ -152,17 +149,17 @@ export class CompiledClients implements Clients {
   }
 
   private start(client: Client): void {
-    const { tier, limits, drawn } = this;
+    const { tier, limits } = this;
     const { world } = tier;
     const { now } = tier.loop;
     if (now >= limits.until || this.started >= limits.maxOperations) return;
-    if (this.started % BATCH === 0) this.draw();
-    const spec = drawn[this.started++ % BATCH]!;
+    const spec = this.mix.next();
+    this.started++;
     const op = tier.op(spec.f);
     countOperation?.();
     const session = this.sessions.take(client.number);
     const open = this.operations.begin(op.name, spec.key, world.keyClasses.of(spec.key), client.number);
-    const pending = this.free ?? new Pending(this, client, session, open);
+    const pending = this.free ?? new Pending(client, session, open);
     this.free = pending.nextFree;
     pending.client = client;
     pending.session = session;
@@ -174,10 +171,6 @@ export class CompiledClients implements Clients {
       world.spans?.calls.shed(client.edge, op.name);
       this.complete(pending, { outcome: 'fail', error: SHED }, null, undefined);
     } else this.send(pending, op, spec);
-  }
-
-  private draw(): void {
-    for (let i = 0; i < BATCH; i++) this.drawn[i] = this.mix.next();
   }
 
   /** A session sends no tokens, because that of a cache is valid for one operation only. */

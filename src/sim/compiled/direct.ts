@@ -13,7 +13,7 @@ import type { Attempt } from '../calls/edge.js';
 import type { Armed, Timeouts } from '../calls/timeouts.js';
 import { Action, type Loop } from './loop.js';
 import { Ring } from './queues.js';
-import type { Request, Sender } from './request.js';
+import { RECENT, type Request, type Sender, UNLISTED } from './request.js';
 
 /** The route of a direct call. */
 export interface DirectSender extends Sender {
@@ -49,14 +49,14 @@ export class DirectCalls {
   ) {}
 
   add(request: Request): void {
-    request.isRecent = true;
+    request.timeoutSeq = RECENT;
     this.recent.push(request);
   }
 
   sweep(sweepOthersBefore: (id: number) => void): void {
     const { loop, recent } = this;
     this.recent = objectList();
-    for (const request of recent) request.isRecent = false;
+    for (const request of recent) request.timeoutSeq = UNLISTED;
     for (const request of recent.filter(isDirect).sort((a, b) => a.id - b.id)) {
       const { timeout } = routeOf(request);
       const at = request.dueAt + timeout;
@@ -90,14 +90,14 @@ export class DirectCalls {
   }
 
   private expire(request: Request): void {
-    request.timeoutSeq = -1;
+    request.timeoutSeq = UNLISTED;
     this.timeouts.expire(routeOf(request).promote(request));
   }
 
   /** The timeout event of a request now belongs to its attempt. */
   passTimeout(request: Request, attempt: Attempt): void {
     attempt.armed = put(this.promoted, request.timeoutSeq, { attempt });
-    request.timeoutSeq = -1;
+    request.timeoutSeq = UNLISTED;
   }
 
   /** Promotes the calls from and to a node that has crashed. */

@@ -43,21 +43,23 @@ export class Job implements Event {
   waitedToHold: Duration | undefined = undefined;
   /** Its number among the work that its station has begun. */
   order = 0;
-  /** False after a crash. */
-  isAlive = true;
+  /** That of its node. It ends with a crash. */
+  private readonly incarnation: number;
   nextFree: Job | undefined = undefined;
 
   constructor(
     readonly jobs: Jobs,
     public request: Request,
-  ) {}
+  ) {
+    this.incarnation = jobs.node.incarnation;
+  }
 
   /** Its work ends, or else it may begin. */
   run(): void {
-    if (this.isAlive === false) return;
+    const { node, world } = this.jobs;
+    if (this.incarnation !== node.incarnation) return;
     const { station } = this;
     if (station !== undefined && !station.worked(this)) return;
-    const { node, world } = this.jobs;
     if (node.plain === true && this.chore === undefined) this.proceed(station === undefined);
     else world.callback(node, this.takeRest(station === undefined));
   }

@@ -78,6 +78,9 @@ export class Extras {
   connection: Connection | undefined = undefined;
 }
 
+export const UNLISTED = -1;
+export const RECENT = -2;
+
 /** The tier uses it again when the reply has arrived. */
 export class Request implements Packet {
   id = 0;
@@ -92,7 +95,8 @@ export class Request implements Packet {
   extras: Extras | undefined = undefined;
 
   // The reply.
-  outcome: Outcome | undefined = undefined;
+  /** `undefined` on the way to the server, and `null` while it is there. */
+  outcome: Outcome | null | undefined = undefined;
   result: Json = null;
   /** The tokens that it has gathered. */
   seen: Tokens | undefined = undefined;
@@ -101,10 +105,8 @@ export class Request implements Packet {
   caller: Caller | undefined = undefined;
   source: Request | undefined = undefined;
   dueAt: Instant = -0;
-  isAtCallee = false;
-  /** Its place in `DirectCalls`: among the recent ones, or with a timeout event of its own. */
-  isRecent = false;
-  timeoutSeq = -1;
+  /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */
+  timeoutSeq = UNLISTED;
 
   constructor(
     public sender: Sender,

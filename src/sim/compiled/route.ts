@@ -22,7 +22,7 @@ import { BACKLOG_MAX } from '../world/guards.js';
 import type { Node } from '../world/node.js';
 import { Call, ended } from './call.js';
 import type { DirectSender } from './direct.js';
-import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request } from './request.js';
+import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request, UNLISTED } from './request.js';
 import type { Endpoint, Tier } from './tier.js';
 
 /** In a group of one, these draw no random number and have no state that a direct call would change. */
@@ -108,7 +108,7 @@ export class Route implements DirectSender {
     cell.sent++;
     if (++ledger.began - ledger.completed > BACKLOG_MAX)
       calls.port.guard(ledger.inProgress, 'calls in progress');
-    if (request.isRecent === false) tier.direct.add(request);
+    if (request.timeoutSeq === UNLISTED) tier.direct.add(request);
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
     if (identity !== undefined) this.identify(request, identity);
     if (this.isWatched === true) this.sent(request);
@@ -129,7 +129,7 @@ export class Route implements DirectSender {
     tier.calls.ledger.completed++;
     this.flow.end(request, outcome === DEGRADED);
     request.caller = undefined;
-    request.timeoutSeq = -1;
+    if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
     if (seen !== undefined) request.source!.seen = joinTokens(request.source!.seen, seen);
     caller!.answered(request);
     tier.release(request);
@@ -185,7 +185,7 @@ export class Route implements DirectSender {
     attempt.id = request.id;
     attempt.sentAt = dueAt;
     attempt.endsAt = dueAt + this.timeout;
-    attempt.isAtCallee = request.isAtCallee;
+    attempt.isAtCallee = request.outcome === null;
     if (request.timeoutSeq >= 0) this.tier.direct.passTimeout(request, attempt);
     if (extras !== undefined) {
       attempt.connection = extras.connection;

@@ -69,9 +69,10 @@ export class Server implements Endpoint {
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.cellFor(count);
     cell.offered += count;
     cell.completed++;
-    if (request.extras === undefined && request.caller !== undefined && node.listener === undefined)
-      request.isAtCallee = true;
-    else if (!this.accepts(request)) return;
+    const isPlain =
+      request.extras === undefined && request.caller !== undefined && node.listener === undefined;
+    if (!isPlain && !this.accepts(request)) return;
+    request.outcome = null;
     this.behaviour.receive(request);
   }
 
@@ -118,17 +119,13 @@ export class Server implements Endpoint {
   respond(request: Request, outcome: Outcome, value: Json): void {
     request.outcome = outcome;
     request.result = value;
-    if (request.extras === undefined && request.caller !== undefined) request.isAtCallee = false;
-    else this.setAtCallee(request, false);
+    if (request.extras !== undefined || request.caller === undefined) this.setAtCallee(request, false);
     this.tier.transmit(this.id, request.from, request);
   }
 
   private setAtCallee(request: Request, isAtCallee: boolean): void {
     if (request.caller === undefined) this.tier.calls.setAtCallee(request, isAtCallee);
-    else {
-      request.isAtCallee = isAtCallee;
-      request.extras?.connection?.server?.serving(isAtCallee);
-    }
+    else request.extras?.connection?.server?.serving(isAtCallee);
   }
 
   // ---- for the behaviour

@@ -278,7 +278,6 @@ export class Station implements OpenStation {
       if (this.awaited !== undefined && visit.arrivedAt < this.awaited.before) this.awaited.left();
       this.spans?.left(of);
     });
-    for (const job of this.jobs.all) job.isAlive = false;
     this.settle();
     while (this.waiting.size > 0) this.waiting.shift();
     this.inService = this.queued = 0;

@@ -96,7 +96,6 @@ export class Tier implements Carrier, Sender {
 
   release(request: Request): void {
     request.outcome = request.seen = request.extras = undefined;
-    request.isAtCallee = false;
     request.source = this.free;
     this.free = request;
   }
