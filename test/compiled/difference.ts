@@ -1,12 +1,14 @@
 /** Runs a scenario on both engines, and finds the first difference. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { histogramOf } from '../../src/analysis/record/durations.js';
+import type { Durations } from '../../src/analysis/record/time-series.js';
 import type { RunRecord } from '../../src/analysis/run-record.js';
 import { simulateAndFollow } from '../../src/experiment/run/follow.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models } from '../support/small-scenario.js';
 
-export interface Compared {
+interface Compared {
   /** The engine that ran without being asked for. If it is the general one, nothing is compared. */
   readonly engine: RunRecord['engine'];
   readonly operations: number;

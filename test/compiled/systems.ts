@@ -43,7 +43,7 @@ const TIMES = [
 ];
 const TIMEOUTS = ['4ms', '7ms', '10ms', '20ms', '100ms', '1500ms'];
 
-export const POLICY = {
+const POLICY = {
   like: ['got', 'hikari', 'go-sql', 'pg', 'undici', 'opossum', 'aws-sdk-js'],
   deadline: TIMEOUTS,
   passDeadline: FLAG,
@@ -197,6 +197,11 @@ export const BALANCER = {
   resolve: ['once'],
   abortOnClose: FLAG,
   queueScope: ['per-server', 'none'],
+  keepAliveRequests: [2],
+  keepAliveTimeout: ['5ms'],
+  queueLimit: [1],
+  queueTimeout: ['5ms'],
+  priorityOffset: ['5ms'],
 };
 
 export const CACHE = {
@@ -219,7 +224,14 @@ export const CACHE = {
   negativeTtl: ['10ms'],
   holdOff: ['10ms'],
   invalidation: ['ttl'],
-  partitioner: ['modulo', 'none'],
+  partitioner: ['modulo', 'jump'],
+  valueSize: ['2kB'],
+  flushAfter: ['5ms'],
+  eventDelay: ['5ms'],
+  eventLoss: ['50%'],
+  lockRetry: ['2ms'],
+  lockTimeout: ['5ms'],
+  beta: [2],
 };
 
 export const DATABASE = {
@@ -238,6 +250,16 @@ export const DATABASE = {
   failback: ['10ms'],
   roundTrip: ['1ms'],
   deadlockTimeout: ['5ms'],
+  backupEvery: ['100ms'],
+  restoreTime: ['5ms'],
+  noticeAfter: ['5ms'],
+  replicaDelay: ['5ms'],
+  pollEvery: ['5ms'],
+  maxBatch: [1],
+  captureDelay: ['5ms'],
+  checkpointEvery: ['5ms'],
+  backoff: ['constant(2ms)'],
+  inboxSize: [1],
 };
 
 const clients = (targets: readonly string[]) =>
@@ -316,6 +338,11 @@ const BOUNDS = [
   'attempts(api -> db) < 2',
   'hit-ratio(cache) > 80%',
   'backlog(api) < 100',
+  'p99(api -> db) < 20ms in every 500ms',
+  'error-rate(users.read) < 1% in every 300ms',
+  'hit-ratio(cache) > 50% in every 500ms',
+  'p99(cache.wait) < 1s',
+  'p99(db.waited) < 1s',
   'backlog(db) < 100',
   'p99(db.replication-lag) < 1s',
   'max(lb.imbalance) < 2',
@@ -365,17 +392,13 @@ export const systems = some(
 const REPAIRS_MAX = 40;
 
 /** Removes the settings that the parser rejects, such as a backoff without retries. Returns `undefined` if that does not help. */
-export function readSystem(
-  system: object,
-  onProblem?: (text: string) => void,
-): { text: string; scenario: Scenario } | undefined {
+export function readSystem(system: object): { text: string; scenario: Scenario } | undefined {
   const data = JSON.parse(JSON.stringify(system));
   for (let i = 0; i < REPAIRS_MAX; i++) {
     const text = JSON.stringify(data);
     const read = parsed(text);
     if (read.ok) return { text, scenario: read.scenario };
-    for (const { path, expected } of read.problems.toReversed()) {
-      onProblem?.(`${path}: ${expected}`);
+    for (const { path } of read.problems.toReversed()) {
       remove(data, path.split(/[.[\]]+/).filter(Boolean));
     }
     if (JSON.stringify(data) === text) break;

@@ -25,7 +25,12 @@ const TEXTS = new Map([
   ...QUESTIONS.map((path) => [`corpus/${path}`, questionText(path)] as const),
 ]);
 
-const plain = (_: string, value: unknown) =>
+/** The end of a list of durations is unused. */
+function plain(this: { size?: number }, key: string, value: unknown) {
+  return key === 'batch' && Array.isArray(value) ? value.slice(0, this.size) : asJson(value);
+}
+
+const asJson = (value: unknown) =>
   value instanceof Map || value instanceof Set
     ? [...value]
     : ArrayBuffer.isView(value)

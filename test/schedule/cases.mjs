@@ -27,6 +27,7 @@ export const PARTS = {
   'full/campaigns/advice/advice': 17,
   'full/campaigns/bad-input/bad-input': 4,
   'full/campaigns/postgres/bugs': 9,
+  'full/compiled/equality': 4,
   'full/designs/designs': 3,
   'full/designs/dilution': 3,
   'full/experiment/collapse/stable': 6,

@@ -47,6 +47,7 @@ const CHEAPEST = {
   'analysis/check/transactions': ['from-text', 'graph'],
   'analysis/stats': ['interval', 'pooled-quantile'],
   'analysis/stats/theory': ['general'],
+  compiled: ['equality'],
   designs: ['dilution', 'hybrid-search'],
   experiment: ['aggregate', 'backlog', 'continued-runs', 'cost', 'estimate', 'guards', 'variants'],
   'experiment/aggregate': ['tails'],

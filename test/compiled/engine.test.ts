@@ -1,0 +1,108 @@
+/** The choice of the engine. */
+
+import { expect, test } from 'vitest';
+import { builtinFamilies } from '../../models/index.js';
+import { engineOf } from '../../src/experiment/run/simulate/engine.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { parsed } from '../support/evaluated.js';
+import { models } from '../support/small-scenario.js';
+import { compareEngines } from './difference.js';
+import { BALANCER, CACHE, DATABASE } from './systems.js';
+
+const TEXT = `
+duration: 1s
+nodes:
+  api: { model: service, params: { operations: [ compute 1ms, call db.write ] } }
+  db: { model: database, count: 2 }
+clients: { users: { target: api, arrivals: poisson(20/s) } }`;
+
+function scenarioWith(settings: Record<string, string> = {}, more = ''): Scenario {
+  const read = parsed(`${TEXT}\n${more}`, settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.scenario;
+}
+
+const reasonFor = (scenario: Scenario, all = models) => engineOf(scenario, all, {}).reason;
+
+test('a plain system is compiled, unless the general engine is asked for', () => {
+  expect(compareEngines(scenarioWith(), '1')).toMatchObject({
+    engine: { name: 'compiled' },
+    difference: undefined,
+  });
+  expect(simulate(scenarioWith(), models, { seed: '1', engine: 'general' }).record.engine.name).toBe(
+    'general',
+  );
+});
+
+test.each([
+  ['network.loss', '1%'],
+  ['nodes.api.bandwidth', '1Gbps'],
+  ['nodes.db.params.statementTimeout', '1s'],
+])('the setting %s is named as the reason for the general engine', (path, value) => {
+  expect(reasonFor(scenarioWith({ [path]: value }))).toBe(`the compiled tier does not support ${path}`);
+});
+
+test('a fault of a database is refused', () => {
+  expect(reasonFor(scenarioWith({}, 'faults: [ { at: 500ms, crash: db/1 } ]'))).toMatch(/a fault of db$/);
+});
+
+test('a setting that the lowering does not know is refused at every level', () => {
+  const scenario = scenarioWith();
+  const future = <T>(settings: T): T => ({ ...settings, future: 1 });
+  const changed: Scenario[] = [
+    future(scenario),
+    { ...scenario, network: future(scenario.network) },
+    { ...scenario, clients: scenario.clients.map(future) },
+    { ...scenario, nodes: scenario.nodes.map(future) },
+    { ...scenario, nodes: scenario.nodes.map((each) => ({ ...each, params: future(each.params) })) },
+    { ...scenario, nodes: scenario.nodes.map((each) => ({ ...each, calls: { db: future({}) } })) },
+  ];
+  for (const each of changed) expect(reasonFor(each)).toMatch(/future$/);
+});
+
+test('a copy of a model is not compiled', () => {
+  expect(reasonFor(scenarioWith(), new Map(models).set('service', { ...models.get('service')! }))).toMatch(
+    /the model service$/,
+  );
+});
+
+test('a run that the tier gives up on the way has the record of the general engine', () => {
+  const scenario = scenarioWith({ 'network.latency': '400ms', 'nodes.db.params.failoverAfter': '200ms' });
+  const [auto, general] = (['auto', 'general'] as const).map(
+    (engine) => simulate(scenario, models, { seed: '1', engine }).record,
+  );
+  expect(engineOf(scenario, models, {}).name).toBe('compiled');
+  expect(auto!.engine.reason).toMatch(/seems to have failed$/);
+  expect(auto!.digest).toBe(general!.digest);
+});
+
+test('both engines draw one key for each operation, which the warm start of a cache counts', () => {
+  for (const engine of ['auto', 'general'] as const) {
+    let drawn = 0;
+    const scenario = scenarioWith();
+    const keys = {
+      kind: 'own',
+      keyword: { picker: () => () => drawn++ },
+      of: { kind: 'counted' },
+      count: 1000,
+    } as never;
+    const clients = scenario.clients.map((each) => ({ ...each, keys }));
+    const { record } = simulate({ ...scenario, clients }, models, { seed: '1', engine });
+    expect([record.engine.name === 'general', drawn]).toEqual([
+      engine === 'general',
+      record.clients[0]!.operations.length,
+    ]);
+  }
+});
+
+test.each([
+  ['traffic/load-balancer', { ...BALANCER, upstream: [] }],
+  ['caching/cache', CACHE],
+  ['database', DATABASE],
+])('the generator has values for each parameter of %s that is accepted', (name, drawn) => {
+  const lowering = builtinFamilies
+    .flatMap(({ lowerings }) => lowerings)
+    .find(({ model }) => model.name === name)!;
+  expect(lowering.params(2).any.filter((param) => !(param in drawn))).toEqual([]);
+});

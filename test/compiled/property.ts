@@ -1,0 +1,28 @@
+/** The property that both engines agree on generated systems. `SHRINK=1` makes a failing system as small as possible. */
+
+import fc from 'fast-check';
+import { compareEngines } from './difference.js';
+import { readSystem, systems } from './systems.js';
+
+/**
+ * Compares `count` systems that run compiled to their end, and returns the number of their operations.
+ *
+ * @throws an error whose cause has the first difference, and the text of the scenario file
+ */
+export function assertEnginesAgree(
+  count: number,
+  seed: number,
+  shrinks = process.env.SHRINK !== undefined,
+): number {
+  let all = 0;
+  const agree = fc.property(systems, fc.constantFrom(false, false, false, true), (system, isTraced) => {
+    const read = readSystem(system);
+    fc.pre(read !== undefined);
+    const { engine, operations, difference } = compareEngines(read.scenario, read.scenario.seed, isTraced);
+    fc.pre(engine.name === 'compiled');
+    all += operations;
+    if (difference !== undefined) throw new Error(`${difference}\n${read.text}`);
+  });
+  fc.assert(agree, { numRuns: count, seed, unbiased: true, maxSkipsPerRun: 1, endOnFailure: !shrinks });
+  return all;
+}

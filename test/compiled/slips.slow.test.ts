@@ -1,0 +1,74 @@
+/** Negative controls: the comparison of generated systems catches each slip that is planted in a copy of the compiled tier. */
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { build } from 'esbuild';
+import { expect, test } from 'vitest';
+import { ROOT } from '../support/repository.js';
+
+const SYSTEMS_MAX = 400;
+
+/** The file in a folder `compiled/`, a text in it, and its replacement. */
+const SLIPS = {
+  'a message loses a tie with work': ['loop', 'inOrder.second < others.seq);', 'false);'],
+  'a queue admits one request too many': ['station', 'this.queued < this.spec', 'this.queued <= this.spec'],
+  'waiting jobs are not present': ['station', 'time * (inService + queued)', 'time * inService'],
+  'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
+  'a crash resets no direct call': ['route', 'request.outcome === null', 'false'],
+  'a failure after a write has no effect': ['task', 'if (isRead === false) this.hasChanged = true;', ''],
+  'a client keeps a session with an unknown outcome': ['clients', "outcome !== 'info' && ", ''],
+  'a balancer does not see that a request has ended': ['load-balancer', 'server.load--;', ''],
+  'a cached null is a miss': ['cache', 'value === null ? KNOWN_NULL : OK', 'OK'],
+  'a commit does not wait for the replicas': ['log', 'Math.min(this.durable, copied)', 'this.durable'],
+  'the last waiter gets a row': ['writes', 'waiters.shift()', 'waiters.pop()'],
+} as const;
+
+let copies = 0;
+
+/** Returns the first difference, and the system on its last line. */
+async function failureWith(
+  [file, text, slip]: readonly [string, string, string],
+  shrinks = false,
+): Promise<string> {
+  const outfile = `${ROOT}/out/slips/${process.pid}-${copies++}.mjs`;
+  const plant = ({ path }: { path: string }) => {
+    const source = readFileSync(path, 'utf8');
+    expect(source).toContain(text);
+    return { contents: source.replace(text, slip), loader: 'ts' as const };
+  };
+  mkdirSync(`${ROOT}/out/slips`, { recursive: true });
+  await build({
+    entryPoints: [`${ROOT}/test/compiled/property.ts`],
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
+    tsconfig: `${ROOT}/tsconfig.json`,
+    plugins: [
+      {
+        name: 'slip',
+        setup: (each) => each.onLoad({ filter: new RegExp(`/compiled/${file}\\.ts$`) }, plant),
+      },
+    ],
+  });
+  const script = `import { assertEnginesAgree } from ${JSON.stringify(outfile)};
+    try { assertEnginesAgree(${SYSTEMS_MAX}, 1, ${shrinks}); } catch (error) { console.log(error.cause.message); }`;
+  try {
+    return execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' }).trim();
+  } finally {
+    rmSync(outfile);
+  }
+}
+
+test.each(Object.entries(SLIPS))('it is caught if %s', async (_, slip) => {
+  expect(await failureWith(slip)).toMatch(/:\n {2}general: .*\n {2}compiled: /);
+});
+
+test('a failure shrinks, and shows the first differing operation', async () => {
+  const slip = ['tier', 'afterLatency(latency,', 'afterLatency(latency + 1,'] as const;
+  const [found, shrunk] = [await failureWith(slip), await failureWith(slip, true)];
+  const sizeOf = (failure: string) => failure.split('\n').at(-1)!.length;
+  expect(shrunk).toMatch(/^The first differing operation:\n {2}general: {2}\{"id":0,/);
+  expect(sizeOf(shrunk)).toBeLessThan(sizeOf(found) / 2);
+});
