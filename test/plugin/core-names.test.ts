@@ -19,6 +19,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/import/policies.ts': 'the text of the scenario that the import writes',
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
+  'src/sim/compiled/route.ts': 'the balancing algorithm in-order',
   'src/experiment/predict/estimate/spread.ts': 'the balancing algorithm in-order',
   'src/experiment/explain/interventions/core-changes.ts': 'the balancing algorithm in-order',
   'src/experiment/explain/interventions/remedies.ts': 'the moves of a search',
