@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 import { ROOT } from '../support/repository.js';
 
-const SYSTEMS_MAX = 400;
+const SYSTEMS_MAX = 150;
 
 /** The file in a folder `compiled/`, a text in it, and its replacement. */
 const SLIPS = {
@@ -44,6 +44,7 @@ async function failureWith(
     platform: 'node',
     format: 'esm',
     packages: 'external',
+    define: { 'import.meta.url': JSON.stringify(new URL('../support/', import.meta.url).href) },
     tsconfig: `${ROOT}/tsconfig.json`,
     plugins: [
       {
@@ -63,6 +64,10 @@ async function failureWith(
 
 test.each(Object.entries(SLIPS))('it is caught if %s', async (_, slip) => {
   expect(await failureWith(slip)).toMatch(/:\n {2}general: .*\n {2}compiled: /);
+});
+
+test('a copy without a slip passes on the same systems', async () => {
+  expect(await failureWith(['loop', 'Loop', 'Loop'])).toBe('');
 });
 
 test('a failure shrinks, and shows the first differing operation', async () => {

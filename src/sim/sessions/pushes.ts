@@ -156,7 +156,7 @@ export class Pushes {
     this.delivering.add(push);
     // The broker writes to its subscribers before it takes its next command, so later work waits for this.
     const cpu = deliveries.length * (broker?.perSubscriber?.(from.ctx.params) ?? 0);
-    spendCpu(this.world, from, cpu, nothing);
+    spendCpu(this.world, from, cpu, nothing, true);
     this.send(push, deliveries, from, cpu, broker?.retains === true);
   }
 

@@ -161,13 +161,20 @@ function stationOf({ stations = [] }: Node, resource: string) {
 }
 
 /** Spends CPU time that belongs to no request. A node with neither cores nor threads only waits. */
-export function spendCpu(world: ListenerPort, node: Node, cpu: Duration, done: () => void): void {
+export function spendCpu(
+  world: ListenerPort,
+  node: Node,
+  cpu: Duration,
+  done: () => void,
+  isOfRequest = false,
+): void {
   if (cpu === 0) {
     done();
     return;
   }
   const station = stationOf(node, 'cores') ?? stationOf(node, 'threads');
-  world.spans?.requests.serves(node, undefined);
+  // Without an id, a trace would count the work for any request that has arrived at this instant. No request has the id 0.
+  world.spans?.requests.serves(node, isOfRequest ? undefined : { id: 0 });
   if (station?.serve(cpu, done, undefined) === undefined) world.later(node, cpu, done);
 }
 
