@@ -36,6 +36,8 @@ export interface RunRecord extends Observed {
   readonly events: number;
   /** End of the run; before the scenario's duration if it was stopped. */
   readonly endedAt: Instant;
+  /** Set if the run has gone on after the measured period, and not merely waited for its work. */
+  readonly isPast?: true;
   /** The reason why the run was stopped early, or `undefined` if it ran to the end. */
   readonly stopped: string | undefined;
   /** Set if a guard of the simulator has stopped the run, such as `maxEvents`. */

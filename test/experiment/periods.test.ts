@@ -7,7 +7,7 @@ import { createGrid } from '../../src/analysis/record/grid.js';
 import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { TimeSeries } from '../../src/analysis/record/time-series.js';
 import { withEarlier } from '../../src/experiment/run/earlier.js';
-import { simulate } from '../../src/experiment/run/simulate.js';
+import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
 import { chooseTimes } from '../../src/experiment/verdict/length.js';
@@ -37,6 +37,7 @@ function counting() {
 test.each([
   ['a warm-up that the pilot run has passed', 'operations: [ wait 45s ]', 'expect: [ p50(users) < 1min ]'],
   ['a backlog that grows', 'cores: 1, operations: [ compute 105ms ]', 'expect: [ p50(users) < 3s ]'],
+  ['a bound on a backlog', 'cores: 1, operations: [ compute 105ms ]', 'expect: [ backlog(api) < 100 ]'],
   ['an outage', STEADY, 'faults: [ { at: 20s, for: 5s, crash: api } ]\nexpect: [ error-rate(users) < 1% ]'],
 ])('%s takes one simulation of each seed', (_, params, rest) => {
   const counted = counting();
@@ -48,6 +49,44 @@ test.each([
   expect(shown.scenario.timing!.earlier ?? followUp.continuedTo_s).toBeDefined();
   expect(counted.worlds).toBe(new Set([...seeds, ...shown.evaluator.runs.map(({ seed }) => seed)]).size);
 });
+
+test('a lag that grows takes one simulation of each seed, and holds until the first late message', () => {
+  const counted = counting();
+  const text = `
+nodes:
+  jobs: { model: queue, params: { consumers: api } }
+  api: { model: service, params: { threads: 1, operations: [ wait 1050ms ] } }
+clients: { users: { target: jobs, arrivals: constant(1/s) } }
+duration: 60s
+expect: [ lag(jobs) < 11s ]`;
+  const { seeds, shown, followUp } = decided(parsed(text), 1, counted.models);
+  expect(counted.worlds).toBe(new Set([...seeds, ...shown.evaluator.runs.map(({ seed }) => seed)]).size);
+  // Each message waits about 52 ms longer than the one before it, so that of second 191 is late at about 202 s.
+  expect(followUp.heldUntil_s).toBeGreaterThan(160);
+  expect(followUp.heldUntil_s).toBeLessThan(210);
+});
+
+test.each(['general', 'compiled'])(
+  'a hopeless run of the %s engine is completed from where it stopped',
+  (engine) => {
+    const scenario = parsed(
+      service(
+        'operations: [ compute 5ms, fail 50% ]',
+        'poisson(200/s)',
+        'duration: 5s\nexpect: [ error-rate(users) < 0.1% ]',
+      ),
+    );
+    const options = { seed: '1', engine: engine === 'general' ? engine : 'auto' } as const;
+    const hopeless = { ...scenario, stopsIfHopeless: true };
+    const run = new Run(hopeless, models, options);
+    expect(run.read(hopeless, options).record).toMatchObject({
+      stopped: expect.stringMatching(/^cannot meet/),
+      engine: { name: engine },
+    });
+    expect([run.canReach(hopeless, options), run.canReach(scenario, options)]).toEqual([false, true]);
+    expect(run.read(scenario, options).record).toEqual(simulate(scenario, models, options).record);
+  },
+);
 
 test.each(['mser-5', '100 operations'])(
   'the pilot run of the warm-up %s is also the measured run',

@@ -39,6 +39,7 @@ export interface LagCheckOptions extends DeliveryCheckOptions {
   readonly namesKey?: true;
 }
 
+/** It ignores what has happened after `record.endedAt`, so that it can be asked about an earlier period. */
 export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, warmUp: Instant): Evaluation {
   const { limit, inclusive, within, outsideFaults, window } = options;
   const { faults, endedAt } = record;
@@ -49,7 +50,13 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
   const waits = flows
     .flatMap((flow) => [...waitsOf(flow.messages), ...missingOf(flow, endedAt)])
-    .filter((wait) => (wait.from >= warmUp || wait.to === Infinity) && !(outsideFaults && metFault(wait)));
+    .map((wait) => (wait.to > endedAt && wait.to < Infinity ? { ...wait, to: Infinity } : wait))
+    .filter(
+      (wait) =>
+        wait.from <= endedAt &&
+        (wait.from >= warmUp || wait.to === Infinity) &&
+        !(outsideFaults && metFault(wait)),
+    );
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
   const abandoned = waits.filter(({ message, to }) => to >= since && to < Infinity && isGivenUp(message));
   const unfinished = abandoned.filter(

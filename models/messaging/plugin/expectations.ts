@@ -126,7 +126,11 @@ export const lag: ExpectationKeyword<Lag> = {
     ),
   misuse: (options, group, groups) => ofStore(group) ?? misuse(options, group, groups),
   evaluate: (options, { record, scenario }) =>
-    evaluateLag(options, ofKeyClass(options, record, scenario), scenario.warmUp),
+    evaluateLag(
+      options,
+      { ...ofKeyClass(options, record, scenario), ...(record.isPast && { endedAt: scenario.duration }) },
+      scenario.warmUp,
+    ),
   metric: ({ text, limit, inclusive, namesKey, keyClass, source, outsideFaults, within }) => ({
     name: withoutBound(text),
     unit: 'duration',

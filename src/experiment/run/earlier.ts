@@ -8,6 +8,7 @@
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { EarlierRun } from '../../scenario/stated-times.js';
 import { asSimulated, earlierRun, windowsOf, withTimes } from '../../scenario/timing.js';
@@ -21,7 +22,7 @@ interface Ran {
   readonly scenario: Scenario;
   readonly evaluator: {
     readonly runs: readonly (Pick<RunRecord, 'seed' | 'endedAt'> &
-      Partial<Pick<RunSummary, 'violations' | 'evaluations'>>)[];
+      Partial<Pick<RunSummary, 'violations' | 'evaluations' | 'measures'>>)[];
   };
 }
 
@@ -54,15 +55,23 @@ export function continuing(ran: Ran, wanted: Scenario): Scenario {
     : wanted;
 }
 
-/** The record alone decides these. Models measure the work in progress and the whole run as they are at present. */
-const QUERIES = ['bound', 'series', 'cost', 'nodes', 'memory', 'restarts'];
+/** Whether the record alone decides an expectation for any period. */
+function isQuery(expectation: Expectation, runs: Ran['evaluator']['runs']): boolean {
+  const each = 'inner' in expectation ? expectation.inner : expectation;
+  if (each.kind !== 'measured') return QUERIES.includes(each.kind) || boundedBy(each)?.series !== undefined;
+  // Models measure the age of work in progress, and the whole run, as they are at present.
+  const measure = runs[0]!.measures?.find(({ group, key }) => group === each.group && key === each.measure);
+  return measure?.windows !== undefined && measure.unit !== 'duration';
+}
+
+const QUERIES = ['bound', 'series', 'cost', 'restarts'];
 
 /** Whether no expectation can be misled by what has happened after a period. A check that has passed so far is not. */
 const canLookBack = ({ scenario: { expect }, evaluator: { runs } }: Ran): boolean =>
   runs.every(({ violations = [] }) => violations.length === 0) &&
   expect.every(
     (each, i) =>
-      QUERIES.includes(('inner' in each ? each.inner : each).kind) ||
+      isQuery(each, runs) ||
       (!boundedBy(each) && runs.every(({ evaluations }) => evaluations?.[i]?.verdict !== 'fail')),
   );
 

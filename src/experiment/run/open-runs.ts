@@ -62,7 +62,7 @@ function withOpenRun<T>(
   const entry = known ?? { system, options, isFirst, run: new Run(scenario, models, options) };
   const result = use(entry.run);
   // The next run resets a real server.
-  const canGoOn = scenario.timing && !entry.run.world.stopped && !hasRealServer(scenario, models);
+  const canGoOn = scenario.timing && entry.run.canGoOn && !hasRealServer(scenario, models);
   if (canGoOn && (known || isFirst || alike.length < OPEN_SEEDS_MAX)) entries.push(entry);
   const spare = entries.findIndex((each) => !each.isFirst && each !== entry && !alike.includes(each));
   if (entries.length > RUNS_MAX) entries.splice(Math.max(0, spare), 1);

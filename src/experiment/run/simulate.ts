@@ -146,6 +146,7 @@ export class Run {
   private current: Scenario;
   /** The state at the latest horizon, before the run went on to wait for responses. */
   private reached: ReturnType<typeof stateAt> | undefined = undefined;
+  private hopeless: string | undefined = undefined;
   /** The record for a report, which shares the results of observers with the run until that goes on. */
   private shown: RunRecord | undefined = undefined;
 
@@ -169,6 +170,11 @@ export class Run {
     this.driver = createRunDriver(() => this.current, this.world, needs);
   }
 
+  /** A run that was stopped only because it would miss a bound can still be completed. */
+  get canGoOn(): boolean {
+    return this.world.stopped === this.hopeless;
+  }
+
   /** Whether this run can give the record of a scenario that differs from its own only in its times. */
   canReach(stated: Scenario, options: SimulateOptions): boolean {
     const { kernel, recorder } = this.world;
@@ -180,7 +186,8 @@ export class Run {
         (horizon === this.reached?.horizon &&
           (horizon === kernel.now || stated.duration === this.reached.duration))) &&
       kernel.events < maxEvents &&
-      this.world.stopped === undefined &&
+      this.canGoOn &&
+      !(stopsIfHopeless && this.hopeless) &&
       (!stopsIfHopeless || kernel.now <= resumedAt(stated, options.seed)) &&
       past(recorder.borders) === past(this.bordersOf(stated)) &&
       this.parts.faults.canExtend(faults) &&
@@ -194,7 +201,9 @@ export class Run {
     const hasBegun = world.kernel.events > 0 || this.reached !== undefined;
     const scenario = hasBegun ? asSimulated(stated, options.seed) : this.current;
     const horizon = horizonOf(stated, options.seed);
-    if (horizon === this.reached?.horizon && stated.duration === this.reached.duration) return;
+    const isReached = horizon === this.reached?.horizon && stated.duration === this.reached.duration;
+    if (isReached && this.hopeless === undefined) return;
+    if (this.hopeless !== undefined) world.stopped = this.hopeless = undefined;
     const shared = shown && { observed: shown.observed, contents: shown.contents, orders: shown.orders };
     if (shown) Object.assign(shown, structuredClone(shared));
     if (hasBegun) {
@@ -204,7 +213,11 @@ export class Run {
     }
     [this.current, this.shown] = [scenario, undefined];
     let countsAfter = resumedAt(stated, options.seed);
-    if (stated.stopsIfHopeless) stopIfHopeless(world, stated, () => world.kernel.now > countsAfter);
+    const stop = (reason: string) => {
+      if (world.kernel.now < horizon) this.hopeless ??= reason;
+      world.giveUp(reason);
+    };
+    if (stated.stopsIfHopeless) stopIfHopeless(world, stated, () => world.kernel.now > countsAfter, stop);
     driver.runTo(horizon);
     this.reached = stateAt(horizon, stated.duration, world, options.seed);
     awaitResponses(scenario, stated.duration, world, driver);
@@ -266,6 +279,7 @@ export class Run {
       // Budgets need the cost of a run of this duration.
       events: Math.round(kernel.events * (reached.duration / reached.horizon)),
       endedAt: kernel.now,
+      ...(query.isPast && { isPast: true }),
       ...(world.programs && troubleOf(world.programs)),
       clients: mapped(parts.clients, (group) =>
         withUnseenWriters(group.record(), scenario, models, world.kinds),

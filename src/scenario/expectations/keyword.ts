@@ -47,6 +47,7 @@ export type EvidenceRecord = Pick<
   | 'measures'
   | 'counters'
   | 'endedAt'
+  | 'isPast'
   | 'timeSeries'
   | 'slices'
   | 'keyTallies'

@@ -160,7 +160,7 @@ function stationOf({ stations = [] }: Node, resource: string) {
   return undefined;
 }
 
-/** Spends CPU time that belongs to no request. A node with neither cores nor threads only waits. */
+/** Spends CPU time outside the steps of a request. A node with neither cores nor threads only waits. */
 export function spendCpu(
   world: ListenerPort,
   node: Node,

@@ -21,11 +21,12 @@ const EXCESS = 20;
 const MISSES_MIN = 200;
 const RATE_SAMPLES = 200;
 
-/** Stops the run when a bound on open-loop clients cannot be met any more. Operations count if they end while `isCounting` says so. */
+/** Calls `stop` when a bound on open-loop clients cannot be met any more. Operations count if they end while `isCounting` says so. */
 export function stopIfHopeless(
   world: World,
   { expect, clients, warmUp, duration }: Scenario,
   isCounting: () => boolean,
+  stop: (reason: string) => void,
 ): void {
   for (const bound of expect.map(withoutWindow)) {
     if (bound.kind !== 'bound' || !limitsMisses(bound)) continue;
@@ -34,7 +35,7 @@ export function stopIfHopeless(
     let left = Math.max(MISSES_MIN, EXCESS * allowedBy(bound) * plannedOperations(group, warmUp, duration));
     listen(world, bound, (at, value) => {
       if (at >= warmUp && at < duration && isBadFor(bound, value) && isCounting() && --left < 0)
-        world.giveUp(`cannot meet ${bound.text}`);
+        stop(`cannot meet ${bound.text}`);
     });
   }
 }

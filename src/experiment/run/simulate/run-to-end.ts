@@ -124,7 +124,6 @@ export function createRunDriver(current: () => Scenario, world: World, needs: Ne
   const { kernel } = world;
   let nextCheckpoint = checkpoints.length === 0 ? Infinity : every();
   let arrived = false;
-  let over = false;
   return {
     runTo(until) {
       const { duration, maxEvents } = current();
@@ -135,6 +134,7 @@ export function createRunDriver(current: () => Scenario, world: World, needs: Ne
           : Infinity;
       const report = reporterOf(world, current(), listener);
       arrived = false;
+      let over = world.stopped !== undefined;
       while (kernel.now < until && !arrived && !over) {
         const done = world.run(Math.min(until, nextCheckpoint, kernel.now + step), maxEvents, report);
         over = !done && !arrived;
