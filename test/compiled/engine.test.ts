@@ -77,6 +77,38 @@ test('a run that the tier gives up on the way has the record of the general engi
   expect(auto!.digest).toBe(general!.digest);
 });
 
+test('a request that a cache forwards keeps its identity in a fallback', () => {
+  const read = parsed(`
+duration: 500ms
+nodes:
+  cache: { model: caching/cache, count: 2, calls: { cache: { fallback: call(db) } } }
+  db: { model: database }
+clients: { users: { target: cache, balance: in-order, arrivals: poisson(200/s), keys: uniform(50), operations: { write: 100% } } }
+faults: [ { at: 10ms, crash: cache/2 } ]`);
+  expect(read.ok && compareEngines(read.scenario, '1')).toMatchObject({
+    engine: { name: 'compiled' },
+    difference: undefined,
+  });
+});
+
+test('the work of a handshake belongs to no trace in either engine', () => {
+  const read = parsed(`
+duration: 500ms
+warmUp: 0s
+nodes: { db: { model: database, params: { service: 1ms } } }
+clients: { users: { target: db, arrivals: constant(500/s), connection: postgres, count: 100 } }`);
+  expect(read.ok && compareEngines(read.scenario, '1', true)).toMatchObject({
+    engine: { name: 'compiled' },
+    difference: undefined,
+  });
+});
+
+test('a parallel step without branches is an error', () => {
+  expect(parsed(TEXT.replace('compute 1ms', 'parallel: []'))).toMatchObject({
+    problems: [{ expected: 'at least one step' }],
+  });
+});
+
 test('both engines draw one key for each operation, which the warm start of a cache counts', () => {
   for (const engine of ['auto', 'general'] as const) {
     let drawn = 0;

@@ -357,18 +357,24 @@ export const systems = some(
     seed: fc.nat(1000),
     operations: [{ view: 'read', buy: 'write' }],
     nodes: some({
-      lb: some({
-        model: ['load-balancer'],
-        count: [1, 2],
-        params: some({ upstream: ['api', ['api', 'inner']] }, BALANCER),
-      }),
+      lb: some(
+        {
+          model: ['load-balancer'],
+          count: [1, 2],
+          params: some({ upstream: ['api', ['api', 'inner']] }, BALANCER),
+        },
+        { calls: some({ api: policy() }) },
+      ),
       api: service([...STORES, 'call inner', 'call inner', 'call leaf', 'call every leaf'], {
         ...STORE_POLICIES,
         inner: policy(),
       }),
       inner: service([...STORES, 'call leaf.read', 'call every cache.read'], STORE_POLICIES),
       leaf: service([], {}),
-      cache: some({ model: ['caching/cache'], count: FEW, params: some({}, CACHE, 5) }),
+      cache: some(
+        { model: ['caching/cache'], count: FEW, params: some({}, CACHE, 5) },
+        { calls: some({ cache: policy() }) },
+      ),
       db: some(
         { model: ['database'], count: [...FEW, 5], params: some({}, DATABASE, 3) },
         { disk: some({ sync: TIMES }) },

@@ -73,7 +73,7 @@ class Cache implements Behaviour, Caller {
   private readonly ctx: Ctx;
   private readonly threads: Station;
   private readonly service: Draw;
-  private readonly isPlain: boolean;
+  private readonly hasPlainRatio: boolean;
   private readonly isAlone: boolean;
   private readonly measures: Record<'hit' | 'fetch', Reporter>;
   /** By the index of the operation. */
@@ -85,7 +85,7 @@ class Cache implements Behaviour, Caller {
     this.service = server.node.ctx.params.service;
     this.measures = { hit: server.measure('hit'), fetch: server.measure('fetch') };
     this.isAlone = this.ctx.members.length === 1;
-    this.isPlain = hasPlainRatio(this.ctx.params);
+    this.hasPlainRatio = hasPlainRatio(this.ctx.params);
   }
 
   receive(request: Request): void {
@@ -113,7 +113,7 @@ class Cache implements Behaviour, Caller {
     const action = this.actions[request.op.index];
     const name = entryNameOf(request.key);
     if (action === 'read') {
-      const value = this.isPlain ? drawHit(request.key, ctx) : this.lookUp(request, name);
+      const value = this.hasPlainRatio ? drawHit(request.key, ctx) : this.lookUp(request, name);
       this.measures.hit(value === undefined ? 0 : 1);
       this.measures.fetch(value === undefined ? 1 : 0);
       if (value !== undefined) ctx.sometimes('a read hits');
@@ -121,7 +121,7 @@ class Cache implements Behaviour, Caller {
       return;
     }
     if (action === 'fill') this.fill(request, name);
-    else if (!this.isPlain)
+    else if (!this.hasPlainRatio)
       applyChange(state, action === 'set' ? { name, value: request.value } : { name }, ctx);
     this.respond(request, OK, null);
   }
@@ -158,6 +158,7 @@ class Cache implements Behaviour, Caller {
 
   private actionOf(request: Request): Action {
     const { f } = request;
+    if (f.startsWith('peer-')) this.server.tier.giveUp(`the operation ${f} of a cache`);
     if (f === 'invalidate') return 'delete';
     if (isRead(request, this.ctx)) return 'read';
     if (f === 'fill') return f;
@@ -170,7 +171,9 @@ class Cache implements Behaviour, Caller {
     return this.server.node.state as State;
   }
 
-  needsIdentity(_op: Op): boolean {
-    return false;
+  /** Only the fallback of a forwarded request leaves the group. */
+  needsIdentity(): boolean {
+    const { calls, name } = this.server.node.group;
+    return calls[name]?.fallback?.kind === 'call';
   }
 }

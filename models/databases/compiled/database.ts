@@ -119,13 +119,13 @@ class Database implements Behaviour {
       );
   }
 
-  proceed(job: Job, isAdmitted: boolean): void {
+  proceed(job: Job, begins: boolean): void {
     const { op, key = null } = job.request;
     if (op.kind === 'write') {
       this.writes!.begin(job);
       return;
     }
-    const time = isAdmitted ? this.service(op.name) : 0;
+    const time = begins ? this.service(op.name) : 0;
     if (time > 0) this.cores.work(time, job);
     else this.succeed(job, this.member.rows.get(keyInData(key)) ?? null);
   }

@@ -1,4 +1,4 @@
-/** `service` in the compiled tier: a request takes a thread, and runs the instructions of its operation. */
+/** `service` in the compiled tier. As in `../service.ts`, a request takes a thread, and runs the instructions of its operation. */
 
 import {
   type Behaviour,

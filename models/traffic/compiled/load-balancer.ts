@@ -6,6 +6,7 @@
 
 import type { Json, Relayed } from '../../../src/model/index.js';
 import {
+  BACKLOG_MAX,
   type Behaviour,
   type Caller,
   failure,
@@ -89,11 +90,12 @@ export const balancerLowering: Lowering = {
 
 class Balancer implements Behaviour {
   free: Proxied | undefined = undefined;
+  private created = 0;
 
   constructor(readonly own: Server) {}
 
   receive(request: Request): void {
-    const job = this.free ?? new Proxied(this, request, this.own.node.ctx.params);
+    const job = this.free ?? this.create(request);
     this.free = job.nextFree;
     job.source = request;
     job.tried = NONE;
@@ -101,6 +103,18 @@ class Balancer implements Behaviour {
     job.begin();
   }
 
+  /** The guard on the tasks of a node also counts health checks, so only the general engine knows when it is reached. */
+  private create(request: Request): Proxied {
+    if (++this.created > 0.9 * BACKLOG_MAX) this.own.tier.giveUp('so many requests at one load balancer');
+    return new Proxied(this, request, this.own.node.ctx.params);
+  }
+
+  started(): void {
+    this.free = undefined;
+    this.created = 0;
+  }
+
+  /** It is asked once for each operation, so it also refuses the balancer's commands. */
   needsIdentity(op: Op): boolean {
     const { own } = this;
     const { upstream, local, backup } = (own.node.ctx as Ctx).params;
@@ -123,21 +137,21 @@ class Proxied implements Job, Caller {
   private picker: State['levels'][number]['picker'] | undefined = undefined;
 
   /** Whether the picker alone chooses for a first attempt, and failures eject no server. */
-  private readonly isPlain: boolean;
+  private readonly isPickerAlone: boolean;
 
   constructor(
     private readonly balancer: Balancer,
     public source: Request,
     { like, maxFails }: Ctx['params'],
   ) {
-    this.isPlain = like === 'none' && maxFails === 0;
+    this.isPickerAlone = like === 'none' && maxFails === 0;
   }
 
   /** Does what `attempt` does, in fewer steps if it can. */
   begin(): void {
     const { own } = this.balancer;
     const state = own.node.state as State;
-    const level = this.isPlain === true && state.levels.length === 1 ? state.levels[0] : undefined;
+    const level = this.isPickerAlone === true && state.levels.length === 1 ? state.levels[0] : undefined;
     const server =
       level !== undefined && level.usable > 0 ? level.picker.pick(hasWeight, this.request) : undefined;
     if (server === undefined) {
@@ -207,7 +221,7 @@ class Proxied implements Job, Caller {
     if (!own.isLate(this.source)) {
       if (failed !== undefined) this.tried = [...this.tried, server];
       const retry = failed && retryOf(state, this, server, failed, ctx);
-      if (!this.isPlain) observe(state, server, failed, retry !== undefined, ctx);
+      if (!this.isPickerAlone) observe(state, server, failed, retry !== undefined, ctx);
       if (retry !== undefined) {
         ctx.count('retries');
         if (retry.moves) freeSlot(state, this, ctx);
@@ -226,6 +240,7 @@ class Proxied implements Job, Caller {
     if (choice === 'any') own.tier.giveUp('a request that waits at the load balancer');
     const isUnknown = result?.ok === false && result.status === 'unknown';
     own.respond(this.source, isUnknown ? result : failure(noServerIn(state)), null);
+    this.release();
   }
 
   get request(): Job['request'] {

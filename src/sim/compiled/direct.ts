@@ -103,6 +103,9 @@ export class DirectCalls {
   /** Promotes the calls from and to a node that has crashed. */
   crashed(node: NodeId): void {
     this.visit((request) => (request.from === node || request.server.id === node) && promote(request));
+    // The requests at that node are never used again, and no sweep removes them if no call has a timeout.
+    for (const request of this.recent) if (!isDirect(request)) request.timeoutSeq = UNLISTED;
+    this.recent = this.recent.filter(isDirect);
   }
 
   recordUnfinished(): void {

@@ -8,6 +8,7 @@ export { withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
+export { BACKLOG_MAX } from '../world/guards.js';
 export type { Reporter } from '../world/measures.js';
 export { relayed } from './call.js';
 export type { Chore, Job, Jobs } from './job.js';

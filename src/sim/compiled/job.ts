@@ -15,8 +15,8 @@ interface Place {
 
 /** What the jobs of a node are done for. */
 export interface Owner {
-  /** The job has got what it waited to hold, or else its work is done. */
-  proceed?(job: Job, isAdmitted: boolean): void;
+  /** The job begins, or else its work is done. */
+  proceed?(job: Job, begins: boolean): void;
   /** Replaces `proceed` by jobs of another class. */
   createJob?(jobs: Jobs, request: Request): Job;
 }
@@ -43,6 +43,8 @@ export class Job implements Event {
   waitedToHold: Duration | undefined = undefined;
   /** Its number among the work that its station has begun. */
   order = 0;
+  /** That of the event at which its work ends. */
+  handle = 0;
   /** That of its node. It ends with a crash. */
   private readonly incarnation: number;
   nextFree: Job | undefined = undefined;
@@ -54,7 +56,7 @@ export class Job implements Event {
     this.incarnation = jobs.node.incarnation;
   }
 
-  /** Its work ends, or else it may begin. */
+  /** With a station, its work there ends. Without one, it begins: it has got its thread, or is a new branch. */
   run(): void {
     const { node, world } = this.jobs;
     if (this.incarnation !== node.incarnation) return;
@@ -64,16 +66,17 @@ export class Job implements Event {
     else world.callback(node, this.takeRest(station === undefined));
   }
 
-  private takeRest(isAdmitted: boolean): () => void {
+  private takeRest(begins: boolean): () => void {
     const { chore } = this;
-    if (chore === undefined) return this.proceed.bind(this, isAdmitted);
+    if (chore === undefined) return this.proceed.bind(this, begins);
     this.chore = undefined;
     this.end();
     return chore.done;
   }
 
-  proceed(isAdmitted: boolean): void {
-    this.jobs.owner.proceed!(this, isAdmitted);
+  /** `Task` overrides this to run its instructions. */
+  proceed(begins: boolean): void {
+    this.jobs.owner.proceed!(this, begins);
   }
 
   /** Releases what it holds. The node then uses it again. */

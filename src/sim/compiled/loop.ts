@@ -35,14 +35,17 @@ export class Loop extends Kernel {
   private readonly inOrder = new Ring<Event>();
   private lastInOrder: Instant = -0;
   private readonly others = new Heap<Event>();
+  /** A cancelled event does not count. */
+  private readonly withdrawn = new Action(() => this.events--);
 
   /** @param control the kernel's own events: timeouts, faults and health checks */
   constructor(private readonly control = new Heap<number>()) {
     super({ queue: new ControlQueue(control) });
   }
 
-  after(delay: Duration, event: Event): void {
-    this.others.push(this.now + delay, this.seq++, event);
+  /** Returns a handle for {@link withdraw}. */
+  after(delay: Duration, event: Event): number {
+    return this.others.push(this.now + delay, this.seq++, event);
   }
 
   /** Like {@link after}, but faster if most delays are equal. */
@@ -64,9 +67,9 @@ export class Loop extends Kernel {
     this.others.push(at, seq, event);
   }
 
-  /** Cancels events that {@link after} has scheduled. It searches all of them. */
-  withdraw(events: readonly Event[]): void {
-    if (events.length > 0) this.others.remove(new Set(events));
+  /** Cancels an event, unless it has run. */
+  withdraw(handle: number, event: Event): void {
+    this.others.replace(handle, event, this.withdrawn);
   }
 
   scheduled(): readonly Event[] {

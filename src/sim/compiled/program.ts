@@ -1,5 +1,6 @@
 /** Lowers the steps of a node to a table of instructions, which `task.ts` runs. The steps are defined in `sim/steps/`. */
 
+import { cached } from '../../kernel/cached.js';
 import { put } from '../../kernel/collect.js';
 import { onFirstUse } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
@@ -63,6 +64,8 @@ type Opcode =
   | 'again'
   | 'end';
 
+const NONE: readonly never[] = [];
+
 /** One class for all opcodes, so that the loop sees one shape. */
 export class Instruction {
   /** `undefined` at the end of a request or a branch. */
@@ -80,9 +83,11 @@ export class Instruction {
   op: Op | undefined = undefined;
   routes: Route[] = [];
   /** The first instruction of each body, way or branch. */
-  targets: (Instruction | undefined)[] = [];
+  targets: readonly (Instruction | undefined)[] = NONE;
+  /** `fork`: creates the targets at its first use, because there may be one for each node of a group. */
+  branches: readonly (() => Instruction['targets'])[] = NONE;
   /** `choose`: the share of each way. `again`: the number of rounds. `end`: the share of requests. */
-  amounts: readonly number[] = [];
+  amounts: readonly number[] = NONE;
   /** `end`: the response, or `undefined` for a success. */
   failure: Relayed | undefined = undefined;
 
@@ -103,8 +108,6 @@ export class Program {
   private readonly lowered = new Map<string, Instruction | undefined>();
   private readonly routed: Instruction[] = [];
   private readonly entries: (Entry | undefined)[] = [];
-  /** All steps that call a group share an edge, which is found by the identity of this list. */
-  private readonly callees = new Map<string, readonly number[]>();
 
   /** @param param the parameter that has the steps */
   constructor(
@@ -195,10 +198,10 @@ export class Program {
         return plain('choose', { amounts: step.ways.map(({ share }) => share) }, ways);
       }
       case 'call every':
-        return plain('fork', { targets: this.branches(step, nameOf) });
+        return plain('fork', { branches: [this.branches(step, nameOf)] });
       case 'parallel':
         return plain('fork', {
-          targets: step.steps.flatMap((each) => this.branches(each as Accepted, nameOf)),
+          branches: step.steps.map((each) => this.branches(each as Accepted, nameOf)),
         });
       case 'repeat': {
         const body = this.sequence(step.steps, nameOf);
@@ -217,11 +220,14 @@ export class Program {
     }
   }
 
-  private branches(step: Accepted, nameOf: Namer): Instruction['targets'] {
-    if (step.kind !== 'call every') return [this.lower(step, nameOf)(undefined)];
-    return this.membersOf(step.group).map((callee) =>
-      create('call', '', { callee, op: this.opOf(step), isStep: false }),
-    );
+  private branches(step: Accepted, nameOf: Namer): () => Instruction['targets'] {
+    if (step.kind === 'call every')
+      return () =>
+        this.membersOf(step.group).map((callee) =>
+          create('call', '', { callee, op: this.opOf(step), isStep: false }),
+        );
+    const first = this.lower(step, nameOf)(undefined);
+    return () => [first];
   }
 
   private opOf({ f }: Accepted): Op | undefined {
@@ -229,12 +235,14 @@ export class Program {
   }
 
   private membersOf(group: string): readonly number[] {
-    return (
-      this.callees.get(group) ??
-      put(this.callees, group, [...this.server.tier.world.groups.get(group)!.members])
-    );
+    return calleeOf(this.server.tier.world.groups.get(group)!);
   }
 }
+
+/** All steps of a node that call a group share an edge, which is found by the identity of this list. */
+const calleeOf = cached(({ members }: { readonly members: readonly number[] }): readonly number[] => [
+  ...members,
+]);
 
 /** Takes the instruction that follows some steps, and returns their first one. */
 type Unlinked = (next: Instruction | undefined) => Instruction | undefined;

@@ -75,13 +75,15 @@ export class Heap<Item> {
     return this.seqs[this.slots[0]!]!;
   }
 
-  push(at: Instant, seq: number, item: Item): void {
+  /** Returns the slot of the item. */
+  push(at: Instant, seq: number, item: Item): number {
     if (this.size === this.slots.length) this.grow(2 * this.size);
     const slot = this.slots[this.size]!;
     this.seqs[slot] = seq;
     this.items[slot] = item;
     this.instants[this.size] = at;
     this.rise(this.size, this.size++);
+    return slot;
   }
 
   shift(): Item {
@@ -135,9 +137,9 @@ export class Heap<Item> {
     return this.items.filter((item) => item !== undefined);
   }
 
-  remove(unwanted: ReadonlySet<Item>): void {
-    const entries = Array.from({ length: this.size }, () => [this.at, this.seq, this.shift()] as const);
-    for (const entry of entries) if (!unwanted.has(entry[2])) this.push(...entry);
+  /** Does nothing if the item has left that slot. */
+  replace(slot: number, item: Item, other: Item): void {
+    if (this.items[slot] === item) this.items[slot] = other;
   }
 
   private grow(capacity: number): void {

@@ -103,6 +103,7 @@ export class Request implements Packet {
 
   // At the caller. `caller` is set for as long as the call is direct; see `route.ts`.
   caller: Caller | undefined = undefined;
+  /** The request on whose behalf it is sent. In an unused request, it is the next unused one. */
   source: Request | undefined = undefined;
   dueAt: Instant = -0;
   /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */

@@ -32,7 +32,7 @@ export class Route implements DirectSender {
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
   /** Whether the policy allows every first attempt to be direct. */
-  private readonly isPlain: boolean;
+  private readonly isAlwaysDirect: boolean;
   /** Set if every first attempt goes to this node. */
   private readonly only: Endpoint | undefined;
   /** Whether a pool or the balancer must learn of each call. */
@@ -60,7 +60,7 @@ export class Route implements DirectSender {
     const hasOthers = (edge.breaker ?? edge.budget ?? edge.hedge ?? edge.keyPools) !== undefined;
     this.flow = edge.flow;
     this.timeout = policy.timeout;
-    this.isPlain = isOpen && edge.isPlain && transport === undefined;
+    this.isAlwaysDirect = isOpen && edge.isPlain && transport === undefined;
     this.only =
       kind === 'in-order' || (isAlone && STATELESS_FOR_ONE.includes(kind))
         ? tier.servers[members[0]!]
@@ -84,7 +84,7 @@ export class Route implements DirectSender {
     const { ledger, timeouts } = calls;
     const tokens = source.tokens === undefined ? source.seen : joinTokens(source.tokens, source.seen);
     if (
-      (this.isPlain === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
+      (this.isAlwaysDirect === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
       !this.mayBeDirect(source)
     ) {
       calls.call(this.edge, new Call(caller, source, op, value, tokens, identity), ended, this.given);
@@ -138,7 +138,7 @@ export class Route implements DirectSender {
   private mayBeDirect({ id, depth, extras }: Request): boolean {
     const { pool } = this;
     return (
-      (pool === undefined ? this.isPlain : pool.taken < pool.size) &&
+      (pool === undefined ? this.isAlwaysDirect : pool.taken < pool.size) &&
       depth < DEPTH_MAX &&
       (extras === undefined ||
         (extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))

@@ -69,9 +69,9 @@ export class Server implements Endpoint {
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.cellFor(count);
     cell.offered += count;
     cell.completed++;
-    const isPlain =
+    const needsNoCheck =
       request.extras === undefined && request.caller !== undefined && node.listener === undefined;
-    if (!isPlain && !this.accepts(request)) return;
+    if (!needsNoCheck && !this.accepts(request)) return;
     request.outcome = null;
     this.behaviour.receive(request);
   }
@@ -170,7 +170,7 @@ export class Server implements Endpoint {
     return identities[op.index]!;
   }
 
-  /** Whether a call to the group of this node needs an identity. A fallback may lead anywhere. */
+  /** Whether a call to the group of `callee` needs an identity. A fallback may lead anywhere. */
   passesIdentity(callee: NodeId, op: Op): boolean {
     const { world, servers } = this.tier;
     const { name, members } = world.nodes[callee]!.group;

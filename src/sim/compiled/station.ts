@@ -79,7 +79,7 @@ export class Station implements OpenStation {
     this.work(work, job);
   }
 
-  /** Asks for a server until the job ends. If the request must wait, its job proceeds when it has one. */
+  /** Asks for a thread or a connection until the job ends. If the request must wait, its job proceeds when it has one. */
   hold(request: Request): Job | undefined {
     if (!this.enter()) return void this.wait(Infinity, request);
     const job = this.grant(request);
@@ -136,7 +136,7 @@ export class Station implements OpenStation {
     if (this.node.fullSpeed === false) this.beginSlowly(job, work);
     else {
       job.ends = loop.now + work;
-      loop.after(work, job);
+      job.handle = loop.after(work, job);
     }
   }
 
@@ -249,7 +249,7 @@ export class Station implements OpenStation {
     const { node, loop } = this;
     if (node.slowness !== 1) noteSlowed(node);
     job.ends = workTime(node, loop.now) + work;
-    loop.after(lengthOfWork(node, work), job);
+    job.handle = loop.after(lengthOfWork(node, work), job);
   }
 
   /** After a pause, the event of a job comes too early. */
@@ -263,13 +263,14 @@ export class Station implements OpenStation {
   catchUp(job: Job): void {
     const { node, loop } = this;
     if (node.mode === 'paused') node.frozen.push(job as Node['frozen'][number]);
-    else loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
+    else job.handle = loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
   }
 
   changeSpeed(): void {
-    const working = this.working();
-    this.loop.withdraw(working);
-    for (const job of working) this.catchUp(job);
+    for (const job of this.working()) {
+      this.loop.withdraw(job.handle, job);
+      this.catchUp(job);
+    }
   }
 
   crash(): void {

@@ -64,10 +64,10 @@ export class Task extends Job implements Caller {
   }
 
   /** Runs instructions until one of them waits. A request that has just got its thread begins with the first one. */
-  override proceed(isAdmitted: boolean): void {
+  override proceed(begins: boolean): void {
     const { request } = this;
     let at = this.next;
-    if (isAdmitted === true && this.fork === undefined)
+    if (begins === true && this.fork === undefined)
       ({ first: at, op: this.op } = this.program.entryOf(request.op));
     for (; at !== undefined; at = this.next) {
       if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
@@ -209,7 +209,9 @@ export class Task extends Job implements Caller {
 
   // ---- branches
 
-  private split({ targets }: Instruction): void {
+  private split(at: Instruction): void {
+    if (at.targets.length === 0) at.targets = at.branches.flatMap((create) => create());
+    const { targets } = at;
     const { server, request } = this;
     const fork: Fork = {
       parent: this,

@@ -33,7 +33,13 @@ export const parallel: StepKeyword<Parallel> = {
   inside: true,
   read(phrase) {
     const steps = stepsIn(phrase, 'parallel: [ … ]');
-    return steps && { kind: 'parallel', steps };
+    if (steps?.length !== 0) return steps && { kind: 'parallel', steps };
+    phrase.context.report(phrase.inside, phrase.path, {
+      expected: 'at least one step',
+      received: 'an empty list',
+      hint: `write ${parallel.example}`,
+    });
+    return undefined;
   },
   contains: concurrentIn,
   print: ({ steps }, inner) => ({ inside: inner(steps) }),

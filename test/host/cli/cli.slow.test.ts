@@ -55,6 +55,7 @@ test('a passing scenario exits with 0 and writes the files that it names', () =>
     'verdict',
     'reasons',
     'digest',
+    'engine',
     'expectations',
     'informational',
     'rows',

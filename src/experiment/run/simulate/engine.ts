@@ -1,6 +1,6 @@
 /**
  * Chooses the engine of a run. The compiled tier gets it only if every setting is in the lists here, or in those of the
- * lowering of its model. The generator in `test/compiled/` draws all of them.
+ * lowering of its model. Give each new one values in `test/compiled/systems.ts`.
  */
 
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
