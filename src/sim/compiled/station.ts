@@ -59,7 +59,9 @@ export class Station implements OpenStation {
   ) {
     this.loop = port.kernel as Loop;
     this.servers = Math.min(spec.servers, MANY) | 0;
-    this.spans = port.spans && new TracedJobs(port.spans, node, port.spans.station(node, name, spec.servers));
+    this.spans = spec.isInternal
+      ? undefined
+      : port.spans && new TracedJobs(port.spans, node, port.spans.station(node, name, spec.servers));
     ({ series: this.series, gauge: this.gauge } = recordedStation(port.recorder, node, name, spec));
     if (this.series !== undefined) this.visitsOf(undefined);
   }

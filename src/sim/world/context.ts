@@ -37,6 +37,7 @@ import type { NodeDisk } from './disk.js';
 import { BACKLOG_MAX } from './guards.js';
 import { type ContextWithTimers, deepFreeze, type Node, releaseHeld } from './node.js';
 import { NodeTimers } from './node-timers.js';
+import { NO_REQUEST } from './observer.js';
 import { Pipes } from './pipes.js';
 import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
@@ -264,7 +265,7 @@ export class NodeContext implements ContextWithTimers {
   ): Ticket | undefined {
     const done = message && signed(message, this.self);
     const request = (done as { readonly request?: Request } | undefined)?.request;
-    this.world.spans?.requests.serves(this.node, request);
+    this.world.spans?.requests.serves(this.node, done === undefined ? NO_REQUEST : request);
     const { operation, freeze } = this.world;
     return options === undefined && operation === undefined && !freeze && request?.revocable === undefined
       ? this.station(resource).serve(service, done, undefined, undefined)

@@ -4,14 +4,15 @@
  * A node has a listener only if a caller has opened a connection to it. Requests of other callers pass unchecked,
  * except that a database also counts them towards its limit.
  */
+
 import type { Duration, Instant } from '../../kernel/time.js';
 import { connectionLimit } from '../../model/connections.js';
 import type { Failure, NodeId } from '../../model/message.js';
 import type { Meter } from '../../model/meter.js';
 import type { Connection, ServerEnd } from '../calls/connection/pool.js';
-
 import type { WorldCore } from './core.js';
 import type { Node, NodeListener } from './node.js';
+import { NO_REQUEST } from './observer.js';
 
 export type ListenerPort = Pick<WorldCore, 'kernel' | 'meters' | 'recorder' | 'later' | 'spans'>;
 
@@ -173,8 +174,7 @@ export function spendCpu(
     return;
   }
   const station = stationOf(node, 'cores') ?? stationOf(node, 'threads');
-  // Without an id, a trace would count the work for any request that has arrived at this instant. No request has the id 0.
-  world.spans?.requests.serves(node, isOfRequest ? undefined : { id: 0 });
+  world.spans?.requests.serves(node, isOfRequest ? undefined : NO_REQUEST);
   if (station?.serve(cpu, done, undefined) === undefined) world.later(node, cpu, done);
 }
 

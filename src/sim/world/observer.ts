@@ -125,3 +125,6 @@ export interface JourneyObserver {
 }
 
 export type ObservedJob = Pick<Job, 'slot' | 'work'>;
+
+/** For work that belongs to no request. A trace would otherwise count it for one that has arrived at the same instant. */
+export const NO_REQUEST = { id: 0 } as const;

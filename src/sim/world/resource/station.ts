@@ -97,7 +97,9 @@ export class Station implements NodeResource, JobOwner {
     this.memory = name === node.memory?.resource ? node.memory : undefined;
     if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers | ServersOnCpu);
     this.orbit = new Orbit(port, node);
-    this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
+    this.spans = spec.isInternal
+      ? undefined
+      : port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     ({ series: this.series, gauge: this.gauge } = recordedStation(port.recorder, node, name, spec));
     this.visitsOf(undefined);
   }
