@@ -7,8 +7,10 @@ import { CONNECTIONS_SERIES } from '../../../sim/sessions/spec.js';
 import type { World } from '../../../sim/world/world.js';
 
 /** Call it before a reading adds the work in progress to the record. The run can go on afterwards. */
-export function digestOfRun({ kernel, measures, network, recorder, series: points }: World): string {
+export function digestOfRun({ kernel, measures, network, nodes, recorder, series: points }: World): string {
   const digest = kernel.digest.copy();
+  // An idle node changes no total, but a search must not conclude that the number of nodes has no effect.
+  digest.word(nodes.length);
   digest.word(network.sent | 0);
   digest.word(recorder.checksum());
   digest.word(measures.checksum);
