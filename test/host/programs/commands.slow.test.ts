@@ -61,7 +61,7 @@ test('the time zone and the locale of the machine have no effect', () => {
       env: { ...process.env, TZ, LC_ALL, LANG: LC_ALL },
     });
   const usual = digests('UTC', 'en_US.UTF-8');
-  expect(usual).toContain('events');
+  expect(usual).toContain('runs ');
   for (const locale of ['tr_TR.UTF-8', 'sv_SE.UTF-8']) expect(digests('Pacific/Chatham', locale)).toBe(usual);
 });
 
