@@ -1,5 +1,5 @@
 /**
- * The events and the allocated bytes of one request. Unlike times, they do not depend on the load of the machine.
+ * The events and the allocated bytes of one request on the general engine. Unlike times, they do not depend on the load of the machine.
  *
  *     npm run bench -- requests [FILE [PATH=VALUE ...]]
  *
@@ -19,7 +19,8 @@ const WARM_UP_EVENTS = 1_000_000;
 
 async function measure(file: string, settings: readonly string[]) {
   const { scenario, models } = await loadScenario(file, settingsOf(settings));
-  const run = () => simulate(scenario, models, { seed: '1', histories: 'needed', isShown: false }).record;
+  const run = () =>
+    simulate(scenario, models, { seed: '1', engine: 'general', histories: 'needed', isShown: false }).record;
   for (let events = 0; events < WARM_UP_EVENTS; ) events += run().events;
   const profiler = new GCProfiler();
   profiler.start();

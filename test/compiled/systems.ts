@@ -361,7 +361,11 @@ export const systems = some(
         {
           model: ['load-balancer'],
           count: [1, 2],
-          params: some({ upstream: ['api', ['api', 'inner']] }, BALANCER),
+          // Among many other settings, a picker that compares loads would seldom decide alone.
+          params: fc.oneof(
+            some({ upstream: ['api', ['api', 'inner']] }, BALANCER),
+            some({ upstream: [['api', 'inner']], balance: ['least-connections', 'power-of-d', 'peak-ewma'] }),
+          ),
         },
         { calls: some({ api: policy() }) },
       ),

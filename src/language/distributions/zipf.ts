@@ -3,14 +3,15 @@
  *
  * The first ranks have a table. The others are sampled by inverting the integral of x^-exponent, as in rejection-inversion
  * (W. Hörmann & G. Derflinger, ACM TOMACS 6, 1996). Beyond the table, that method would reject fewer than one draw in
- * 10^10 for exponents up to 5. The test is therefore left out, and each key takes exactly one random number.
+ * 10^8 for exponents up to 5. The test is therefore left out, and each key takes exactly one random number.
  */
 import { expm1, log1p, pow } from '../../kernel/math.js';
 import type { Law } from './law.js';
 
-const TABLE_MAX = 131_072;
+/** A table of this size stays in the cache of the processor. */
+const TABLE_MAX = 16_384;
 /** Maximum size of the index into the cumulative table. */
-const GUIDE_CELLS_MAX = 65_536;
+const GUIDE_CELLS_MAX = 4096;
 
 /** Time and memory do not grow with `count` beyond the table. */
 export function zipfLaw(count: number, exponent: number): Pick<Law, 'quantile' | 'below'> {

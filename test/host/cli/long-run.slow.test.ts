@@ -14,7 +14,7 @@ const { write } = designs();
 test('a mistyped rate is reported, and --for ends the run although simulated time hardly advances', () => {
   const file = write(`duration: 10min
 nodes: { api: { model: service } }
-clients: { users: { target: api, arrivals: poisson(999999999/s) } }`);
+clients: { users: { target: api, arrivals: poisson(99999999/s) } }`);
   const began = performance.now();
   const { status, stderr } = foretellIn(dirname(file))('run', file, '--for', '9s');
   expect(performance.now() - began).toBeLessThan(17_000);
