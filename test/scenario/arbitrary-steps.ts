@@ -34,7 +34,12 @@ export const stepsOf = (
         of('compute', { time: distribution }),
         of('wait', { time: distribution }),
         ...['call', 'call every'].map((kind) => of(kind, callee)),
-        ...['parallel', 'in order'].map((kind) => of(kind, inner)),
+        of('parallel', {
+          steps: inner.steps.map((steps) =>
+            (steps as unknown[]).length > 0 ? steps : [{ kind: 'respond' }],
+          ),
+        }),
+        of('in order', inner),
         fc.tuple(fc.constantFrom('if failed', 'if no', 'if missing'), tie('all')).map(afterCall),
         of('batch', {
           size: fc.integer({ min: 1, max: 1000 }),
