@@ -119,7 +119,7 @@ function* purge(state: State, request: Request, ctx: Ctx): Process {
   const key = request.key ?? request.value ?? null;
   if (key !== null) forget(state, urlsOf(state, key), ctx);
   else {
-    state.store.forgetPast?.();
+    state.store.forgetPast();
     forget(state, [...state.store.entries().map((entry) => String(entry.key)), ...state.flights.keys()], ctx);
   }
   const others = request.f === 'purge' ? ctx.members.filter((member) => member !== ctx.self) : [];

@@ -2,16 +2,17 @@
  * The entries of a cache that starts warm. They are not stored in advance. When a key is first used, the node asks its
  * `Past` whether the key was cached at time 0. `plugin/warm-start.ts` creates the `Past` of each node.
  */
+
 import { choice, type Duration, type Json } from '../../src/model/index.js';
 import {
   type Cache,
   type CacheSettings,
-  createCache,
   type Entry,
   entriesMax,
   type Host,
+  JsonCache,
 } from '../kit/cache.js';
-import type { Cause } from '../kit/eviction/index.js';
+import { KeySet } from './key-set.js';
 
 /** The counter of evictions. An evicted entry from before the run counts when its key is first used. */
 export const EVICTED = 'entries evicted from the full cache';
@@ -90,94 +91,129 @@ export interface Format<V> extends Behaviour {
   restore(recalled: Recalled<V>): Omit<Entry<V>, 'key'>;
 }
 
-export interface StartedCache<V> extends Cache<V> {
-  /** Drops the entries from before the run that have not been used yet. */
-  forgetPast?(): void;
-}
-
-/** Creates the cache of a node. `prepared` is the last argument of `init`. */
-export function startCache<V>(
-  format: Format<V>,
-  host: Host & { count(name: string): void },
-  prepared: unknown,
-): StartedCache<V> {
-  let past = (prepared as Start | undefined)?.(format) as Past<V> | undefined;
-  /** The time of the use that is being replayed. */
-  let replayedAt = past?.replay?.from;
-  const evicted = () => {
-    if (replayedAt === undefined) host.count(EVICTED);
-  };
-  const onEvict = (_: Entry<V>, cause: Cause) => cause === 'evicted' && evicted();
-  if (past === undefined) return createCache(format.settings, host, onEvict);
-  const monotonicClock = () => replayedAt ?? host.monotonicClock();
-  const cache = createCache<V>(
-    format.settings,
-    past.replay ? { monotonicClock, random: () => host.random() } : host,
-    onEvict,
-  );
+export class StartedCache<V> implements Cache<V> {
+  private readonly cache: JsonCache<V>;
+  private readonly clock: Host;
+  private readonly capacity: number;
+  private readonly evicted: () => void;
+  private readonly isPilot: boolean;
+  private past: Past<V> | undefined = undefined;
   /** The names that have been used since the start. `past` is no longer consulted for them. */
-  const known = new Set<Json>();
-  const capacity = entriesMax(format.settings);
-  const forgetPast = () => {
-    past = undefined;
-    known.clear();
-  };
+  private known: KeySet | undefined = undefined;
+
+  /** Creates the cache of a node. `prepared` is the last argument of `init`. */
+  constructor(
+    private readonly format: Format<V>,
+    host: Host & { count(name: string): void },
+    prepared: unknown,
+  ) {
+    const past = (prepared as Start | undefined)?.(format) as Past<V> | undefined;
+    /** The time of the use that is being replayed. */
+    let replayedAt = past?.replay?.from;
+    this.past = past;
+    this.known = past && new KeySet();
+    this.isPilot = past?.record !== undefined;
+    this.capacity = entriesMax(format.settings);
+    this.evicted = () => {
+      if (replayedAt === undefined) host.count(EVICTED);
+    };
+    this.clock = past?.replay
+      ? { monotonicClock: () => replayedAt ?? host.monotonicClock(), random: () => host.random() }
+      : host;
+    this.cache = new JsonCache(
+      format.settings,
+      this.clock,
+      (_, cause) => cause === 'evicted' && this.evicted(),
+    );
+    for (const use of past?.replay?.uses ?? []) {
+      replayedAt = use.at;
+      replay(this, format, use);
+    }
+    replayedAt = undefined;
+  }
+
+  get(name: Json): Entry<V> | undefined {
+    if (this.isPilot) this.record('lookup', name);
+    // An entry that is present has been recalled already.
+    return this.cache.get(name) ?? (this.recall(name) ? this.cache.get(name) : undefined);
+  }
+
+  /** Like {@link get}, but returns only the value. */
+  read(name: Json): V | undefined {
+    if (this.isPilot) this.record('lookup', name);
+    for (;;) {
+      const value = this.cache.read(name);
+      if (value !== undefined || !this.recall(name)) return value;
+    }
+  }
+
+  peek(name: Json): Entry<V> | undefined {
+    this.recall(name);
+    return this.cache.peek(name);
+  }
+
+  set(name: Json, value: V, options?: Parameters<Cache<V>['set']>[2]): boolean {
+    if (this.isPilot) this.record('store', name, { value, ttl: this.format.ttlOf(value, options?.ttl) });
+    this.learn(name);
+    return this.cache.set(name, value, options);
+  }
+
+  delete(name: Json): boolean {
+    if (this.isPilot) this.record('delete', name);
+    this.learn(name);
+    return this.cache.delete(name);
+  }
+
+  /** The entries from before the run take memory, although they are stored only at their first use. */
+  count(): number {
+    return Math.max(this.cache.count(), this.past?.count?.() ?? 0);
+  }
+
+  inspect(name: Json): ReturnType<Cache<V>['inspect']> {
+    return this.cache.inspect(name);
+  }
+
+  restore(entry: Entry<V>): void {
+    this.cache.restore(entry);
+  }
+
+  entries(): Entry<V>[] {
+    return this.cache.entries();
+  }
+
+  used(): number {
+    return this.cache.used();
+  }
+
+  /** Drops the entries from before the run that have not been used yet. */
+  forgetPast(): void {
+    this.past = this.known = undefined;
+  }
+
   /** Adds a name to `known`. Returns whether `past` must be consulted, which happens only at the name's first use. */
-  const learn = (name: Json): boolean => {
-    if (past === undefined || known.has(name)) return false;
+  private learn(name: Json): boolean {
+    if (this.known === undefined || !this.known.add(name)) return false;
     // A full cache has evicted all unused entries from before the run. Dropping `past` also limits the size of `known`.
-    if (past.record === undefined && cache.count() >= capacity) forgetPast();
-    else known.add(name);
-    return past !== undefined;
-  };
-  const recall = (name: Json) => {
-    if (!learn(name)) return false;
+    if (!this.isPilot && this.cache.count() >= this.capacity) this.forgetPast();
+    return this.past !== undefined;
+  }
+
+  private recall(name: Json): boolean {
+    if (!this.learn(name)) return false;
+    const { format, cache } = this;
     const place = format.placeOf(name);
-    const recalled = place && past!.recall(place, monotonicClock(), cache.count(), evicted);
+    const recalled =
+      place && this.past!.recall(place, this.clock.monotonicClock(), cache.count(), this.evicted);
     if (recalled === undefined) return false;
     const { value, expiresAt } = format.restore(recalled);
     cache.restore({ key: name, value, expiresAt });
     return true;
-  };
-  const isPilot = past.record !== undefined;
-  const record = (use: UseKind, name: Json, sample?: () => Sample<V>) => {
-    const place = past?.record && format.placeOf(name);
-    if (place !== undefined) past!.record!(use, place, sample?.());
-  };
-  const started: StartedCache<V> = {
-    inspect: cache.inspect,
-    restore: cache.restore,
-    entries: cache.entries,
-    used: cache.used,
-    get(name) {
-      if (isPilot) record('lookup', name);
-      // An entry that is present has been recalled already.
-      return cache.get(name) ?? (recall(name) ? cache.get(name) : undefined);
-    },
-    peek(name) {
-      recall(name);
-      return cache.peek(name);
-    },
-    set(name, value, options) {
-      if (isPilot) record('store', name, () => ({ value, ttl: format.ttlOf(value, options?.ttl) }));
-      learn(name);
-      return cache.set(name, value, options);
-    },
-    delete(name) {
-      record('delete', name);
-      learn(name);
-      return cache.delete(name);
-    },
-    // The entries from before the run take memory, although they are stored only at their first use.
-    count: () => Math.max(cache.count(), past?.count?.() ?? 0),
-    forgetPast,
-  };
-  for (const use of past.replay?.uses ?? []) {
-    replayedAt = use.at;
-    replay(started, format, use);
   }
-  replayedAt = undefined;
-  return started;
+
+  private record(use: UseKind, name: Json, sample?: Sample<V>): void {
+    const place = this.format.placeOf(name);
+    if (place !== undefined) this.past?.record?.(use, place, sample);
+  }
 }
 
 function replay<V>(cache: Cache<V>, format: Format<V>, use: PastUse<V>): void {

@@ -58,97 +58,145 @@ export function createCache<V = Json>(
   host: Host,
   onEvict?: (entry: Entry<V>, cause: Cause) => void,
 ): Cache<V> {
-  const { capacity, memory, valueSize, admitSize } = sizesOf(settings);
-  // The clock of `keys` starts at 0, but the host's may start earlier to replay the time before a run.
-  const origin = Math.min(0, host.monotonicClock());
-  const entries = new Entries<V>();
-  const keys: KeyCache = createKeyCache(policyOf(settings), {
-    ...settings,
-    capacity: memory > 0 ? memory : capacity,
-    repair: true,
-    bytes: memory > 0,
-    admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
-    random: () => host.random(),
-    onEvict(id, cause) {
-      onEvict?.(entryAt(keys.slotOf(id)), cause);
-      entries.set(keys.slotOf(id));
-    },
-  });
-  const current = () => {
-    keys.advance(host.monotonicClock() - origin);
-    return keys;
-  };
-  const entryAt = (slot: number) => entries.get(slot, keys.expiryOf(slot) + origin);
-  /** Returns the entry only if its key matches, because two different keys can hash to the same id. */
-  const entryOf = (slot: number, key: Json) => {
-    const entry = entryAt(slot);
-    return entry.key === key || JSON.stringify(entry.key) === JSON.stringify(key) ? entry : undefined;
-  };
-  const remove = (id: number) => {
-    const slot = current().slotOf(id);
-    const wasCached = keys.remove(id);
-    if (wasCached) entries.set(slot);
-    return wasCached;
-  };
-  return {
-    get(key) {
-      const slot = current().use(idOf(key));
-      return slot === 0 ? undefined : entryOf(slot, key);
-    },
-    peek(key) {
-      const id = idOf(key);
-      return current().has(id) ? entryOf(keys.slotOf(id), key) : undefined;
-    },
-    inspect(key) {
-      const entry = keys.has(idOf(key)) ? entryOf(keys.slotOf(idOf(key)), key) : undefined;
-      const expiresIn = (entry?.expiresAt ?? -Infinity) - host.monotonicClock();
-      return expiresIn > 0 ? { value: entry!.value, expiresIn } : undefined;
-    },
-    set(key, value, { size = valueSize, ttl } = {}) {
-      const id = idOf(key);
-      const old = current().slotOf(id);
-      const stored =
-        size <= (admitSize || Infinity) && keys.insert(id, memory > 0 ? Math.ceil(size) : 1, Infinity, ttl);
-      // An entry whose size changes may move to another slot, or be refused.
-      if (old !== keys.slotOf(id)) entries.set(old);
-      if (stored) entries.set(keys.slotOf(id), key, value);
-      else remove(id);
-      return stored;
-    },
-    restore(entry) {
-      const id = idOf(entry.key);
-      if (current().restore(id, memory > 0 ? Math.ceil(valueSize) : 1, entry.expiresAt - origin))
-        entries.set(keys.slotOf(id), entry.key, entry.value);
-    },
-    delete: (key) => remove(idOf(key)),
-    entries: () =>
-      entries
-        .keys()
-        .map((key) => entryAt(keys.slotOf(idOf(key))))
-        .filter(({ expiresAt }) => expiresAt > host.monotonicClock()),
-    count: () => current().count,
-    used: () => current().used,
-  };
+  return new JsonCache(settings, host, onEvict);
 }
 
-/** The key and the value in each slot. A cache may have millions, so they are kept in one list. */
-class Entries<V> {
+export class JsonCache<V> implements Cache<V> {
+  private readonly keys: KeyCache;
+  /** The key and the value in each slot. A cache may have millions, so they are kept in one list. */
   private readonly pairs: (Json | V | undefined)[] = [undefined, undefined];
+  /** The clock of `keys` starts at 0, but the host's may start earlier to replay the time before a run. */
+  private readonly origin: number;
+  private readonly countsBytes: boolean;
+  private readonly valueSize: number;
+  private readonly admitSize: number;
 
-  get(slot: number, expiresAt: number): Entry<V> {
-    return { key: this.pairs[2 * slot] as Json, value: this.pairs[2 * slot + 1] as V, expiresAt };
+  constructor(
+    settings: CacheSettings,
+    private readonly host: Host,
+    onEvict?: (entry: Entry<V>, cause: Cause) => void,
+  ) {
+    const { capacity, memory, valueSize, admitSize } = sizesOf(settings);
+    this.origin = Math.min(0, host.monotonicClock());
+    this.countsBytes = memory > 0;
+    this.valueSize = valueSize;
+    this.admitSize = admitSize || Infinity;
+    this.keys = createKeyCache(policyOf(settings), {
+      ...settings,
+      capacity: memory > 0 ? memory : capacity,
+      repair: true,
+      bytes: memory > 0,
+      admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
+      random: () => host.random(),
+      onEvict: (id, cause) => {
+        const slot = this.keys.slotOf(id);
+        onEvict?.(this.entryAt(slot), cause);
+        this.store(slot);
+      },
+    });
+  }
+
+  get(key: Json): Entry<V> | undefined {
+    const slot = this.current().use(idOf(key));
+    return this.holds(slot, key) ? this.entryAt(slot) : undefined;
+  }
+
+  /** Like {@link get}, but returns only the value. */
+  read(key: Json): V | undefined {
+    const slot = this.current().use(idOf(key));
+    return this.holds(slot, key) ? (this.pairs[2 * slot + 1] as V) : undefined;
+  }
+
+  peek(key: Json): Entry<V> | undefined {
+    this.current();
+    return this.find(key);
+  }
+
+  inspect(key: Json): ReturnType<Cache<V>['inspect']> {
+    const entry = this.find(key);
+    const expiresIn = (entry?.expiresAt ?? -Infinity) - this.host.monotonicClock();
+    return expiresIn > 0 ? { value: entry!.value, expiresIn } : undefined;
+  }
+
+  set(key: Json, value: V, options?: Parameters<Cache<V>['set']>[2]): boolean {
+    const keys = this.current();
+    const id = idOf(key);
+    const size = options?.size ?? this.valueSize;
+    const old = keys.slotOf(id);
+    const isStored = size <= this.admitSize && keys.insert(id, this.weightOf(size), Infinity, options?.ttl);
+    const slot = keys.slotOf(id);
+    // An entry whose size changes may move to another slot, or be refused.
+    if (old !== slot && old !== 0) this.store(old);
+    if (isStored) this.store(slot, key, value);
+    else this.delete(key);
+    return isStored;
+  }
+
+  restore({ key, value, expiresAt }: Entry<V>): void {
+    const id = idOf(key);
+    if (this.current().restore(id, this.weightOf(this.valueSize), expiresAt - this.origin))
+      this.store(this.keys.slotOf(id), key, value);
+  }
+
+  delete(key: Json): boolean {
+    const id = idOf(key);
+    const slot = this.current().slotOf(id);
+    const wasCached = this.keys.remove(id);
+    if (wasCached) this.store(slot);
+    return wasCached;
+  }
+
+  entries(): Entry<V>[] {
+    return this.pairs
+      .flatMap((key, i) =>
+        i % 2 === 0 && key !== undefined ? this.entryAt(this.keys.slotOf(idOf(key as Json))) : [],
+      )
+      .filter(({ expiresAt }) => expiresAt > this.host.monotonicClock());
+  }
+
+  count(): number {
+    return this.current().count;
+  }
+
+  used(): number {
+    return this.current().used;
+  }
+
+  private current(): KeyCache {
+    this.keys.advance(this.host.monotonicClock() - this.origin);
+    return this.keys;
+  }
+
+  private weightOf(size: number): number {
+    return this.countsBytes ? Math.ceil(size) : 1;
+  }
+
+  private find(key: Json): Entry<V> | undefined {
+    const slot = this.keys.has(idOf(key)) ? this.keys.slotOf(idOf(key)) : 0;
+    return this.holds(slot, key) ? this.entryAt(slot) : undefined;
+  }
+
+  /** Two different keys can hash to the same id. */
+  private holds(slot: number, key: Json): boolean {
+    const own = this.pairs[2 * slot];
+    return slot !== 0 && (own === key || JSON.stringify(own) === JSON.stringify(key));
+  }
+
+  private entryAt(slot: number): Entry<V> {
+    const { pairs } = this;
+    return {
+      key: pairs[2 * slot] as Json,
+      value: pairs[2 * slot + 1] as V,
+      expiresAt: this.keys.expiryOf(slot) + this.origin,
+    };
   }
 
   /** Without a key, it empties the slot. */
-  set(slot: number, key?: Json, value?: V): void {
+  private store(slot: number, key?: Json, value?: V): void {
     const { pairs } = this;
     while (pairs.length <= 2 * slot) pairs.push(undefined, undefined);
     pairs[2 * slot] = key;
     pairs[2 * slot + 1] = value;
-  }
-
-  keys(): Json[] {
-    return this.pairs.filter((each, i) => i % 2 === 0 && each !== undefined) as Json[];
   }
 }
 

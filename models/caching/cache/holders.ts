@@ -1,5 +1,7 @@
 /** Finds the nodes of a sharded cache that hold a key. */
+
 import type { Json, NodeId } from '../../../src/model/index.js';
+import { mix32 } from '../../kit/partitioners/hash/murmur3.js';
 import { createReplicas, keyOf, layoutOf, member, partitionerOf } from '../../kit/partitioners/index.js';
 
 /** Lists the nodes that cache a key, starting with the key's owner. */
@@ -35,24 +37,35 @@ const RECENT = 1024;
  */
 const SCORED_MAX = 64;
 
+/** Rendezvous hashing follows no product, so a number needs no text and no particular hash function. */
+const numberAsKey = (key: number) => ({
+  text: '',
+  high: mix32(key ^ 0x9e3779b1),
+  low: mix32(key / 2 ** 32 + key),
+});
+
 function createHolders(group: Group): Holders {
   const {
     members,
     params: { partitioner, replicas },
   } = group;
   if (members.length === 1 || partitioner === 'none') return () => members;
+  const singles = members.map((id) => [id]);
   const layout = layoutOf(
     partitioner === 'rendezvous' && members.length > SCORED_MAX ? 'jump' : partitioner,
     members.map((id) => member(group.name(id))),
   );
   const placesOf = createReplicas(partitionerOf(layout), replicas);
-  const singles = members.map((id) => [id]);
   const keys = new Array<Json | undefined>(RECENT).fill(undefined);
   const holders = new Array<readonly NodeId[]>(RECENT).fill(members);
   return (key) => {
     const slot = typeof key === 'number' ? key & (RECENT - 1) : 0;
     if (keys[slot] !== key) {
-      const places = placesOf(keyOf(String(key), layout.settings.hash));
+      const places = placesOf(
+        partitioner === 'rendezvous' && typeof key === 'number'
+          ? numberAsKey(key)
+          : keyOf(String(key), layout.settings.hash),
+      );
       keys[slot] = key;
       holders[slot] = places.length === 1 ? singles[places[0]!]! : places.map((place) => members[place]!);
     }

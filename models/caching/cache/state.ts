@@ -8,9 +8,8 @@ import type {
   Request,
   RequestSpec,
 } from '../../../src/model/index.js';
-import type { Cache } from '../../kit/cache.js';
 import { keyInData } from '../../kit/key-value.js';
-import { type Behaviour, startCache } from '../start.js';
+import { type Behaviour, StartedCache } from '../start.js';
 import type { measures, patternParams } from './params.js';
 
 /** A response to cache. `took` is the duration of its fetch, or `null` if it comes from a write. */
@@ -39,7 +38,7 @@ export interface Placement {
 /** The state of a cache node. The maps are keyed by {@link entryNameOf}, and times are on the node's monotonic clock. */
 export interface State {
   readonly placement: Placement;
-  readonly entries: Cache<Item & { readonly storedAt: Duration }>;
+  readonly entries: StartedCache<Item & { readonly storedAt: Duration }>;
   readonly leases: Map<Json, number>;
   /** The expiry time of each key's fetch lock. */
   readonly locks: Map<Json, Duration>;
@@ -82,7 +81,7 @@ export const createState = (ctx: Ctx, prepared: unknown, placement = unsharded(c
 });
 
 const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): State['entries'] =>
-  startCache(
+  new StartedCache(
     {
       settings: ctx.params,
       idleMax: Infinity,

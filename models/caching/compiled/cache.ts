@@ -129,7 +129,7 @@ class Cache implements Behaviour, Caller {
   /** Returns `undefined` for a miss, which gets the token that a fill needs. */
   private lookUp(request: Request, name: Json): Json | undefined {
     const { ctx } = this;
-    const result = this.state.entries.get(name)?.value.result;
+    const result = this.state.entries.read(name)?.result;
     if (result?.ok) return result.value;
     const now = ctx.monotonicClock();
     request.seen = withField(undefined, this.server.node.group.name, [

@@ -1,7 +1,7 @@
 /** Finds and replaces the cached responses of a URL. */
 import type { Duration, Json } from '../../../src/model/index.js';
 import type { CacheSettings } from '../../kit/cache.js';
-import { startCache } from '../start.js';
+import { StartedCache } from '../start.js';
 import { VARNISH } from './programs.js';
 import { isError } from './response.js';
 import type { Copy, Ctx, Fetch, State } from './types.js';
@@ -12,7 +12,7 @@ const COPIES_MAX = 1000;
 export const urlOf = (f: string, key: Json = null): string => `${f} ${JSON.stringify(key)}`;
 
 export const createStore = (settings: CacheSettings, ctx: Ctx, prepared: unknown): State['store'] =>
-  startCache(
+  new StartedCache(
     {
       settings,
       idleMax: ctx.params.inactive,

@@ -90,9 +90,13 @@ export class Buckets {
 
   /** Resizes the table. This reverses the order of entries within buckets, as in Redis and libCacheSim. */
   private resize(factor: number): void {
-    const all = this.sample(this.count, () => 0);
-    this.heads = new Int32Array(factor * this.heads.length);
+    const old = this.heads;
+    this.heads = new Int32Array(factor * old.length);
     this.hand = Math.floor(factor * this.hand);
-    for (const slot of all) this.enter(slot);
+    for (let bucket = 1; bucket <= old.length; bucket++)
+      for (let slot = old[bucket & (old.length - 1)]!, older = NONE; slot !== NONE; slot = older) {
+        older = this.older(slot);
+        this.enter(slot);
+      }
   }
 }
