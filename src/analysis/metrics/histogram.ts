@@ -118,20 +118,23 @@ function slotOf(value: number): number {
   return (scaled >>> (32 - Math.clz32(scaled >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1);
 }
 
-/** Records the first `count` values, at most 2^20, like {@link recordValue}, but updates the totals only once. */
+/** The sum of a batch of values below 2^43 is exact. */
+const BATCHED_MAX = 8_796_093_022_208;
+
+/** Records the first `count` values, at most 1,024, like {@link recordValue}, but updates the totals only once. */
 export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
   const { blocks, totals } = histogram;
   if (count > FEW_MAX) useBlocks(histogram);
-  let least = 0x7fffffff;
+  let least = BATCHED_MAX;
   let most = 0;
   let sum = 0;
   let counted = 0;
   for (let i = 0; i < count; i++) {
-    const value = values[i]! | 0;
+    const value = values[i]!;
     const block = blockOf(value);
     const counters = block < blocks.length ? blocks[block] : undefined;
-    if (value !== values[i] || value < 0 || counters === undefined) {
-      recordValue(histogram, values[i]!);
+    if (!(value >= 0 && value < BATCHED_MAX) || value !== Math.floor(value) || counters === undefined) {
+      recordValue(histogram, value);
       continue;
     }
     counters[slotOf(value)]! += 1;

@@ -4,7 +4,7 @@
  * Count, mean and maximum stay exact, and a quantile is at most 0.8 % too high. Unlike a latency histogram, a sample can
  * hold negative and fractional values.
  */
-import { sumOf } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import { highWord } from '../../kernel/math/bits.js';
 import { BEYOND_MIN } from './histogram.js';
 
@@ -21,6 +21,8 @@ export interface Sample {
   readonly values: readonly number[];
   /** The values after the first {@link EXACT_MAX} of a period. */
   readonly bins?: readonly Bin[];
+  /** Set for a share that has counted some of its values in bins: the totals of consecutive periods. */
+  readonly periods?: readonly Pick<Bin, 'count' | 'sum'>[];
   /** Number of values that were `Infinity`: work that never finished. They rank above all others. */
   readonly unfinished?: number;
   /**
@@ -35,15 +37,13 @@ export interface Sample {
   readonly overdue?: { readonly ages: readonly number[]; readonly at: number };
 }
 
-export function addToBins(bins: Map<number, Bin>, value: number, count = 1, sum = count * value): void {
+export function addToBins(bins: Map<number, Bin>, value: number, count = 1, sum = count * value): Bin {
   const key = highWord(value) >> 13;
-  const bin = bins.get(key);
-  if (bin === undefined) bins.set(key, { count, sum, max: value });
-  else {
-    bin.count += count;
-    bin.sum += sum;
-    if (value > bin.max) bin.max = value;
-  }
+  const bin = bins.get(key) ?? put(bins, key, { count: 0, sum: -0, max: value });
+  bin.count += count;
+  bin.sum += sum;
+  if (value > bin.max) bin.max = value;
+  return bin;
 }
 
 export const pooled = (samples: readonly Sample[]): Sample => ({

@@ -47,12 +47,12 @@ export function windowCounts(
 
 /** The counts of a model's measure in one run; `undefined` unless all its values are 0 or 1. */
 export function countsOfValues(sample: Sample): RunCounts | undefined {
-  const { values, bins = [] } = sample;
-  if (values.some((value) => value !== 0 && value !== 1)) return undefined;
-  const windows = groupsOf(values, Math.min(BATCHES, values.length)).map((group) => ({
-    part: sumOf(group),
-    count: group.length,
+  const { values, bins = [], periods = values.map((sum) => ({ count: 1, sum })) } = sample;
+  const isFraction = (value: number) => value !== 0 && value !== 1;
+  if (values.some(isFraction) || bins.some(({ max }) => isFraction(max))) return undefined;
+  const windows = groupsOf(periods, Math.min(BATCHES, periods.length)).map((group) => ({
+    part: sumOf(group, ({ sum }) => sum),
+    count: sumOf(group, ({ count }) => count),
   }));
-  const part = sumOf(windows, (window) => window.part) + sumOf(bins, ({ sum }) => sum);
-  return { part, count: sizeOf(sample), windows };
+  return { part: sumOf(values) + sumOf(bins, ({ sum }) => sum), count: sizeOf(sample), windows };
 }

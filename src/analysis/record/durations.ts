@@ -16,8 +16,8 @@ import {
 } from '../metrics/histogram.js';
 import type { Durations } from './time-series.js';
 
-/** A list of this many durations takes about as much memory as a histogram, and is cheaper to fill. */
-const BATCH_MAX = 1024;
+/** A list of this many durations takes less memory than a histogram, and is cheaper to fill. */
+const BATCH_MAX = 256;
 /** A cell that has a histogram moves its durations there in batches of this size. */
 const BATCH = 128;
 

@@ -11,6 +11,9 @@ import { type CellKind, merged, type Timeline, Track } from './track.js';
 /** After the first {@link EXACT_MAX} values of a run, each cell keeps this many exactly. */
 const EXACT_IN_CELL_MAX = 2000;
 
+/** After this many values of a share, its zeros and ones are only counted. */
+const OUTCOMES_MAX = 2000;
+
 const binsOf = (cell: MeasureCell): Map<number, Bin> => (cell.bins ??= new Map());
 
 export const MEASURE: CellKind<MeasureCell> = {
@@ -35,6 +38,11 @@ export type ValueListener = (at: Instant, value: number, count: number, key: Jso
 export class MeasureRecorder extends Track<MeasureCell> {
   readonly listeners: ValueListener[] = [];
   private exact = 0;
+  /** For 0 and for 1, the cell in which that value was last counted, and its bin there. */
+  private readonly outcomes = [0, 1].map(() => ({
+    cell: undefined as MeasureCell | undefined,
+    bin: undefined as Bin | undefined,
+  }));
 
   constructor(
     timeline: Timeline,
@@ -53,6 +61,22 @@ export class MeasureRecorder extends Track<MeasureCell> {
     }
     cell.count += count;
     cell.sum += count * value;
+    if ((value === 0 || value === 1) && this.exact >= OUTCOMES_MAX && this.identity.unit === 'share')
+      this.countOutcome(cell, value, count);
+    else this.keep(cell, value, count);
+  }
+
+  private countOutcome(cell: MeasureCell, value: 0 | 1, count: number): void {
+    const last = this.outcomes[value]!;
+    if (last.cell !== cell) {
+      last.cell = cell;
+      last.bin = addToBins(binsOf(cell), value, 0);
+    }
+    last.bin!.count += count;
+    last.bin!.sum += value * count;
+  }
+
+  private keep(cell: MeasureCell, value: number, count: number): void {
     const room = Math.max(0, EXACT_MAX - this.exact, EXACT_IN_CELL_MAX - cell.values.length);
     for (let i = 0; i < count && i < room; i++) cell.values[cell.values.length] = value;
     this.exact += count;
@@ -94,6 +118,10 @@ export function sampleIn(cells: Cells<MeasureCell>, unit: Measure['unit']): Samp
   return {
     values,
     ...(bins && { bins: [...bins.values()] }),
+    ...(bins &&
+      unit === 'share' && {
+        periods: cells.flatMap((cell) => (cell?.count ? { count: cell.count, sum: cell.sum } : [])),
+      }),
     ...(unfinished > 0 && { unfinished }),
     ...(undecided.length > 0 && { undecided }),
   };

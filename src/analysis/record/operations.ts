@@ -4,6 +4,7 @@ import { put } from '../../kernel/collect.js';
 import { type ErrorCode, isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
+import type { Outcomes } from '../metrics/metrics.js';
 import { type FaultRecord, isIdle, type LongestOutage } from '../run-record.js';
 import { addDuration } from './durations.js';
 import { FlowRecorder, othersIn } from './flow.js';
@@ -54,12 +55,28 @@ export interface Ending {
 /** It has all fields, so that the code that reads endings sees one shape. */
 export const OK: Ending = { outcome: 'ok', code: undefined, error: undefined, isTimeout: false, reason: '' };
 const ASSUMED: Ending = { outcome: 'assumed' };
-const CUT_OFF: Ending = { outcome: 'info', reason: 'no response by the end of the run', isTimeout: true };
+const CUT_OFF: Ending = {
+  outcome: 'info',
+  code: undefined,
+  error: undefined,
+  isTimeout: true,
+  reason: 'no response by the end of the run',
+};
 
 export const isFailure = ({ outcome }: Ending): boolean => outcome === 'fail' || outcome === 'info';
 
 export const isAborted = ({ outcome, code }: Ending): boolean =>
   outcome === 'restarted' || (outcome === 'fail' && isAbort(code));
+
+function countIn(
+  outcomes: Outcomes,
+  outcome: Exclude<Ending['outcome'], 'ok' | 'assumed'>,
+  ending: Ending,
+): void {
+  outcomes[outcome]++;
+  if (isAborted(ending)) outcomes.aborted++;
+  if (isAborted(ending) && ending.code === 'deadlock') outcomes.deadlocks++;
+}
 
 export type OperationListener = (operation: OpenOperation, ending: Ending, isDuringFaults: boolean) => void;
 
@@ -177,11 +194,8 @@ export class OperationRecorder {
     if (outcome === 'assumed') flow.unfinished(dueAt);
     if (outcome === 'assumed' || outcome === 'ok') return outcome === 'ok';
     const { due: outcomes, failures } = othersIn(flow.at(dueAt));
-    for (const each of [outcomes, othersIn(flow.current()).ended]) {
-      each[outcome]++;
-      if (isAborted(ending)) each.aborted++;
-      if (isAborted(ending) && ending.code === 'deadlock') each.deadlocks++;
-    }
+    countIn(outcomes, outcome, ending);
+    countIn(othersIn(flow.current()).ended, outcome, ending);
     if (!isFailure(ending)) return outcome !== 'restarted';
     const time = this.timeline.clock.now - dueAt;
     flow.failed(dueAt, ending.reason ?? ending.error);

@@ -33,10 +33,12 @@ export class Track<Cell> {
   private cells: (Cell | undefined)[] = [];
   private shared: Cells<Cell> = NONE;
   /** The latest cell and its period. Most observations belong to it, and need no search. */
-  protected cell!: Cell;
+  protected cell = undefined as Cell;
   protected from: Instant = Number.NEGATIVE_INFINITY;
   protected to: Instant = Number.NEGATIVE_INFINITY;
   protected readonly clock: Clock;
+  /** The index of the last cell that was searched for. Work often ends in the order in which it began. */
+  private found = 0;
 
   constructor(
     protected readonly timeline: Timeline,
@@ -50,17 +52,27 @@ export class Track<Cell> {
   at(instant: Instant): Cell {
     if (instant >= this.from && instant < this.to) return this.cell;
     const { borders } = this.timeline;
-    const index = cellAt(this.timeline, instant);
+    if (!(instant >= borders[this.found]! && instant < borders[this.found + 1]!))
+      this.found = cellAt(this.timeline, instant);
+    const { found, cells, shared } = this;
+    const cell = found < cells.length ? cells[found] : undefined;
+    const isOwn = cell !== undefined && (found >= shared.length || cell !== shared[found]);
+    return isOwn && instant < this.to ? cell : this.open(found, isOwn);
+  }
+
+  private open(index: number, isOwn: boolean): Cell {
+    const {
+      cells,
+      timeline: { borders },
+    } = this;
     const period = { from: borders[index]!, to: borders[index + 1] ?? Infinity };
-    let cell = this.cells[index];
-    if (cell === undefined || cell === this.shared[index])
-      cell = this.cells[index] = merged(this.kind, [cell], period);
-    if (instant >= this.to) {
-      this.cell = cell;
+    if (!isOwn) cells[index] = merged(this.kind, [cells[index]], period);
+    if (period.from >= this.to) {
+      this.cell = cells[index]!;
       this.from = period.from;
       this.to = period.to;
     }
-    return cell;
+    return cells[index]!;
   }
 
   /** Calls `write` with each cell that a past interval touches, and with the part of the interval in it. */

@@ -7,6 +7,7 @@ import {
   type OperationRecorder,
   OK as SUCCESS,
 } from '../../analysis/record/operations.js';
+import { objectList } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
@@ -50,8 +51,6 @@ interface Client {
 class Pending implements Caller {
   recorded = 0;
 
-  nextFree: Pending | undefined = undefined;
-
   constructor(
     public client: Client,
     public session: Session,
@@ -81,7 +80,7 @@ export class CompiledClients implements Clients {
   private readonly mix: Mix;
   private readonly sessions: Sessions;
   private readonly operations: OperationRecorder;
-  private free: Pending | undefined = undefined;
+  private readonly free = objectList<Pending>();
   /** Stands for the request on whose behalf a server would call. */
   private readonly source: Request;
   private readonly firstSeed: number;
@@ -159,8 +158,7 @@ export class CompiledClients implements Clients {
     countOperation?.();
     const session = this.sessions.take(client.number);
     const open = this.operations.begin(op.name, spec.key, world.keyClasses.of(spec.key), client.number);
-    const pending = this.free ?? new Pending(client, session, open);
-    this.free = pending.nextFree;
+    const pending = this.free.pop() ?? new Pending(client, session, open);
     pending.client = client;
     pending.session = session;
     pending.open = open;
@@ -200,8 +198,7 @@ export class CompiledClients implements Clients {
     if (outcome !== 'info' && outcome !== 'degraded')
       this.sessions.release(pending.client.number, pending.session);
     if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), pending.client.wake);
-    pending.nextFree = this.free;
-    this.free = pending;
+    this.free.push(pending);
   }
 
   balance() {

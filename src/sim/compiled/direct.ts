@@ -30,6 +30,21 @@ export function promote(request: Request): void {
   if (isDirect(request)) routeOf(request).promote(request);
 }
 
+/** Marks the requests as unlisted, and returns the direct ones in the order of their ids. */
+function takeOpen(recent: readonly Request[]): readonly Request[] {
+  const open = objectList<Request>();
+  for (const request of recent) {
+    request.timeoutSeq = UNLISTED;
+    if (isDirect(request)) open.push(request);
+  }
+  // A number has both an id and its place, because a typed array sorts without a callback. The product stays below 2^53.
+  const { length } = open;
+  const keys = new Float64Array(length);
+  for (let i = 0; i < length; i++) keys[i] = (open[i]!.id - open[0]!.id) * length + i;
+  keys.sort();
+  return open.map((_, i) => open[keys[i]! - Math.floor(keys[i]! / length) * length]!);
+}
+
 /** The timeout events of calls with equal timeouts. These are due in order, so only the first is in the loop. */
 interface Line {
   /** The instant and the `seq` of each event. Its request may have ended, and may be in use again. */
@@ -56,8 +71,7 @@ export class DirectCalls {
   sweep(sweepOthersBefore: (id: number) => void): void {
     const { loop, recent } = this;
     this.recent = objectList();
-    for (const request of recent) request.timeoutSeq = UNLISTED;
-    for (const request of recent.filter(isDirect).sort((a, b) => a.id - b.id)) {
+    for (const request of takeOpen(recent)) {
       const { timeout } = routeOf(request);
       const at = request.dueAt + timeout;
       sweepOthersBefore(request.id);

@@ -223,6 +223,8 @@ function recordIn(
   if (late && (spec.elapsed || !spec.overTime)) {
     own.push(spec.elapsed ? { ...MEASURE.create(ALL_TIME), lost: late.lost } : late);
     for (const value of own.at(-1)!.values) series.tell(grid.duration - 1, value, 1, undefined);
+    for (const { max, count } of own.at(-1)!.bins?.values() ?? [])
+      series.tell(grid.duration - 1, max, count, undefined);
     series.tell(grid.duration - 1, Infinity, late.lost, undefined);
   }
   const ages = spec.isOfStage || key === END_TO_END ? overdueIn(grid, cells, lastingFaultAt) : [];

@@ -7,6 +7,7 @@
 import { trimZeros } from '../../../analysis/format.js';
 import {
   divided,
+  finishedOf,
   finishedQuantile,
   isUnfinished,
   orderStatistic,
@@ -42,7 +43,7 @@ export function measureRows(runs: readonly Measured[], isSteady = true): readonl
     const all = isShare ? pooled(perRun) : sorted(pooled(perRun));
     const size = sizeOf(all);
     if (size === 0) return [];
-    const some = perRun.filter(({ values }) => values.length > 0);
+    const some = perRun.filter((sample) => sizeOf(finishedOf(sample)) > 0);
     const share = isShare && (isSteady || runs.length > 1) && sampleOfMeasure(perRun, isSteady);
     const row = (quantile: number | null, take: (sample: Sample) => number, each = some): MeasureRow => {
       const value = take(all);

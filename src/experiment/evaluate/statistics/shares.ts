@@ -2,7 +2,7 @@
 
 import { type MetricSubject, measure } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
-import type { Sample } from '../../../analysis/metrics/sample.js';
+import { finishedOf, type Sample, sizeOf } from '../../../analysis/metrics/sample.js';
 import { countsOfValues, isShare, windowCounts } from '../../../analysis/metrics/share-counts.js';
 import {
   BATCHES,
@@ -48,7 +48,7 @@ export function createShares(metrics: readonly MetricSubject[]): Shares {
 
 /** The sample of a model's measure, from its values by run, or `undefined` unless all values are 0 or 1. */
 export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): ShareSample | undefined {
-  const runs = perRun.filter(({ values }) => values.length > 0).map(countsOfValues);
+  const runs = perRun.filter((sample) => sizeOf(finishedOf(sample)) > 0).map(countsOfValues);
   return runs.every((run) => run !== undefined) ? sampleOf(runs, isSteady) : undefined;
 }
 

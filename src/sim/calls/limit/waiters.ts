@@ -15,10 +15,14 @@ export function chooserOf(
 
 export class Waiters<W> {
   private readonly items = new Set<W>();
+  /** It sees later additions. A new iterator would have to skip the places of all deleted items. */
+  private readonly oldest: Iterator<W> | undefined;
   /** Only for a chooser. Up to half of them may have left. */
   private candidates: W[] = [];
 
-  constructor(private readonly choose: Chooser | undefined) {}
+  constructor(private readonly choose: Chooser | undefined) {
+    this.oldest = choose ? undefined : this.items.values();
+  }
 
   get size(): number {
     return this.items.size;
@@ -38,7 +42,7 @@ export class Waiters<W> {
   /** Removes the waiter that is served next. There must be one. */
   take(): W {
     for (;;) {
-      const item = this.choose === undefined ? this.items.values().next().value! : this.draw(this.choose);
+      const item = this.choose === undefined ? this.oldest!.next().value : this.draw(this.choose);
       if (this.delete(item)) return item;
     }
   }
