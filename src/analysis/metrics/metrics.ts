@@ -17,7 +17,7 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
 import { emptyResource, mergeResource, type ResourceMetrics } from './resource.js';
-import { emptyStation, mergeStation, type StationMetrics } from './station.js';
+import { addNumbers, emptyStation, mergeStation, type StationMetrics } from './station.js';
 import { windowCount, windowStep } from './windows.js';
 
 /** Outcomes and latencies of operations. */
@@ -139,12 +139,12 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
   );
   target.runs += source.runs;
   target.step = source.step;
-  addTime(target.time, source.time);
-  for (const [client, time] of source.activeTime) {
-    const sum = target.activeTime.get(client) ?? { outside: 0, during: 0 };
-    target.activeTime.set(client, sum);
-    addTime(sum, time);
-  }
+  addNumbers(target.time, source.time);
+  for (const [client, time] of source.activeTime)
+    target.activeTime.set(
+      client,
+      addNumbers(target.activeTime.get(client) ?? { outside: 0, during: 0 }, time),
+    );
   for (const [client, operations] of source.clients)
     for (const [operation, from] of operations) {
       const to = entryOf(target, client, operation);
@@ -160,11 +160,8 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
     mergeMetrics(target.byClass, source.byClass);
   }
   for (const [client, moments] of source.moments) target.moments.set(client, moments);
-  for (const [key, from] of source.stations) {
-    const to = target.stations.get(key) ?? emptyStation(from);
-    target.stations.set(key, to);
-    mergeStation(to, from);
-  }
+  for (const [key, from] of source.stations)
+    mergeStation(target.stations.get(key) ?? put(target.stations, key, emptyStation(from)), from);
   for (const [key, from] of source.meters)
     mergeResource(target.meters.get(key) ?? put(target.meters, key, emptyResource(from)), from);
 }
@@ -203,11 +200,6 @@ export function windowsOf(
       if (window !== undefined) mergeOperationStats(totals[i]!, window);
     });
   return totals;
-}
-
-function addTime(target: MeasuredTime, { outside, during }: MeasuredTime): void {
-  target.outside += outside;
-  target.during += during;
 }
 
 /**
@@ -261,18 +253,15 @@ export function mergeOutcomes(target: Outcomes, source: Outcomes): void {
 export function entryOf(metrics: Metrics, client: string, operation: string): OperationMetrics {
   const operations =
     metrics.clients.get(client) ?? put(metrics.clients, client, new Map<string, OperationMetrics>());
-  let entry = operations.get(operation);
-  if (entry === undefined) {
-    const windows = new Array<OperationStats | undefined>(windowCount(metrics)).fill(undefined);
-    entry = {
+  return (
+    operations.get(operation) ??
+    put(operations, operation, {
       outside: createOperationStats(),
       during: createOperationStats(),
       failures: createHistogram(),
-      windows,
-    };
-    operations.set(operation, entry);
-  }
-  return entry;
+      windows: new Array<OperationStats | undefined>(windowCount(metrics)).fill(undefined),
+    })
+  );
 }
 
 function entriesOf(metrics: Metrics, client: string, operation: string | undefined): OperationMetrics[] {
@@ -284,10 +273,6 @@ function entriesOf(metrics: Metrics, client: string, operation: string | undefin
 }
 
 export function windowAt(entry: OperationMetrics, index: number): OperationStats {
-  let stats = entry.windows[index];
-  if (stats === undefined) {
-    stats = createOperationStats();
-    entry.windows[index] = stats;
-  }
-  return stats;
+  entry.windows[index] ??= createOperationStats();
+  return entry.windows[index];
 }

@@ -7,6 +7,8 @@
 import { sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import {
+  addCounts,
+  addWindows,
   busiestNodeOf,
   busiestVersionOf,
   IMBALANCE_FACTOR,
@@ -29,7 +31,7 @@ export interface ResourceWindow {
   completed?: number;
   /** The jobs that arrived at a station in the window, and were served. */
   customers?: number;
-  /** The work that was rejected, or left without service. It is not merged over runs. */
+  /** The work that was rejected, or left without service. */
   dropped?: number;
 }
 
@@ -108,18 +110,10 @@ export function mergeResource(target: ResourceMetrics, source: ResourceMetrics):
   if (source.spare !== undefined) target.spare = (target.spare ?? 0) + source.spare;
   if (source.busiestByClass !== undefined) {
     const sums = new Map(target.busiestByClass);
-    for (const [name, busy] of source.busiestByClass) sums.set(name, (sums.get(name) ?? 0) + busy);
+    addCounts(sums, source.busiestByClass);
     target.busiestByClass = sums;
   }
-  source.windows.forEach(({ waiting, busy, offered = 0, completed = 0 }, i) => {
-    const window = target.windows[i] ?? { waiting: 0, busy: 0 };
-    target.windows[i] = {
-      waiting: window.waiting + waiting,
-      busy: window.busy + busy,
-      offered: (window.offered ?? 0) + offered,
-      completed: (window.completed ?? 0) + completed,
-    };
-  });
+  addWindows(target.windows, source.windows);
 }
 
 /** Lists all resources: first the node resources (`stations`), then the pools and meters. */

@@ -4,7 +4,7 @@
  *
  * Times are in ns. Jobs that arrived during the warm-up count in the time integrals, but not in histograms and counts.
  */
-import { greatest, groupedBy, sumOf } from '../../kernel/collect.js';
+import { greatest, groupedBy, put, sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration } from '../../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
@@ -258,22 +258,10 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
   addCounts(target.dropped, source.dropped);
   addCounts(target.busiestNodes, source.busiestNodes);
   mergeVisits(target.all, source.all);
-  for (const [name, visits] of source.classes) {
-    const known = target.classes.get(name) ?? createVisits();
-    target.classes.set(name, known);
-    mergeVisits(known, visits);
-  }
-  addAreas(target.areas, source.areas);
-  source.windows.forEach((from, i) => {
-    const to = windowAt(target, i);
-    addAreas(to, from);
-    if (from.capacity !== undefined) to.capacity = (to.capacity ?? 0) + from.capacity;
-    to.customers += from.customers;
-    to.delayed += from.delayed;
-    to.dropped += from.dropped;
-    to.waitSum += from.waitSum;
-    to.sojournSum += from.sojournSum;
-  });
+  for (const [name, visits] of source.classes)
+    mergeVisits(target.classes.get(name) ?? put(target.classes, name, createVisits()), visits);
+  addNumbers(target.areas, source.areas);
+  addWindows(target.windows, source.windows);
 }
 
 /** Creates empty waiting-time and response-time statistics. */
@@ -283,22 +271,6 @@ const createVisits = (): Visits => ({
   unserved: 0,
   delayed: 0,
 });
-
-/** Returns the time window with this index, and creates any missing windows up to it. */
-function windowAt({ windows }: StationMetrics, index: number): StationWindow {
-  while (windows.length <= index)
-    windows.push({
-      waiting: 0,
-      busy: 0,
-      present: 0,
-      customers: 0,
-      delayed: 0,
-      dropped: 0,
-      waitSum: 0,
-      sojournSum: 0,
-    });
-  return windows[index]!;
-}
 
 export const pooledUsage = (all: readonly VersionUsage[]): readonly VersionUsage[] =>
   Array.from(
@@ -321,10 +293,14 @@ export function mergeVisits(target: Visits, source: Visits): void {
   target.delayed += source.delayed;
 }
 
-function addAreas(target: Areas, source: Areas): void {
-  target.waiting += source.waiting;
-  target.busy += source.busy;
-  target.present += source.present;
+/** Adds each number of `source` to the field of `target` with the same name. */
+export function addNumbers<T extends { [K in keyof T]?: number }>(target: T, source: T): T {
+  for (const name in source) (target[name] as number) = (target[name] ?? 0) + (source[name] ?? 0);
+  return target;
+}
+
+export function addWindows<T extends { [K in keyof T]?: number }>(target: T[], source: readonly T[]): void {
+  for (const [i, window] of source.entries()) target[i] = addNumbers(target[i] ?? ({} as T), window);
 }
 
 /**

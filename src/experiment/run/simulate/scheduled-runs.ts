@@ -60,7 +60,7 @@ export function recordScheduledRuns(scenario: Scenario, world: World) {
     time = kernel.now - startedAt,
   ) => {
     const cell = job.outcomes.at(startedAt);
-    increment(cell[outcome], period);
+    addCounts(cell[outcome], [[period, 1]]);
     cell.longest = Math.max(cell.longest, time);
   };
   work.own = {
@@ -68,7 +68,7 @@ export function recordScheduledRuns(scenario: Scenario, world: World) {
       const job = jobs.find(({ group, operation }) => operation === f && group === node.group.name);
       if (job === undefined) return;
       const period = periodOf(value, kernel.now / job.period);
-      increment(job.started, period);
+      addCounts(job.started, [[period, 1]]);
       running.set(id, { job, node, incarnation: node.incarnation, startedAt: kernel.now, period });
     },
     ended({ id }, isOk) {
@@ -91,10 +91,6 @@ export function recordScheduledRuns(scenario: Scenario, world: World) {
   };
 }
 
-function increment(counts: Map<number, number>, period: number): void {
-  counts.set(period, (counts.get(period) ?? 0) + 1);
-}
-
 /**
  * A period without runs has lost as many as other periods have. If only some nodes pass a step, the runs of the others
  * fail by design, so a period has lost only the successes that it lacks.
@@ -107,7 +103,7 @@ function reportLosses(job: Job, missed: readonly number[], lineage: Lineage): vo
   const usual = [...done.values()].reduce((most, runs) => Math.max(most, runs), 1);
   if (job.isGuarded)
     for (const since of lineage.excuseFailures(group, operation))
-      increment(done, Math.round(since / job.period));
+      addCounts(done, [[Math.round(since / job.period), 1]]);
   for (const period of job.isGuarded ? [...started.keys(), ...missed] : missed)
     for (let runs = done.get(period) ?? 0; runs < usual; runs++)
       lineage.actionMissed(group, operation, period * job.period);
