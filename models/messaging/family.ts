@@ -1,5 +1,7 @@
 /** The family `messaging`: queues and topics, outboxes and read models. */
+
 import { defineFamily } from '../../src/plugin.js';
+import { queueLowering } from './compiled/queue.js';
 import { deliveriesChart } from './plugin/deliveries-chart.js';
 import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
@@ -20,5 +22,6 @@ export const messaging = defineFamily({
   proposals: [honouredKeys],
   safeguards: [deliveryGuarantees],
   charts: [deliveriesChart],
+  lowerings: [queueLowering],
   products,
 });

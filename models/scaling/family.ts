@@ -2,6 +2,7 @@
 
 import { defineFamily } from '../../src/plugin.js';
 import { autoscaler } from './autoscaler.js';
+import { autoscalerLowering } from './compiled/autoscaler.js';
 import { serverless } from './function.js';
 import { machine } from './machine.js';
 import { nodeController } from './node-controller.js';
@@ -12,6 +13,7 @@ import { scalingWarnings } from './plugin/warnings.js';
 export const scaling = defineFamily({
   name: 'scaling',
   models: [autoscaler, machine, nodeController, serverless],
+  lowerings: [autoscalerLowering],
   products,
   proposals: [furtherMetrics, higherBounds],
   warnings: [scalingWarnings],

@@ -18,6 +18,7 @@ import {
   OWN_QUEUE,
   type Policy,
   type Process,
+  type Relayed,
   type Request,
   SECOND,
   scalable,
@@ -28,7 +29,7 @@ import { callOneOf } from '../kit/routing-demand.js';
 import { checkParams, DEFAULTS_LIKE, holds, params } from './gateway/params.js';
 import { isWindow, type Rule, shareOf, timeFor } from './gateway/rule.js';
 
-interface State {
+export interface State {
   readonly rule: Rule;
   readonly limiter: Limiter;
   /** The meter of the rate limit, or `undefined` if there is no limit. */
@@ -44,7 +45,7 @@ interface Gateway {
   resources: string;
   measures: 'unchecked';
 }
-type Ctx = Context<Gateway>;
+export type Ctx = Context<Gateway>;
 
 export const gateway: Model<Gateway> = {
   name: 'traffic/gateway',
@@ -135,10 +136,13 @@ function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
  */
 function meterKeyOf(request: Request, ctx: Ctx): Key {
   if (ctx.params.limiterStore.length > 0) return keyOf(request, ctx);
-  return ctx.params.limitPer === 'all' ? ctx.self : `${ctx.self} ${keyOf(request, ctx)}`;
+  const key = keyOf(request, ctx);
+  // A number is much cheaper than a text.
+  const number = typeof key === 'number' ? key * ctx.members.length + ctx.self : Number.NaN;
+  return Number.isSafeInteger(number) ? number : `${ctx.self} ${key}`;
 }
 
-const decide = ({ limiter, rule }: State, request: Request, ctx: Ctx): Decision =>
+export const decide = ({ limiter, rule }: State, request: Request, ctx: Ctx): Decision =>
   limiter(keyOf(request, ctx), timeFor(rule, ctx));
 
 const forward = ({ toServer }: State, request: Request, ctx: Ctx): void =>
@@ -161,21 +165,27 @@ function* callStore(state: State, request: Request, ctx: Ctx): Process {
   }
 }
 
-/** Carries out the rate limiter's decision. Returns a process only if the request must wait. */
-function applyDecision(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
+export function meterDecision(state: State, request: Request, decision: Decision, ctx: Ctx): void {
   if (decision.allowed) state.meter!.completed(1, meterKeyOf(request, ctx));
   else state.meter!.rejected();
   // A window fills at any load, and its end restores it.
   if (!isWindow(state.rule.algorithm))
     state.meter!.spent(1 - decision.remaining / decision.limit, decision.reset);
+}
+
+export function refusalOf(decision: Decision, ctx: Ctx): Relayed {
+  const { refuseAs: kind, retryAfterHeader: how } = ctx.params;
+  const unit = how === 'seconds' ? SECOND : 1;
+  const retryAfter = how === 'none' ? undefined : Math.ceil(decision.retryAfter / unit) * unit;
+  return { ok: false, status: 'failed', error: 'over the rate limit', failure: { kind, retryAfter } };
+}
+
+/** Carries out the rate limiter's decision. Returns a process only if the request must wait. */
+function applyDecision(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
+  meterDecision(state, request, decision, ctx);
   if (decision.delay > 0) return hold(state, request, decision.delay, ctx);
   if (decision.allowed) forward(state, request, ctx);
-  else {
-    const { refuseAs: kind, retryAfterHeader: how } = ctx.params;
-    const unit = how === 'seconds' ? SECOND : 1;
-    const retryAfter = how === 'none' ? undefined : Math.ceil(decision.retryAfter / unit) * unit;
-    ctx.fail(request, 'over the rate limit', { kind, retryAfter });
-  }
+  else ctx.respond(request, refusalOf(decision, ctx));
   return undefined;
 }
 

@@ -28,7 +28,11 @@ export function compareEngines(scenario: Scenario, seed: string, isTraced = fals
     );
     const messages = trace?.messages.map((each) => ({ ...each, message: each.message.kind }));
     const operations = record.clients.flatMap((each) => each.operations);
-    return { engine: record.engine, operations, rest: { ...comparable(record), traced, messages } };
+    return {
+      engine: record.engine,
+      operations,
+      rest: { ...comparable(record), violations: record.violations, traced, messages },
+    };
   };
   const compiled = run('auto');
   const result = { engine: compiled.engine, operations: compiled.operations.length };
@@ -40,9 +44,12 @@ export function compareEngines(scenario: Scenario, seed: string, isTraced = fals
     .sort(([a], [b]) => (a.completedAt ?? Infinity) - (b.completedAt ?? Infinity));
   return {
     ...result,
-    difference: first
-      ? sides('The first differing operation', ...first)
-      : differenceOf(general.rest, compiled.rest, 'record'),
+    // An exception explains all other differences.
+    difference:
+      differenceOf(general.rest.violations, compiled.rest.violations, 'violations') ??
+      (first
+        ? sides('The first differing operation', ...first)
+        : differenceOf(general.rest, compiled.rest, 'record')),
   };
 }
 

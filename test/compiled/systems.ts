@@ -60,6 +60,7 @@ const POLICY = {
   eject: ['share(50%, members=2, every=100ms)'],
   reconnect: ['constant(20ms)'],
   idempotencyKeys: FLAG,
+  prefer: ['zone', 'region'],
 };
 
 const policy = (...balances: string[]) =>
@@ -127,22 +128,56 @@ function steps(calls: readonly string[], depth = 2): Arbitrary<unknown[]> {
   return fc.array(fc.oneof(...all), { minLength: 1, maxLength: 3 }).map((each) => each.flat());
 }
 
+/** What any group may have. A placement is removed again if the system has no regions. */
+const PLACED = {
+  placement: ['eu', 'us', ['eu', 'us']],
+  price: [{ node: '$1/h' }, { request: '$1/million' }, { execution: '$1/h' }],
+};
+
+const LIFECYCLE = some(
+  {},
+  {
+    provision: ['20ms'],
+    start: ['50ms', 'uniform(0ms, 200ms)'],
+    ready: ['10ms'],
+    warmUp: ['200ms'],
+    slowdown: [3],
+    startCpu: ['50%'],
+    warmUpCpu: ['50%'],
+    discovery: ['0ms', '30ms'],
+    preStop: ['0ms', '10ms'],
+    gracePeriod: ['20ms', '400ms'],
+  },
+  2,
+);
+
 const service = (calls: readonly string[], policies: Choices) =>
-  some({
-    model: ['service'],
-    count: FEW,
-    params: some(
-      {
-        operations: fc.oneof(
-          steps(calls),
-          some({ read: steps(calls) }, { write: steps(calls), other: steps([]) }, 2),
-        ),
-      },
-      { cores: FEW, threads: [1, 4, 20], queueLimit: [0, 3], kind: ['store'] },
-      2,
-    ),
-    calls: some(policies),
-  });
+  some(
+    {
+      model: ['service'],
+      count: FEW,
+      params: some(
+        {
+          operations: fc.oneof(
+            steps(calls),
+            some({ read: steps(calls) }, { write: steps(calls), other: steps([]) }, 2),
+          ),
+        },
+        {
+          cores: FEW,
+          threads: [1, 4, 20],
+          queueLimit: [0, 3],
+          kind: ['store'],
+          schedule: [undefined, { read: '100ms' }],
+        },
+        2,
+      ),
+      calls: some(policies),
+      lifecycle: LIFECYCLE,
+    },
+    PLACED,
+    5,
+  );
 
 const STORE_POLICIES = {
   cache: policy('by-key'),
@@ -153,6 +188,7 @@ const STORE_POLICIES = {
 export const BALANCER = {
   like: ['nginx', 'haproxy'],
   local: ['inner'],
+  prefer: ['zone', 'region'],
   backup: ['leaf'],
   backups: ['all', 'first'],
   spillBelow: ['70%'],
@@ -225,7 +261,7 @@ export const CACHE = {
   holdOff: ['10ms'],
   invalidation: ['ttl'],
   partitioner: ['modulo', 'jump'],
-  valueSize: ['2kB'],
+  valueSize: [undefined, undefined, undefined, '2kB'],
   flushAfter: ['5ms'],
   eventDelay: ['5ms'],
   eventLoss: ['50%'],
@@ -245,9 +281,8 @@ export const DATABASE = {
   strictSync: [true],
   applyTime: TIMES,
   failover: ['manual'],
-  failoverAfter: ['200ms', '1s'],
+  failoverAfter: ['100ms', '200ms', '1s'],
   promotable: [1],
-  failback: ['10ms'],
   roundTrip: ['1ms'],
   deadlockTimeout: ['5ms'],
   backupEvery: ['100ms'],
@@ -261,6 +296,74 @@ export const DATABASE = {
   backoff: ['constant(2ms)'],
   inboxSize: [1],
 };
+
+export const GATEWAY = {
+  like: ['nginx', 'haproxy'],
+  timeout: TIMEOUTS,
+  algorithm: [
+    'leaky-bucket',
+    'leaky-bucket',
+    'gcra',
+    'limit-req',
+    'fixed-window',
+    'sliding-log',
+    'sliding-counter',
+    'stick-table',
+  ],
+  period: ['100ms'],
+  undelayedBurst: [2],
+  countRefused: [true],
+  limitPer: ['key', 'tenant', 'tenant-and-key', 'client', 'operation'],
+  divide: [true],
+  storeTimeout: ['5ms'],
+  onStoreFailure: ['closed'],
+  refuseAs: ['error', 'permanent'],
+  retryAfterHeader: ['exact', 'none'],
+};
+
+/** The broker runs unchanged, so these are the parameters that change what its callers and consumers see. */
+const QUEUE = {
+  like: ['rabbitmq', 'rabbitmq-quorum', 'nats-jetstream', 'bullmq'],
+  subscribers: ['leaf', 'db'],
+  prefetch: [2, 50],
+  ack: ['auto'],
+  onFailure: ['reject', 'ignore'],
+  backoff: ['10ms'],
+  visibilityTimeout: ['10ms', '200ms'],
+  renewEvery: ['5ms'],
+  heartbeatTimeout: ['100ms'],
+  ordering: ['key'],
+  ttl: ['50ms'],
+  deduplicate: ['1s'],
+  queueLimit: [3],
+  overflow: ['drop-head', 'block'],
+  deadLetters: ['leaf'],
+  confirm: ['memory'],
+};
+
+const autoscaler = fc.constantFrom('api', 'api', 'inner', 'leaf', 'gw', 'lb').chain((group) =>
+  fc
+    .tuple(
+      some({
+        group: [group],
+        min: [0, 1, 1],
+        max: [3, 5],
+        decisionInterval: ['100ms'],
+        window: ['100ms'],
+        delay: ['0ms', '20ms'],
+        scaleDownWindow: ['0ms', '300ms'],
+      }),
+      fc.constantFrom(
+        [`cpu(${group})`, '30%'],
+        [`rate(${group})`, '60/s'],
+        [`concurrency(${group})`, 1],
+        [`p99(${group})`, '10ms'],
+        ['p99(users)', '20ms'],
+        ['backlog(jobs)', 3],
+      ),
+    )
+    .map(([params, [metric, target]]) => ({ model: 'autoscaler', params: { ...params, metric, target } })),
+);
 
 const clients = (targets: readonly string[]) =>
   fc
@@ -295,6 +398,7 @@ const clients = (targets: readonly string[]) =>
           maxInFlight: [5],
           maxOperations: [100],
           history: [false],
+          placement: PLACED.placement,
         },
         6,
       ),
@@ -302,7 +406,23 @@ const clients = (targets: readonly string[]) =>
     )
     .map(([own, calls]) => ({ ...own, ...calls }));
 
-const HIT = ['api/1', 'api', 'random(api)', 'cache', 'cache/1', 'inner/1', 'leaf', 'lb/1'];
+const HIT = [
+  'api/1',
+  'api',
+  'random(api)',
+  'cache',
+  'cache/1',
+  'inner/1',
+  'leaf',
+  'lb/1',
+  'gw/1',
+  'jobs/1',
+  'db',
+  'db/2',
+  'primary(db)',
+  'primary(db)',
+  'zone(eu-a)',
+];
 const when = {
   at: ['0ms', '300ms', '302ms', '305ms', '500ms', '1s'],
   for: ['3ms', '50ms', '200ms', '1200ms', undefined],
@@ -311,6 +431,10 @@ const fault = fc.oneof(
   some({ ...when, crash: HIT }, { every: ['400ms'], disk: ['lose'], downMax: [1] }),
   some({ ...when, slow: HIT, by: [2, 2.7, 20] }),
   some({ ...when, pause: HIT }),
+  fc.oneof(
+    some({ ...when, outage: HIT }),
+    some({ ...when, degrade: HIT }, { to: HIT, latency: TIMES, loss: ['20%'] }, 2),
+  ),
   some(
     { ...when, fail: HIT },
     { share: ['30%'], as: ['throttled', 'permanent', 'reset'], retryAfter: ['5ms'] },
@@ -347,6 +471,14 @@ const BOUNDS = [
   'p99(db.replication-lag) < 1s',
   'max(lb.imbalance) < 2',
   'recovers(users) within 500ms',
+  'lag(jobs) < 1s',
+  'lag(inner) < 1s outside faults',
+  'p99(jobs.done) < 1s',
+  'backlog(jobs) < 100',
+  'max(db.lost-writes) < 1',
+  'max(db.write-outage) < 1s',
+  'rpo(db) < 1s',
+  'rto(users) < 1s',
 ];
 
 /** A scenario file as data. Not all of its settings fit together; see {@link readSystem}. */
@@ -367,33 +499,79 @@ export const systems = some(
             some({ upstream: [['api', 'inner']], balance: ['least-connections', 'power-of-d', 'peak-ewma'] }),
           ),
         },
-        { calls: some({ api: policy() }) },
+        { calls: some({ api: policy() }), ...PLACED },
       ),
-      api: service([...STORES, 'call inner', 'call inner', 'call leaf', 'call every leaf'], {
-        ...STORE_POLICIES,
-        inner: policy(),
-      }),
+      gw: some(
+        {
+          model: ['gateway'],
+          count: [1, 2],
+          params: some(
+            {
+              upstream: ['api', 'lb', ['api', 'inner']],
+              limit: [undefined, 20, 200],
+              burst: [undefined, 5, 30],
+            },
+            GATEWAY,
+            3,
+          ),
+        },
+        { calls: some({ api: policy() }), ...PLACED },
+      ),
+      jobs: some(
+        {
+          model: ['queue'],
+          count: [1, 1, 1, 3],
+          params: some({ consumers: ['inner', 'inner', 'leaf'], maxDeliveries: [3] }, QUEUE, 6),
+        },
+        PLACED,
+      ),
+      hpa: fc.oneof(fc.constant(undefined), fc.constant(undefined), autoscaler),
+      api: service(
+        [
+          ...STORES,
+          'call inner',
+          'call inner',
+          'call leaf',
+          'call every leaf',
+          'publish jobs',
+          'publish jobs',
+        ],
+        {
+          ...STORE_POLICIES,
+          inner: policy(),
+          jobs: policy(),
+        },
+      ),
       inner: service([...STORES, 'call leaf.read', 'call every cache.read'], STORE_POLICIES),
       leaf: service([], {}),
       cache: some(
         { model: ['caching/cache'], count: FEW, params: some({}, CACHE, 5) },
-        { calls: some({ cache: policy() }) },
+        { calls: some({ cache: policy() }), ...PLACED },
       ),
       db: some(
         { model: ['database'], count: [...FEW, 5], params: some({}, DATABASE, 3) },
-        { disk: some({ sync: TIMES }) },
+        { disk: some({ sync: TIMES }), ...PLACED },
       ),
     }),
     clients: some(
-      { users: clients(['api', 'lb']) },
-      { others: clients(['lb', 'inner', 'db', 'db', 'cache']) },
+      { users: clients(['api', 'lb', 'lb', 'gw']) },
+      { others: clients(['lb', 'inner', 'db', 'db', 'cache', 'jobs', 'gw']) },
       2,
     ),
     faults: fc.array(fault, { maxLength: 4 }),
     expect: fc.subarray(BOUNDS, { maxLength: 4 }),
   },
   {
-    network: some({ latency: ['0ms', '2ms', 'exponential(1ms)', 'uniform(0ms, 6ms)'] }),
+    network: some(
+      { latency: ['0ms', '2ms', 'exponential(1ms)', 'uniform(0ms, 6ms)'] },
+      {
+        loss: ['2%'],
+        zoneLatency: ['3ms'],
+        links: [[{ from: 'api', to: 'db', latency: '4ms' }], [{ from: 'cache', to: 'api', loss: '10%' }]],
+      },
+      8,
+    ),
+    regions: [undefined, { eu: { zones: 2 }, us: { zones: 1, rtt: { eu: '8ms' } } }],
     keyClasses: [{ hot: 'top(1)' }],
   },
   2,
@@ -404,6 +582,9 @@ const REPAIRS_MAX = 40;
 /** Removes the settings that the parser rejects, such as a backoff without retries. Returns `undefined` if that does not help. */
 export function readSystem(system: object): { text: string; scenario: Scenario } | undefined {
   const data = JSON.parse(JSON.stringify(system));
+  if (data.regions)
+    for (const group of Object.values<{ placement?: string }>({ ...data.nodes, ...data.clients }))
+      group.placement ??= 'eu';
   for (let i = 0; i < REPAIRS_MAX; i++) {
     const text = JSON.stringify(data);
     const read = parsed(text);

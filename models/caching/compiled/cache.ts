@@ -63,7 +63,6 @@ export const cacheLowering: Lowering = {
     },
   }),
   measures: ['hit', 'fetch', 'wait', 'lost'],
-  acceptsFaults: true,
   lower: () => ({ behaviourOf: (server) => new Cache(server) }),
 };
 

@@ -1,14 +1,13 @@
-/** `database` in the compiled tier: connections and reads. It equals `database/requests.ts` while the first node is the primary. */
+/** `database` in the compiled tier: connections and reads. It equals `database/requests.ts`. */
 
-import type { Json } from '../../../src/model/index.js';
 import {
   type Behaviour,
   failure,
   isEmpty,
   isZero,
   type Job,
+  type LoweredGroup,
   type Lowering,
-  OK,
   type Op,
   type Request,
   type Server,
@@ -18,19 +17,20 @@ import { TOO_MANY } from '../../kit/capacity.js';
 import { keyInData } from '../../kit/key-value.js';
 import { withLosses } from '../database/dropped-table/losses.js';
 import type { Params } from '../database/params.js';
+import { startWith } from '../database/start.js';
 import { database } from '../database.js';
-import { Log, type Member } from './log.js';
-import { Writes } from './writes.js';
+import { Log } from './log.js';
+import { RecoverableStorage } from './recoverable.js';
+import type { Storage } from './storage.js';
+import { succeed } from './writes.js';
 
-const REPLICATION = ['replication', 'acks', 'strictSync', 'applyTime', 'failoverAfter'];
-/** These apply only to faults, to transactions, or with values that are refused. */
+const REPLICATION = ['replication', 'acks', 'strictSync', 'applyTime', 'failoverAfter', 'promotable'];
+/** These apply only to transactions, or with values that are refused. */
 const WITHOUT_EFFECT = [
-  'promotable',
   'backupEvery',
   'restoreTime',
   'noticeAfter',
   'replicaDelay',
-  'failback',
   'roundTrip',
   'deadlockTimeout',
   'pollEvery',
@@ -40,6 +40,8 @@ const WITHOUT_EFFECT = [
   'backoff',
   'inboxSize',
 ];
+
+const OF_FAILOVERS = ['lost-writes', 'write-outage', 'data-loss'];
 
 export const databaseLowering: Lowering = {
   model: database,
@@ -51,6 +53,7 @@ export const databaseLowering: Lowering = {
       crosstalk: 0,
       reads: 'any',
       failover: (how) => how === 'automatic' || how === 'manual',
+      failback: Infinity,
       tableRecovery: 'none',
       isolation: 'read-committed',
       waitTimeout: Infinity,
@@ -64,22 +67,37 @@ export const databaseLowering: Lowering = {
       engine: isEmpty,
     },
   }),
-  measures: ['replication-lag', 'waited'],
-  acceptsFaults: false,
-  lower() {
-    let log: Log;
-    return {
-      monitor: (watched) =>
-        withLosses(watched, (group) => {
-          log = new Log(group.members, (lag) => group.measure('replication-lag', lag));
-          return { hasNoRules: true, after: () => undefined, ended: (now) => log.lag.ended(now) };
-        }),
-      behaviourOf: (server) => new Database(server, log),
-      init: () => null,
-      after() {},
-    };
-  },
+  measures: ['replication-lag', 'waited', ...OF_FAILOVERS],
+  lower: (_params, { isDisturbed, bounded }) =>
+    isDisturbed || bounded.some((name) => OF_FAILOVERS.includes(name)) ? recoverable() : undisturbed(),
 };
+
+function undisturbed(): LoweredGroup {
+  let log: Log;
+  return {
+    // As in the model, this keeps the lag out of the digest.
+    monitor: (watched) =>
+      withLosses(watched, (group) => {
+        log = new Log(group.members, (lag) => group.measure('replication-lag', lag));
+        return { hasNoRules: true, after: () => undefined, ended: (now) => log.lag.ended(now) };
+      }),
+    behaviourOf: (server) => new Database(server, log.join(server)),
+    init: () => null,
+    after() {},
+    on: { tick },
+  };
+}
+
+const recoverable = (): LoweredGroup => ({
+  behaviourOf: (server) => new Database(server, new RecoverableStorage(server)),
+  generalStations: ['replay'],
+  init: (server, durable) => startWith(storageOf(server) as RecoverableStorage, durable, server.node.ctx),
+  after: (server) => storageOf(server).flush!(),
+  on: { tick },
+});
+
+const storageOf = ({ behaviour }: Server): Storage => (behaviour as Database).storage;
+const tick = (server: Server) => storageOf(server).writes?.tick();
 
 const REFUSED = failure(TOO_MANY);
 
@@ -87,55 +105,54 @@ class Database implements Behaviour {
   private readonly service: Params['service'];
   private readonly cores: Station;
   private readonly connections: Station | undefined;
-  private readonly member: Member;
-  /** Set at the primary, once it serves. */
-  private writes: Writes | undefined = undefined;
 
   constructor(
     private readonly server: Server,
-    log: Log,
+    readonly storage: Storage,
   ) {
     const params: Params = server.node.ctx.params;
     this.service = params.service;
     this.cores = server.station('cores');
     this.connections = params.maxConnections < Infinity ? server.station('connections') : undefined;
     server.station('connections').hasClasses = false;
-    this.member = log.join(server, (primary) => {
-      this.writes = new Writes(server, primary, this.succeed.bind(this));
-      return this.writes;
-    });
+  }
+
+  started(): void {
+    this.storage.crashed?.();
   }
 
   receive(request: Request): void {
-    const { server, member } = this;
+    const { server, storage, connections } = this;
     const { kind } = request.op;
+    storage.calledBy?.(request.from);
     if (kind !== 'read' && kind !== 'write') server.tier.giveUp(`the operation ${kind} of a database`);
-    else if (this.writes === undefined && (kind === 'write' || member.leader === server.id))
-      server.respond(request, { ok: false, status: 'redirect', to: member.leader }, null);
-    else if (this.connections?.refuses()) server.respond(request, REFUSED, null);
-    else
-      (this.connections === undefined ? server.jobs.take(request) : this.connections.hold(request))?.proceed(
-        true,
-      );
+    else if (!this.accepts(request)) this.redirect(request);
+    else if (connections?.refuses()) server.respond(request, REFUSED, null);
+    else (connections === undefined ? server.jobs.take(request) : connections.hold(request))?.proceed(true);
+    storage.flush?.();
   }
 
   proceed(job: Job, begins: boolean): void {
-    const { op, key = null } = job.request;
-    if (op.kind === 'write') {
-      this.writes!.begin(job);
-      return;
+    const { storage } = this;
+    const { request } = job;
+    if (begins && !this.accepts(request)) {
+      job.end();
+      this.redirect(request);
+    } else if (request.op.kind === 'write') storage.writes!.begin(job);
+    else {
+      const time = begins ? this.service(request.op.name) : 0;
+      if (time > 0) this.cores.work(time, job);
+      else succeed(this.server, job, storage.read(keyInData(request.key ?? null)));
     }
-    const time = begins ? this.service(op.name) : 0;
-    if (time > 0) this.cores.work(time, job);
-    else this.succeed(job, this.member.rows.get(keyInData(key)) ?? null);
+    storage.flush?.();
   }
 
-  private succeed(job: Job, value: Json): void {
-    const { request } = job;
-    const { server } = this;
-    server.tier.world.storedValues?.of(server.node.group.name)?.responded(request.shared, 'ok', value);
-    job.end();
-    server.respond(request, OK, value);
+  private accepts({ op }: Request): boolean {
+    return this.storage.writes !== undefined || (op.kind === 'read' && this.storage.servesReads);
+  }
+
+  private redirect(request: Request): void {
+    this.server.respond(request, { ok: false, status: 'redirect', to: this.storage.leader }, null);
   }
 
   needsIdentity({ kind }: Op): boolean {

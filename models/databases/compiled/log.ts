@@ -1,5 +1,5 @@
 /**
- * The log of a compiled database: group commit, streaming to the replicas, and their replay.
+ * The log of a compiled database that no fault affects: group commit, streaming to the replicas, and their replay.
  *
  * It equals `kit/leader-follower/` in its first epoch, and `kit/local-log.ts` for one node. All logs are then prefixes of one
  * list, so a node and a message need only positions. Heartbeats are here too, because they carry entries and acknowledgements.
@@ -12,20 +12,11 @@ import { SYNC_TIMEOUT } from '../../kit/group-commit.js';
 import { BATCH_MAX } from '../../kit/leader-follower/sending.js';
 import { LagMeter } from '../../kit/replay.js';
 import { reportReplication, type Streams } from '../../kit/replication-meter.js';
+import { remember } from '../../kit/transactions/data.js';
 import { protocolParams } from '../database/streaming.js';
 import type { Ctx } from '../database/types.js';
-
-export interface Entry {
-  readonly key: Json;
-  readonly value: Json;
-}
-
-/** What the primary does with its log. */
-export interface Machine {
-  committed(entry: Entry): void;
-  /** All entries that are committed at this instant have been reported. */
-  flushed(): void;
-}
+import type { Storage } from './storage.js';
+import { type Write, Writes } from './writes.js';
 
 /** With replicas, the first entry begins the epoch, and writes nothing. */
 const isWrite = (index: number): boolean => index > 1;
@@ -34,7 +25,7 @@ export class Log {
   readonly lag: LagMeter;
   readonly replicas: Replica[] = [];
   /** The entries after `freed`. */
-  private entries: Entry[] = [];
+  private entries: Write[] = [];
   private freed = 1;
   private primary: Primary | undefined = undefined;
 
@@ -42,19 +33,19 @@ export class Log {
     this.lag = new LagMeter(members, onLag);
   }
 
-  /** Starts a node. `lead` is called when it begins to serve as the primary. */
-  join(server: Server, lead: (primary: Primary) => Machine): Member {
+  /** Starts a node. */
+  join(server: Server): Member {
     if (server.node.group.members.length > 1) server.node.ctx.track('role', 'follower');
     if (this.primary !== undefined) return this.replicas[this.replicas.push(new Replica(server, this)) - 1]!;
-    this.primary = new Primary(server, this, lead);
+    this.primary = new Primary(server, this);
     return this.primary;
   }
 
-  append(entry: Entry): void {
+  append(entry: Write): void {
     this.entries.push(entry);
   }
 
-  at(index: number): Entry {
+  at(index: number): Write {
     return this.entries[index - this.freed - 1]!;
   }
 
@@ -70,9 +61,9 @@ export class Log {
 }
 
 /** The log and the rows of one node. */
-export abstract class Member {
-  readonly rows = new Map<Json, Json>();
-  /** The primary, once this node knows it. */
+abstract class Member implements Storage {
+  writes: Writes | undefined = undefined;
+  private readonly rows = new Map<Json, Json>();
   leader: NodeId | undefined = undefined;
   last = 0;
   durable = 0;
@@ -86,6 +77,14 @@ export abstract class Member {
     readonly log: Log,
   ) {
     this.ctx = server.node.ctx;
+  }
+
+  get servesReads(): boolean {
+    return this.leader !== this.server.id;
+  }
+
+  read(key: Json): Json {
+    return this.rows.get(key) ?? null;
   }
 
   /** One sync at a time covers all entries so far. */
@@ -107,7 +106,7 @@ export abstract class Member {
   protected abstract synced(): void;
 
   /** Applies the next entry, and returns it if it is a write. */
-  protected applyNext(): Entry | undefined {
+  protected applyNext(): Write | undefined {
     if (!isWrite(++this.applied)) return undefined;
     const entry = this.log.at(this.applied);
     this.rows.set(entry.key, entry.value);
@@ -126,9 +125,8 @@ interface Peer {
   heardAt: Instant;
 }
 
-export class Primary extends Member {
+class Primary extends Member {
   round = 0;
-  private machine: Machine | undefined = undefined;
   private readonly peers: readonly Peer[];
   private readonly params: ReturnType<typeof protocolParams>;
   /** The number of replicas that must have an entry on disk. */
@@ -136,11 +134,7 @@ export class Primary extends Member {
   private readonly streams: Streams = new Map();
   private readonly heartbeat = new Action(this.beat.bind(this));
 
-  constructor(
-    server: Server,
-    log: Log,
-    private readonly lead: (primary: Primary) => Machine,
-  ) {
+  constructor(server: Server, log: Log) {
     super(server, log);
     const { ctx } = this;
     this.peers = ctx.members.slice(1).map((id) => ({ id, next: 1, match: 0, isProbing: false, heardAt: -0 }));
@@ -161,7 +155,7 @@ export class Primary extends Member {
     this.commit();
   }
 
-  propose(entry: Entry): void {
+  propose(entry: Write): void {
     this.log.append(entry);
     this.last++;
     this.sync();
@@ -177,15 +171,17 @@ export class Primary extends Member {
     const copied = acks === 0 ? Infinity : peers.map(({ match }) => match).sort((a, b) => b - a)[acks - 1]!;
     while (this.applied < Math.min(this.durable, copied)) {
       const entry = this.applyNext();
-      if (entry !== undefined) this.machine!.committed(entry);
-      else {
-        this.machine = this.lead(this);
+      if (entry !== undefined) {
+        remember(this.writes!, entry.response());
+        this.writes!.committed(entry);
+      } else {
+        this.writes = new Writes(server, this, new Map());
         this.ctx.announcePrimary();
       }
     }
     this.sync();
     if (this.applied === before) return;
-    this.machine!.flushed();
+    this.writes!.flushed();
     if (peers.length > 0) this.log.lag.committed(server.id, this.applied, isWrite, server.tier.loop.now);
     if (isWrite(this.applied)) this.log.free();
   }

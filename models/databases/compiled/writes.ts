@@ -6,22 +6,21 @@
 
 import { Fifo, type Instant, type Json, type Meter } from '../../../src/model/index.js';
 import {
-  Action,
   type Chore,
   failure,
   type Job,
+  OK,
   type Outcome,
   type Server,
   type Station,
   unknown,
 } from '../../../src/sim/compiled/index.js';
 import { keyInData, REUSED } from '../../kit/key-value.js';
-import { remember, type SessionResponse } from '../../kit/transactions/data.js';
+import type { SessionResponse } from '../../kit/transactions/data.js';
 import { TIMEOUT_CHECK, WAKE_UP } from '../database/start.js';
 import type { Ctx } from '../database/types.js';
-import type { Entry, Machine, Primary } from './log.js';
 
-class Write implements Entry, Chore {
+export class Write implements Chore {
   readonly key: Json;
   readonly value: Json;
   readonly done: () => void;
@@ -36,7 +35,7 @@ class Write implements Entry, Chore {
 
   /** @param job is replaced by each retry */
   constructor(
-    primary: Primary,
+    writes: Writes,
     public job: Job,
   ) {
     const { request } = job;
@@ -44,17 +43,32 @@ class Write implements Entry, Chore {
     this.f = request.f;
     this.key = keyInData(request.key ?? null);
     this.value = request.value;
-    this.done = primary.propose.bind(primary, this);
+    this.done = writes.worked.bind(writes, this);
     this.jobClass = request.op.jobClass;
+  }
+
+  response(): SessionResponse {
+    const { session, sequence } = this.job.request.identity!;
+    return { session, sequence, requestValue: this.value, status: 'ok', value: null };
   }
 }
 
 /** The work of waiters that wake up and lose the race for a lock. */
 const LOSERS: Chore = { done() {} };
 
-export class Writes implements Machine {
-  /** The last response in each session. */
-  readonly responses = new Map<number, SessionResponse>();
+/** Ends a query that has succeeded. */
+export function succeed(server: Server, job: Job, value: Json): void {
+  const { request } = job;
+  server.tier.world.storedValues?.of(server.node.group.name)?.responded(request.shared, 'ok', value);
+  job.end();
+  server.respond(request, OK, value);
+}
+
+const TICK = { kind: 'tick' };
+
+export class Writes {
+  /** The writes in progress, oldest first, and the last of them in each session. */
+  private readonly open = new Set<Write>();
   private readonly running = new Map<number, Write>();
   /** The waiters for each locked row. */
   private readonly locks = new Map<Json, Write[]>();
@@ -66,10 +80,11 @@ export class Writes implements Machine {
   private readonly cores: Station;
   private readonly meter: Meter;
 
+  /** @param responses the last response in each session */
   constructor(
     private readonly server: Server,
-    private readonly primary: Primary,
-    private readonly succeed: (job: Job, value: Json) => void,
+    private readonly log: { propose(write: Write): void },
+    readonly responses: Map<number, SessionResponse>,
   ) {
     this.ctx = server.node.ctx;
     this.cores = server.station('cores');
@@ -79,7 +94,8 @@ export class Writes implements Machine {
   begin(job: Job): void {
     const { request } = job;
     if (this.isRepeated(job)) return;
-    const write = new Write(this.primary, job);
+    const write = new Write(this, job);
+    this.open.add(write);
     const waiters = this.locks.get(write.key);
     write.since = this.server.tier.loop.now;
     this.running.set(request.identity!.session, write);
@@ -93,7 +109,7 @@ export class Writes implements Machine {
       this.ctx.waiting(request.id, 'a lock');
       this.meter.queued(++this.waiting);
     }
-    if (!this.isTicking) this.tick();
+    this.flushed();
   }
 
   private execute(write: Write): void {
@@ -101,17 +117,31 @@ export class Writes implements Machine {
     this.cores.chore(this.ctx.params.service(write.f), write);
   }
 
+  worked(write: Write): void {
+    if (this.open.size > 0) this.log.propose(write);
+  }
+
   committed(write: Write): void {
-    const { job, value } = write;
-    const { session, sequence } = job.request.identity!;
-    remember(this, { session, sequence, requestValue: value, status: 'ok', value: null });
+    const { session } = write.job.request.identity!;
+    this.open.delete(write);
     this.unlock(write);
-    this.succeed(job, null);
+    succeed(this.server, write.job, null);
     if (this.running.get(session) === write) this.running.delete(session);
   }
 
+  /** All commits of this instant have been reported. */
   flushed(): void {
     while (this.ready.length > 0) this.execute(this.ready.shift()!);
+    if (this.isTicking || this.open.size === 0) return;
+    this.isTicking = true;
+    this.ctx.setTimer(TICK as never, TIMEOUT_CHECK);
+  }
+
+  /** The node is no longer the primary. */
+  resign(): void {
+    for (const { job } of this.open) this.refuse(job, unknown('the leader was deposed'));
+    this.open.clear();
+    this.meter.queued(0);
   }
 
   private unlock({ key, since }: Write): void {
@@ -148,7 +178,7 @@ export class Writes implements Machine {
     else if (JSON.stringify(value) !== JSON.stringify(request.value)) this.refuse(job, failure(REUSED));
     else if (response?.sequence === last) {
       this.ctx.sometimes('a repeated request receives its original response');
-      this.succeed(job, null);
+      succeed(this.server, job, null);
     } else {
       this.refuse(running!.job, unknown('replaced by a retry'));
       running!.job = job;
@@ -163,8 +193,8 @@ export class Writes implements Machine {
   }
 
   /** The model's check for timeouts. None is accepted, but budgets count the event. */
-  private tick(): void {
-    this.isTicking = this.locks.size > 0;
-    if (this.isTicking) this.server.tier.loop.after(TIMEOUT_CHECK, new Action(this.tick.bind(this)));
+  tick(): void {
+    this.isTicking = false;
+    this.flushed();
   }
 }

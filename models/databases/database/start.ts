@@ -34,7 +34,16 @@ export const TIMEOUT_CHECK = 100 * MILLISECOND;
 /** The CPU time of a waiter that loses the race for a row. Measured with PostgreSQL 18.6 and 1 to 64 clients. */
 export const WAKE_UP = 55 * MICROSECOND;
 
-export function start(durable: unknown, ctx: Ctx): State {
+/** Executes the writes at the primary. This is the transaction engine, except in the compiled tier. */
+export interface Writer {
+  lead?(state: State): void;
+  readonly logged: typeof logged;
+  readonly resign: typeof resign;
+}
+
+export const start = (durable: unknown, ctx: Ctx): State => startWith({ logged, resign }, durable, ctx);
+
+export function startWith(writer: Writer, durable: unknown, ctx: Ctx): State {
   const contents = emptyContents(isolationOf(ctx.params).reads === 'snapshot');
   const state = {
     contents,
@@ -44,7 +53,7 @@ export function start(durable: unknown, ctx: Ctx): State {
     migration: ctx.params.migration && newMigration(ctx.params.migration, ctx),
     reads: endsQueries(ctx.params) ? new Map() : undefined,
   } as State;
-  const machine = withDrops(machineOf(state, ctx), state, ctx);
+  const machine = withDrops(machineOf(state, writer, ctx), state, ctx);
   if (ctx.members.length > 1) {
     state.log = new StreamingLog(durable, ctx, machine);
     state.log.flush();
@@ -65,7 +74,7 @@ export function start(durable: unknown, ctx: Ctx): State {
   return state;
 }
 
-function machineOf(state: State, ctx: Ctx): StateMachine<Command, Contents> {
+function machineOf(state: State, writer: Writer, ctx: Ctx): StateMachine<Command, Contents> {
   /** The inbox ids of the commits that are not durable yet. */
   const committing = new Set<number>();
 
@@ -103,7 +112,7 @@ function machineOf(state: State, ctx: Ctx): StateMachine<Command, Contents> {
       if (leader === undefined) return;
       committing.delete(command.id);
       reportOutbox(state, contents.version - before, ctx);
-      logged(leader, command.record, ctx);
+      writer.logged(leader, command.record, ctx);
     },
     save: () => copyOfContents(state.contents),
     restore(saved) {
@@ -111,6 +120,7 @@ function machineOf(state: State, ctx: Ctx): StateMachine<Command, Contents> {
     },
     lead() {
       state.leader = primary(state, { term: state.log.term, propose }, ctx);
+      writer.lead?.(state);
       if (ctx.params.fencing) state.fence = newFence(state);
       if (state.migration !== undefined) {
         endSession(state.migration, ctx);
@@ -120,7 +130,7 @@ function machineOf(state: State, ctx: Ctx): StateMachine<Command, Contents> {
       ctx.announcePrimary(state.log.term);
     },
     resign() {
-      resign(state.leader!, ctx);
+      writer.resign(state.leader!, ctx);
       state.leader = undefined;
       resume(state, Infinity, ctx);
       state.fence = undefined;

@@ -45,6 +45,10 @@ export const deliveries = defineObserver('messaging/deliveries', (run) => new De
 export const forbidsDuplicates = (expectation: object): boolean =>
   'kind' in expectation && expectation.kind === 'no-duplicates';
 
+/** Whether an expectation needs only the publishes and the deliveries, and not the calls that they cause. */
+export const isPlainLag = ({ kind, source }: { readonly kind?: string; readonly source?: string }): boolean =>
+  kind === 'lag' && source === undefined;
+
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
   private readonly entries = new Map<ObservedGroup, Map<number, Entry>>();
@@ -66,12 +70,25 @@ class Deliveries implements Observation<readonly Flow[]> {
   /** The groups that are named in the `from GROUP` clause of an expectation. */
   private readonly sources: readonly string[];
 
+  private readonly followsCalls: boolean;
+
   constructor(private readonly run: ObservedRun) {
     this.sources = run.expectations.flatMap((each: { readonly source?: string }) => each.source ?? []);
+    this.followsCalls = run.isCharted || !run.expectations.every(isPlainLag);
     this.ignoredKeys = run.expectations.some(forbidsDuplicates) ? new Map() : undefined;
     for (const group of run.groups.values())
-      if (brokerTrait.of(group.model) !== undefined || this.sources.includes(group.name))
-        this.entries.set(group, new Map());
+      if (this.isFollowed(group) || this.sources.includes(group.name)) this.entries.set(group, new Map());
+  }
+
+  /** A database is a broker, but its writes have no lag unless it has an outbox. */
+  private isFollowed(group: ObservedGroup): boolean {
+    const { nodes } = this.run;
+    const broker = brokerTrait.of(group.model);
+    if (broker === undefined || this.followsCalls) return broker !== undefined;
+    return (
+      group.model!.kind !== 'store' ||
+      broker.subscriptions(nodes[group.members[0]!]!.ctx.params as never, (id) => nodes[id]!.name).length > 0
+    );
   }
 
   sent(from: NodeId, to: NodeId, message: Message): void {
@@ -162,7 +179,8 @@ class Deliveries implements Observation<readonly Flow[]> {
     const delivery = deliverySlot.of(request);
     // A request that is forwarded unchanged remains one transfer.
     if (this.open.has(id)) return;
-    const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
+    const parent =
+      request.parent === undefined || !this.followsCalls ? undefined : this.open.get(request.parent);
     const isInternal = sender.group === receiver.group;
     const isDelivery =
       delivery !== undefined && !isInternal && brokerTrait.of(sender.group.model) !== undefined;
@@ -251,8 +269,9 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   private isPublish(group: ObservedGroup, request: Request): boolean {
     const { f } = request;
+    if (!this.entries.has(group)) return false;
     const broker = brokerTrait.of(group.model);
-    if (broker === undefined) return this.entries.has(group) && !this.run.kinds.isRead(f);
+    if (broker === undefined) return !this.run.kinds.isRead(f);
     const { publishes, commands } = broker;
     if (typeof publishes === 'function') return publishes({ ...request, f: this.run.kinds.kindOf(f) });
     return publishes?.includes(f) ?? !commands?.includes(f);

@@ -13,13 +13,14 @@ import {
   type Station,
   Task,
 } from '../../../src/sim/compiled/index.js';
+import type { ScheduleMessage } from '../../kit/schedule.js';
 import { NO_THREAD } from '../../kit/service.js';
 import { service } from '../service.js';
 
 export const serviceLowering: Lowering = {
   model: service,
   params: () => ({
-    any: ['threads', 'queueLimit', 'cores', 'operations', 'kind'],
+    any: ['threads', 'queueLimit', 'cores', 'operations', 'kind', 'schedule'],
     only: {
       discipline: 'fifo',
       keyWeights: isEmpty,
@@ -28,14 +29,16 @@ export const serviceLowering: Lowering = {
       codelTarget: Infinity,
       codelInterval: 0,
       shed: 'newest',
-      schedule: isEmpty,
       idempotencyKeyTtl: 0,
     },
   }),
   measures: [],
-  acceptsFaults: true,
   lower: ({ operations }) => ({
     behaviourOf: (server) => new Service(server, (operations as { steps: OperationSteps[] }).steps),
+    on: {
+      tick: (server, { request }: ScheduleMessage & { kind: 'tick' }) =>
+        server.tier.beginOwn(request, server.id),
+    },
   }),
 };
 

@@ -30,6 +30,7 @@ import { loadBalancer } from '../load-balancer.js';
 const CHOICE = [
   'upstream',
   'local',
+  'prefer',
   'backup',
   'backups',
   'spillBelow',
@@ -81,21 +82,20 @@ export const balancerLowering: Lowering = {
   model: loadBalancer,
   params: () => ({
     any: ['like', ...CHOICE, ...ATTEMPTS, ...HEALTH, ...WITHOUT_EFFECT],
-    only: { prefer: 'none', balancePer: 'request', maxRequests: Infinity, maxConnections: Infinity },
+    only: { balancePer: 'request', maxRequests: Infinity, maxConnections: Infinity },
   }),
   measures: ['imbalance'],
-  acceptsFaults: true,
   lower: () => ({ behaviourOf: (server) => new Balancer(server) }),
 };
 
 class Balancer implements Behaviour {
   free: Proxied | undefined = undefined;
-  private created = 0;
 
   constructor(readonly own: Server) {}
 
   receive(request: Request): void {
     const job = this.free ?? this.create(request);
+    this.own.addTasks(1);
     this.free = job.nextFree;
     job.source = request;
     job.tried = NONE;
@@ -105,13 +105,12 @@ class Balancer implements Behaviour {
 
   /** The guard on the tasks of a node also counts health checks, so only the general engine knows when it is reached. */
   private create(request: Request): Proxied {
-    if (++this.created > 0.9 * BACKLOG_MAX) this.own.tier.giveUp('so many requests at one load balancer');
+    if (this.own.tasks > 0.9 * BACKLOG_MAX) this.own.tier.giveUp('so many requests at one load balancer');
     return new Proxied(this, request, this.own.node.ctx.params);
   }
 
   started(): void {
     this.free = undefined;
-    this.created = 0;
   }
 
   /** It is asked once for each operation, so it also refuses the balancer's commands. */
@@ -189,7 +188,8 @@ class Proxied implements Job, Caller {
 
   answered({ outcome, result }: Request): void {
     const { balancer, picker } = this;
-    if (picker === undefined) {
+    // The picker is replaced when a group changes its size.
+    if (picker === undefined || picker !== (balancer.own.node.state as State).levels[0]?.picker) {
       this.conclude(outcome as Relayed, result);
       return;
     }
@@ -204,6 +204,7 @@ class Proxied implements Job, Caller {
 
   private release(): void {
     this.server = undefined;
+    this.balancer.own.addTasks(-1);
     this.nextFree = this.balancer.free;
     this.balancer.free = this;
   }

@@ -421,7 +421,7 @@ function observe(world: World, current: () => Scenario, needs: Needs) {
   const billing = billingOf(current, world);
   const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
   const own = [billing?.observer, traffic].flatMap((observer) =>
-    observer ? { observer, expectations: [] } : [],
+    observer ? { observer, expectations: [], isCharted: false } : [],
   );
   const wanted = needs.recordings;
   const recordings =
@@ -466,7 +466,8 @@ function addClientGroups(
         ? createRecorder(name, positions, digest, world.kinds)
         : new ExcerptRecorder(name, positions, excerpt, digest, world.kinds);
     const { carrier } = world.callers.calls;
-    if (carrier instanceof Tier) return new CompiledClients(carrier, group, recorder, () => sessions++);
+    if (carrier instanceof Tier)
+      return new CompiledClients(carrier, group, recorder, () => sessions++, needs.measures.get(name));
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     return addClients(
       world,

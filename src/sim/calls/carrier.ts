@@ -6,11 +6,13 @@ import type { Attempt } from './edge.js';
 import type { Waiting } from './waiting.js';
 
 export interface Carrier {
+  /** The number of requests and branches that a compiled node has in progress. */
+  tasksAt(node: NodeId): number;
   /** Sends the request of an attempt. Returns false if it must be sent as a message instead. */
   send(attempt: Attempt, left: Duration | undefined): boolean;
   /** The calls in progress that have no operation yet. */
   readonly direct: {
-    count(): number;
+    count(caller?: NodeId): number;
     /** Does for them what the timer of the timeouts does for attempts, in one order of ids. */
     sweep(sweepOthersBefore: (id: number) => void): void;
     crashed(node: NodeId): void;

@@ -45,6 +45,7 @@ export class Ledger {
 
   /** Whether the node has a call in progress that it made on behalf of a request. */
   isProxying(node: NodeId): boolean {
+    if (this.calls.carrier?.direct.count(node)) return true;
     return [...this.pending()].some(
       ({ edge, outgoing }) => edge.caller === node && outgoing.parent !== undefined,
     );

@@ -24,13 +24,14 @@ import {
   endingOf,
   firstSeedOf,
   firstThinkTimes,
+  regionMetrics,
   SHED,
 } from '../workload/clients.js';
 import { Mix } from '../workload/mix.js';
 import type { Recorder } from '../workload/recorder.js';
 import { type Session, Sessions } from '../workload/sessions.js';
 import { compileDraw } from '../world/draw.js';
-import type { Node } from '../world/node.js';
+import type { Group, Node } from '../world/node.js';
 import { Action } from './loop.js';
 import { type Caller, OK, type Op, Request } from './request.js';
 import { Route } from './route.js';
@@ -73,9 +74,14 @@ class Pending implements Caller {
   }
 }
 
+const statusOf = (outcome: Ending['outcome']) =>
+  outcome === 'info' ? 'unknown' : outcome === 'no' || outcome === 'fail' ? outcome : 'ok';
+
 export class CompiledClients implements Clients {
   private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'>;
   private readonly clients: readonly Client[];
+  private readonly nodes: Group;
+  private readonly regions: ReturnType<typeof regionMetrics>;
   private readonly target: NodeId;
   private readonly mix: Mix;
   private readonly sessions: Sessions;
@@ -94,6 +100,7 @@ export class CompiledClients implements Clients {
     group: ClientGroup,
     private readonly recorder: Recorder,
     allocate: () => number,
+    bounded: readonly string[] = [],
   ) {
     const { world, loop } = tier;
     const { name, count, arrivals, until, maxOperations, maxInFlight } = group;
@@ -105,7 +112,8 @@ export class CompiledClients implements Clients {
     this.source.depth = -1;
     if (world.spans !== undefined) this.source.withExtras().isTraced = true;
     this.hasFallbackCall = group.fallback.kind === 'call';
-    this.clients = world.addGroup({ name, count, calls: callsOf(group) }).members.map((id, number) => ({
+    this.nodes = world.addGroup({ name, count, placement: group.placement, calls: callsOf(group) });
+    this.clients = this.nodes.members.map((id, number) => ({
       group: this,
       number,
       node: world.nodes[id]!,
@@ -114,6 +122,7 @@ export class CompiledClients implements Clients {
       wake: new Action(() => this.start(this.clients[number]!)),
     }));
     this.operations = world.recorder.operations(name);
+    this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
@@ -164,6 +173,7 @@ export class CompiledClients implements Clients {
     pending.open = open;
     pending.recorded = this.recorder.invoke(session.number, spec, now, now);
     world.work.onArrival?.(client.node, 1);
+    this.regions?.began(client.number, session.number);
     world.recorder.onArrival?.('client');
     if (this.started - this.ended > limits.maxInFlight) {
       world.spans?.calls.shed(client.edge, op.name);
@@ -181,7 +191,7 @@ export class CompiledClients implements Clients {
     source.seen = undefined;
 
     const identity =
-      this.hasFallbackCall || this.tier.servers[this.target]!.needsIdentity(op)
+      this.hasFallbackCall || this.tier.needsIdentity(this.target, op)
         ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
         : undefined;
     client.routes[op.index] ??= new Route(this.tier, client.node, op, client.edge);
@@ -193,6 +203,12 @@ export class CompiledClients implements Clients {
     const { outcome, error, code } = ending;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     this.ended++;
+    this.nodes.responses?.ended(
+      pending.client.node.id,
+      pending.open.part!.name,
+      statusOf(outcome),
+      loop.now - pending.open.dueAt,
+    );
     this.operations.end(pending.open, ending);
     this.recorder.complete(pending.recorded, outcome as Reported, value, loop.now, node, error, code);
     if (outcome !== 'info' && outcome !== 'degraded')
@@ -206,6 +222,10 @@ export class CompiledClients implements Clients {
   }
 
   record() {
-    return { ...this.recorder.record(), clientOfProcess: new Map(this.sessions.clients) };
+    return {
+      ...this.recorder.record(),
+      clientOfProcess: new Map(this.sessions.clients),
+      ...(this.regions && { sessionsByRegion: this.regions.sessions() }),
+    };
   }
 }

@@ -126,9 +126,10 @@ export class DirectCalls {
     this.visit((request) => routeOf(request).flow.unfinished(request.dueAt));
   }
 
-  count(): number {
+  /** The number of all direct calls, or of those of one node. */
+  count(caller?: NodeId): number {
     let count = 0;
-    this.visit(() => count++);
+    this.visit(({ from }) => from === (caller ?? from) && count++);
     return count;
   }
 

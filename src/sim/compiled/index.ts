@@ -13,7 +13,7 @@ export type { Reporter } from '../world/measures.js';
 export { relayed } from './call.js';
 export type { Chore, Job, Jobs } from './job.js';
 export { Action } from './loop.js';
-export { isEmpty, type Lowering } from './lowering.js';
+export { isEmpty, type LoweredGroup, type Lowering } from './lowering.js';
 export { Program } from './program.js';
 export {
   type Caller,

@@ -1,8 +1,7 @@
 /** How a model joins the compiled tier, and how a lowering lists the settings that it accepts. */
 
-import type { AnyModel, Request as RequestMessage } from '../../model/index.js';
-import { type Behaviour, Server } from './server.js';
-import type { Tier } from './tier.js';
+import type { AnyModel } from '../../model/index.js';
+import type { Behaviour, Server } from './server.js';
 
 /** Settings as the parser gives them. */
 export type Settings = Readonly<Record<string, unknown>>;
@@ -22,15 +21,30 @@ export interface Lowering {
   params(count: number): Accepted;
   /** The model's measures on which a scenario may have bounds. */
   readonly measures: readonly string[];
-  readonly acceptsFaults: boolean;
-  /** Called for each group of a run. */
-  lower(params: Settings): LoweredGroup;
+  /** The family's steps that are plain calls. */
+  readonly calls?: readonly string[];
+  /** Whether an expectation of the family can be checked, if observers see only the messages of models that run unchanged. */
+  acceptsExpectation?(data: object): boolean;
+  /** Called for each group of a run. Without it, the model runs unchanged, and its requests and replies travel as messages. */
+  lower?(params: Settings, use: GroupUse): LoweredGroup;
 }
 
-/** The model keeps its state and all handlers but `request`, unless `init` replaces its start. */
-export interface LoweredGroup extends Partial<Pick<AnyModel, 'init' | 'monitor' | 'after'>> {
+export interface GroupUse {
+  /** Whether a fault or a loss may affect the group. */
+  readonly isDisturbed: boolean;
+  /** Its measures that have bounds. */
+  readonly bounded: readonly string[];
+}
+
+/** The model keeps its state and all handlers but `request`, unless they are replaced here. */
+export interface LoweredGroup extends Partial<Pick<AnyModel, 'monitor'>> {
   /** Called at the first start of each node, before `init`. */
   behaviourOf(server: Server): Behaviour;
+  /** The resources that keep the station of the general engine. */
+  readonly generalStations?: readonly string[];
+  init?(server: Server, durable: unknown): unknown;
+  after?(server: Server): void;
+  readonly on?: Readonly<Record<string, (server: Server, message: never) => void>>;
 }
 
 /** The name of the first setting that is not accepted. */
@@ -45,21 +59,3 @@ export function refusedIn(settings: object, { any, only }: Accepted): string | u
 /** Whether a list of names or nodes, or a structured parameter, is not set. */
 export const isEmpty = (setting: object): boolean =>
   Object.values(setting).every((each) => each === undefined || each?.length === 0);
-
-/** The model that the world runs for a compiled group. */
-export function hosted(tier: Tier, { model, lower }: Lowering, params: Settings): AnyModel {
-  const { behaviourOf, init = model.init, ...hooks } = lower(params);
-  return {
-    ...model,
-    ...hooks,
-    init(durable, ctx, prepared) {
-      tier.servers[ctx.self] ??= new Server(tier, tier.world.nodes[ctx.self]!, behaviourOf);
-      (tier.servers[ctx.self] as Server).started();
-      return init(durable, ctx, prepared);
-    },
-    on: {
-      ...model.on,
-      request: (_state, request, ctx) => tier.adopt(request as RequestMessage, ctx.self),
-    },
-  };
-}

@@ -7,6 +7,7 @@ import type { Duration } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Callee, Relayed } from '../../model/index.js';
 import { handlerFor, type OperationSteps } from '../steps/compile.js';
+import { keywordOf } from '../steps/keywords.js';
 import { allSteps } from '../steps/parts.js';
 import type { Step } from '../steps/step.js';
 import { compileDraw } from '../world/draw.js';
@@ -43,14 +44,21 @@ interface Accepted {
   readonly ok?: true;
 }
 
-/** The first step that cannot be lowered. */
-export const refusedStep = (operations: readonly OperationSteps[]): string | undefined =>
+/** The first step that cannot be lowered. `calls` are the keywords of families that stand for a plain call. */
+export const refusedStep = (
+  operations: readonly OperationSteps[],
+  calls: readonly string[],
+): string | undefined =>
   operations
     .flatMap(({ steps }) => [...allSteps(steps)])
+    .filter(({ kind }) => !calls.includes(kind))
     .find(({ kind, ...rest }) => {
       const known = FIELDS[kind as Accepted['kind']];
       return known === undefined || Object.keys(rest).some((field) => !known.includes(field));
     })?.kind;
+
+const accepted = (step: Step) =>
+  (step.keyword ? { ...keywordOf(step).callee!(step), kind: 'call' } : step) as Accepted;
 
 type Opcode =
   | 'work'
@@ -144,7 +152,7 @@ export class Program {
   needsIdentity(op: Op): boolean {
     const { server } = this;
     const handler = handlerFor(this.operations, op.name, server.tier.world.kinds);
-    return ([...allSteps(handler?.steps ?? [])] as Accepted[]).some(
+    return Array.from(allSteps(handler?.steps ?? []), accepted).some(
       ({ kind, group, f }) =>
         kind === 'by chance' ||
         (group !== undefined &&
@@ -167,7 +175,7 @@ export class Program {
 
   /** Steps are named from the first to the last, and linked from the last to the first. */
   private sequence(steps: readonly Step[], nameOf: Namer): Unlinked {
-    const all = steps.map((step) => this.lower(step as Accepted, nameOf));
+    const all = steps.map((step) => this.lower(accepted(step), nameOf));
     return (next) => all.reduceRight((after, link) => link(after), next);
   }
 
@@ -201,7 +209,7 @@ export class Program {
         return plain('fork', { branches: [this.branches(step, nameOf)] });
       case 'parallel':
         return plain('fork', {
-          branches: step.steps.map((each) => this.branches(each as Accepted, nameOf)),
+          branches: step.steps.map((each) => this.branches(accepted(each), nameOf)),
         });
       case 'repeat': {
         const body = this.sequence(step.steps, nameOf);

@@ -73,6 +73,8 @@ export class Extras {
   /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
   identity: RequestMessage | undefined = undefined;
   isTraced = false;
+  /** Set if no call waits for it: a delivery of a broker, or work that the node has begun itself. */
+  origin: RequestMessage | undefined = undefined;
   /** Those of a direct call. It has a `call` if it has an identity. */
   call: OutgoingRequest | undefined = undefined;
   connection: Connection | undefined = undefined;
@@ -114,6 +116,10 @@ export class Request implements Packet {
     public server: Receiver,
     public op: Op,
   ) {}
+
+  get kind(): 'request' {
+    return 'request';
+  }
 
   get f(): string {
     return this.op.name;

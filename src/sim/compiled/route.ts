@@ -10,7 +10,6 @@ import type { FlowRecorder } from '../../analysis/record/flow.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Policy } from '../../model/index.js';
-import type { Balancer } from '../calls/balance.js';
 import { DEPTH_MAX } from '../calls/calls.js';
 import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
@@ -37,7 +36,8 @@ export class Route implements DirectSender {
   private readonly only: Endpoint | undefined;
   /** Whether a pool or the balancer must learn of each call. */
   private readonly isWatched: boolean;
-  private readonly balancer: Balancer;
+  /** The same, unless the edge has gates, which it gets when a group that changes its size becomes empty. */
+  private readonly isDirectWithoutGates: boolean;
   /** Set if the policy is just a pool whose connections cost nothing. A call that finds a free slot is direct. */
   private readonly pool: FixedPool<unknown> | undefined;
   private readonly policy: Policy;
@@ -52,23 +52,29 @@ export class Route implements DirectSender {
     const policy = edge.with(given);
     const { balancer, members, pool, transport } = edge;
     const { kind } = edge.shared.balance;
-    const isOpen = !edge.hasGates && policy.deadline === Infinity;
-    const isAlone =
-      members.length === 1 &&
-      (kind === 'pinned' || tier.world.nodes[members[0]!]!.group.members.length === 1);
+    const { group } = tier.world.nodes[members[0]!]!;
+    const isFixed = typeof edge.callee === 'number' || group.changes === undefined;
+    const isOpen =
+      policy.deadline === Infinity &&
+      (edge.flows ?? edge.resolver) === undefined &&
+      tier.servers[members[0]!] !== undefined;
+    const isAlone = members.length === 1 && (kind === 'pinned' || group.members.length === 1);
     const isFree = transport === undefined || (transport as ConnectionPool).spec === FREE;
     const hasOthers = (edge.breaker ?? edge.budget ?? edge.hedge ?? edge.keyPools) !== undefined;
     this.flow = edge.flow;
     this.timeout = policy.timeout;
-    this.isAlwaysDirect = isOpen && edge.isPlain && transport === undefined;
+    this.isDirectWithoutGates = isOpen && edge.isPlain && transport === undefined;
+    this.isAlwaysDirect = this.isDirectWithoutGates && isFixed && !edge.hasGates;
     this.only =
-      kind === 'in-order' || (isAlone && STATELESS_FOR_ONE.includes(kind))
+      isFixed &&
+      edge.shared.prefer.kind === 'none' &&
+      (kind === 'in-order' || (isAlone && STATELESS_FOR_ONE.includes(kind)))
         ? tier.servers[members[0]!]
         : undefined;
     this.isWatched =
       pool !== undefined ||
+      !isFixed ||
       (!this.only && (balancer.sent ?? balancer.prefer ?? balancer.ended) !== undefined);
-    this.balancer = balancer;
     this.pool = isOpen && isFree && !hasOthers && pool instanceof FixedPool ? pool : undefined;
     this.policy = policy;
   }
@@ -138,7 +144,8 @@ export class Route implements DirectSender {
   private mayBeDirect({ id, depth, extras }: Request): boolean {
     const { pool } = this;
     return (
-      (pool === undefined ? this.isAlwaysDirect : pool.taken < pool.size) &&
+      !this.edge.hasGates &&
+      (pool === undefined ? this.isDirectWithoutGates : pool.taken < pool.size) &&
       depth < DEPTH_MAX &&
       (extras === undefined ||
         (extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))
@@ -146,7 +153,7 @@ export class Route implements DirectSender {
   }
 
   private pick({ key }: Request): Endpoint {
-    return this.tier.servers[this.balancer.pick({ f: this.op.name, key, value: null })]!;
+    return this.tier.servers[this.edge.balancer.pick({ f: this.op.name, key, value: null })]!;
   }
 
   private identify(request: Request, identity: Identity): void {
@@ -158,7 +165,7 @@ export class Route implements DirectSender {
 
   private sent(request: Request): void {
     const { transport } = this.edge;
-    this.balancer.sent?.(request.server.id);
+    this.edge.balancer.sent?.(request.server.id);
     this.pool?.enter(request);
     if (transport === undefined) return;
     const connection = (transport as ConnectionPool).borrow(request.server.id);
@@ -167,7 +174,8 @@ export class Route implements DirectSender {
   }
 
   private succeeded({ server, dueAt, extras }: Request): void {
-    const { balancer, tier } = this;
+    const { tier } = this;
+    const { balancer } = this.edge;
     balancer.prefer?.(server.id);
     balancer.ended?.(server.id, tier.loop.now - dueAt, tier.loop.now);
     extras?.connection?.pool.giveBack(extras.connection);

@@ -5,7 +5,7 @@ import type { GaugeCell } from '../../analysis/record/time-series.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { NodeId } from '../../model/index.js';
-import type { Policy } from '../../model/policy.js';
+import type { Callee, Policy } from '../../model/policy.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Reporter } from '../world/measures.js';
 import type { Node } from '../world/node.js';
@@ -13,7 +13,7 @@ import { promote } from './direct.js';
 import { Jobs, type Owner } from './job.js';
 import type { Caller, Op, Outcome, Request } from './request.js';
 import { Route } from './route.js';
-import type { Station } from './station.js';
+import { Station } from './station.js';
 import type { Endpoint, Tier } from './tier.js';
 
 /** What a model does at one node. It lasts for the whole run; the state that a crash clears is `node.state`. */
@@ -24,6 +24,8 @@ export interface Behaviour extends Owner {
   /** Whether the session or the seed of such a request can matter, here or further downstream. */
   needsIdentity(op: Op): boolean;
 }
+
+const firstOf = (callee: Callee): NodeId => (typeof callee === 'number' ? callee : callee[0]!);
 
 export class Server implements Endpoint {
   readonly id: NodeId;
@@ -36,15 +38,17 @@ export class Server implements Endpoint {
   /** The ids of its group. */
   private readonly firstMember: NodeId;
   private readonly lastMember: NodeId;
-  /** The routes to single nodes, by the index of the operation and the id of the node. */
+  /** The routes of `relay`, by the index of the operation and the id of the callee's first node. */
   private readonly routes: Route[][] = [];
-  private tasks = 0;
+  /** The requests and branches in progress. */
+  tasks = 0;
   private readonly identities: (boolean | undefined)[] = [];
 
   constructor(
     readonly tier: Tier,
     readonly node: Node,
     lower: (server: Server) => Behaviour,
+    private readonly isBilled: boolean,
   ) {
     this.id = node.id;
     this.firstMember = node.group.members[0]!;
@@ -53,7 +57,7 @@ export class Server implements Endpoint {
     this.jobs = new Jobs(node, tier.world);
     this.behaviour = lower(this);
     this.jobs.owner = this.behaviour;
-    for (const station of node.stations ?? []) (station as Station).jobs = this.jobs;
+    for (const station of node.stations ?? []) if (station instanceof Station) station.jobs = this.jobs;
   }
 
   /** Does what `World.deliver` does. */
@@ -70,10 +74,19 @@ export class Server implements Endpoint {
     cell.offered += count;
     cell.completed++;
     const needsNoCheck =
-      request.extras === undefined && request.caller !== undefined && node.listener === undefined;
-    if (!needsNoCheck && !this.accepts(request)) return;
+      request.extras === undefined &&
+      request.caller !== undefined &&
+      node.listener === undefined &&
+      !this.isWatched;
+    if (needsNoCheck) node.requests++;
+    else if (!this.accepts(request)) return;
     request.outcome = null;
     this.behaviour.receive(request);
+  }
+
+  /** Whether a price or an autoscaler needs each request and its response. */
+  private get isWatched(): boolean {
+    return this.isBilled === true || this.node.group.responses !== undefined;
   }
 
   /** The cell is kept unless something watches each arrival. */
@@ -92,15 +105,20 @@ export class Server implements Endpoint {
       promote(request);
       if (tier.world.callers.handshakes.rejects(node, request.shared)) return false;
     }
+    if (!this.isWatched) node.requests++;
+    else {
+      request.withExtras();
+      tier.world.work.received(node, request.shared);
+    }
     this.setAtCallee(request, true);
     if (extras?.deadline !== undefined) extras.deadline += tier.loop.now;
     return true;
   }
 
   /** Passes a request on unchanged, like `ctx.relay`. */
-  relay(caller: Caller, request: Request, to: NodeId, given?: Partial<Policy>): void {
+  relay(caller: Caller, request: Request, to: Callee, given?: Partial<Policy>): void {
     const { op } = request;
-    (this.routes[op.index]?.[to] ?? this.addRoute(op, to, given)).call(
+    (this.routes[op.index]?.[firstOf(to)] ?? this.addRoute(op, to, given)).call(
       caller,
       request,
       request.value,
@@ -108,19 +126,43 @@ export class Server implements Endpoint {
     );
   }
 
-  private addRoute(op: Op, to: NodeId, given: Partial<Policy> | undefined): Route {
+  private addRoute(op: Op, to: Callee, given: Partial<Policy> | undefined): Route {
     const { routes, tier, node } = this;
     const route = new Route(tier, node, op, tier.world.callers.edge(node, to, given), given);
     routes[op.index] ??= [];
-    routes[op.index]![to] = route;
+    routes[op.index]![firstOf(to)] = route;
     return route;
   }
 
   respond(request: Request, outcome: Outcome, value: Json): void {
     request.outcome = outcome;
     request.result = value;
-    if (request.extras !== undefined || request.caller === undefined) this.setAtCallee(request, false);
-    this.tier.transmit(this.id, request.from, request);
+    const isPlain = request.extras === undefined && request.caller !== undefined;
+    if (isPlain || this.noteResponse(request)) this.tier.transmit(this.id, request.from, request);
+  }
+
+  /** Does the rest of `Callers.respond`. Returns false if the request has no caller, and has thereby ended. */
+  private noteResponse(request: Request): boolean {
+    const { node, tier } = this;
+    const origin = request.extras?.origin;
+    if (origin !== undefined) {
+      const outcome = request.outcome!;
+      const result = outcome.ok
+        ? ({ ok: true, value: request.result, degraded: outcome.degraded } as const)
+        : outcome;
+      if (!result.ok && result.status === 'redirect') node.ctx.redirect(origin, result.to);
+      else if (origin.from === this.id) node.ctx.end(origin, result);
+      else node.ctx.respond(origin, result);
+      tier.release(request);
+      return false;
+    }
+    this.setAtCallee(request, false);
+    if (this.isWatched) {
+      const reply = request.reply();
+      tier.world.work.responded(node, request.shared, reply.status, reply.error);
+      tier.world.observers?.sent(this.id, request.from, reply);
+    }
+    return true;
   }
 
   private setAtCallee(request: Request, isAtCallee: boolean): void {
@@ -172,8 +214,8 @@ export class Server implements Endpoint {
 
   /** Whether a call to the group of `callee` needs an identity. A fallback may lead anywhere. */
   passesIdentity(callee: NodeId, op: Op): boolean {
-    const { world, servers } = this.tier;
+    const { world } = this.tier;
     const { name, members } = world.nodes[callee]!.group;
-    return this.node.group.calls[name]?.fallback?.kind === 'call' || servers[members[0]!]!.needsIdentity(op);
+    return this.node.group.calls[name]?.fallback?.kind === 'call' || this.tier.needsIdentity(members[0]!, op);
   }
 }

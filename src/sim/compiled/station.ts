@@ -9,6 +9,7 @@ import type { GaugeCell } from '../../analysis/record/time-series.js';
 import type { Visit, VisitRecorder } from '../../analysis/record/visits.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { ResourceUsage } from '../../model/control-plane.js';
 import type { Resource, Ticket } from '../../model/index.js';
 import type { Node } from '../world/node.js';
 import type { JobObserver, ObservedJob } from '../world/observer.js';
@@ -309,6 +310,12 @@ export class Station implements OpenStation {
     return { waiting: this.waiting.size, inService: this.inService };
   }
 
+  usage(): ResourceUsage {
+    this.settle();
+    const { busy, present } = this.gauge.total();
+    return { servers: this.spec.servers, busy, present };
+  }
+
   queueLength(): number {
     return this.waiting.size;
   }
@@ -323,7 +330,6 @@ export class Station implements OpenStation {
     return 1;
   }
 
-  readonly usage = unused;
   readonly release = unused;
   readonly hasFreeServer = unused;
   readonly onTimer = unused;

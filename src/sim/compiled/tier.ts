@@ -5,7 +5,7 @@
  * general engine for that hop, so refusals, pauses, partitions and retransmissions exist only there.
  */
 
-import { put } from '../../kernel/collect.js';
+import { objectList, put } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId, Request as RequestMessage } from '../../model/index.js';
 import { CONNECT } from '../../model/index.js';
@@ -24,6 +24,7 @@ import { type Op, type Packet, Request, type Sender } from './request.js';
 /** What the tier needs of a compiled node; see `server.ts`. */
 export type Endpoint = Request['server'] & {
   needsIdentity(op: Op): boolean;
+  readonly tasks: number;
   readonly behaviour: { receive(request: Request): void };
 };
 
@@ -34,8 +35,8 @@ export class Tier implements Carrier, Sender {
   readonly loop: Loop;
   readonly calls: Calls;
   readonly direct: DirectCalls;
-  /** By node id. */
-  readonly servers: Endpoint[] = [];
+  /** By node id. A node has none before its first start, or if its model runs unchanged. */
+  readonly servers = objectList<Endpoint | undefined>();
   readonly network: Network;
   /** The latency if it is constant, or else -1. */
   private readonly latency: Duration;
@@ -49,11 +50,12 @@ export class Tier implements Carrier, Sender {
   constructor(
     readonly world: World,
     private readonly trace: Trace | undefined,
+    private readonly isLossy: boolean,
   ) {
     this.loop = world.kernel as Loop;
     this.calls = world.callers.calls;
     this.network = world.network;
-    this.latency = world.network.always;
+    this.latency = world.topology === undefined ? world.network.always : -1;
     this.direct = new DirectCalls(this.loop, this.calls.timeouts);
     this.loop.follow(world.recorder);
     this.calls.carrier = this;
@@ -77,6 +79,14 @@ export class Tier implements Carrier, Sender {
         jobClass: byOperation ? name : undefined,
       })
     );
+  }
+
+  needsIdentity(node: NodeId, op: Op): boolean {
+    return this.servers[node]?.needsIdentity(op) ?? true;
+  }
+
+  tasksAt(node: NodeId): number {
+    return this.servers[node]?.tasks ?? 0;
   }
 
   giveUp(what: string): void {
@@ -106,9 +116,9 @@ export class Tier implements Carrier, Sender {
     { operation: { edge, outgoing, policy }, id, to, traced }: Attempt,
     left: Duration | undefined,
   ): boolean {
-    if (traced !== undefined || outgoing.request === CONNECT) return false;
+    const server = this.servers[to];
+    if (server === undefined || traced !== undefined || outgoing.request === CONNECT) return false;
     const { f, key, value = null } = outgoing.request;
-    const server = this.servers[to]!;
     const request = this.take(this, server, this.op(f));
     request.id = id;
     request.from = edge.caller;
@@ -126,15 +136,30 @@ export class Tier implements Carrier, Sender {
 
   /** Takes over a request that has arrived as a message. */
   adopt(message: RequestMessage, to: NodeId): void {
-    const { from, id, key, value = null, sequence, tokens, depth = 0, until: deadline } = message;
     const server = this.servers[to]!;
     const request = this.take(this, server, this.op(message.name ?? message.f));
-    Object.assign(request, { id, from, key, value, sequence, tokens, depth });
     const extras = request.withExtras();
-    extras.deadline = deadline;
+    request.id = message.id;
+    request.from = message.from;
+    request.key = message.key;
+    request.value = message.value ?? null;
+    request.sequence = message.sequence;
+    request.depth = message.depth ?? 0;
+    request.tokens = message.tokens;
+    // The call engine gives each request a depth.
+    if (message.depth === undefined) extras.origin = message;
+    extras.deadline = message.until;
     extras.isTraced = this.world.spans !== undefined;
     if (server.needsIdentity(request.op)) extras.identity = message;
     server.behaviour.receive(request);
+  }
+
+  /** Does work that the node begins itself, between `ctx.begin` and `ctx.end`. */
+  beginOwn(message: RequestMessage, node: NodeId): void {
+    const { ctx } = this.world.nodes[node]!;
+    const failure = ctx.begin(message);
+    if (failure === undefined) this.adopt(message, node);
+    else ctx.end(message, failure);
   }
 
   /** The reply reaches a caller that waits in the call engine, or no longer waits. */
@@ -155,16 +180,12 @@ export class Tier implements Carrier, Sender {
     if (
       from === to ||
       request.extras?.isTraced === true ||
-      (this.network.rules.length > 0 && this.isCut(from, to))
+      ((this.isLossy === true || this.network.rules.length > 0) && this.network.mayDisturb(from, to))
     ) {
       promote(request);
       this.world.send(from, to, request.message());
       this.release(request);
     } else this.carry(from, to, request);
-  }
-
-  private isCut(from: NodeId, to: NodeId): boolean {
-    return this.network.rules.some((rule) => rule.blocks(from, to));
   }
 
   carry(from: NodeId, to: NodeId, packet: Packet): void {

@@ -531,7 +531,7 @@ const REFUSAL: FailBy = {
 const isIdle = ({ id, stations = [], processes, mode, listener }: Node, { callers }: World): boolean =>
   mode === 'up' &&
   (listener?.sessions ?? 0) === 0 &&
-  (processes?.requests ?? 0) === 0 &&
+  !(processes?.requests || callers.calls.carrier?.tasksAt(id)) &&
   stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0) &&
   !callers.calls.ledger.isProxying(id);
 

@@ -429,7 +429,7 @@ interface RegionMetrics {
 }
 
 /** Returns `undefined` unless the group is in several regions. `bounded` are the measures that expectations name. */
-function regionMetrics(
+export function regionMetrics(
   { topology, measures, nodes, kernel, recorder }: World,
   { name: group, members }: Group,
   placement: Placement | undefined,

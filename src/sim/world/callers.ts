@@ -297,7 +297,10 @@ export class Callers {
     // failed.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
     const details = isPassed ? { failure, meta, code } : (meta ?? code) && { meta, code };
-    this.respond(node, request, status, value, error, undefined, degraded, details);
+    // The response of a fallback still has the error that it replaces.
+    if (degraded)
+      this.respond(node, request, status, value, undefined, undefined, degraded, meta && { meta });
+    else this.respond(node, request, status, value, error, undefined, undefined, details);
   }
 
   /** Sends a request without waiting for a response. */

@@ -10,11 +10,13 @@ import type { FamilyObserver, Observation, ObservedNode, ObservedRun } from './o
 /** Maximum number of events on one channel. A run with more is stopped. */
 const EVENTS_MAX = 10_000_000;
 
+type Purpose = 'expectations' | 'isCharted';
+
 export interface Wanted {
   readonly channels: readonly Recording[];
   /** The channels whose events are recorded only for keys that belong to clients with `keys: own`. */
   readonly ownKeysOnly?: readonly string[];
-  readonly observers: readonly (Pick<ObservedRun, 'expectations'> & { readonly observer: FamilyObserver })[];
+  readonly observers: readonly (Pick<ObservedRun, Purpose> & { readonly observer: FamilyObserver })[];
 }
 
 export class FamilyObservers {
@@ -23,13 +25,11 @@ export class FamilyObservers {
 
   constructor(
     private readonly wanted: Wanted,
-    private readonly run: Omit<ObservedRun, 'expectations'>,
+    private readonly run: Omit<ObservedRun, Purpose>,
     private readonly guard: (count: number, what: string, max: number) => void,
   ) {
     this.channels = new Map(wanted.channels.map(({ name }) => [name, []]));
-    this.running = wanted.observers.map(({ observer, expectations }) =>
-      observer.start({ ...run, expectations }),
-    );
+    this.running = wanted.observers.map(({ observer, ...purpose }) => observer.start({ ...run, ...purpose }));
   }
 
   sent(from: NodeId, to: NodeId, message: Message): void {

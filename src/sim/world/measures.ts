@@ -104,14 +104,15 @@ export class MeasureRegistry {
     this.record(group, key, Number(value), options);
   }
 
-  /** Like {@link report} without its look-ups, for a measure that is not `elapsed`, in a run without taps. */
+  /** Like {@link report} without its look-ups, for a measure that is not `elapsed`. */
   reporter(group: string, key: string): Reporter {
     const measure = this.groups.get(group)!.get(key)!;
     const { clock } = this.recorder;
     return (value) => {
       this.addToChecksum(value, 1);
       if (clock.now < measure.changedAt && clock.now > 0) measure.changedAt = clock.now;
-      measure.series.add(clock.now, value);
+      if (this.taps === undefined) measure.series.add(clock.now, value);
+      else this.add(measure, clock.now, value, undefined);
     };
   }
 

@@ -181,6 +181,15 @@ export class Network {
     return rule !== undefined;
   }
 
+  /** Whether anything but the latency of its link may affect a message. */
+  mayDisturb(from: NodeId, to: NodeId): boolean {
+    return (
+      this.rules.some((rule) => rule.blocks(from, to)) ||
+      this.overrides.length > 0 ||
+      this.linkOf(from, to, UNSENT).loss > 0
+    );
+  }
+
   /** Draws the time that a message would take, for one that is not sent. Loss and bandwidth do not apply to it. */
   latency(from: NodeId, to: NodeId): Duration {
     if (this.always >= 0 && this.overrides.length === 0) return this.always + this.distance(from, to);

@@ -29,6 +29,8 @@ export interface ObservedNode {
 
 /** What an observer can see of the run. */
 export interface ObservedRun {
+  /** Whether a chart, a measure or an explanation needs the observer, and not only expectations. */
+  readonly isCharted: boolean;
   /** All nodes, indexed by id. */
   readonly nodes: readonly ObservedNode[];
   readonly groups: ReadonlyMap<string, ObservedGroup>;

@@ -11,7 +11,6 @@ import type { Topology } from '../places/regions.js';
 import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
-import type { StationClass } from './stations.js';
 import type { Tracer } from './trace.js';
 import type { GroupSizes } from './wire/sizes.js';
 import type { Bandwidths } from './wire/transfers.js';
@@ -23,8 +22,8 @@ export interface WorldOptions {
   readonly seed: string;
   /** Replaces the random streams that the seed would give. */
   readonly streams?: Streams | undefined;
-  /** What the compiled tier puts in place of the kernel and of the resources. */
-  readonly tier?: { readonly kernel: Kernel; readonly Station: StationClass } | undefined;
+  /** The event loop of the compiled tier, which replaces the kernel. */
+  readonly kernel?: Kernel | undefined;
   readonly queue: EventQueue;
   /** The start of each cell of the record. By default it has one. */
   readonly borders?: readonly Instant[] | undefined;

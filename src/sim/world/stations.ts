@@ -20,7 +20,12 @@ import { Station } from './resource/station.js';
 export type WorldPort = Omit<StationPort, 'event'>;
 
 export type OpenStation = NodeResource & Pick<Station, 'series' | 'awaitJobs' | 'recordUnfinished'>;
-export type StationClass = new (...parts: ConstructorParameters<typeof Station>) => OpenStation;
+
+/** Returns the class of a node's resource, if it is not the general one. */
+type StationClassOf = (
+  node: Node,
+  name: string,
+) => (new (...parts: ConstructorParameters<typeof Station>) => OpenStation) | undefined;
 
 export class Stations {
   private readonly port: StationPort;
@@ -28,12 +33,10 @@ export class Stations {
   private readonly all = objectList<OpenStation>();
   /** Set if an exception has ended the run during an event, so that the counts may not balance. */
   isInconsistent = false;
+  /** Set in a compiled run. */
+  classOf: StationClassOf | undefined = undefined;
 
-  constructor(
-    world: WorldPort,
-    nodes: readonly Node[],
-    private readonly Kind: StationClass = Station,
-  ) {
+  constructor(world: WorldPort, nodes: readonly Node[]) {
     // Use one handler for all resources.
     const event = world.kernel.handler((id, which, payload) => {
       const node = nodes[id]!;
@@ -48,7 +51,7 @@ export class Stations {
   open(node: Node, specs: Readonly<Record<string, Resource>>): void {
     invariant(node.stations === undefined, 'stations open once');
     node.stations = Object.entries(specs).map(([name, spec], index) => {
-      const station = new this.Kind(this.port, node, name, index, spec);
+      const station = new (this.classOf?.(node, name) ?? Station)(this.port, node, name, index, spec);
       this.all.push(station);
       return station;
     });

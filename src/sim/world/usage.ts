@@ -117,7 +117,9 @@ export const usageObserver = (
       },
       finish() {
         for (const { usage, arrivals } of meters.values())
-          for (const each of arrivals.values()) if (nodes[each.node]!.processes?.requests) bill(usage, each);
+          for (const each of arrivals.values())
+            if (nodes[each.node]!.processes?.requests || world.callers.calls.carrier?.tasksAt(each.node))
+              bill(usage, each);
         return new Map(Array.from(meters, ([group, { usage }]) => [group, usage.total(periodOf(group))]));
       },
     };

@@ -135,7 +135,7 @@ export class World implements WorldCore {
     const { queue, onEvent } = options;
     const settings = { queue, shuffleTies };
     this.kernel =
-      options.tier?.kernel ?? (onEvent ? createWatchedKernel(settings, onEvent) : createKernel(settings));
+      options.kernel ?? (onEvent ? createWatchedKernel(settings, onEvent) : createKernel(settings));
     const { kernel, nodes } = this;
     this.recorder = new SeriesRecorder(options.borders ?? [0], kernel);
     this.meters = new Meters(this.recorder);
@@ -175,7 +175,7 @@ export class World implements WorldCore {
       stream: (purpose: string) => this.stream(purpose),
       asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
     };
-    this.stations = new Stations(stations, nodes, options.tier?.Station);
+    this.stations = new Stations(stations, nodes);
     this.network = networkOf(this, this.event.deliver, options);
     this.callers = new Callers(this);
     this.payloads =

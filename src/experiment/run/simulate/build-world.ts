@@ -15,9 +15,8 @@ import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
 import { bandwidthsIn, sizesIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
+import { Host } from '../../../sim/compiled/host.js';
 import { Loop } from '../../../sim/compiled/loop.js';
-import { hosted } from '../../../sim/compiled/lowering.js';
-import { Station } from '../../../sim/compiled/station.js';
 import { Tier } from '../../../sim/compiled/tier.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
@@ -31,7 +30,7 @@ import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
 import { slotsIn } from './deployments.js';
-import { loweringOf } from './engine.js';
+import { isDisturbed, isLossy, loweringOf } from './engine.js';
 import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
 import { programsOf } from './programs.js';
@@ -60,7 +59,7 @@ export function buildWorld(
     onEvent: options.onEvent,
     spans: options.spans,
     queue,
-    tier: isCompiled ? { kernel: new Loop(), Station } : undefined,
+    kernel: isCompiled ? new Loop() : undefined,
     operations: scenario.operations,
     keyClasses: scenario.keyClasses,
     link: compileLink(scenario.network),
@@ -76,7 +75,7 @@ export function buildWorld(
     byOperation: needs.byOperation,
   };
   const world: World = options.journal ? new JournalledWorld(settings, options.journal) : new World(settings);
-  const tier = isCompiled ? new Tier(world, trace) : undefined;
+  const host = isCompiled ? new Host(new Tier(world, trace, isLossy(scenario))) : undefined;
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
   const numbers = numberNodes(scenario.nodes, slots);
@@ -90,9 +89,13 @@ export function buildWorld(
       name: group.name,
       count: slots.get(group.name) ?? group.count,
       placement: group.placement,
-      model: tier
-        ? hosted(tier, loweringOf(scenario, model)!, group.params)
-        : (programs?.hosting(model) ?? model),
+      model:
+        host?.model(group, loweringOf(scenario, model)!, {
+          isDisturbed: isDisturbed(scenario, group.name),
+          bounded,
+        }) ??
+        programs?.hosting(model) ??
+        model,
       params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
       conditions: conditionsOf(model, group.params, group.count),
       prepared:

@@ -7,8 +7,9 @@ import { isOwnKeys } from '../../../analysis/history/own-keys.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
 import { isZero } from '../../../language/distributions/index.js';
-import { groupsOf } from '../../../language/selectors/selector.js';
+import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 import type { Policy } from '../../../model/index.js';
+import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { sizesIn } from '../../../scenario/sizes.js';
@@ -48,6 +49,7 @@ const SCENARIO: Accepted = {
       'maxEvents',
       'operations',
       'keyClasses',
+      'regions',
     ],
     // These have lists of their own.
     ...['nodes', 'network', 'clients', 'faults', 'expect', 'observe'],
@@ -55,20 +57,36 @@ const SCENARIO: Accepted = {
   only: { plugins: (all) => isEmpty([all]) },
 };
 
-const NETWORK: Accepted = {
-  any: ['latency', 'checksum'],
-  only: {
-    loss: 0,
-    duplicate: 0,
-    corrupt: 0,
-    order: 'any',
-    bandwidth: Infinity,
-    links: (all) => isEmpty([all]),
-  },
+const LINK: Accepted = {
+  any: ['latency', 'loss', 'checksum'],
+  only: { duplicate: 0, corrupt: 0, order: 'any', bandwidth: Infinity },
 };
 
+const withAny = ({ any, only }: Accepted, ...names: string[]): Accepted => ({
+  any: [...any, ...names],
+  only,
+});
+
+const LIFECYCLE: Accepted = {
+  any: [
+    'provision',
+    'start',
+    'ready',
+    'warmUp',
+    'slowdown',
+    'startCpu',
+    'warmUpCpu',
+    'discovery',
+    'preStop',
+    'gracePeriod',
+  ],
+  only: {},
+};
+
+const PRICE: Accepted = { any: ['currency', 'node', 'core', 'memory', 'request', 'execution'], only: {} };
+
 const GROUP: Accepted = {
-  any: ['name', 'model', 'count', 'params', 'calls', 'never'],
+  any: ['name', 'model', 'count', 'params', 'calls', 'never', 'placement', 'lifecycle', 'price'],
   only: {
     clock: (clock) => refusedIn(clock, { any: [], only: { offset: isZero, drift: isZero } }) === undefined,
     disk: (disk) => refusedIn(disk, { any: ['sync', 'onCrash'], only: {} }) === undefined,
@@ -98,8 +116,9 @@ const POLICY: Accepted = {
     'reconnect',
     'fallback',
     'idempotencyKeys',
+    'prefer',
   ],
-  only: { cancel: 'never', prefer: ({ kind }) => kind === 'none' },
+  only: { cancel: 'never' },
 };
 
 const CLIENTS: Accepted = {
@@ -114,6 +133,7 @@ const CLIENTS: Accepted = {
     'maxInFlight',
     'maxOperations',
     'history',
+    'placement',
     ...POLICY.any,
   ],
   only: {
@@ -129,15 +149,40 @@ const FAULTS: Readonly<Record<string, readonly string[]>> = {
   slow: ['nodes', 'by'],
   pause: ['nodes'],
   fail: ['nodes', 'share', 'as', 'retryAfter'],
+  outage: ['nodes', 'downMax'],
+  degrade: ['nodes', 'to', 'link', 'flapping'],
   partition: ['shape'],
 };
 
 /** The expectations that are queries of the record. */
-const QUERIES = ['bound', 'measured', 'series', 'recovers'];
+const QUERIES = ['bound', 'measured', 'series', 'recovers', 'cost', 'rto', 'rpo'];
 const SAMPLED_MEASURES = [BACKLOG, REQUEST_RATE];
 
 export const loweringOf = ({ families }: Scenario, model: unknown): Lowering | undefined =>
   families.flatMap(({ lowerings }) => lowerings).find((each) => each.model === model);
+
+/** Whether the network may lose or delay messages, other than by a partition. */
+export const isLossy = ({ network, faults }: Scenario): boolean =>
+  [network, ...network.links].some(({ loss }) => loss > 0) ||
+  faults.some(({ action }) => action.kind === 'degrade');
+
+/** Whether a fault or a loss may affect a group. */
+export function isDisturbed(scenario: Scenario, group: string): boolean {
+  const ofFaults = scenario.faults.flatMap(({ action }) => selectorsOf(action)).flatMap(leavesOf);
+  // A role is read from the state of the model.
+  const roles = scenario.network.links
+    .flatMap(({ from, to }) => [from, to].flatMap(leavesOf))
+    .filter(({ kind }) => kind === 'role');
+  return (
+    isLossy(scenario) ||
+    [...ofFaults, ...roles].some((each) => each.kind === 'all' || groupsOf(each).has(group))
+  );
+}
+
+const leavesOf = (selector: Selector): Selector[] =>
+  'of' in selector
+    ? [selector.of, 'but' in selector ? selector.but : []].flat().flatMap(leavesOf)
+    : [selector];
 
 /** `options` are those of `simulate`. */
 export function engineOf(
@@ -159,7 +204,7 @@ const refusalOf = cached((scenario: Scenario, models: Models): string | undefine
 });
 
 /** Names each part of a scenario that cannot be lowered. */
-function* refusals(scenario: Scenario, models: Models): Iterable<string | false | undefined> {
+export function* refusals(scenario: Scenario, models: Models): Iterable<string | false | undefined> {
   const under = (path: string, settings: object, accepted: Accepted) => {
     const name = refusedIn(settings, accepted);
     return name && path + name;
@@ -167,14 +212,23 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
   const lowerings = new Map(
     scenario.nodes.map(({ name, model }) => [name, loweringOf(scenario, models.get(model))]),
   );
+  const used = [...lowerings.values()].filter((each) => each !== undefined);
   for (const { name, model } of scenario.nodes) yield !lowerings.get(name) && `the model ${model}`;
   yield under('', scenario, SCENARIO);
-  yield under('network.', scenario.network, NETWORK);
+  yield under('network.', scenario.network, withAny(LINK, 'zoneLatency', 'links'));
+  for (const link of scenario.network.links)
+    yield under('network.links.', link, withAny(LINK, 'from', 'to', 'both'));
   for (const group of scenario.nodes) {
     const path = `nodes.${group.name}.`;
     yield under(path, group, GROUP);
-    yield under(`${path}params.`, group.params, lowerings.get(group.name)!.params(group.count));
-    const step = refusedStep(stepsOf(group));
+    yield under(`${path}lifecycle.`, group.lifecycle ?? {}, LIFECYCLE);
+    yield under(`${path}price.`, group.price ?? {}, PRICE);
+    const accepted = lowerings.get(group.name)?.params(group.count);
+    yield accepted && under(`${path}params.`, group.params, accepted);
+    const step = refusedStep(
+      stepsOf(group),
+      used.flatMap(({ calls = [] }) => calls),
+    );
     yield step && `the step ${step} of ${group.name}`;
     for (const [callee, policy] of Object.entries<Partial<Policy>>(group.calls))
       yield under(`${path}calls.${callee}.`, withProgram(policy), POLICY);
@@ -183,18 +237,23 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
   for (const { action } of scenario.faults) {
     const { kind } = action;
     yield !(kind in FAULTS) && `the fault ${kind}`;
-    yield under(`the fault ${kind} with `, action, { any: FAULTS[kind]!, only: { kind } });
-    for (const groups of selectorsOf(action).map(groupsOf))
-      for (const name of groups.size > 0 ? groups : lowerings.keys())
-        yield lowerings.get(name)?.acceptsFaults === false && `a fault of ${name}`;
+    yield under(`the fault ${kind} with `, action, {
+      any: FAULTS[kind] ?? Object.keys(action),
+      only: { kind },
+    });
+    if (action.kind === 'degrade') yield under(`the fault ${kind} with `, action.link, LINK);
   }
   for (const each of [...scenario.expect, ...scenario.observe])
-    yield !QUERIES.includes(('inner' in each ? each.inner : each).kind) && each.text;
+    yield !QUERIES.includes(('inner' in each ? each.inner : each).kind) &&
+      !used.some(({ acceptsExpectation }) => acceptsExpectation?.(keywordAndDataOf(each)?.[1] ?? {})) &&
+      each.text;
   const { measures, recordings } = needsOf(scenario);
   for (const [name, keys] of measures) {
     const known = SAMPLED_MEASURES.concat(lowerings.get(name)?.measures ?? []);
     for (const key of keys) yield !known.includes(key) && `the measure ${name}.${key}`;
   }
   yield sizesIn(scenario, models) && 'the sizes of messages';
-  yield recordings && 'a chart that observes messages';
+  yield recordings &&
+    (recordings.channels.length > 0 || recordings.observers.some(({ isCharted }) => isCharted)) &&
+    'a chart that observes messages';
 }

@@ -1,0 +1,53 @@
+/** Gives the world the models of a compiled run, whose handlers lead into the tier. */
+
+import { put } from '../../kernel/collect.js';
+import type { AnyModel, Request as RequestMessage } from '../../model/index.js';
+import type { GroupUse, LoweredGroup, Lowering, Settings } from './lowering.js';
+import { Server } from './server.js';
+import { Station } from './station.js';
+import type { Tier } from './tier.js';
+
+interface HostedGroup {
+  readonly name: string;
+  readonly params: Settings;
+  readonly price?: { readonly request?: unknown; readonly execution?: unknown } | undefined;
+}
+
+export class Host {
+  private readonly groups = new Map<string, LoweredGroup>();
+
+  constructor(private readonly tier: Tier) {
+    tier.world.stations.classOf = ({ group }, name) => {
+      const lowered = this.groups.get(group.name);
+      return lowered === undefined || lowered.generalStations?.includes(name) ? undefined : Station;
+    };
+  }
+
+  model({ name, params, price }: HostedGroup, { model, lower }: Lowering, use: GroupUse): AnyModel {
+    if (lower === undefined) return model;
+    const { tier } = this;
+    const { behaviourOf, monitor, init, after, on = {} } = put(this.groups, name, lower(params, use));
+    const isBilled = (price?.request ?? price?.execution) !== undefined;
+    const serverOf = ({ self }: { readonly self: number }) => tier.servers[self] as Server;
+    const handlers = Object.entries(on).map(([kind, handle]) => [
+      kind,
+      (_: unknown, message: never, ctx: { self: number }) => handle(serverOf(ctx), message),
+    ]);
+    return {
+      ...model,
+      ...(monitor && { monitor }),
+      ...(after && { after: (_state, ctx) => after(serverOf(ctx)) }),
+      init(durable, ctx, prepared) {
+        while (tier.servers.length < tier.world.nodes.length) tier.servers.push(undefined);
+        tier.servers[ctx.self] ??= new Server(tier, tier.world.nodes[ctx.self]!, behaviourOf, isBilled);
+        serverOf(ctx).started();
+        return init ? init(serverOf(ctx), durable) : model.init(durable, ctx, prepared);
+      },
+      on: {
+        ...model.on,
+        ...Object.fromEntries(handlers),
+        request: (_state, request, ctx) => tier.adopt(request as RequestMessage, ctx.self),
+      },
+    };
+  }
+}
