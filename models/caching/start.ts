@@ -114,9 +114,10 @@ export class StartedCache<V> implements Cache<V> {
     this.known = past && new KeySet();
     this.isPilot = past?.record !== undefined;
     this.capacity = entriesMax(format.settings);
-    this.evicted = () => {
+    const evicted = () => {
       if (replayedAt === undefined) host.count(EVICTED);
     };
+    this.evicted = evicted;
     this.clock = past?.replay
       ? { monotonicClock: () => replayedAt ?? host.monotonicClock(), random: () => host.random() }
       : host;

@@ -2,13 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
-import { engineOf } from '../../src/experiment/run/simulate/engine.js';
+import { withClockListener } from '../../src/experiment/run/simulate/clock-listener.js';
+import { engineOf, soleRefusalOf } from '../../src/experiment/run/simulate/engine.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 import { compareEngines } from './difference.js';
-import { BALANCER, CACHE, DATABASE } from './systems.js';
+import { BALANCER, CACHE, DATABASE, GATEWAY } from './systems.js';
 
 const TEXT = `
 duration: 1s
@@ -36,15 +37,48 @@ test('a plain system is compiled, unless the general engine is asked for', () =>
 });
 
 test.each([
-  ['network.loss', '1%'],
+  ['network.duplicate', '1%'],
   ['nodes.api.bandwidth', '1Gbps'],
   ['nodes.db.params.statementTimeout', '1s'],
 ])('the setting %s is named as the reason for the general engine', (path, value) => {
   expect(reasonFor(scenarioWith({ [path]: value }))).toBe(`the compiled tier does not support ${path}`);
 });
 
-test('a fault of a database is refused', () => {
-  expect(reasonFor(scenarioWith({}, 'faults: [ { at: 500ms, crash: db/1 } ]'))).toMatch(/a fault of db$/);
+test('a long run reports the setting that keeps it from being compiled, if there is only one', () => {
+  const reported = (settings: Record<string, string>) => {
+    const scenario = scenarioWith({
+      'nodes.db.count': '1',
+      'clients.users.arrivals': 'poisson(90000/s)',
+      'nodes.api.params.queueLimit': '0',
+      'nodes.api.params.threads': '1',
+      warmUp: '0s',
+      ...settings,
+    });
+    const all = new Set<string | undefined>();
+    withClockListener(
+      ({ refused }) => all.add(refused),
+      () => simulate(scenario, models, { seed: '1' }),
+    );
+    return [...all];
+  };
+  const one = { 'nodes.db.params.statementTimeout': '1s' };
+  expect(reported(one)).toEqual([undefined, 'nodes.db.params.statementTimeout']);
+  expect(
+    soleRefusalOf(scenarioWith({ ...one, 'nodes.db.params.waitTimeout': '1s' }), models),
+  ).toBeUndefined();
+});
+
+test('an autoscaler does not see an operation that its client sheds', () => {
+  const read = parsed(`
+duration: 1s
+nodes:
+  api: { model: service, params: { operations: [ wait 50ms ] } }
+  hpa: { model: autoscaler, params: { group: api, decisionInterval: 100ms, metric: p50(users), target: 20ms } }
+clients: { users: { target: api, arrivals: constant(500/s), maxInFlight: 2 } }`);
+  expect(read.ok && compareEngines(read.scenario, '1')).toMatchObject({
+    engine: { name: 'compiled' },
+    difference: undefined,
+  });
 });
 
 test('a setting that the lowering does not know is refused at every level', () => {
@@ -132,6 +166,7 @@ test.each([
   ['traffic/load-balancer', { ...BALANCER, upstream: [] }],
   ['caching/cache', CACHE],
   ['database', DATABASE],
+  ['traffic/gateway', { ...GATEWAY, upstream: [] }],
 ])('the generator has values for each parameter of %s that is accepted', (name, drawn) => {
   const lowering = builtinFamilies
     .flatMap(({ lowerings }) => lowerings)

@@ -18,6 +18,14 @@ test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, (s
   expect(assertEnginesAgree(SYSTEMS, seed)).toBeGreaterThan(100 * SYSTEMS);
 });
 
+test('at least 60 % of the corpus questions that are not hunts compile', () => {
+  const engines = QUESTIONS.map(questionText)
+    .filter((text) => !text.includes('Command: hunt'))
+    .map((text) => parseScenario(text, { file: 'question.yaml', models, charts: chartNames }))
+    .map((read) => read.ok && engineOf(read.scenario, models, {}).name);
+  expect(engines.filter((name) => name === 'compiled').length / engines.length).toBeGreaterThanOrEqual(0.6);
+});
+
 const COMPILED = [
   ...files.map((file) => [file, textOf(file)] as const),
   ...QUESTIONS.map((path) => [`corpus/${path}`, questionText(path)] as const),

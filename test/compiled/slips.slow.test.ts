@@ -21,6 +21,13 @@ const SLIPS = {
   'a cached null is a miss': ['cache', 'value === null ? KNOWN_NULL : OK', 'OK'],
   'a commit does not wait for the replicas': ['log', 'Math.min(this.durable, copied)', 'this.durable'],
   'the last waiter gets a row': ['writes', 'waiters.shift()', 'waiters.pop()'],
+  'a gateway does not meter its decisions': [
+    'gateway',
+    'meterDecision(state, request.shared, decision, ctx);',
+    '',
+  ],
+  'a database with faults loses its rows': ['recoverable', '[{ key, value }]', '[{ key, value: null }]'],
+  'distance takes no time': ['tier', 'world.topology === undefined', 'true'],
 } as const;
 
 let copies = 0;

@@ -390,6 +390,7 @@ const clients = (targets: readonly string[]) =>
             { view: '50%', buy: '50%' },
           ],
           keys: ['uniform(1)', 'uniform(5)', 'zipf(200, 1)'],
+          placement: [...PLACED.placement, { eu: '80%', us: '20%' }],
         },
         {
           count: [2, 10],
@@ -398,7 +399,6 @@ const clients = (targets: readonly string[]) =>
           maxInFlight: [5],
           maxOperations: [100],
           history: [false],
-          placement: PLACED.placement,
         },
         6,
       ),

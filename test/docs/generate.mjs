@@ -9,6 +9,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { schemaText } from '../../dist/src/scenario/schema-text.js';
 import { cliPage } from '../reference/cli.mjs';
+import { compiledPage } from '../reference/compiled.mjs';
 import { languagePages } from '../reference/language.mjs';
 import { modelApiPage } from '../reference/model-api.mjs';
 import { modelPages } from '../reference/models.mjs';
@@ -26,6 +27,7 @@ const pages = {
   ...modelPages(),
   'results.md': resultsPage(),
   'warnings.md': warningsPage(),
+  'compiled.md': compiledPage(),
   'cli.md': cliPage(),
   'model-api.md': modelApiPage(),
 };

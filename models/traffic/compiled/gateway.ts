@@ -1,3 +1,5 @@
+/** The gateway in the compiled tier. The limiter and its meter are those of the model. */
+
 import {
   type Behaviour,
   type Caller,
@@ -82,7 +84,10 @@ class Gateway implements Behaviour, Caller {
   }
 
   ended(source: Request, _: Op, response: Response): void {
-    this.server.respond(source, relayed(response), response.value);
+    // A compiled reply is degraded only if it is a success.
+    if (response.degraded && response.status !== 'ok')
+      this.server.tier.giveUp('a fallback of a gateway that responds no');
+    else this.server.respond(source, relayed(response), response.value);
   }
 
   private get state(): State {

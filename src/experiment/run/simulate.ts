@@ -55,7 +55,7 @@ import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
 import { digestOfRun } from './simulate/digest.js';
-import { engineOf } from './simulate/engine.js';
+import { engineOf, soleRefusalOf } from './simulate/engine.js';
 import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
 import { stopIfHopeless } from './simulate/hopeless.js';
 import { momentsOf } from './simulate/moments.js';
@@ -167,7 +167,12 @@ export class Run {
     this.world = buildWorld(scenario, models, options, { trace, borders, needs, preparation, isCompiled });
     this.parts = assemble(this.world, () => this.current, models, options);
     if (!options.hasOneWindow) this.parts.subjects.plan(windowedIn(stated, options), stated);
-    this.driver = createRunDriver(() => this.current, this.world, needs);
+    this.driver = createRunDriver(
+      () => this.current,
+      this.world,
+      needs,
+      options.unsupported ?? soleRefusalOf(scenario, models),
+    );
   }
 
   /** A run that was stopped only because it would miss a bound can still be completed. */

@@ -81,6 +81,7 @@ export function progressText(
     ...(workers === undefined ? [] : [formatCount(workers, 'worker')]),
     clock ? simulatedText(clock) : `${((done / ms) * 1000).toFixed(1)}/s`,
     ...(clock?.soFar ? [provisionalText(clock.soFar)] : []),
+    ...(clock?.refused ? [`not compiled: ${clock.refused}`] : []),
     ...(Number.isFinite(leftMs) ? [`${most}${timeText(leftMs / 1000)} left`] : []),
   ].join(', ');
 }

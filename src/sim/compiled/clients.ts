@@ -20,6 +20,7 @@ import {
   balanceOf,
   type Clients,
   callsOf,
+  clientPicker,
   countOperation,
   endingOf,
   firstSeedOf,
@@ -59,7 +60,8 @@ class Pending implements Caller {
   ) {}
 
   answered(request: Request): void {
-    if (request.outcome === OK) this.client.group.complete(this, SUCCESS, request.result, request.server.id);
+    if (request.outcome === OK)
+      this.client.group.complete(this, SUCCESS, request.result, request.server.id, 'ok');
     else this.ended(request.source!, request.op, request.reply() as Response);
   }
 
@@ -70,12 +72,10 @@ class Pending implements Caller {
       endingOf(degraded ? 'degraded' : status === 'unknown' ? 'info' : status, response),
       value,
       from,
+      status,
     );
   }
 }
-
-const statusOf = (outcome: Ending['outcome']) =>
-  outcome === 'info' ? 'unknown' : outcome === 'no' || outcome === 'fail' ? outcome : 'ok';
 
 export class CompiledClients implements Clients {
   private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'>;
@@ -127,7 +127,8 @@ export class CompiledClients implements Clients {
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
     if (arrivals.kind !== 'closed') {
-      this.arriveFrom(group.from, openLoop(arrivals, stream('arrivals')), stream('client'));
+      const pick = clientPicker(world, this.nodes.members, group.placement, stream('client'));
+      this.arriveFrom(group.from, openLoop(arrivals, stream('arrivals')), pick);
       return;
     }
     this.thinkTime = compileDraw(arrivals.think).bind(() => stream('think'));
@@ -138,7 +139,7 @@ export class CompiledClients implements Clients {
   private arriveFrom(
     from: Instant,
     next: (previous: Instant) => Instant | undefined,
-    uniform: () => number,
+    pick: () => number,
   ): void {
     const {
       clients,
@@ -150,7 +151,7 @@ export class CompiledClients implements Clients {
         loop.after(Math.max(0, at - loop.now), arrival);
     };
     const arrival = new Action(() => {
-      this.start(clients[clients.length === 1 ? 0 : Math.floor(uniform() * clients.length)]!);
+      this.start(clients[clients.length === 1 ? 0 : pick()]!);
       schedule(next(loop.now));
     });
     schedule(next(from));
@@ -177,7 +178,7 @@ export class CompiledClients implements Clients {
     world.recorder.onArrival?.('client');
     if (this.started - this.ended > limits.maxInFlight) {
       world.spans?.calls.shed(client.edge, op.name);
-      this.complete(pending, { outcome: 'fail', error: SHED }, null, undefined);
+      this.complete(pending, { outcome: 'fail', error: SHED }, null);
     } else this.send(pending, op, spec);
   }
 
@@ -198,17 +199,19 @@ export class CompiledClients implements Clients {
     client.routes[op.index]!.call(pending, source, value, identity);
   }
 
-  complete(pending: Pending, ending: Ending, value: Json, from: number | undefined): void {
+  /** `status` is that of the call. An operation that is shed has none. */
+  complete(pending: Pending, ending: Ending, value: Json, from?: NodeId, status?: Response['status']): void {
     const { world, loop } = this.tier;
     const { outcome, error, code } = ending;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     this.ended++;
-    this.nodes.responses?.ended(
-      pending.client.node.id,
-      pending.open.part!.name,
-      statusOf(outcome),
-      loop.now - pending.open.dueAt,
-    );
+    if (status !== undefined)
+      this.nodes.responses?.ended(
+        pending.client.node.id,
+        pending.open.part!.name,
+        status,
+        loop.now - pending.open.dueAt,
+      );
     this.operations.end(pending.open, ending);
     this.recorder.complete(pending.recorded, outcome as Reported, value, loop.now, node, error, code);
     if (outcome !== 'info' && outcome !== 'degraded')

@@ -2,6 +2,7 @@
 
 import { put } from '../../kernel/collect.js';
 import type { AnyModel, Request as RequestMessage } from '../../model/index.js';
+import type { Node } from '../world/node.js';
 import type { GroupUse, LoweredGroup, Lowering, Settings } from './lowering.js';
 import { Server } from './server.js';
 import { Station } from './station.js';
@@ -17,10 +18,12 @@ export class Host {
   private readonly groups = new Map<string, LoweredGroup>();
 
   constructor(private readonly tier: Tier) {
-    tier.world.stations.classOf = ({ group }, name) => {
-      const lowered = this.groups.get(group.name);
-      return lowered === undefined || lowered.generalStations?.includes(name) ? undefined : Station;
-    };
+    tier.world.stations.classOf = this.stationClass.bind(this);
+  }
+
+  private stationClass({ group }: Node, name: string): typeof Station | undefined {
+    const lowered = this.groups.get(group.name);
+    return lowered === undefined || lowered.generalStations?.includes(name) ? undefined : Station;
   }
 
   model({ name, params, price }: HostedGroup, { model, lower }: Lowering, use: GroupUse): AnyModel {

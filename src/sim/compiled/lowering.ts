@@ -47,13 +47,15 @@ export interface LoweredGroup extends Partial<Pick<AnyModel, 'monitor'>> {
   readonly on?: Readonly<Record<string, (server: Server, message: never) => void>>;
 }
 
-/** The name of the first setting that is not accepted. */
-export function refusedIn(settings: object, { any, only }: Accepted): string | undefined {
-  return Object.entries(settings).find(([name, value]) => {
-    if (value === undefined || any.includes(name)) return false;
-    const wanted = only[name];
-    return typeof wanted === 'function' ? !wanted(value as never) : value !== wanted;
-  })?.[0];
+/** The names of the settings that are not accepted. */
+export function refusedIn(settings: object, { any, only }: Accepted): string[] {
+  return Object.entries(settings)
+    .filter(([name, value]) => {
+      if (value === undefined || any.includes(name)) return false;
+      const wanted = only[name];
+      return typeof wanted === 'function' ? !wanted(value as never) : value !== wanted;
+    })
+    .map(([name]) => name);
 }
 
 /** Whether a list of names or nodes, or a structured parameter, is not set. */

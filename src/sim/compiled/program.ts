@@ -17,7 +17,7 @@ import type { Server } from './server.js';
 import type { Station } from './station.js';
 
 /** The steps that can be lowered, with the fields that each may have. */
-const FIELDS = {
+export const FIELDS = {
   compute: ['time'],
   wait: ['time'],
   call: ['group', 'f'],

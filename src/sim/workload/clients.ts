@@ -397,7 +397,7 @@ export const balanceOf = (operations: OperationRecorder, entered: number, ended:
 });
 
 /** Returns a function that draws the index of a client, so that each place has its share of the load. */
-function clientPicker(
+export function clientPicker(
   { nodes }: World,
   members: readonly NodeId[],
   placement: Placement | undefined,

@@ -11,6 +11,13 @@ test.each([
   expect(progressText({ label: '', ...work }, 100, 2000, workers)).toBe(text);
 });
 
+test('the setting that keeps a run from being compiled is named', () => {
+  const clock = { now: 1e9, duration: 4e9, refused: 'network.bandwidth' };
+  expect(progressText({ label: '', runs: 1 }, 0, 2000, undefined, [clock])).toContain(
+    ', not compiled: network.bandwidth, ',
+  );
+});
+
 test('the simulated time of long runs counts towards the time left', () => {
   const at = (seconds: number) => ({ now: seconds * 1e9, duration: 4000e9 });
   expect(progressText({ label: '', runs: 1 }, 0, 2000, undefined, [at(1000)])).toBe(

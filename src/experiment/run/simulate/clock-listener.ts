@@ -11,6 +11,8 @@ export interface RunClock {
   readonly duration: Instant;
   /** Provisional values of the busiest client group since the warm-up. The p99 is that of the successes, in ns. */
   readonly soFar?: { readonly p99: number | undefined; readonly errors: number } | undefined;
+  /** The one setting that keeps the run from being compiled. Like `soFar`, it is set only once a run is long. */
+  readonly refused?: string | undefined;
 }
 
 export type ClockListener = (clock: RunClock) => void;

@@ -88,8 +88,8 @@ const PRICE: Accepted = { any: ['currency', 'node', 'core', 'memory', 'request',
 const GROUP: Accepted = {
   any: ['name', 'model', 'count', 'params', 'calls', 'never', 'placement', 'lifecycle', 'price'],
   only: {
-    clock: (clock) => refusedIn(clock, { any: [], only: { offset: isZero, drift: isZero } }) === undefined,
-    disk: (disk) => refusedIn(disk, { any: ['sync', 'onCrash'], only: {} }) === undefined,
+    clock: (clock) => refusedIn(clock, { any: [], only: { offset: isZero, drift: isZero } }).length === 0,
+    disk: (disk) => refusedIn(disk, { any: ['sync', 'onCrash'], only: {} }).length === 0,
   },
 };
 
@@ -158,6 +158,9 @@ const FAULTS: Readonly<Record<string, readonly string[]>> = {
 const QUERIES = ['bound', 'measured', 'series', 'recovers', 'cost', 'rto', 'rpo'];
 const SAMPLED_MEASURES = [BACKLOG, REQUEST_RATE];
 
+/** For the reference. */
+export const ACCEPTED = { LINK, LIFECYCLE, PRICE, GROUP, POLICY, CLIENTS, FAULTS };
+
 export const loweringOf = ({ families }: Scenario, model: unknown): Lowering | undefined =>
   families.flatMap(({ lowerings }) => lowerings).find((each) => each.model === model);
 
@@ -191,57 +194,62 @@ export function engineOf(
   options: { readonly engine?: unknown; readonly unsupported?: string },
 ): RunRecord['engine'] {
   if (options.engine === 'general') return { name: 'general', reason: 'it was asked for' };
-  const option = refusedIn(options, OPTIONS);
-  const refused = options.unsupported ?? refusalOf(scenario, models) ?? (option && `the option ${option}`);
+  const [option] = refusedIn(options, OPTIONS);
+  const refused =
+    options.unsupported ?? refusalsOf(scenario, models)[0] ?? (option && `the option ${option}`);
   return refused === undefined
     ? { name: 'compiled', reason: 'all settings can be compiled' }
     : { name: 'general', reason: `the compiled tier does not support ${refused}` };
 }
 
-const refusalOf = cached((scenario: Scenario, models: Models): string | undefined => {
-  for (const refused of refusals(scenario, models)) if (refused) return refused;
-  return undefined;
-});
-
 /** Names each part of a scenario that cannot be lowered. */
-export function* refusals(scenario: Scenario, models: Models): Iterable<string | false | undefined> {
-  const under = (path: string, settings: object, accepted: Accepted) => {
-    const name = refusedIn(settings, accepted);
-    return name && path + name;
-  };
+export const refusalsOf = cached((scenario: Scenario, models: Models): string[] => [
+  ...new Set([...refusals(scenario, models)].filter((each) => typeof each === 'string')),
+]);
+
+/** The setting that keeps a scenario from being compiled, if there is exactly one. A model is not a setting. */
+export function soleRefusalOf(scenario: Scenario, models: Models): string | undefined {
+  const [first, second] = refusalsOf(scenario, models);
+  const hasLowerings = scenario.nodes.every(({ model }) => loweringOf(scenario, models.get(model)));
+  return hasLowerings && second === undefined ? first : undefined;
+}
+
+function* refusals(scenario: Scenario, models: Models): Iterable<string | false | undefined> {
+  const under = (path: string, settings: object, accepted: Accepted) =>
+    refusedIn(settings, accepted).map((name) => path + name);
   const lowerings = new Map(
     scenario.nodes.map(({ name, model }) => [name, loweringOf(scenario, models.get(model))]),
   );
   const used = [...lowerings.values()].filter((each) => each !== undefined);
   for (const { name, model } of scenario.nodes) yield !lowerings.get(name) && `the model ${model}`;
-  yield under('', scenario, SCENARIO);
-  yield under('network.', scenario.network, withAny(LINK, 'zoneLatency', 'links'));
+  yield* under('', scenario, SCENARIO);
+  yield* under('network.', scenario.network, withAny(LINK, 'zoneLatency', 'links'));
   for (const link of scenario.network.links)
-    yield under('network.links.', link, withAny(LINK, 'from', 'to', 'both'));
+    yield* under('network.links.', link, withAny(LINK, 'from', 'to', 'both'));
   for (const group of scenario.nodes) {
     const path = `nodes.${group.name}.`;
-    yield under(path, group, GROUP);
-    yield under(`${path}lifecycle.`, group.lifecycle ?? {}, LIFECYCLE);
-    yield under(`${path}price.`, group.price ?? {}, PRICE);
+    yield* under(path, group, GROUP);
+    yield* under(`${path}lifecycle.`, group.lifecycle ?? {}, LIFECYCLE);
+    yield* under(`${path}price.`, group.price ?? {}, PRICE);
     const accepted = lowerings.get(group.name)?.params(group.count);
-    yield accepted && under(`${path}params.`, group.params, accepted);
+    if (accepted) yield* under(`${path}params.`, group.params, accepted);
     const step = refusedStep(
       stepsOf(group),
       used.flatMap(({ calls = [] }) => calls),
     );
     yield step && `the step ${step} of ${group.name}`;
     for (const [callee, policy] of Object.entries<Partial<Policy>>(group.calls))
-      yield under(`${path}calls.${callee}.`, withProgram(policy), POLICY);
+      yield* under(`${path}calls.${callee}.`, withProgram(policy), POLICY);
   }
-  for (const group of scenario.clients) yield under(`clients.${group.name}.`, group, CLIENTS);
+  for (const group of scenario.clients) yield* under(`clients.${group.name}.`, group, CLIENTS);
   for (const { action } of scenario.faults) {
     const { kind } = action;
     yield !(kind in FAULTS) && `the fault ${kind}`;
-    yield under(`the fault ${kind} with `, action, {
+    yield* under(`the fault ${kind} with `, action, {
       any: FAULTS[kind] ?? Object.keys(action),
       only: { kind },
     });
-    if (action.kind === 'degrade') yield under(`the fault ${kind} with `, action.link, LINK);
+    if (action.kind === 'degrade') yield* under(`the fault ${kind} with `, action.link, LINK);
   }
   for (const each of [...scenario.expect, ...scenario.observe])
     yield !QUERIES.includes(('inner' in each ? each.inner : each).kind) &&

@@ -82,6 +82,7 @@ function reporterOf(
   { kernel, recorder }: World,
   { warmUp, duration }: Scenario,
   listener: ClockListener | undefined,
+  refused: RunClock['refused'],
 ): () => void {
   let nextReport = listener ? kernel.events + EVENTS_PER_REPORT : Infinity;
   let nextReading = kernel.events + EVENTS_PER_READING;
@@ -93,7 +94,7 @@ function reporterOf(
       nextReading += EVENTS_PER_READING;
       soFar = valuesOf(recorder, { from: warmUp, to: duration });
     }
-    listener!({ now: Math.min(kernel.now, duration), duration, ...(soFar && { soFar }) });
+    listener!({ now: Math.min(kernel.now, duration), duration, ...(soFar && { soFar, refused }) });
   };
 }
 
@@ -106,7 +107,12 @@ function valuesOf({ clients }: SeriesRecorder, period: Period): RunClock['soFar'
 }
 
 /** `current` returns the scenario whose times apply now. */
-export function createRunDriver(current: () => Scenario, world: World, needs: Needs): RunDriver {
+export function createRunDriver(
+  current: () => Scenario,
+  world: World,
+  needs: Needs,
+  refused: RunClock['refused'],
+): RunDriver {
   const scenario = current();
   const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
   let members = 0;
@@ -132,7 +138,7 @@ export function createRunDriver(current: () => Scenario, world: World, needs: Ne
         listener && world.programs
           ? Math.max(STEP_WITH_PROGRAMS, Math.ceil(duration / LISTENED_STEPS))
           : Infinity;
-      const report = reporterOf(world, current(), listener);
+      const report = reporterOf(world, current(), listener, refused);
       arrived = false;
       let over = world.stopped !== undefined;
       while (kernel.now < until && !arrived && !over) {
