@@ -27,6 +27,7 @@ import {
 } from '../../../src/plugin.js';
 import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
+import { unpackedFlow } from './observer/packed.js';
 import { deliveries } from './observer.js';
 
 export type DeliveryName = keyof typeof DELIVERY_CHECKERS;
@@ -105,7 +106,9 @@ export function flowsOfGroup(
   const flows = own.length > 0 ? own : all.filter(({ consumers }) => consumers.includes(group));
   const { includes } = record;
   if (includes === undefined) return flows;
-  return flows.map((flow) => ({ ...flow, messages: flow.messages.filter(({ key }) => includes(key)) }));
+  return flows
+    .map(unpackedFlow)
+    .map((flow) => ({ ...flow, messages: flow.messages.filter(({ key }) => includes(key)) }));
 }
 
 /** Restricts a record to the class of keys that an expectation selects. */

@@ -11,6 +11,7 @@ import {
   formatCount,
   formatInstant,
   isGivenUp,
+  type MessageHistory,
   overAt,
   type Wait,
   waitsOf,
@@ -27,6 +28,7 @@ import {
 } from './check-delivery.js';
 import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
+import { countOf, messageAt } from './observer/packed.js';
 
 export interface LagCheckOptions extends DeliveryCheckOptions {
   readonly limit: Duration;
@@ -49,8 +51,7 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
   const waits = flows
-    .flatMap((flow) => [...waitsOf(flow.messages), ...missingOf(flow, endedAt)])
-    .map((wait) => (wait.to > endedAt && wait.to < Infinity ? { ...wait, to: Infinity } : wait))
+    .flatMap((flow) => waitsIn(flow, endedAt))
     .filter(
       (wait) =>
         wait.from <= endedAt &&
@@ -130,16 +131,37 @@ function evaluateMet(
   return { ...passed, verdict: 'inconclusive', reason, durationNeeded: endedAt + limit };
 }
 
+/** A wait that does not keep its message in memory. */
+class LazyWait implements Wait {
+  constructor(
+    private readonly flow: Flow,
+    private readonly position: number,
+    readonly from: Instant,
+    readonly to: Instant,
+  ) {}
+
+  get message(): MessageHistory {
+    return messageAt(this.flow, this.position);
+  }
+}
+
 /**
- * Returns the confirmed messages that have disappeared. They count as lost at the end of the run, unless a node that is
- * down may hold them.
+ * Returns the waits, and then the confirmed messages that have disappeared. Those count as lost at the end of the run, unless a
+ * node that is down may hold them.
  */
-const missingOf = ({ messages, down }: Flow, endedAt: Instant): readonly Wait[] =>
-  messages.flatMap((message) => {
+function waitsIn(flow: Flow, endedAt: Instant): readonly Wait[] {
+  const waits: Wait[] = [];
+  const missing: Wait[] = [];
+  for (let i = 0; i < countOf(flow); i++) {
+    const message = messageAt(flow, i);
+    for (const { from, to } of waitsOf([message]))
+      waits.push(new LazyWait(flow, i, from, to > endedAt ? Infinity : to));
     const from = firstOk(message.publishes)?.sent.at;
-    const isMissing = from !== undefined && message.dead === undefined && fateOf(message) === 'missing';
-    return isMissing ? { message, from, to: down === undefined ? endedAt : Infinity } : [];
-  });
+    if (from !== undefined && message.dead === undefined && fateOf(message) === 'missing')
+      missing.push({ message, from, to: flow.down === undefined ? endedAt : Infinity });
+  }
+  return waits.concat(missing);
+}
 
 /**
  * Reports the messages that will never be acknowledged. `longestLag` is the longest lag of an acknowledged message, if

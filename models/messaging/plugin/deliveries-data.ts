@@ -4,6 +4,7 @@ import type { DatasetRun } from '../../../src/plugin.js';
 import { defineDataset, groupedBy, resultOf } from '../../../src/plugin.js';
 import { type DeliveryEvent, type DeliveryOrder, deliveryLog, ordersOf } from './delivery-log.js';
 import { flowEvents } from './flow-history.js';
+import { unpackedFlow } from './observer/packed.js';
 import { deliveries } from './observer.js';
 
 interface Deliveries {
@@ -52,7 +53,10 @@ export const deliveriesData = defineDataset<Deliveries>({
     const flows = resultOf(run.record, deliveries).filter(({ source }) => source === undefined);
     for (const [broker, own] of groupedBy(flows, (flow) => flow.broker))
       for (const [i, flow] of own.slice(0, SUBSCRIPTIONS_MAX).entries())
-        yield [`messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`, linesOf(flow, run.record)];
+        yield [
+          `messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`,
+          linesOf(unpackedFlow(flow), run.record),
+        ];
   },
   *files(run) {
     const log = logOf(run);

@@ -1,6 +1,20 @@
 /** The history of the messages between a broker and one subscription. */
 import type { MessageHistory } from '../../../src/analysis/toolkit.js';
 
+/** Histories as numbers; see `observer/packed.ts`. A message is known by the index of its first number. */
+export interface Packed {
+  readonly chunks: readonly Float64Array[];
+  /** The names of nodes and topics. */
+  readonly names: readonly string[];
+}
+
+interface PackedMessages extends Packed {
+  /** The index of each message, or its complement if the broker still holds the message. */
+  readonly order: Int32Array;
+  /** The names of the nodes. */
+  readonly consumers: ReadonlySet<string>;
+}
+
 /** The messages of one subscription. */
 export interface Flow {
   readonly broker: string;
@@ -9,6 +23,8 @@ export interface Flow {
   /** The group whose writes count as the publishes, as in `at-least-once(billing) from db`. */
   readonly source: string | undefined;
   readonly messages: readonly MessageHistory[];
+  /** The messages that `messages` omits. There are none unless only the lag is checked. */
+  readonly packed?: PackedMessages | undefined;
   /** A broker node that was down at the end, so that its contents are unknown. */
   readonly down: string | undefined;
 }

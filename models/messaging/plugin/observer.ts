@@ -35,7 +35,8 @@ import {
 } from '../contract.js';
 import type { Flow } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
-import type { Cause, Entry, Seen } from './observer/types.js';
+import { Packer, unpacked } from './observer/packed.js';
+import type { Cause, Entries, Entry, Seen } from './observer/types.js';
 
 declare function structuredClone<T>(data: T): T;
 
@@ -51,7 +52,8 @@ export const isPlainLag = ({ kind, source }: { readonly kind?: string; readonly 
 
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
-  private readonly entries = new Map<ObservedGroup, Map<number, Entry>>();
+  private readonly entries = new Map<ObservedGroup, Entries>();
+  private readonly packer = new Packer();
   /** Requests without a response, by id. */
   private readonly open = new Map<number, Seen>();
   /** The publishes and deliveries of each transaction that has not been committed. */
@@ -74,7 +76,7 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   constructor(private readonly run: ObservedRun) {
     this.sources = run.expectations.flatMap((each: { readonly source?: string }) => each.source ?? []);
-    this.followsCalls = run.isCharted || !run.expectations.every(isPlainLag);
+    this.followsCalls = run.needsAll || !run.expectations.every(isPlainLag);
     this.ignoredKeys = run.expectations.some(forbidsDuplicates) ? new Map() : undefined;
     for (const group of run.groups.values())
       if (this.isFollowed(group) || this.sources.includes(group.name)) this.entries.set(group, new Map());
@@ -111,7 +113,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     if (channel.name !== dropped.name) return;
     const { group, name } = node;
     const { id, why, subscription } = event as Dropped;
-    const entry = this.entries.get(group)?.get(id);
+    const entry = this.find(group, id);
     entry?.drops.push({ ...this.now(), node: name, why, subscription });
   }
 
@@ -138,7 +140,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const copy = uncommitted.length > 0 ? structuredClone(own) : own;
     copy.uncommitted.forEach(rollBack);
     const entries = new Map(Array.from(this.entries.keys(), (group, i) => [group, copy.entries[i]!]));
-    return flowsOf(this.run, entries, this.sources, {
+    return flowsOf(this.run, entries, this.packer.data, this.sources, {
       inProgress: inProgress.map((each, i) => ({ ...each, transfer: copy.transfers[i]! })),
       relays: this.relays,
     });
@@ -153,10 +155,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     }
     if ('skipped' in event) {
       const drop = { ...this.now(), node: consumer.name, why: 'its processing failed' };
-      this.entries
-        .get(broker.group)
-        ?.get(event.skipped)
-        ?.drops.push({ ...drop, subscription: consumer.group.name });
+      this.find(broker.group, event.skipped)?.drops.push({ ...drop, subscription: consumer.group.name });
       return;
     }
     const { request, result } = event;
@@ -207,6 +206,8 @@ class Deliveries implements Observation<readonly Flow[]> {
       incarnation: -1,
       origin: delivered?.origin ?? parent?.origin ?? messageId,
       isDelivery,
+      messageId,
+      entries: this.entries.get((isDelivery ? sender : receiver).group),
       effect: effects && { name, of: effects },
       onBehalfOf: effects && !isEffect && isStateless(sender) ? parent : undefined,
       operationSeed,
@@ -227,12 +228,19 @@ class Deliveries implements Observation<readonly Flow[]> {
       ?.transactionOf?.(request);
     if (transaction !== undefined)
       (this.uncommitted.get(transaction) ?? put(this.uncommitted, transaction, [])).push(seen);
-    if (!isPublish) return;
+    const isShared = transaction !== undefined || (isDelivery && isPublish);
+    if (isShared && delivered) delivered.isShared = true;
+    if (isPublish) this.published(seen, request, isShared);
+  }
+
+  private published(seen: Seen, request: Request, isShared: boolean): void {
+    const { receiver, messageId } = seen;
     const entry = this.entry(receiver.group, request, messageId, seen.origin);
+    if (isShared) entry.isShared = true;
     entry.publishes.push(seen.transfer);
     if (seen.cause !== undefined && brokerTrait.of(receiver.group.model) !== undefined)
       this.relays.add(seen.cause.delivery.to);
-    const topic = brokerTrait.of(receiver.group.model)?.topicOf?.(f, receiver.ctx.params as never);
+    const topic = brokerTrait.of(receiver.group.model)?.topicOf?.(request.f, receiver.ctx.params as never);
     if (topic !== undefined) entry.topics = [...(entry.topics ?? []), topic];
   }
 
@@ -254,6 +262,22 @@ class Deliveries implements Observation<readonly Flow[]> {
       this.noteKey(seen);
     }
     noteRepeat(seen);
+    if (!this.followsCalls && duplicated !== true) this.pack(seen);
+  }
+
+  private pack({ entries, messageId }: Seen): void {
+    const entry = entries?.get(messageId);
+    if (typeof entry === 'object') entries!.set(messageId, this.packer.pack(entry) ?? entry);
+  }
+
+  /** Returns an entry that may be changed. */
+  private find(group: ObservedGroup, id: number): Entry | undefined {
+    const entries = this.entries.get(group);
+    const known = entries?.get(id);
+    if (typeof known !== 'number') return known;
+    const entry = unpacked(this.packer.data, known);
+    entries!.set(id, entry);
+    return entry;
   }
 
   private noteKey({ cause, receiver, operationSeed, hasKey }: Seen): void {
@@ -284,9 +308,19 @@ class Deliveries implements Observation<readonly Flow[]> {
     origin: number,
   ): Entry {
     const entries = this.entries.get(group)!;
-    const entry =
-      entries.get(id) ?? put(entries, id, { key, value, origin, publishes: [], deliveries: [], drops: [] });
-    return operationSeed === id ? entry : put(entries, operationSeed, entry);
+    const entry: Entry = this.find(group, id) ?? {
+      key,
+      value,
+      origin,
+      publishes: [],
+      deliveries: [],
+      drops: [],
+    };
+    entries.set(id, entry);
+    if (operationSeed === id) return entry;
+    entry.isShared = true;
+    entries.set(operationSeed, entry);
+    return entry;
   }
 
   private now(): Moment {

@@ -80,7 +80,8 @@ export function onAppend(state: State, { partition: name, epoch, publishes: all 
     records.push(record);
     return offset;
   });
-  if (records.length > 0) log.append({ offset: log.end, epoch, records });
+  // The copy has no spare capacity, and a log keeps many batches of one record.
+  if (records.length > 0) log.append({ offset: log.end, epoch, records: records.slice() });
   ctx.measure('batch-size', publishes.length);
   const waiting = { end: log.end, requests: publishes.map(({ request }) => request), offsets };
   if (ctx.params.requiredAcks === 'all') leading.unacknowledged.push(waiting);

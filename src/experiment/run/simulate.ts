@@ -82,7 +82,10 @@ export interface SimulateOptions {
   /** What has ended an attempt in the compiled tier; see {@link withFallback}. */
   readonly unsupported?: string;
   readonly shuffleTies?: boolean;
-  /** With `needed`, client groups keep a whole history only if an expectation needs it. The default is `all`. */
+  /**
+   * With `needed`, client groups keep a whole history only if an expectation needs it.
+   * With `all`, observers also record what no expectation needs. By default, only the histories of clients are whole.
+   */
   readonly histories?: 'all' | 'needed';
   /** If false, a group without a whole history keeps no operations for a report either. */
   readonly isShown?: boolean;
@@ -350,7 +353,7 @@ function assemble(world: World, current: () => Scenario, models: Models, options
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   options.steer?.(world);
-  const billing = observe(world, current, needs);
+  const billing = observe(world, current, needs, options);
   const schedulesIn = recordScheduledRuns(scenario, world);
   const sessions = world.work.sessions && sessionsOf(world);
   return { control, deletes, clients, sample, subjects, faults, billing, schedulesIn, sessions };
@@ -418,7 +421,7 @@ function troubleOf(
 }
 
 /** Attaches the observers that the expectations, the sessions, the sizes and the prices need. Returns the billing, if there are prices. */
-function observe(world: World, current: () => Scenario, needs: Needs) {
+function observe(world: World, current: () => Scenario, needs: Needs, { histories }: SimulateOptions) {
   const scenario = current();
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
@@ -426,13 +429,13 @@ function observe(world: World, current: () => Scenario, needs: Needs) {
   const billing = billingOf(current, world);
   const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
   const own = [billing?.observer, traffic].flatMap((observer) =>
-    observer ? { observer, expectations: [], isCharted: false } : [],
+    observer ? { observer, expectations: [], needsAll: false } : [],
   );
   const wanted = needs.recordings;
-  const recordings =
-    own.length === 0
-      ? wanted
-      : { channels: [], ...wanted, observers: [...(wanted?.observers ?? []), ...own] };
+  const observers = (wanted?.observers ?? []).map((each) =>
+    histories === 'all' ? { ...each, needsAll: true } : each,
+  );
+  const recordings = (wanted ?? own[0]) && { channels: [], ...wanted, observers: [...observers, ...own] };
   world.observers = recordings && observersOf(world, recordings, scenario);
   world.lineage = lineageOf(scenario, world, needs);
   return billing;

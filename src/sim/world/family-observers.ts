@@ -10,7 +10,7 @@ import type { FamilyObserver, Observation, ObservedNode, ObservedRun } from './o
 /** Maximum number of events on one channel. A run with more is stopped. */
 const EVENTS_MAX = 10_000_000;
 
-type Purpose = 'expectations' | 'isCharted';
+type Purpose = 'expectations' | 'needsAll';
 
 export interface Wanted {
   readonly channels: readonly Recording[];

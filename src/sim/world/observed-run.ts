@@ -29,8 +29,8 @@ export interface ObservedNode {
 
 /** What an observer can see of the run. */
 export interface ObservedRun {
-  /** Whether a chart, a measure or an explanation needs the observer, and not only expectations. */
-  readonly isCharted: boolean;
+  /** Whether a chart, a measure, an explanation or an exported history needs the observer, and not only expectations. */
+  readonly needsAll: boolean;
   /** All nodes, indexed by id. */
   readonly nodes: readonly ObservedNode[];
   readonly groups: ReadonlyMap<string, ObservedGroup>;

@@ -60,7 +60,7 @@ function outcomeOf(file: string, expectation: string, settings: Settings): strin
   } = runOne(scenario, models, '1').summary.evaluations[0]!;
   const parsed = (keywordAndDataOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryExpectation | Lag;
   if ('group' in parsed && /^[\w-]+\(\w+\)( < \S+)?$/.test(expectation) && checkedCount > 0) {
-    const { record } = simulate(scenario, models, { seed: '1' });
+    const { record } = simulate(scenario, models, { seed: '1', histories: 'all' });
     const verdicts = flowsOfGroup(parsed, record).map((flow) => {
       const history = readJsonlHistory(writeJsonlHistory(flowEvents(flow, record)));
       const checked = checkCountingHistory(

@@ -5,9 +5,10 @@
 import { firstOk, type MessageHistory, type Transfer } from '../../../../src/analysis/toolkit.js';
 import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src/plugin.js';
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
-import type { Flow } from '../history-types.js';
+import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
-import type { Entry, Seen } from './types.js';
+import { NOT_PACKED, unpacked } from './packed.js';
+import type { Entries, Entry, Seen } from './types.js';
 
 interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];
@@ -26,16 +27,21 @@ interface Traffic {
  */
 export function flowsOf(
   run: ObservedRun,
-  entries: ReadonlyMap<ObservedGroup, ReadonlyMap<number, Entry>>,
+  entries: ReadonlyMap<ObservedGroup, Entries>,
+  packed: Packed,
   sources: readonly string[],
   traffic: Traffic,
 ): readonly Flow[] {
   const open = new Set<Transfer>(traffic.inProgress.map(({ transfer }) => transfer));
-  const flows = followDeadLetters([...entries].flatMap(([group, own]) => ofBroker(run, group, own, open)));
+  const flows = followDeadLetters(
+    [...entries].flatMap(([group, own]) => ofBroker(run, group, own, packed, open)),
+  );
   const sourced = [...entries]
     .filter(([{ name }]) => sources.includes(name))
     .flatMap(([{ name }, writes]) =>
-      flows.map((flow) => fromSource(flow, name, new Set(writes.values()), flows, traffic)),
+      flows.map((flow) =>
+        fromSource(flow, name, new Set(writes.values() as Iterable<Entry>), flows, traffic),
+      ),
     );
   return [...flows, ...sourced];
 }
@@ -73,7 +79,8 @@ function subscriptionsOf(
 function ofBroker(
   run: ObservedRun,
   group: ObservedGroup,
-  entries: ReadonlyMap<number, Entry>,
+  entries: Entries,
+  packed: Packed,
   open: ReadonlySet<Transfer>,
 ): readonly Traced[] {
   const { nodes } = run;
@@ -92,10 +99,21 @@ function ofBroker(
       topics === undefined || entry.topics === undefined
         ? entry.publishes
         : entry.publishes.filter((_, i) => topics.includes(entry.topics![i]!));
-    const subscribed = [...new Set(entries.values())].filter(
-      (entry) => entry.topics === undefined || publishesOf(entry).length > 0,
-    );
-    const messages = subscribed.map((entry) => {
+    const isSubscribed = (entry: Entry) => entry.topics === undefined || publishesOf(entry).length > 0;
+    const order: number[] = [];
+    const subscribed = new Map<Entry | number, Entry>();
+    for (const kept of entries.values()) {
+      const entry = typeof kept === 'number' ? unpacked(packed, kept) : kept;
+      if (subscribed.has(kept) || !isSubscribed(entry)) continue;
+      const isPlain =
+        !dead.has(kept) && !skipped.has(kept) && entry.deliveries.every(({ to }) => subscribers.has(to));
+      if (typeof kept === 'number' && isPlain) order.push(held.has(kept) ? ~kept : kept);
+      else {
+        order.push(NOT_PACKED + subscribed.size);
+        subscribed.set(kept, entry);
+      }
+    }
+    const messages = Array.from(subscribed, ([kept, entry]) => {
       const { key, value, origin, drops } = entry;
       const publishes = publishesOf(entry);
       const deliveries = entry.deliveries.filter(({ to }) => consumers.has(to));
@@ -113,11 +131,11 @@ function ofBroker(
         origin,
         publishes,
         deliveries,
-        dead: dead.has(entry) ? (last.response ?? last.sent) : moved?.response,
+        dead: dead.has(kept) ? (last.response ?? last.sent) : moved?.response,
         moves: moved && moves.filter(({ status }) => status === 'ok'),
         dropped,
-        ...(skipped.has(entry) && { skipped: skipped.get(entry) }),
-        held: held.has(entry) || [...deliveries, ...moves].some(isUnderWay),
+        ...(skipped.has(kept) && { skipped: skipped.get(kept) }),
+        held: held.has(kept) || [...deliveries, ...moves].some(isUnderWay),
       };
     });
     return {
@@ -125,6 +143,9 @@ function ofBroker(
       consumers: [...new Set(ids.map((id) => nodes[id]!.group.name))],
       source: undefined,
       messages,
+      ...(order.length > messages.length && {
+        packed: { ...packed, order: Int32Array.from(order), consumers },
+      }),
       down: own.find(({ mode }) => mode === 'down')?.name,
     };
   });

@@ -16,7 +16,12 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   topics?: readonly string[];
   /** The delivery in which each idempotency key first took effect, as the group and the key. */
   applied?: Map<string, Cause>;
+  /** Set if it has two ids, or if something else refers to one of its transfers. It cannot be packed then. */
+  isShared?: true;
 }
+
+/** The entries of a group by id. A number is the index of a packed one. */
+export type Entries = Map<number, Entry | number>;
 
 /** A request that is waiting for its response. */
 export interface Seen {
@@ -31,6 +36,9 @@ export interface Seen {
   incarnation: number;
   readonly origin: number;
   readonly isDelivery: boolean;
+  readonly messageId: number;
+  /** Those of the broker, if this is a publish or a delivery. */
+  readonly entries: Entries | undefined;
   /**
    * Set if this request is a write by a consumer or by one of its callees. When the write succeeds, `name` is added to `of`, which lists the
    * effects of the delivery.

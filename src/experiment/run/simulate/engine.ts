@@ -191,10 +191,11 @@ const leavesOf = (selector: Selector): Selector[] =>
 export function engineOf(
   scenario: Scenario,
   models: Models,
-  options: { readonly engine?: unknown; readonly unsupported?: string },
+  options: { readonly engine?: unknown; readonly unsupported?: string; readonly histories?: string },
 ): RunRecord['engine'] {
   if (options.engine === 'general') return { name: 'general', reason: 'it was asked for' };
-  const [option] = refusedIn(options, OPTIONS);
+  const followsAll = options.histories === 'all' && needsOf(scenario).recordings !== undefined;
+  const [option] = followsAll ? ['histories'] : refusedIn(options, OPTIONS);
   const refused =
     options.unsupported ?? refusalsOf(scenario, models)[0] ?? (option && `the option ${option}`);
   return refused === undefined
@@ -262,6 +263,6 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
   }
   yield sizesIn(scenario, models) && 'the sizes of messages';
   yield recordings &&
-    (recordings.channels.length > 0 || recordings.observers.some(({ isCharted }) => isCharted)) &&
+    (recordings.channels.length > 0 || recordings.observers.some(({ needsAll }) => needsAll)) &&
     'a chart that observes messages';
 }

@@ -153,7 +153,7 @@ function recordingsOf(
     .filter((observer) => all.some((need) => keyOf(need) === keyOf(observer)))
     .map((observer) => ({
       observer,
-      isCharted: [...charts, ...explanations].some((need) => keyOf(need) === keyOf(observer)),
+      needsAll: [...charts, ...explanations].some((need) => keyOf(need) === keyOf(observer)),
       expectations: needed.flatMap(({ need, expectation }) =>
         keyOf(need) === keyOf(observer) ? expectation : [],
       ),

@@ -1,0 +1,129 @@
+/**
+ * Keeps the history of a message as a few numbers, while nothing but plain successes has happened to it. As objects it takes
+ * several times the memory, and a backlog may have millions of messages.
+ */
+
+import type { MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
+import type { Flow, Packed } from '../history-types.js';
+import type { Entry } from './types.js';
+
+/** In the order of a subscription, this is added to the index of a message that is not packed. */
+export const NOT_PACKED = 2 ** 30;
+
+const CHUNK = 4096;
+/** A message has its number of deliveries, key, value and topic. Its publish and its deliveries follow. */
+const HEAD = 4;
+const TRANSFER = 5;
+const DELIVERIES_MAX = 4;
+const NAMES_MAX = 2 ** 24;
+
+const isPlain = ({ status, receipts, redelivered, error }: Transfer): boolean =>
+  status === 'ok' && receipts === 1 && !redelivered && error === undefined;
+
+/** It only appends, so a record stays valid when its run is continued. */
+export class Packer {
+  readonly data = { chunks: [] as Float64Array[], names: [] as string[] };
+  private readonly numbers = new Map<string, number>();
+  private end = 0;
+
+  /** Returns `undefined` if the history is not plain. */
+  pack({ key, value, topics, publishes, deliveries, drops, isShared }: Entry): number | undefined {
+    if (isShared || publishes.length !== 1 || deliveries.length > DELIVERIES_MAX || drops.length > 0)
+      return undefined;
+    if (typeof key !== 'number' || (typeof value !== 'number' && value !== null)) return undefined;
+    if (!isPlain(publishes[0]!) || !deliveries.every(isPlain)) return undefined;
+    const index = this.extend(HEAD + TRANSFER * (1 + deliveries.length));
+    const chunk = chunkOf(this.data, index);
+    let at = index % CHUNK;
+    chunk[at++] = deliveries.length;
+    chunk[at++] = key;
+    chunk[at++] = value ?? Number.NaN;
+    chunk[at++] = topics === undefined ? -1 : this.numberOf(topics[0]!);
+    for (let i = -1; i < deliveries.length; i++) {
+      const { from, to, sent, response } = i < 0 ? publishes[0]! : deliveries[i]!;
+      chunk[at++] = this.numberOf(from) * NAMES_MAX + this.numberOf(to);
+      chunk[at++] = sent.at;
+      chunk[at++] = sent.position;
+      chunk[at++] = response!.at;
+      chunk[at++] = response!.position;
+    }
+    return index;
+  }
+
+  private extend(size: number): number {
+    const { chunks } = this.data;
+    if (this.end + size > CHUNK * chunks.length)
+      this.end = CHUNK * (chunks.push(new Float64Array(CHUNK)) - 1);
+    this.end += size;
+    return this.end - size;
+  }
+
+  private numberOf(name: string): number {
+    const known = this.numbers.get(name);
+    if (known !== undefined) return known;
+    this.numbers.set(name, this.data.names.length);
+    return this.data.names.push(name) - 1;
+  }
+}
+
+const chunkOf = ({ chunks }: Packed, index: number): Float64Array => chunks[Math.floor(index / CHUNK)]!;
+
+function topicOf(packed: Packed, index: number): string | undefined {
+  const number = chunkOf(packed, index)[(index % CHUNK) + 3]!;
+  return number < 0 ? undefined : packed.names[number];
+}
+
+/** It has no origin, because messages are packed only if no expectation has a source. */
+export function unpacked(packed: Packed, index: number): Entry {
+  const chunk = chunkOf(packed, index);
+  const at = index % CHUNK;
+  const value = chunk[at + 2]!;
+  const topic = topicOf(packed, index);
+  const deliveries: Transfer[] = [];
+  for (let i = 1; i <= chunk[at]!; i++) deliveries.push(transferAt(packed, chunk, at + HEAD + i * TRANSFER));
+  const publishes = [transferAt(packed, chunk, at + HEAD)];
+  const entry: Entry = {
+    key: chunk[at + 1]!,
+    value: Number.isNaN(value) ? null : value,
+    origin: 0,
+    publishes,
+    deliveries,
+    drops: [],
+  };
+  if (topic !== undefined) entry.topics = [topic];
+  return entry;
+}
+
+function transferAt({ names }: Packed, chunk: Float64Array, at: number): Transfer {
+  const sender = Math.floor(chunk[at]! / NAMES_MAX);
+  return {
+    from: names[sender]!,
+    to: names[chunk[at]! - sender * NAMES_MAX]!,
+    sent: { at: chunk[at + 1]!, position: chunk[at + 2]! },
+    receipts: 1,
+    response: { at: chunk[at + 3]!, position: chunk[at + 4]! },
+    status: 'ok',
+    error: undefined,
+    redelivered: false,
+    effects: undefined,
+  };
+}
+
+export const countOf = ({ messages, packed }: Flow): number => (packed?.order ?? messages).length;
+
+/** Returns the message at a position below {@link countOf}. A packed one is unpacked at each call. */
+export function messageAt({ messages, packed }: Flow, position: number): MessageHistory {
+  if (packed === undefined) return messages[position]!;
+  const index = packed.order[position]!;
+  if (index >= NOT_PACKED) return messages[index - NOT_PACKED]!;
+  const { key, value, publishes, deliveries: all } = unpacked(packed, index < 0 ? ~index : index);
+  const deliveries = all.filter(({ to }) => packed.consumers.has(to));
+  return { key, value, publishes, deliveries, dead: undefined, dropped: undefined, held: index < 0 };
+}
+
+/** The same subscription with all its messages as objects. */
+export const unpackedFlow = (flow: Flow): Flow => ({
+  ...flow,
+  packed: undefined,
+  messages: Array.from({ length: countOf(flow) }, (_, i) => messageAt(flow, i)),
+});

@@ -1,0 +1,45 @@
+/** If only the lag is checked, plain messages are packed. The results equal those of whole histories. */
+
+import { expect, test } from 'vitest';
+import { unpackedFlow } from '../../../models/messaging/plugin/observer/packed.js';
+import { deliveries } from '../../../models/messaging/plugin/observer.js';
+import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
+import { summarise } from '../../../src/experiment/run/summary.js';
+import { resultOf } from '../../../src/plugin.js';
+import { parsed } from '../../support/evaluated.js';
+import { models } from '../../support/small-scenario.js';
+
+const SYSTEMS = {
+  'a queue with dead letters': `
+  jobs: { model: queue, params: { consumers: worker, maxDeliveries: 2, deadLetters: dead } }
+  dead: { model: queue }
+  worker: { model: service, params: { operations: [ compute 1ms, fail 30% ] } }`,
+  'a log with two subscriptions': `
+  jobs: { model: log }
+  worker: { model: consumer, params: { log: jobs } }
+  other: { model: consumer, params: { log: jobs } }`,
+};
+
+test.each(Object.entries(SYSTEMS))('%s has the same messages and lags', (_, nodes) => {
+  const read = parsed(`
+duration: 6s
+nodes:${nodes}
+clients: { users: { target: jobs, arrivals: constant(60/s), operations: { write: 100% }, keys: uniform(9) } }
+faults: [ { at: 5s, crash: worker } ]
+expect: [ lag(worker) < 500ms, lag(jobs) < 1min ]`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const [lean, whole] = (['needed', 'all'] as const).map((histories) => {
+    const { record } = simulate(read.scenario, models, { seed: '1', histories });
+    const flows = resultOf(record, deliveries);
+    return {
+      objects: flows.flatMap(({ messages }) => messages).length,
+      messages: flows.map((flow) => unpackedFlow(flow).messages.map((each) => ({ ...each, origin: 0 }))),
+      evaluations: summarise(read.scenario, record, linearizableObject).evaluations,
+    };
+  });
+  expect(lean!.objects).toBeLessThan(whole!.objects / 2);
+  expect(lean!.messages).toEqual(whole!.messages);
+  expect(lean!.evaluations).toEqual(whole!.evaluations);
+  expect(lean!.evaluations[0]!.verdict).toBe('fail');
+});
