@@ -31,6 +31,10 @@ const ROWS: Readonly<Record<string, Row>> = {
   timeline: { file: 'bench/beside/timeline.yaml', seconds: 3, seeds: 3 },
   'web-stack-overloaded': { file: WEB, seconds: 10, seeds: 3, overload: 4000 },
   'orders-overloaded': { file: ORDERS, seconds: 40, seeds: 3, overload: 1500 },
+  failover: { file: 'bench/beside/failover.yaml', seconds: 100, seeds: 3 },
+  queue: { file: 'bench/beside/jobs.yaml', seconds: 100, seeds: 3 },
+  gateway: { file: 'bench/beside/gateway.yaml', seconds: 100, seeds: 3 },
+  autoscaler: { file: 'bench/beside/autoscaler.yaml', seconds: 300, seeds: 3 },
 };
 
 /** The CLI runs with the same flags. */

@@ -111,6 +111,23 @@ test('a run that the tier gives up on the way has the record of the general engi
   expect(auto!.digest).toBe(general!.digest);
 });
 
+test.each([
+  ['1ms', 'compiled'],
+  ['3s', 'general'],
+])('a dead letter that takes %s, and is resent if it is late, runs %s', (time, name) => {
+  const read = parsed(`
+duration: 8s
+nodes:
+  jobs: { model: queue, params: { consumers: api, maxDeliveries: 1, deadLetters: db } }
+  api: { model: service, params: { operations: [ fail 100% ] } }
+  db: { model: database, params: { service: ${time} } }
+clients: { users: { target: jobs, arrivals: constant(2/s) } }`);
+  expect(read.ok && compareEngines(read.scenario, '1')).toMatchObject({
+    engine: { name },
+    difference: undefined,
+  });
+});
+
 test('a request that a cache forwards keeps its identity in a fallback', () => {
   const read = parsed(`
 duration: 500ms
@@ -166,7 +183,7 @@ test.each([
   ['traffic/load-balancer', { ...BALANCER, upstream: [] }],
   ['caching/cache', CACHE],
   ['database', DATABASE],
-  ['traffic/gateway', { ...GATEWAY, upstream: [] }],
+  ['traffic/gateway', { ...GATEWAY, upstream: [], limit: [], burst: [] }],
 ])('the generator has values for each parameter of %s that is accepted', (name, drawn) => {
   const lowering = builtinFamilies
     .flatMap(({ lowerings }) => lowerings)

@@ -18,7 +18,8 @@ export function compiledPage() {
     '# What compiles',
     'A scenario runs on the [compiled engine](../how-to/large-systems.md#see-which-engine-runs) if it uses only what this page lists. ' +
       'Where only some values compile, the default is one of them. `foretell run --verbose` names the first setting that does not compile.',
-    'Bounds, `recovers`, `rto`, `rpo`, `cost` and the plain `lag` of a queue compile. Checks of histories, sizes of messages and plugins do not.',
+    'Bounds on clients, on resources and on the measures below compile. So do `recovers`, `rto`, `rpo`, `cost` and the plain `lag` of a queue. ' +
+      'Bounds on one region or on `end-to-end`, checks of histories, sizes of messages and plugins do not.',
     '## Models',
     table(
       ['model', ...titles, 'measures'],

@@ -146,6 +146,7 @@ export class Server implements Endpoint {
     const { node, tier } = this;
     const origin = request.extras?.origin;
     if (origin !== undefined) {
+      tier.openIds.delete(origin.id);
       const outcome = request.outcome!;
       const result = outcome.ok
         ? ({ ok: true, value: request.result, degraded: outcome.degraded } as const)

@@ -38,6 +38,8 @@ export class Tier implements Carrier, Sender {
   /** By node id. A node has none before its first start, or if its model runs unchanged. */
   readonly servers = objectList<Endpoint | undefined>();
   readonly network: Network;
+  /** The ids of the unanswered requests that models have sent without the call engine. */
+  readonly openIds = new Set<number>();
   /** The latency if it is constant, or else -1. */
   private readonly latency: Duration;
   /** The unused requests, which are linked by their `source`. */
@@ -147,7 +149,12 @@ export class Tier implements Carrier, Sender {
     request.depth = message.depth ?? 0;
     request.tokens = message.tokens;
     // The call engine gives each request a depth.
-    if (message.depth === undefined) extras.origin = message;
+    if (message.depth === undefined) {
+      extras.origin = message;
+      // The general engine keeps slots and tokens by id, so two such requests share them there.
+      if (message.from !== to && this.openIds.size === this.openIds.add(message.id).size)
+        this.giveUp('a message that is sent again while it is being handled');
+    }
     extras.deadline = message.until;
     extras.isTraced = this.world.spans !== undefined;
     if (server.needsIdentity(request.op)) extras.identity = message;

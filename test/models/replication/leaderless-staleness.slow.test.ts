@@ -134,7 +134,10 @@ describe('k-staleness', () => {
   const shares = (r: number, w: number, send = 'random') => {
     const settings = { [param('r')]: String(r), [param('w')]: String(w), [param('sendTo')]: send };
     const { measures } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
-    const of = (key: string) => measures.find((each) => each.key === key)!.values;
+    const of = (key: string) => {
+      const { values, bins = [] } = measures.find((each) => each.key === key)!;
+      return values.concat(...bins.map(({ count, sum }) => Array<number>(count).fill(sum / count)));
+    };
     return { stale: of('stale'), within: (k: number) => of(`within-${k}`) };
   };
   /** Reads between two writes see the same copies, so this many of them conservatively count as one sample. */

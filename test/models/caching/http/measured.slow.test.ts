@@ -118,8 +118,8 @@ describe('nginx', () => {
   });
 
   test('5 MiB hold 426 responses of 10 kB, in whole blocks', () => {
-    const misses = (keys: number) =>
-      run(
+    const misses = (keys: number) => {
+      const { values, bins = [] } = run(
         `
 duration: 5s
 network: { latency: 0ms }
@@ -128,7 +128,12 @@ nodes:
   origin: { model: caching/http-origin, params: { headers: max-age=600, service: 0ms } }
 clients: { users: { target: proxy, arrivals: constant(1000/s), operations: { read: 100% }, keys: uniform(${keys}) } }`,
         {},
-      ).measures[0]!.values.filter((hit) => hit === 0).length;
+      ).measures[0]!;
+      return bins.reduce(
+        (all, { count, sum }) => all + count - sum,
+        values.filter((hit) => hit === 0).length,
+      );
+    };
     expect(misses(426)).toBe(426);
     expect(misses(427)).toBeGreaterThan(427);
   });
