@@ -6,6 +6,7 @@
  * comparisons together have a false alarm rate of 1.4 %. Seeds are fixed.
  */
 import { describe, expect, test } from 'vitest';
+import type { Sample } from '../../../src/analysis/metrics/sample.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
 import type { WarsResult } from '../../../src/analysis/stats/theory/wars.js';
 import { kStaleness, wars } from '../../../src/analysis/stats/theory.js';
@@ -40,6 +41,10 @@ function apart(share: number, of: number, expected: number): number {
   return Math.abs(share - expected) / Math.sqrt(spread * (1 / of + 1 / TRIALS));
 }
 
+/** All zeros and ones of a share. Most of them are only counted. */
+const outcomesOf = ({ values, bins = [] }: Sample): number[] =>
+  values.concat(...bins.map(({ count, sum }) => Array<number>(count).fill(sum / count)));
+
 describe('t-visibility', () => {
   const FILE = 'replication/quorum-visibility.yaml';
   const AFTER_MS = [0, 1, 5, 20];
@@ -56,7 +61,10 @@ describe('t-visibility', () => {
     const { measures } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
     const probes = measures.filter(({ after }) => after !== undefined);
     return new Map(
-      probes.map(({ after, values }) => [after! / MS, { share: mean(values), of: values.length }]),
+      probes.map((each) => [
+        each.after! / MS,
+        { share: mean(outcomesOf(each)), of: outcomesOf(each).length },
+      ]),
     );
   });
 
@@ -134,10 +142,7 @@ describe('k-staleness', () => {
   const shares = (r: number, w: number, send = 'random') => {
     const settings = { [param('r')]: String(r), [param('w')]: String(w), [param('sendTo')]: send };
     const { measures } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
-    const of = (key: string) => {
-      const { values, bins = [] } = measures.find((each) => each.key === key)!;
-      return values.concat(...bins.map(({ count, sum }) => Array<number>(count).fill(sum / count)));
-    };
+    const of = (key: string) => outcomesOf(measures.find((each) => each.key === key)!);
     return { stale: of('stale'), within: (k: number) => of(`within-${k}`) };
   };
   /** Reads between two writes see the same copies, so this many of them conservatively count as one sample. */
