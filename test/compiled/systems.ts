@@ -479,6 +479,7 @@ const BOUNDS = [
   'max(db.write-outage) < 1s',
   'rpo(db) < 1s',
   'rto(users) < 1s',
+  'no-collapse',
 ];
 
 /** A scenario file as data. Not all of its settings fit together; see {@link readSystem}. */

@@ -18,7 +18,7 @@ export function compiledPage() {
     '# What compiles',
     'A scenario runs on the [compiled engine](../how-to/large-systems.md#see-which-engine-runs) if it uses only what this page lists. ' +
       'Where only some values compile, the default is one of them. `foretell run --verbose` names the first setting that does not compile.',
-    'Bounds on clients, on resources and on the measures below compile. So do `recovers`, `rto`, `rpo`, `cost` and the plain `lag` of a queue. ' +
+    'Bounds on clients, on resources and on the measures below compile. So do `recovers`, `no-collapse`, `stable`, `rto`, `rpo`, `cost` and the plain `lag` of a queue. ' +
       'Bounds on one region or on `end-to-end`, checks of histories, sizes of messages and plugins do not.',
     '## Models',
     table(

@@ -155,7 +155,7 @@ const FAULTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The expectations that are queries of the record. */
-const QUERIES = ['bound', 'measured', 'series', 'recovers', 'cost', 'rto', 'rpo'];
+const QUERIES = ['bound', 'measured', 'series', 'recovers', 'no-collapse', 'stable', 'cost', 'rto', 'rpo'];
 const SAMPLED_MEASURES = [BACKLOG, REQUEST_RATE];
 
 /** For the reference. */
