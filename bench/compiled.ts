@@ -31,7 +31,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   timeline: { file: 'bench/beside/timeline.yaml', seconds: 3, seeds: 3 },
   'web-stack-overloaded': { file: WEB, seconds: 10, seeds: 3, overload: 4000 },
   'orders-overloaded': { file: ORDERS, seconds: 40, seeds: 3, overload: 1500 },
-  failover: { file: 'bench/beside/failover.yaml', seconds: 100, seeds: 3 },
+  failover: { file: 'bench/beside/failover.yaml', seconds: 300, seeds: 3 },
   queue: { file: 'bench/beside/jobs.yaml', seconds: 100, seeds: 3 },
   gateway: { file: 'bench/beside/gateway.yaml', seconds: 100, seeds: 3 },
   autoscaler: { file: 'bench/beside/autoscaler.yaml', seconds: 300, seeds: 3 },
@@ -74,7 +74,7 @@ async function serve({ file, seconds, overload }: Row, build: string, engine: st
     const bytes = before && memory() - before;
     let requests = 0;
     for (const { group, ctx } of nodes)
-      if (group.name === 'api')
+      if (before && group.name === 'api')
         requests += ctx.occupancy('threads').waiting + ctx.occupancy('threads').inService;
     process.send!(before ? bytes / requests : (user + system) / 1000);
   });
