@@ -104,7 +104,12 @@ describe('an outage', () => {
         const responses = list.filter(({ outcome }) => outcome === 'ok').map((each) => each.completedAt!);
         const outages = findGaps(list, endedAt);
         const longest = Math.max(0, ...outages.map(({ from, to }) => to - from));
-        expect(outagesOf(list)[0]!.longest ?? 0).toBeLessThanOrEqual(longest);
+        // Times alone do not show whether an operation that fails at once precedes a response at the same instant.
+        const hasTie = list.some(
+          ({ outcome, intendedAt, completedAt }) =>
+            outcome !== 'ok' && intendedAt === completedAt && responses.includes(completedAt!),
+        );
+        if (!hasTie) expect(outagesOf(list)[0]!.longest ?? 0).toBeLessThanOrEqual(longest);
         outages.forEach(({ from, to }, i) => {
           expect(from).toBeLessThan(to);
           expect(from).toBeGreaterThanOrEqual(outages[i - 1]?.to ?? 0);
