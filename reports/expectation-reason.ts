@@ -11,7 +11,6 @@ import {
   trimZeros,
 } from '../src/analysis/format.js';
 import type { ExpectationResult, MetricResult } from '../src/analysis/results/result.js';
-import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../src/analysis/results/subject.js';
 import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
 import { firstFew } from '../src/kernel/text.js';
 import { SECOND } from '../src/kernel/time.js';
@@ -62,8 +61,6 @@ export function causeText({ reason, observed, opensWith, verdict, metric }: Expe
 /** Says how close a value is to its bound. */
 function closeText(metric: MetricResult, observed: string, runs: number): string {
   const { value, ciLow, ciHigh, bound, unit } = metric;
-  if (value !== null && !isViolated(metric) && isOftenViolated(metric))
-    return `it is violated in ${formatCount(metric.violating!.runs)} of ${formatCount(runs, 'run')}, but a pass allows only ${trimZeros(formatRatio(VIOLATING_SHARE_MAX))}. Chance can still explain the excess`;
   const after = `after ${formatCount(runs, 'run')}`;
   if (value === null || ciLow === null || ciHigh === null || bound < ciLow || ciHigh < bound)
     return `observed ${observed}, but ${after} chance can still explain this`;
@@ -133,7 +130,13 @@ const outageText = (period: MetricResult['period']): string =>
     ? `, from the disturbance at ${timeText(period.from_s)} to the ${period.isRecovered ? 'recovery' : 'end'} at ${timeText(period.to_s)}`
     : '';
 
-function doubtText({ verdict, reason, metric, isUnconfirmed, undetectedShare }: ExpectationResult): string {
+function doubtText({
+  verdict,
+  reason,
+  isCutShort,
+  isUnconfirmed,
+  undetectedShare,
+}: ExpectationResult): string {
   if (verdict === 'pass' && undetectedShare !== undefined)
     return undetectedShare > 0.5
       ? ', could miss even frequent violations'
@@ -141,7 +144,7 @@ function doubtText({ verdict, reason, metric, isUnconfirmed, undetectedShare }: 
   if (isUnconfirmed) return ' (one run, no interval)';
   if (reason?.kind === 'too short') return ', runs too short';
   if (reason?.kind === 'too few') return ', too few to decide';
-  return metric?.isRough ? ' (rough: run too short for a precise value)' : '';
+  return isCutShort ? ' so far' : '';
 }
 
 /** Warns of each bound that the quiet part of the run dilutes. */
@@ -172,8 +175,8 @@ const formatAmount = (value: number, digits?: number): string =>
 
 export const formatterOf = ({ unit }: Pick<MetricResult, 'unit'>) => FORMATS[unit] ?? formatAmount;
 
-/** Whether the value is the mean of worst cases that visibly differ from run to run. */
-export function isMeanOfMaxima(metric: MetricResult): boolean {
+/** Whether the value is a worst case that visibly differs from run to run. */
+export function variesByRun(metric: MetricResult): boolean {
   const { maximum, ciLow, ciHigh } = metric;
   const format = formatterOf(metric);
   return maximum && ciLow !== null && ciHigh !== null && format(ciLow, 2) !== format(ciHigh, 2);

@@ -17,11 +17,13 @@ export const periodText = (
   { warmUp_s, duration_s, isChosen }: RunPeriod,
   followUp: FollowUp = {},
 ): string => {
-  const { extendedFrom_s, continuedTo_s, faultTimes } = lateFailureText(followUp)
+  const { extendedFrom_s, continuedTo_s, faultTimes, belowFloor } = lateFailureText(followUp)
     ? ({} as FollowUp)
     : followUp;
   return [
     `${timeText(duration_s - warmUp_s)}${warmUp_s > 0 ? ` from ${timeText(warmUp_s)}` : ''}${isChosen ? ' (automatic)' : ''}`,
+    belowFloor &&
+      `the budget allowed only ${formatCount(belowFloor.runs, 'seed')}${belowFloor.operations > 0 ? `, with ${formatCount(belowFloor.operations, 'operation')}` : ''}`,
     extendedFrom_s && `${timeText(extendedFrom_s)} did not decide`,
     continuedTo_s && `continued to ${timeText(continuedTo_s)}`,
     faultTimes && `faults tried at ${formatCount(faultTimes, 'other time')}`,

@@ -17,11 +17,14 @@ import { KeySet } from './key-set.js';
 /** The counter of evictions. An evicted entry from before the run counts when its key is first used. */
 export const EVICTED = 'entries evicted from the full cache';
 
-export const start = choice(
-  ['warm', 'cold'],
-  'warm',
-  'Contents of the cache at time 0. With `warm`, the cache holds the entries that it would hold after a long time under the initial load. With `cold`, it is empty. The default in hunts is `cold`. A restart always empties a node',
-);
+export const start = {
+  ...choice(
+    ['warm', 'cold'],
+    'warm',
+    'Contents of the cache at time 0. With `warm`, the cache holds the entries that it would hold after a long time under the initial load. With `cold`, it is empty. The default in hunts is `cold`. A restart always empties a node',
+  ),
+  coldStart: 'cold',
+};
 
 /** The properties of a node that determine its steady state. */
 export interface Behaviour {

@@ -4,7 +4,6 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { MetricResult } from '../../src/analysis/results/result.js';
 import type { CurvePoint } from '../../src/analysis/results/study.js';
-import { isOftenViolated, isViolated, VIOLATING_SHARE_MAX } from '../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { highest, inTimeUnit, isLogAxis, metricsUpTo, sweptAxis, tidy } from './axes.js';
 import { curvePanels, HALF, inRowsOf, type Shared } from './curve-panels.js';
@@ -109,7 +108,7 @@ export function scatterPanel(
 
 const isTested = (point: Measured): point is SizingStep => 'verdict' in point;
 
-/** The deciding bound, and the others that a tested value fails. A maximum also fails if too many runs violate it. */
+/** The deciding bound, and the others that a tested value fails. */
 function criteriaOf(
   { slo, deciding = slo, unit, bound }: Search,
   points: readonly Measured[],
@@ -122,23 +121,9 @@ function criteriaOf(
   const failed = points
     .filter(isTested)
     .flatMap(({ expectations }) => expectations.filter(({ verdict }) => verdict === 'fail'));
-  const others = failed.flatMap(({ text, metric }): Criterion | [] => {
-    if (metric === undefined) return [];
-    if (metric.value === null || isViolated(metric) || !isOftenViolated(metric))
-      return text === deciding ? [] : { ...metric, text, at: metricOf(text) };
-    const at = (point: Measured) => {
-      const { runs, of } = metricOf(text)(point)?.violating ?? { runs: 0, of: 1 };
-      return { value: runs / of, ciLow: null, ciHigh: null };
-    };
-    return {
-      name: `Runs that miss ${text}`,
-      text: '',
-      unit: 'ratio',
-      bound: VIOLATING_SHARE_MAX,
-      better: 'lower',
-      at,
-    };
-  });
+  const others = failed.flatMap(({ text, metric }): Criterion | [] =>
+    metric === undefined || text === deciding ? [] : { ...metric, text, at: metricOf(text) },
+  );
   const better = metricOf(deciding)(points[0]!)?.better ?? 'lower';
   return [
     {

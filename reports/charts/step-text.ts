@@ -2,8 +2,6 @@
 
 import type { Reason } from '../../src/analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety, isPending } from '../../src/analysis/results/reason-kinds.js';
-import type { MetricResult } from '../../src/analysis/results/result.js';
-import { isOftenViolated, isViolated } from '../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { causeText, dilutionTexts } from '../expectation-reason.js';
 import { notReachedText, whenText } from '../follow-up-text.js';
@@ -63,9 +61,6 @@ export function briefReason(
   if (shown?.verdict === 'fail' && shown.checked === 0) return 'nothing to check';
   if (shown?.reason?.kind === 'near limit') return 'memory is close to its limit';
   if (shown?.reason?.kind === 'rare pause') return 'runs too short for garbage collection';
-  const metric = main.kind === 'expectation' ? shown?.metric : undefined;
-  if (metric?.violating && isOftenViolated(metric) && !showsFailure(metric, step.verdict))
-    return `violated in ${metric.violating.runs} of ${metric.violating.of} runs`;
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
@@ -82,12 +77,6 @@ export function briefReason(
   if (main.kind === 'resizing') return 'runs end before the size settles';
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }
-
-/** Whether the value is beyond its bound. Beside a failure, the whole interval must be beyond it. */
-const showsFailure = (metric: MetricResult, verdict: SizingStep['verdict']): boolean =>
-  isViolated(metric) &&
-  (verdict !== 'fail' ||
-    [metric.ciLow, metric.ciHigh].every((end) => isViolated({ ...metric, value: end ?? metric.value })));
 
 /** Whether a step fails, and the metric in its row of a table is the whole reason. */
 export const isTabulated = (

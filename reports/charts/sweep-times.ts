@@ -1,14 +1,11 @@
 /** Chooses which latencies and which percentiles the charts of a sweep show. */
 
 import type { ExpectationResult, Row } from '../../src/analysis/results/result.js';
-import { boundedSubjectOf, isRowOf } from '../../src/analysis/results/subject.js';
+import { boundedSubjectOf, isRowOf, SATURATED } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { groupedBy } from '../../src/kernel/collect.js';
 import { quantileName, short } from './text.js';
 import { isFailure } from './unmeasured.js';
-
-/** Servers count as saturated at this utilisation or above. */
-const SATURATED = 0.995;
 
 /** A latency that a chart can show: either that of a client group, or the time spent in a station. */
 export interface Subject {

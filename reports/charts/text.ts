@@ -175,4 +175,4 @@ export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): 
 }
 
 export const MAXIMUM_REPORTED =
-  'The metric is the worst case within a run. The value is the mean over the runs, or the worst run for a safety property.';
+  'The metric is the worst case within a run. The value is met in 9 runs of 10, or in every run for a safety property.';

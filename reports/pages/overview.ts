@@ -175,8 +175,8 @@ function rankedRows({ table, noun, keyRows = [], ranks }: Numbers): Table {
 export const SIGNS: Readonly<Record<Verdict, string>> = { pass: '✓', fail: '✗', inconclusive: '?' };
 
 /** The sign of a check. If two designs have different verdicts, neither verdict stands for both. */
-export const signOf = ({ verdict, sides = [] }: Check): string =>
-  sides.some((side) => side !== null && side.verdict !== verdict) ? '≠' : SIGNS[verdict];
+export const signOf = ({ verdict, sides = [], isCutShort }: Check): string =>
+  sides.some((side) => side !== null && side.verdict !== verdict) ? '≠' : isCutShort ? '·' : SIGNS[verdict];
 
 /** Replaces the space between a number and its unit, so that no line breaks there. */
 export const withUnitsJoined = (text: string, space: string): string =>

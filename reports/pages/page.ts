@@ -90,6 +90,8 @@ export interface Check {
   readonly sides?: readonly ({ readonly verdict: Verdict; readonly observed: string } | null)[];
   /** Set for a condition under `observe`, which does not affect the verdict. */
   readonly isOptional?: true;
+  /** Set if a bound has held so far, but its checks have ended early. */
+  readonly isCutShort?: true;
 }
 
 export interface Remark {

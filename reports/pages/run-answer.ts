@@ -8,9 +8,9 @@ import type {
   ReportData,
   Result,
 } from '../../src/analysis/results/result.js';
-import { inReportOrder, isViolated } from '../../src/analysis/results/subject.js';
+import { IN_MOST_RUNS, inReportOrder, isViolated } from '../../src/analysis/results/subject.js';
 import { listed } from '../charts/text.js';
-import { boundText, expectationReasonText, formatterOf, isMeanOfMaxima } from '../expectation-reason.js';
+import { boundText, expectationReasonText, formatterOf, variesByRun } from '../expectation-reason.js';
 import { reasonText } from '../reason-text.js';
 import { measuredCell } from './metric-cells.js';
 import { sentence } from './overview.js';
@@ -108,7 +108,7 @@ function split(text: string): { readonly head: string; readonly rest: string } {
 }
 
 const valueText = (metric: MetricResult): string =>
-  `${metric.name} is ${withLowerBound(formatBeside(metric.value!, metric.bound, formatterOf(metric)), metric)}${isMeanOfMaxima(metric) && !metric.window ? ' in an average run' : ''}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
+  `${metric.name} is ${withLowerBound(formatBeside(metric.value!, metric.bound, formatterOf(metric)), metric)}${variesByRun(metric) ? (isViolated(metric) ? ' or worse in 1 run of 10' : ` ${IN_MOST_RUNS}`) : ''}${metric.resource ? ` of the ${metric.resource}` : ''}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
 
 /** The answer of a passing run names the first expectation and the tightest bound. */
 function namedIn({ expectations }: Result): ExpectationResult[] {

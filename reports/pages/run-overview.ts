@@ -4,10 +4,11 @@ import { formatBeside, withLowerBound } from '../../src/analysis/format.js';
 import { STEPS_MAX } from '../../src/analysis/results/chain.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
+import { IN_MOST_RUNS } from '../../src/analysis/results/subject.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
-import { causeText, caveatText, formatterOf, isMeanOfMaxima } from '../expectation-reason.js';
-import { lateFailureText, notReachedText, periodText, timeText } from '../follow-up-text.js';
+import { causeText, caveatText, formatterOf, variesByRun } from '../expectation-reason.js';
+import { lateFailureText, notReachedText, periodText } from '../follow-up-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
 import { steadinessText } from '../steadiness-text.js';
@@ -121,11 +122,12 @@ export function checksOf(data: Judged): Check[] {
   );
   const required = expectations.map((each) => ({
     verdict: each.verdict,
+    ...(each.isCutShort && { isCutShort: each.isCutShort }),
     text: each.text,
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
     // A bound without a value says why, unless the evidence does.
     ...(each !== lead && each.metric && each.opensWith === 'runs' && { besideAnswer: causeText(each) }),
-    ...intervalOf(each, data.result),
+    ...intervalOf(each),
   }));
   const optional = informational.map(({ text, finding, ...seen }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
@@ -135,10 +137,7 @@ export function checksOf(data: Judged): Check[] {
 }
 
 /** The value of a bound with its 95 % interval, if it has both. */
-function intervalOf(
-  expectation: ExpectationResult,
-  { period, reasons }: Judged['result'],
-): Pick<Check, 'besideAnswer'> {
+function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'> {
   const { metric } = expectation;
   if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null) return {};
   const { value, ciLow, ciHigh, bound, resource, violating } = metric;
@@ -149,12 +148,7 @@ function intervalOf(
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,
     format(ciLow) !== format(ciHigh) && ` (${joinedRange(format(ciLow), format(ciHigh))})`,
-    isMeanOfMaxima(metric) &&
-      !metric.window &&
-      `, mean of ${period ? `runs of ${timeText(period.duration_s - period.warmUp_s)}` : 'the runs'}`,
-    expectation.verdict === 'pass' &&
-      reasons.some(({ kind }) => kind === 'growing backlog' || kind === 'drift') &&
-      ' so far',
+    variesByRun(metric) && ` ${IN_MOST_RUNS}`,
     caveatText(expectation),
     violating && `; violated in ${violating.runs} of ${violating.of} runs`,
   ];

@@ -3,7 +3,7 @@
 import { currencyOf } from '../../src/analysis/cost.js';
 import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
 import type { ExpectationResult, Row } from '../../src/analysis/results/result.js';
-import { isRowOf } from '../../src/analysis/results/subject.js';
+import { isRowOf, SATURATED } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { greatest, groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { sweptBound } from '../charts/expectation.js';
@@ -226,8 +226,6 @@ const clientsOf = (points: readonly SweepPoint[]): readonly string[] => [
 
 const clientOf = (points: readonly SweepPoint[]): string | undefined => clientsOf(points)[0];
 
-/** From this utilisation on, a resource counts as saturated. */
-const SATURATED = 0.95;
 /** Smaller differences in utilisation between points may be noise. */
 const CHANGE_MIN = 0.05;
 

@@ -7,8 +7,9 @@ import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type Models, type ScenarioFile } from '../scenario/source.js';
+import { SEEDS } from './evaluate/budget.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
-import { addsRuns, BUDGET, RUNS_FOR_SPREAD } from './evaluate/stopping.js';
+import { addsRuns } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import type { Failing } from './explain/interventions/advise.js';
@@ -25,15 +26,15 @@ import type { ClockListener } from './run/simulate/clock-listener.js';
 import type { RunSummary } from './run/summary.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
-import { chooseTimes } from './verdict/length.js';
+import { chooseTimes } from './verdict/horizon.js';
 import { type Collector, runProcedure, runVariant } from './verdict/variants.js';
 import { type Decision, decide } from './verdict/verdict.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
   readonly settings?: readonly Setting[];
   readonly sensitivity?: boolean;
-  /** The least number of runs if the stopping rule decides it, given the events of the first one. */
-  readonly runsMin?: (events: number) => number;
+  /** The least number of runs if the stopping rule decides it. One run can show a failure, but no intervals. */
+  readonly runsMin?: number;
   /** Whether to search for the causes and remedies of a failure. */
   readonly advice?: boolean;
   /** Whether the verdict is that of the measured period alone. */
@@ -270,7 +271,7 @@ async function runSeeds(
   request: ScenarioRequest,
   runner: Runner,
 ): Promise<Runs & { readonly reached: Instant }> {
-  const most = isOpenEnded(request, loaded.scenario) && { runs: BUDGET.runsMax };
+  const most = isOpenEnded(request, loaded.scenario) && { runs: SEEDS.max };
   const seeds = seedsRequested({ ...request, ...most }, loaded.scenario);
   let runs: Runs | undefined;
   const collect = (variant: Point) =>
@@ -287,15 +288,14 @@ async function runSeeds(
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
   const point = { ...loaded, name: file };
-  const ahead = runAhead(
-    point,
-    most || seeds.length <= RUNS_FOR_SPREAD ? seeds.slice(1, RUNS_FOR_SPREAD) : [],
-    runner,
-    !most,
-  );
-  // The last pilot run is often the run that the report shows, unless it leaves the faults out.
+  const ahead = runAhead(point, most || seeds.length <= SEEDS.min ? seeds.slice(1, SEEDS.min) : [], runner);
+  // The last pilot run is often the run that the report shows, unless it leaves the faults or the expectations out.
   const keep = (scenario: Scenario) => {
-    if (scenario.faults.length === 0 && loaded.scenario.faults.length > 0) return undefined;
+    if (
+      scenario.faults.length < Math.min(1, loaded.scenario.faults.length) ||
+      scenario.expect.length < loaded.scenario.expect.length
+    )
+      return undefined;
     ahead(scenario);
     return simulateHere && collect({ ...point, scenario }).experiment.simulate;
   };
@@ -344,11 +344,7 @@ function collectRuns(
       if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
     },
     get wanted() {
-      if (isOpenEnded(request, scenario))
-        return Math.max(
-          experiment.needed,
-          request.runsMin?.(experiment.evaluator.runs[0]?.events ?? Infinity) ?? 0,
-        );
+      if (isOpenEnded(request, scenario)) return Math.max(experiment.needed, request.runsMin ?? 0);
       return precision && precision.wanted + experiment.done - experiment.finished;
     },
   };

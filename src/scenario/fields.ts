@@ -60,7 +60,7 @@ const topFields = {
       expected: 'a duration such as 5s, a number of operations such as 1000 operations, or mser-5',
       examples: ['5s', '1000 operations', 'mser-5'],
       about:
-        'The initial period that is excluded from the metrics. With mser-5, the end of the warm-up is detected automatically. If duration is left out too, Foretell chooses the warm-up.',
+        'The initial period that is excluded from the metrics. With mser-5, the end of the warm-up is detected automatically. If it is left out, Foretell chooses it, unless the file states a duration and either has no statistical bound or asks about the start.',
     }),
     '0s',
   ),
@@ -75,6 +75,16 @@ const topFields = {
     about:
       'The number of runs. Each run has a different seed. By default, foretell run adds runs until the bounds are decided, and a sweep has one run for each point.',
   }).optional(),
+  effort: byDefault(
+    field({
+      is: 'number',
+      min: 0.001,
+      max: 1000,
+      about:
+        'A factor for the budget of work. A larger budget decides closer bounds and reaches later times. A smaller one ends sooner, and the result says if that has reduced its evidence.',
+    }),
+    1,
+  ),
   maxEvents: byDefault(
     field({
       is: 'count',

@@ -341,7 +341,10 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
     ...(keyClasses.length > 0 && { keyClasses }),
   };
   const read = { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
-  const timed = withTiming(read, root, options.models, values.continue !== false);
+  const timed = withTiming(read, root, options.models, {
+    isContinued: values.continue !== false,
+    effort: values.effort ?? 1,
+  });
   return {
     ...timed,
     clients: readClock(context, sketch, timed.clients, { duration: timed.duration, warmUp, warmUpNode }),

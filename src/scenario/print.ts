@@ -38,6 +38,7 @@ import { groupsCalledBy } from './called-groups.js';
 import { withConnectionsInEffect } from './connection-usage.js';
 import { hasEqualNodes } from './defaults/balance.js';
 import { untimedCallees } from './defaults/timeouts.js';
+import { isStatistical } from './expectations/bounded.js';
 import { printKeyClasses } from './key-classes.js';
 import { stepsOf, type Version } from './node-group.js';
 import { printClientPlacement, printPlacement } from './places/placement.js';
@@ -417,13 +418,15 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
 }
 
 function timesTree(scenario: Scenario): Fields {
-  const { open = [], isContinued = true } = scenario.timing ?? {};
+  const { open = [], isContinued = true, effort = 1 } = scenario.timing ?? {};
   const isOpen = open.includes('duration');
   const warmUp = printWarmUp(scenario);
+  const mayBeChosen = isOpen || (scenario.timing?.isContinued && scenario.expect.some(isStatistical));
   return {
     duration: isOpen ? undefined : durationNotation(scenario.duration),
     continue: unless(isContinued, true),
-    warmUp: isOpen && !open.includes('warmUp') ? warmUp : unless(warmUp, '0s'),
+    effort: unless(effort, 1),
+    warmUp: mayBeChosen && !open.includes('warmUp') ? warmUp : unless(warmUp, '0s'),
   };
 }
 

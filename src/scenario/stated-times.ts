@@ -15,6 +15,8 @@ export interface Timing {
   readonly isChosen?: true | undefined;
   /** False if only the measured period matters. */
   readonly isContinued: boolean;
+  /** The factor for the budget of work. */
+  readonly effort: number;
   /** Set if the warm-up contains the file's own measured period, because this run continues it. */
   readonly isLater?: true;
   /** Set if daily traffic has been replaced by its rate at the peak. */
@@ -51,6 +53,6 @@ export interface GroupPlan extends Plan {
 export interface Timer {
   readonly path: string;
   readonly length: Duration;
-  /** False for the time of a piece of work. Any other time may be the period of background work. */
-  readonly mayRepeat: boolean;
+  /** The time of a piece of `work`, any other `parameter` of a model, which may be the period of background work, or neither. */
+  readonly kind: 'work' | 'parameter' | 'other';
 }

@@ -65,6 +65,7 @@ export function withTimes(scenario: Scenario, times: Times, timing: Partial<Timi
       timing: {
         ...scenario.timing,
         earlier: undefined,
+        open: scenario.timing.open.filter((time) => time !== 'warmUp' || times.warmUp === undefined),
         ...timing,
         ...(dailyIn(clients).length < dailyIn(scenario.clients).length && { isHeldAtPeak: true }),
       },

@@ -13,7 +13,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { summary } from '../../reports/pages/run-page.js';
 import { reasonText } from '../../reports/reason-text.js';
-import { BUDGET } from '../../src/experiment/evaluate/stopping.js';
+import { SEEDS } from '../../src/experiment/evaluate/budget.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import type { RunSummary } from '../../src/experiment/run/summary.js';
@@ -183,7 +183,7 @@ function testScenario(file: string): void {
     if (!parsed.ok) throw new Error(`${file} has problems`);
     const { scenario } = parsed;
     const runs = Math.min(few, scenario.runs ?? few);
-    const seeds = seedsOf(scenario.seed, scenario.runs ?? BUDGET.runsMax);
+    const seeds = seedsOf(scenario.seed, scenario.runs ?? SEEDS.max);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
     const isOpen = () => experiment.result().verdict === 'inconclusive';
     const summaries: RunSummary[] = [];

@@ -1,7 +1,8 @@
 /** The evidence for a bound of exactly 0 or 100 % on a share. */
+
 import { expect, test } from 'vitest';
+import { SEEDS } from '../../src/experiment/evaluate/budget.js';
 import { createEvaluator, type EvaluatorOptions } from '../../src/experiment/evaluate/evaluator.js';
-import { BUDGET } from '../../src/experiment/evaluate/stopping.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
@@ -29,7 +30,7 @@ const BOUNDS = [NO_ERRORS, 'availability(users) >= 100% in every 1s'];
 
 test('a pass takes as many runs as 99.999 % does', () => {
   const { runs } = decided('availability(users) >= 99.999%', { rate: 1200 });
-  expect(runs).toBeLessThan(BUDGET.runsMax);
+  expect(runs).toBeLessThan(SEEDS.max);
   for (const bound of BOUNDS) {
     const found = decided(bound, { rate: 1200 });
     expect(found).toMatchObject({ verdict: 'pass', runs });
@@ -39,7 +40,7 @@ test('a pass takes as many runs as 99.999 % does', () => {
 
 test('a pass at the budget states the share that it could miss', () => {
   const { verdict, runs, checked, undetectedShare } = decided(NO_ERRORS, {});
-  expect([verdict, runs]).toEqual(['pass', BUDGET.runsMax]);
+  expect([verdict, runs]).toEqual(['pass', SEEDS.max]);
   expect(undetectedShare).toBeCloseTo(1 - 0.05 ** (1 / checked), 9);
 });
 

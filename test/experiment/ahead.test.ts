@@ -6,7 +6,7 @@ import type { Runner } from '../../src/experiment/run/runs.js';
 import { NO_MODEL_FILES } from '../../src/scenario/source.js';
 import { models, scenarioOf } from '../support/small-scenario.js';
 
-test('only a large scenario with a fault starts seeds early, once, and they are dropped if it changes', () => {
+test('only a large scenario starts seeds early, once, and they are dropped if it changes', () => {
   const started: (() => boolean)[] = [];
   const runner: Runner = {
     ...createLocalRunner('0', {}),
@@ -18,7 +18,6 @@ test('only a large scenario with a fault starts seeds early, once, and they are 
     'clients.users.arrivals': 'poisson(1000/s)',
   });
   ahead({ ...large, duration: 40e9 });
-  ahead({ ...large, faults: [] });
   expect(started).toEqual([]);
   ahead(large);
   ahead({ ...large });

@@ -10,7 +10,7 @@ import { withEarlier } from '../../src/experiment/run/earlier.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
-import { chooseTimes } from '../../src/experiment/verdict/length.js';
+import { chooseTimes } from '../../src/experiment/verdict/horizon.js';
 import { SECOND } from '../../src/kernel/time.js';
 import type { AnyModel } from '../../src/model/model.js';
 import { decided } from '../support/decided.js';

@@ -1,8 +1,9 @@
 /** How many runs a verdict takes, what it says about its evidence, and that all commands agree on it. */
+
 import { describe, expect, test } from 'vitest';
 import type { Result } from '../../src/analysis/results/result.js';
 import type { SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
-import { affordableRuns, BUDGET } from '../../src/experiment/evaluate/stopping.js';
+import { SEEDS } from '../../src/experiment/evaluate/budget.js';
 import { designs } from '../support/designs.js';
 
 const { runCommand } = designs();
@@ -29,19 +30,18 @@ ${more}`;
 const set = (...settings: string[]) => settings.flatMap((each) => ['--set', each]);
 const pause = (length: string) => `faults: [ { at: 4s, pause: api, for: ${length} } ]`;
 const CLEAR = 'mean(users) < 100ms';
+const LEAST = set('effort=0.001', 'duration=200s');
 const CLOSE = 'mean(users) < 10.6ms';
 
 describe('the number of runs', () => {
-  test('is one for a clear bound on a steady system', () => {
-    expect(run(service(CLEAR))).toMatchObject({ verdict: 'pass', runs: 1 });
+  test('is one for a clear failure', () => {
     expect(run(service('mean(users) < 2ms'))).toMatchObject({ verdict: 'fail', runs: 1 });
   });
 
-  test('is three for the same bound with a fault, starting at --seed', () => {
-    expect(run(service(CLEAR, pause('100ms')), '--seed', '7')).toMatchObject({
-      verdict: 'pass',
-      seeds: ['7', '8', '9'],
-    });
+  test('is three under the smallest budget, starting at --seed, and the output says so', () => {
+    const { output, ...result } = run(service(CLEAR), ...LEAST, '--seed', '7');
+    expect(result).toMatchObject({ verdict: 'pass', seeds: ['7', '8', '9'] });
+    expect(output).toContain('the budget allowed only 3 seeds');
   });
 
   test('is larger for a close bound, and does not depend on --jobs', () => {
@@ -59,17 +59,9 @@ describe('the number of runs', () => {
       '--seed',
       '1000',
     );
-    expect([verdict, runs]).toEqual(['inconclusive', BUDGET.runsMax]);
+    expect([verdict, runs]).toEqual(['inconclusive', SEEDS.max]);
     expect(first.reason).toMatchObject({ kind: 'close', runs });
     expect(output).toMatch(/% (below|above) the bound/);
-  });
-
-  test('has a budget of simulated events', () => {
-    expect([1, BUDGET.events / 50, BUDGET.events].map(affordableRuns)).toEqual([
-      BUDGET.runsMax,
-      50,
-      BUDGET.runsMin,
-    ]);
   });
 
   test.each([CLEAR, CLOSE])('is fixed by runs, and by --runs, for %s', (bound) => {
@@ -88,35 +80,16 @@ clients:
 faults: [ { at: 1s, pause: ${victim}, for: 100ms } ]
 expect: [ ${CLEAR}, linearizable(users) ]`;
 
-  test('is four for each node that a fault may choose at random', () => {
-    expect(run(store(3, 'random(db)'))).toMatchObject({ verdict: 'pass', runs: 12 });
-    expect(run(store(3, 'db/1'))).toMatchObject({ verdict: 'pass', runs: 3 });
-  });
-
   test('is one if that run violates a safety property', () => {
     expect(run(store(1, 'random(db)'))).toMatchObject({ verdict: 'fail', runs: 1 });
-  });
-
-  test('is twenty if retries could sustain an overload', () => {
-    const runsWith = (attempts: number, timeout: string) =>
-      run(
-        service(CLEAR, pause('300ms')),
-        ...set(
-          'nodes.api.params.threads=1',
-          `clients.users.attempts=${attempts}`,
-          `clients.users.timeout=${timeout}`,
-          'expect=[p50(users) < 300ms]',
-        ),
-      ).runs;
-    expect([runsWith(3, '300ms'), runsWith(1, '300ms'), runsWith(3, '20s')]).toEqual([20, 3, 3]);
   });
 });
 
 test('a bound and its row have the interval on which the runs stopped', () => {
   const text = service(CLEAR, pause('100ms'));
-  const { first, rows, runs } = run(text);
+  const { first, rows, runs } = run(text, ...LEAST);
   const { row, value, ciLow, ciHigh, isSequential } = first.metric!;
-  const fixed = run(text, '--runs', `${runs}`).first.metric!;
+  const fixed = run(text, ...LEAST, '--runs', `${runs}`).first.metric!;
   expect([isSequential, fixed.isSequential, fixed.value]).toEqual([true, undefined, value]);
   // Student's t with two degrees of freedom, at 99 % and at 95 %.
   expect((value! - ciLow!) / (value! - fixed.ciLow!)).toBeCloseTo(9.925 / 4.303, 2);
@@ -138,30 +111,24 @@ test('the line of a bound says if a single run gives no interval', () => {
   expect(steady.output).not.toContain('no interval');
 });
 
-test.each([
-  ['max(users) < 120ms', 'pass'],
-  ['mean(users) < 14.5ms in every 1s', 'inconclusive'],
-])('%s does not get worse with more runs', (bound, expected) => {
-  const singles = Array.from(
-    { length: 20 },
-    (_, i) => run(service(bound), '--seed', `${i + 1}`, '--runs', '1').first.metric!.value!,
-  );
-  const { verdict, metric } = run(service(bound), '--runs', '20').first;
-  expect(verdict).toBe(expected);
-  // Both means meet their bounds, but a pass allows only 2 of the 20 runs to violate one.
-  expect(metric!.value).toBeLessThan(metric!.bound);
-  expect(metric!.violating!.runs <= 2).toBe(expected === 'pass');
-  expect(metric!.value).toBeCloseTo(singles.reduce((sum, each) => sum + each) / 20, 3);
-  // Negative control: the worst run violates the bound.
-  expect(Math.max(...singles)).toBeGreaterThan(metric!.bound);
-});
+test.each(['max(users) < 200ms', 'mean(users) < 20ms in every 1s'])(
+  '%s has the value that nine runs of ten meet',
+  (bound) => {
+    const singles = Array.from(
+      { length: 20 },
+      (_, i) => run(service(bound), '--seed', `${i + 1}`, '--runs', '1').first.metric!.value!,
+    );
+    const { first, output } = run(service(bound), '--runs', '20');
+    expect([first.verdict, first.metric!.value]).toEqual(['pass', singles.sort((a, b) => a - b)[17]]);
+    expect(output).toContain('in 9 runs of 10');
+  },
+);
 
-test('a worst window does not pass as soon as its mean does, if further runs may often violate it', () => {
+test('a worst window does not pass on a lucky streak', () => {
   // About a quarter of all runs violate this bound, but at most one of the first ten from this seed.
   const often = service('mean(users) < 12.3ms in every 2s');
-  expect(run(often, '--seed', '300', '--runs', '10').verdict).toBe('pass');
+  expect(run(often, '--seed', '300', '--runs', '10').verdict).toBe('inconclusive');
   expect(run(often, '--seed', '300').verdict).toBe('fail');
-  expect(run(service('mean(users) < 30ms in every 2s'))).toMatchObject({ verdict: 'pass', runs: 3 });
 });
 
 describe('a bound that passes over a long run', () => {

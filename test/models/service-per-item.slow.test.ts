@@ -1,7 +1,8 @@
 /** The parameter `servicePerItem`: a bulk call to a store costs a + b n. */
+
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../src/analysis/metrics/resource.js';
-import { fillOf } from '../../src/experiment/evaluate/batch-fed.js';
+import { fillOf } from '../../src/experiment/run/batch-fed.js';
 import { evaluated } from '../support/evaluated.js';
 
 /** The utilisation of the busiest node with 50 bulk calls per second, each of 10 items. */

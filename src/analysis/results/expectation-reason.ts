@@ -110,7 +110,7 @@ export const dilution = record(
   {
     expectation: text('The form of the bound that checks every time window.'),
     value: numberOrNull(
-      'The mean of the runs’ worst windows in those periods, or null if too many operations failed.',
+      'The worst window in those periods that nine runs of ten meet, or null if too many operations failed.',
     ),
     observed: text('The worst window of a typical run.'),
     from_s: number('Start of that window.'),

@@ -25,10 +25,10 @@ export const metric = record('The metric that an expectation bounds, over all ru
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   ...circumstances,
   maximum: flag(
-    'Whether the metric is the worst case within a run. If so, the value is the mean over the runs. For a safety property such as staleness, it is the worst value of all runs.',
+    'Whether the metric is the worst case within a run. If so, the value is the one that nine runs of ten meet. For a safety property such as staleness, it is the worst value of all runs.',
   ),
   violating: record(
-    'For the mean of several worst cases, the runs whose own value violates the bound, if any.',
+    'For a worst case within each run, the runs whose own value violates the bound, if any.',
     {
       runs: count('Their number.'),
       of: count('The number of all runs.'),
@@ -83,6 +83,9 @@ export const expectation = record('One expectation, over all runs.', {
   ).exactOptional(),
   opensWith,
   reason: expectationReason.exactOptional(),
+  isCutShort: mark(
+    'Present if a bound has held so far, but its checks ended early because the scenario does not pass.',
+  ),
   isUnconfirmed: mark('Present if the verdict rests on a single run that gives no confidence interval.'),
   undetectedShare: number(
     'For a pass of a share of exactly 0 or 100 %, the share of violations that the runs could have missed (one-sided 95 % limit).',

@@ -8,6 +8,10 @@ export const period = record('The times of the runs that the result shows.', {
 });
 
 export const followUp = record('What was tried beyond the measured period of the file.', {
+  belowFloor: record('Present if a pass has less evidence than usual, because the budget allowed no more.', {
+    runs: count('The number of runs.'),
+    operations: count('The measured operations of all runs.'),
+  }).exactOptional(),
   extendedFrom_s: number(
     'The duration that was too short to decide an expectation, if the runs were lengthened.',
   ).exactOptional(),

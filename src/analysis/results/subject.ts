@@ -116,8 +116,11 @@ export function inReportOrder(expectations: readonly ExpectationResult[]): Expec
 export const isViolated = ({ value, bound, better }: MetricResult): boolean =>
   value !== null && (better === 'lower' ? value > bound : value < bound);
 
-/** The largest share of the runs that may violate a bound on a maximum. A mean that meets the bound does not excuse more. */
+/** The largest share of the runs that may violate a bound on a maximum. */
 export const VIOLATING_SHARE_MAX = 0.1;
 
-export const isOftenViolated = ({ violating }: { readonly violating?: MetricResult['violating'] }): boolean =>
-  violating !== undefined && violating.runs / violating.of > VIOLATING_SHARE_MAX;
+/** The same in words, which follow the value of a maximum. */
+export const IN_MOST_RUNS = 'or better in 9 runs of 10';
+
+/** From this utilisation on, a resource counts as saturated. A few runs cannot tell it from a slight overload. */
+export const SATURATED = 0.95;

@@ -1,45 +1,94 @@
 /**
  * Tests on the levels of a stock in consecutive periods: does it drift, has it shifted, and when did it settle?
  *
- * A positive test never fails a bound. It makes a run longer, and a longer run removes what was only chance.
+ * The test for drift compares the rise of the troughs with the spread of their changes. In a steady state, these changes
+ * nearly cancel out. Troughs ignore bursts and cycles that are shorter than a batch.
  */
 import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import { mean } from './interval.js';
 import { mser } from './warm-up.js';
 
-export const BATCHES = 6;
-/** The number of standard errors from which a difference counts. */
-const ERRORS_MIN = 4;
+type Levels = readonly number[];
+
+/** Few batches show a trend below long bursts, and many show a sudden rise that stays. Fewer than `min` show nothing. */
+export const BATCHES = { min: 4, few: 6, many: 20 } as const;
+/** The number of standard deviations from which a difference counts. */
+export const ERRORS_MIN = 4;
 /** A level counts as another one if it differs by this share. */
 const SHIFT_MIN = 0.05;
 
+/** The rise of an overloaded queue, in standard deviations of a random walk. Fewer than 1 in 200 stable queues exceed it. */
+export const OVERLOAD_MIN = 3.3;
 /**
- * Returns the rise per period, or `undefined` unless the troughs of the batches rise significantly up to the end.
- * Troughs ignore bursts and cycles that are shorter than a batch. The test is that of a regression slope.
- *
- * @param grain the smallest rise that counts
+ * The same for a queue that fills from empty at exactly 100 % load, over the last two thirds of a run. Its length is a
+ * reflected random walk, whose mean grows with √t. Every stable queue rises by less.
  */
-export function driftOf(levels: readonly number[], grain: number, batches = BATCHES): number | undefined {
-  const size = levels.length / batches;
-  if (size < 1) return undefined;
-  const troughs = numbersFrom(0, batches).map((i) =>
-    Math.min(...levels.slice(Math.round(i * size), Math.round((i + 1) * size))),
-  );
-  const offsets = troughs.map((_, i) => i - (batches - 1) / 2);
-  const spread = sumOf(offsets, (x) => x * x);
-  const slope = sumOf(offsets.map((x, i) => x * troughs[i]!)) / spread;
-  const residuals = troughs.map((y, i) => y - mean(troughs) - slope * offsets[i]!);
-  const error = Math.sqrt(sumOf(residuals, (each) => each * each) / (batches - 2) / spread);
-  const isRising = slope > ERRORS_MIN * error && slope * (batches - 1) > grain;
-  return isRising && troughs.at(-1)! - troughs.at(-3)! > slope / 2 ? slope / size : undefined;
+const FILLING = 0.55;
+/** A smaller rise of a queue can result from the phase of periodic arrivals or from rounding. */
+export const RISE_MIN = 3;
+
+/** The changes from the trough of each batch to that of the next. */
+function changesIn(levels: Levels, batches: number): number[] {
+  const count = Math.min(batches, levels.length);
+  const start = (batch: number) => Math.round((batch * levels.length) / count);
+  const troughs = numbersFrom(0, count).map((i) => Math.min(...levels.slice(start(i), start(i + 1))));
+  return count < BATCHES.min ? [] : troughs.slice(1).map((trough, i) => trough - troughs[i]!);
 }
 
-/** Whether the last third of the levels falls significantly up to the end. */
-export const isDraining = (levels: readonly number[]): boolean =>
-  driftOf(
-    levels.slice(-Math.max(BATCHES, Math.ceil(levels.length / 3))).map((level) => -level),
-    1,
-  ) !== undefined;
+/**
+ * Returns the rise per period, or `undefined` if the levels do not drift. A drift never fails a bound. It makes a run
+ * longer, and a longer run removes what was only chance.
+ *
+ * @param grain the smallest rise that counts
+ * @param batchesMax keeps the batches longer than a known cycle
+ */
+export function driftOf(levels: Levels, grain: number, batchesMax = Infinity): number | undefined {
+  const changes = [BATCHES.few, BATCHES.many]
+    .map((batches) => changesIn(levels, Math.min(batches, batchesMax)))
+    .find((each) => sumOf(each) > grain && sumOf(each) > ERRORS_MIN * deviationOf(each));
+  return changes && (mean(changes) * (changes.length + 1)) / levels.length;
+}
+
+/**
+ * Whether the drift of a queue is an overload, because it exceeds that of a random walk. All queues start empty, so the
+ * mean of many would make the filling of any stable queue significant. The threshold therefore rises with their number.
+ *
+ * @param levels the mean lengths over `runs` runs with `queues` independent queues each
+ * @param samples the lengths in some of those runs. They give a steadier spread than their mean does.
+ */
+export function isOverload(
+  levels: Levels,
+  runs = 1,
+  queues = 1,
+  samples: readonly Levels[] = [levels],
+): boolean {
+  const changes = changesIn(levels, BATCHES.many);
+  const rise = sumOf(changes);
+  if (rise < RISE_MIN) return false;
+  const spread = deviationOf(samples.flatMap((each) => changesIn(each, BATCHES.many)));
+  const walk = spread * Math.sqrt((changes.length - 1 / samples.length) / runs);
+  return rise > (OVERLOAD_MIN + FILLING * Math.sqrt(queues) * (Math.sqrt(runs) - 1)) * walk;
+}
+
+/**
+ * Whether the unfinished work of a resource rises. Unlike the queue length, it includes rejected work, so it keeps
+ * rising when the queue is full. `share` is the share of the offered work that should be completed.
+ */
+export function fallsBehind(
+  windows: readonly { readonly offered?: number; readonly completed?: number }[],
+  share = 1,
+): boolean {
+  let unfinished = 0;
+  return isOverload(
+    windows.map(({ offered = 0, completed = 0 }) => (unfinished += share * offered - completed)),
+  );
+}
+
+/** Whether the last third of the levels drifts downwards, and has not stopped halfway. */
+export function isDraining(levels: Levels): boolean {
+  const last = levels.slice(-Math.max(BATCHES.few, Math.ceil(levels.length / 3))).map((level) => -level);
+  return driftOf(last, 1, BATCHES.few) !== undefined && last.at(-1)! - last[last.length >> 1]! > 1;
+}
 
 /** By how much the mean of `other` exceeds that of `settled`, or 0 if the spread of `settled` explains the difference. */
 export function shiftOf(other: readonly number[], settled: readonly number[], grain: number): number {

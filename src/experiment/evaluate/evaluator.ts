@@ -10,12 +10,11 @@ import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics
 import type { Dilution } from '../../analysis/results/expectation-reason.js';
 import type { ExpectationResult, InformationalResult } from '../../analysis/results/result.js';
 import type { ViolationRecord } from '../../analysis/run-record.js';
-import { CONFIDENCE } from '../../analysis/stats/interval.js';
-import { sumOf } from '../../kernel/collect.js';
+import { CONFIDENCE, mean } from '../../analysis/stats/interval.js';
 import { invariant } from '../../kernel/invariant.js';
 import { SECOND } from '../../kernel/time.js';
 import { upstreamOf } from '../../scenario/called-groups.js';
-import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
+import { boundedBy, isBounded, isStatistical } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { UNITS } from '../../scenario/expectations/units.js';
@@ -24,17 +23,20 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { BACKLOG } from '../../sim/world/part-measures.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
+import { choicesIn } from '../run/hazards/choices.js';
+import { rareEventFor } from '../run/hazards/rare-events.js';
 import type { Collector, FinishedRun, LostRun } from '../run/job.js';
 import { outageOf } from '../run/outage.js';
 import type { RunSummary } from '../run/summary.js';
 import { findWorstRun } from './bounds/checks.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
-import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
+import { findPerRun, typicalRun, valueOverRuns } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
-import { withRareEvents } from './bounds/rare-events.js';
 import { expectationResultOf } from './bounds/result.js';
 import { withUnpushed } from './bounds/unpushed.js';
+import { ceilingOf, FLOOR, SEEDS, seedsWithin, shareOfFloor, workOf } from './budget.js';
+import { goodputOf, totalOf } from './goodput.js';
 import { findingAtGuard } from './guards.js';
 import { overWholePeriods } from './schedules.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -44,17 +46,7 @@ import { growingBacklogOf } from './steadiness/result.js';
 import type { StatedQueue } from './steadiness/station.js';
 import type { SteadinessTracker } from './steadiness/types.js';
 import { trackSteadiness } from './steadiness.js';
-import {
-  affordableRuns,
-  checkpointAfter,
-  earlyStandardOf,
-  mayMissRareViolations,
-  RUNS_FOR_SPREAD,
-  runsForLottery,
-  runsForRetries,
-  settledVerdict,
-  standardOf,
-} from './stopping.js';
+import { earlyStandardOf, seedsFor, seedsWanted, standardOf } from './stopping.js';
 
 export interface EvaluatorOptions {
   /** The loads of stations that theory predicts; see `steadiness.ts`. */
@@ -65,15 +57,14 @@ export interface EvaluatorOptions {
   readonly confidence?: number;
   /** A metric within this share of its bound may get either verdict. The default is 0. */
   readonly tolerance?: number | undefined;
-  /** The maximum number of runs. By default, a budget of simulated events limits them. */
+  /** The maximum number of runs. By default, the work that is left limits them. */
   readonly runsMax?: number;
+  /** The work that is left of the ceiling. By default, nothing has been spent. */
+  readonly workLeft?: number;
   /** If set, only the combined verdict of these expectations is needed, so the first failure ends the runs. */
   readonly deciding?: readonly Expectation[];
-  /**
-   * Whether a share of exactly 0 or 100 % gets the runs that 99.999 % would need. By default it does, unless `deciding` or
-   * `runsMax` is set: a search needs these runs only at its answer.
-   */
-  readonly seeksRareViolations?: boolean;
+  /** Set if the verdict is not the answer, as for the values that a search passes by. Three seeds then replace the floor. */
+  readonly isScreening?: boolean | undefined;
 }
 
 /** What is kept of a run. */
@@ -86,6 +77,8 @@ export interface Evaluator extends Collector {
   add(outcome: Pick<FinishedRun, 'kind' | 'summary'> | LostRun): void;
   /** The number of runs at the next check, or the number so far if they suffice. */
   readonly wanted: number;
+  /** The number of seeds that a pass needs, whether or not they fit under the ceiling. It is known after the first run. */
+  readonly floor: number;
   readonly runs: readonly KeptRun[];
   readonly lost: readonly LostRun[];
   readonly merged: Metrics;
@@ -108,7 +101,7 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
   const lost: LostRun[] = [];
   let checked = 0;
   let wanted = 1;
-
+  let floor: number = FLOOR.seeds;
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
     const isStoppedOn = checked > 0 && runs.length > 1 && expect.includes(expectation);
     const found = evidence.find(expectation, bySeed, isStoppedOn ? earlyStandardOf(standard) : undefined);
@@ -127,12 +120,16 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
     add(outcome) {
       if (outcome.kind === 'lost') lost.push(outcome);
       else evidence.add(outcome.summary);
+      if (runs.length === 1) floor = floorOf(scenario, runs[0]!, merged);
+    },
+    get floor() {
+      return floor;
     },
     get wanted() {
       if (lost.length > 0 || (runs.length > 0 && isConclusive(scenario, runs.at(-1)!)))
         return runs.length + lost.length;
       if (runs.length >= wanted && runs.length > checked)
-        [checked, wanted] = [runs.length, runsWanted(scenario, evidence, standard, options)];
+        [checked, wanted] = [runs.length, runsWanted(scenario, evidence, standard, floor, options)];
       return wanted;
     },
     expectations: () =>
@@ -300,6 +297,22 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
   };
 }
 
+/** Withholds a pass while the runs may have missed a rare event. One that needs longer runs asks for no more seeds. */
+function withRareEvents(
+  bound: Expectation,
+  found: Finding,
+  runs: readonly KeptRun[],
+  scenario: Scenario,
+): Finding {
+  const reason =
+    found.verdict === 'pass' && found.value !== undefined && rareEventFor(bound, found.value, runs, scenario);
+  if (!reason) return found;
+  if ('durationNeeded_s' in reason) return { ...found, verdict: 'inconclusive', reason, test: undefined };
+  return runs.length === 1
+    ? { ...found, test: () => undefined }
+    : { ...found, test: () => 'inconclusive', doubt: reason };
+}
+
 /** Whether one of the expectations is about the rule that was violated. */
 export const isNamedBy = (expectations: readonly Expectation[], { group, rule }: ViolationRecord): boolean =>
   expectations.some(
@@ -316,44 +329,36 @@ function isConclusive({ expect, observe }: Scenario, { stopped, violations, eval
   );
 }
 
+export const operationsOf = (metrics: Metrics): number => totalOf(goodputOf(metrics, []), 'offered');
+
+const floorOf = (scenario: Scenario, first: KeptRun, metrics: Metrics): number =>
+  Math.max(
+    FLOOR.seeds,
+    Math.round(1 / shareOfFloor(operationsOf(metrics), workOf(scenario, first))),
+    seedsFor(choicesIn(scenario, metrics)),
+  );
+
 /** Applies the stopping rule at a checkpoint. */
 function runsWanted(
   scenario: Scenario,
-  { runs, merged, steadiness, find }: Evidence,
+  { runs, steadiness: { steadiness }, find }: Evidence,
   standard: Standard,
-  {
-    runsMax,
-    deciding,
-    seeksRareViolations = runsMax === undefined && deciding === undefined,
-  }: EvaluatorOptions,
+  floor: number,
+  { runsMax, workLeft = ceilingOf(scenario), deciding, isScreening }: EvaluatorOptions,
 ): number {
   const done = runs.length;
-  const bounds = (deciding ?? scenario.expect).filter(isStatistical);
-  const most = runsMax ?? affordableRuns(sumOf(runs, ({ events }) => events) / done);
+  const bounds = (deciding ?? scenario.expect).filter(isBounded);
+  const most = runsMax ?? seedsWithin(workLeft, mean(runs.map((run) => workOf(scenario, run))));
   if (bounds.length === 0 || done >= most) return done;
-  const findings = bounds.map((each) =>
-    find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each))),
-  );
-  const isMissed = findings.some(({ verdict }) => verdict === 'fail');
-  const next = Math.min(
-    most,
-    isMissed ? checkpointAfter(done) : Math.max(RUNS_FOR_SPREAD, checkpointAfter(done)),
-  );
-  const state = steadiness.steadiness;
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
-  if (state.kind === 'growing') return state.certain || done > 1 ? done : 2;
-  const hidden = Math.max(runsForLottery(scenario, merged), isMissed ? 0 : runsForRetries(scenario, merged));
-  const least = findings.some(({ test }) => test) ? Math.min(most, hidden) : 0;
-  // A single run has only one pilot run, so `--runs 1` would not reproduce it.
-  if (done === 1 && scenario.warmUpBy.kind !== 'time') return next;
-  if (done < least) return least;
-  const verdicts = bounds.map((each, i) =>
-    seeksRareViolations && mayMissRareViolations(each, findings[i]!, standard)
-      ? undefined
-      : settledVerdict(each, findings[i]!, standard, done, isSteady(steadiness)),
+  if (steadiness.kind === 'growing') return steadiness.certain ? done : Math.max(2, done);
+  const findings = new Map(
+    bounds.map((each) => [each, find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each)))]),
   );
-  if (deciding !== undefined && verdicts.includes('fail')) return done;
-  return verdicts.includes(undefined) ? next : done;
+  const counts = { done, floor: isScreening ? SEEDS.min : floor, most };
+  // A single run has only one pilot run, so `--runs 1` would not reproduce it.
+  const least = scenario.warmUpBy.kind === 'time' ? 1 : 2;
+  return Math.max(least, seedsWanted(findings, standard, counts, deciding === undefined));
 }
 
 /** The worst of several windows is somewhat worse than the whole run by chance, so it must miss the bound by this share. */
@@ -365,7 +370,7 @@ const RUNS_MIN = 0.2;
 function dilutionOf(watched: Windowed, bySeed: readonly SeedEvaluation[]): Dilution | undefined {
   const metric = boundedBy(watched)!;
   const measured = bySeed.filter(({ evaluation }) => evaluation.worst !== undefined);
-  const value = meanOverRuns(
+  const value = valueOverRuns(
     metric,
     measured.map(({ evaluation }) => evaluation),
   );

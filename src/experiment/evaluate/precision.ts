@@ -13,6 +13,7 @@
 
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import { sectionedInterval } from '../../analysis/stats/interval.js';
+import { roundUp } from '../../analysis/stats/round-up.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
@@ -20,7 +21,7 @@ import { metricsOf, type Reading, readMetrics } from './statistics/statistics.js
 import { LONGER_RUNS } from './steadiness/length.js';
 import type { StatedQueue } from './steadiness/station.js';
 import type { Steadiness } from './steadiness/types.js';
-import { roundUp, trackSteadiness } from './steadiness.js';
+import { trackSteadiness } from './steadiness.js';
 
 /** Minimum number of runs. */
 export const RUNS_MIN = LONGER_RUNS;

@@ -11,15 +11,15 @@ import type { ExpectationResult } from '../../analysis/results/result.js';
 import { costsLast } from '../../analysis/results/subject.js';
 import { type FaultRecord, isIdle, type RunRecord, type ViolationRecord } from '../../analysis/run-record.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
-import { greatest, groupedBy } from '../../kernel/collect.js';
+import { groupedBy } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
-import { hasConstantLoad } from '../run/constant-load.js';
+import { leakReasons } from '../run/hazards/memory.js';
+import { misfitsIn, unaddressedIn, unsettledReasons } from '../run/hazards/unfinished.js';
 import type { LostRun } from '../run/job.js';
 import { type Evaluator, isNamedBy } from './evaluator.js';
 import { neverSucceeded } from './never-succeeded.js';
-import { crashLoopReasons, leakReasons } from './pods.js';
 import { backlogReasons } from './steadiness/result.js';
 
 /** The facts about one run from which the reasons for the verdict are derived. */
@@ -98,15 +98,6 @@ export function outcomeOfPeriod(
   return outcomeOf(scenario, expectations, runs, lost, ofSystem);
 }
 
-/** The processes that the simulator knows to be unfinished at the end of the runs. */
-export const unsettledReasons = (scenario: Scenario, runs: readonly RunFacts[]): readonly Reason[] => [
-  ...leakReasons(runs),
-  ...crashLoopReasons(scenario, runs),
-  ...resizingIn(scenario, runs),
-  ...dormantIn(runs),
-  ...movingIn(runs),
-];
-
 /** One reason for each distinct cause, with the seeds of its runs. */
 export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<LostRun, 'seed' | 'why'>[]) =>
   [...groupedBy(runs, ({ why }) => why)].map(([why, alike]) => ({
@@ -154,59 +145,6 @@ function brokenRules(
     return { kind: 'violation', group, rule, node, at_s: at / SECOND, explanation, seeds };
   });
 }
-
-/** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
-function misfitsIn(runs: readonly RunFacts[]): Reason[] {
-  const byGroup = groupedBy(
-    runs
-      .flatMap(({ misfits = [] }) => misfits)
-      .filter((each) => each.kind === 'pending' || each.kind === 'overcommitted'),
-    (each) => (each.kind === 'pending' ? each.group : each.machines),
-  );
-  return [...byGroup.values()].map(
-    (all) => greatest(all, (each) => (each.kind === 'pending' ? each.count : each.peak_bytes))!,
-  );
-}
-
-/** The groups whose autoscaler is still moving at the end of most runs. Under a changing load, it is meant to. */
-function resizingIn(scenario: Scenario, runs: readonly RunFacts[]): Reason[] {
-  const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'resizing');
-  if (moves.length === 0 || !hasConstantLoad(scenario)) return [];
-  return inMostRuns(moves, runs);
-}
-
-/** The groups with a defect that no run has reached. */
-function dormantIn(runs: readonly RunFacts[]): Reason[] {
-  const defects = runs
-    .flatMap(({ misfits = [] }) => misfits)
-    .filter((each) => each.kind === 'dormant defect');
-  return [...groupedBy(defects, ({ group }) => group).values()]
-    .filter((all) => all.length === runs.length)
-    .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
-}
-
-/** The operations whose pushed messages have had no receiver in any run. */
-function unaddressedIn(runs: readonly RunFacts[]): Reason[] {
-  const pushes = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'no receiver');
-  return [...groupedBy(pushes, (each) => JSON.stringify(each)).values()].flatMap((all) =>
-    all.length === runs.length ? all[0]! : [],
-  );
-}
-
-/** The groups whose sessions still begin or drain at the end of most runs. */
-function movingIn(runs: readonly RunFacts[]): Reason[] {
-  const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'moving sessions');
-  return inMostRuns(moves, runs);
-}
-
-/** For each group that is still changing at the end of at least half of the runs, the case that needs the longest run. */
-const inMostRuns = (
-  moves: readonly ReasonOf<'resizing' | 'moving sessions'>[],
-  runs: readonly RunFacts[],
-): Reason[] =>
-  [...groupedBy(moves, ({ group }) => group).values()]
-    .filter((all) => 2 * all.length >= runs.length)
-    .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
 
 function idleFaults(runs: readonly RunFacts[]): Reason[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));

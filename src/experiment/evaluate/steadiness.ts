@@ -6,11 +6,12 @@
  */
 
 import { isWithin, stationKey } from '../../analysis/metrics/station.js';
+import { roundUp } from '../../analysis/stats/round-up.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CPU_LIMIT } from '../../sim/pods/resources.js';
-import { roomOf } from './batch-fed.js';
+import { roomOf } from '../run/batch-fed.js';
 import { isExempt, selectedClasses } from './steadiness/classes.js';
 import { findGrowth } from './steadiness/growing.js';
 import { type Memory, missingShare, startSpan, steadySpan } from './steadiness/length.js';
@@ -102,18 +103,17 @@ export const ANY_LENGTH: SteadinessTracker = {
   add() {},
   steadiness: { kind: 'steady' },
   exempt: [],
-  stocks: { add() {}, all: () => [], examined: () => [], drifts: () => [], endsWorse: () => false },
+  stocks: {
+    add() {},
+    all: () => [],
+    examined: () => [],
+    drifts: () => [],
+    transient: () => 0,
+    endsWorse: () => false,
+  },
   spans: () => ANY_SPAN,
   reliability: () => RELIABLE,
 };
-
-/** Rounds up to two digits. */
-export function roundUp(time: number): number {
-  if (time === Infinity) return time;
-  let step = 1;
-  while (time / step > 100) step *= 10;
-  return Math.ceil(time / step) * step;
-}
 
 const ANY_SPAN: Spans = { start: 0, steady: 0 };
 const RELIABLE: Reliability = {

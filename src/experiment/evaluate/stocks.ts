@@ -2,10 +2,9 @@
 
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Stock } from '../../analysis/record/stocks.js';
-import { BATCHES, driftOf, shiftOf, transientOf } from '../../analysis/stats/drift.js';
-import { RISE_MIN } from '../../analysis/stats/growth.js';
-import { mean } from '../../analysis/stats/interval.js';
+import { BATCHES, driftOf, RISE_MIN, shiftOf, transientOf } from '../../analysis/stats/drift.js';
 import { put, sumOf } from '../../kernel/collect.js';
+import type { Duration } from '../../kernel/time.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { changesOf, longestCycle } from '../run/course.js';
@@ -22,8 +21,6 @@ export type Stocks = ReturnType<typeof trackStocks>;
 
 /** Every stock rises while it fills from empty, so this share of a run is not examined. */
 const BEGINNING = 1 / 3;
-/** A slope needs this many troughs. */
-const CYCLES_MIN = 4;
 
 export function trackStocks(scenario: Scenario) {
   const { warmUp, duration, timing } = scenario;
@@ -36,18 +33,19 @@ export function trackStocks(scenario: Scenario) {
     Array.from(sums.values(), (each) => ({ ...each, levels: each.levels.map((sum) => sum / runs) }));
   const first = () =>
     Math.ceil(Math.max(calmFrom, BEGINNING * duration, timing?.isLater ? 0 : warmUp) / step);
-  const batches = () =>
-    Math.min(BATCHES, Math.floor(((windows - first()) * step) / Math.max(step, longestCycle(scenario))));
-  const isNeverIdle = ({ group, name }: Stock) => {
-    const use = sums.get(`use ${group} ${name}`);
-    return use?.levels.slice(first()).every((sum) => sum / runs > use.limit - use.grain) === true;
+  const batchesFrom = (window: number) =>
+    Math.floor(((windows - window) * step) / Math.max(step, longestCycle(scenario)));
+
+  /** If a run ends right after a change, only a queue that has stayed long shows that more is to come. */
+  const riseOf = ({ kind, levels, grain }: Stock): number | undefined => {
+    if (batchesFrom(first()) >= BATCHES.min)
+      return driftOf(levels.slice(first()), grain, batchesFrom(first()));
+    return kind === 'queue' ? driftOf(levels, RISE_MIN) : undefined;
   };
-  /** Nothing waits while the servers fill from empty, so a queue is compared with its length after that time. */
-  const afterFilling = (stock: Stock): Stock => {
-    const use = sums.get(`use ${stock.group} ${stock.name}`);
-    const filling = use === undefined ? 0 : transientOf(use.levels, use.grain * runs);
-    return filling < BEGINNING * windows ? { ...stock, levels: stock.levels.slice(filling) } : stock;
-  };
+
+  const isCreeping = (stock: Stock): boolean =>
+    calmFrom <= BEGINNING * BEGINNING * duration && isHighWaterMark(stock) && riseOf(stock) !== undefined;
+
   return {
     add({ stocks, faults, stopped }: Pick<RunSummary, 'stocks' | 'faults' | 'stopped'>): void {
       if (stopped !== undefined) return;
@@ -63,50 +61,44 @@ export function trackStocks(scenario: Scenario) {
     },
     all,
     /** The levels after the last fault or change of load. The list is empty if they are too few to show a trend. */
-    examined: ({ levels }: Stock): readonly number[] => (batches() < CYCLES_MIN ? [] : levels.slice(first())),
+    examined: ({ levels }: Stock): readonly number[] =>
+      batchesFrom(first()) < BATCHES.min ? [] : levels.slice(first()),
     /** The stocks that drift, in the order in which they reach their limits. */
     drifts: (): Drift[] =>
       all()
         .filter(({ kind, limit }) => kind === 'queue' || limit < Infinity)
         .flatMap((stock) => {
-          const { levels, limit, grain } = stock;
-          const isShort = batches() < CYCLES_MIN;
-          // The troughs of a slight overload wander, so its slope may not be significant yet.
-          const rise =
-            (isShort ? undefined : driftOf(levels.slice(first()), grain, batches())) ??
-            (isShort || 2 * levels.at(-1)! < limit
-              ? buildUpOf(afterFilling(stock), !isShort && isNeverIdle(stock))
-              : undefined);
-          if (rise === undefined) return [];
+          const { levels, limit } = stock;
+          const rise = riseOf(stock);
+          if (rise === undefined || isCreeping(stock)) return [];
           const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
           return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
         })
         .sort((a, b) => a.reachedAt - b.reachedAt || b.perSecond - a.perSecond),
+    /** The time after which all stocks have reached their usual levels. */
+    transient: (): Duration =>
+      step *
+      Math.max(0, ...all().map((each) => (isCreeping(each) ? 0 : transientOf(each.levels, each.grain)))),
+
     /** Whether the measured period ends in a worse state than it had on average, or right after a change. */
     endsWorse: (): boolean =>
-      windows - first() < BATCHES ||
+      windows - first() < BATCHES.few ||
       all().some((stock) => {
         const measured = stock.levels.slice(Math.ceil(warmUp / step));
         const last = measured.slice(-Math.min(windows - first(), Math.ceil(measured.length / 3)));
-        return (
-          buildUpOf(afterFilling(stock)) !== undefined ||
-          (longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0)
-        );
+        return longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0 && !isCreeping(stock);
       }),
   };
 }
 
-/**
- * The mean rise per window of a queue that stays twice as long in its last batch as it was in its first. At a resource
- * that is never idle, a fraction of a job counts too, because jobs may be few and large.
- */
-function buildUpOf({ kind, levels }: Stock, isNeverIdle = false): number | undefined {
-  const size = Math.ceil(levels.length / BATCHES);
-  const before = mean(levels.slice(0, size));
-  const after = isNeverIdle ? mean(levels.slice(-size)) : Math.min(...levels.slice(-size));
-  return kind === 'queue' && after > 2 * before + (isNeverIdle ? 0 : RISE_MIN)
-    ? (after - before) / (levels.length - size)
-    : undefined;
+/** A high-water mark never falls, and rises more slowly than the square root of time. A stock that fills keeps its pace. */
+function isHighWaterMark({ kind, levels, grain }: Stock): boolean {
+  const at = (share: number) => levels[Math.ceil(share * levels.length) - 1]!;
+  return (
+    kind === 'use' &&
+    levels.every((level, i) => level + grain >= (levels[i - 1] ?? 0)) &&
+    Math.sqrt(BEGINNING) * (at(1) - at(BEGINNING)) < at(BEGINNING) - at(BEGINNING * BEGINNING)
+  );
 }
 
 /**

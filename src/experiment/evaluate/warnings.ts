@@ -1,13 +1,16 @@
 /** Collects the warnings about the runs of a scenario. */
+
 import type { Warning } from '../../analysis/warnings.js';
 import { gcWarnings } from '../../scenario/gc-notes.js';
 import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
+import { placementChoices } from '../run/hazards/choices.js';
+import { drainWarnings } from '../run/hazards/drains.js';
+import { memoryWarnings } from '../run/hazards/memory.js';
 import { unfinishedPlans } from '../run/plans.js';
-import { drainWarnings, placementWarnings } from './connections.js';
 import type { Evaluator } from './evaluator.js';
 import { lostWorkWarnings } from './lost-work.js';
-import { memoryWarnings } from './pods.js';
+import { seedsFor } from './stopping.js';
 import { unmeasuredWarnings } from './unmeasured.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
@@ -31,3 +34,12 @@ export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[]
   ...gcWarnings(scenario),
   ...unreceivedWarnings(scenario),
 ];
+
+function placementWarnings(scenario: Scenario, evaluator: Evaluator): readonly Warning[] {
+  const needed = seedsFor(placementChoices(scenario, evaluator.merged));
+  if (evaluator.runs.length >= needed) return [];
+  const results = evaluator.expectations();
+  return results.some(({ metric }) => metric) && results.every(({ verdict }) => verdict === 'pass')
+    ? [{ kind: 'lucky placement', runs: evaluator.runs.length, runsNeeded: needed }]
+    : [];
+}

@@ -3,6 +3,7 @@
  *
  * Every fault has its own random stream, so the remaining faults hit the same nodes unless the state of the system differs.
  */
+
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
 import { formatCount, formatRatio } from '../../analysis/format.js';
@@ -10,6 +11,7 @@ import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { type Cause, indirectText } from '../../analysis/results/cause.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { Result } from '../../analysis/results/result.js';
+import { SATURATED } from '../../analysis/results/subject.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { greatest } from '../../kernel/collect.js';
 import { firstFew, listed } from '../../kernel/text.js';
@@ -35,8 +37,6 @@ import { subjectOf } from './chain/subject.js';
 /** If a fault plan is longer than this, all occurrences of a repeated fault are removed together. */
 const SEPARATE_MAX = 6;
 const NAMED_MAX = 4;
-/** One run cannot tell this utilisation from a slight overload. */
-const SATURATED_MIN = 0.95;
 
 /** The run that the report shows. */
 export interface ShownRun {
@@ -178,7 +178,7 @@ function saturationText(control: Trial | undefined): string {
   const resources = control === undefined ? [] : resourcesIn(control.summary.metrics);
   const busiest = greatest(resources, (each) => utilisationOf(each) ?? 0);
   const utilisation = (busiest && utilisationOf(busiest)) ?? 0;
-  return utilisation < SATURATED_MIN
+  return utilisation < SATURATED
     ? ''
     : ` That run uses ${formatRatio(utilisation, 2)} of the ${busiest!.name} of ${busiest!.group}, so it may be slightly overloaded too.`;
 }

@@ -10,12 +10,12 @@ import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/reso
 import { imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
-import { fallsBehind } from '../../analysis/stats/growth.js';
+import { fallsBehind } from '../../analysis/stats/drift.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { SLOTS } from '../../sim/world/listener.js';
-import { fillOf } from '../evaluate/batch-fed.js';
+import { fillOf } from '../run/batch-fed.js';
 import { changeOf, type Period } from '../run/constant-load.js';
 import { isExempt, relevantResources } from '../run/key-classes.js';
 

@@ -1,11 +1,10 @@
 /**
- * Starts the next seeds of a large scenario while its first run is still in progress. A pass under faults needs them in
+ * Starts the next seeds of a large scenario while its first run is still in progress. A pass needs them in
  * any case. Their outcomes wait in the memo, so no result depends on this.
  */
 import { sumOf } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { changesOf } from './course.js';
 import type { Point } from './job.js';
 import { rateOf } from './load.js';
 import { memoFor } from './memo.js';
@@ -19,29 +18,17 @@ const OPERATIONS_MIN = 250_000;
 const isLarge = ({ clients, duration }: Scenario): boolean =>
   sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * duration >= OPERATIONS_MIN * SECOND;
 
-/**
- * Returns a function that takes the scenario of the next run, or none at the end, and drops the runs of any other.
- *
- * @param areFixed whether the seeds are needed whatever the first run shows
- */
+/** Returns a function that takes the scenario of the next run, or none at the end, and drops the runs of any other. */
 export function runAhead(
   point: Omit<Point, 'scenario'>,
   seeds: readonly string[],
   runner: Runner,
-  areFixed = false,
 ): (scenario?: Scenario) => void {
   let current: Scenario | undefined;
   return (scenario) => {
     if (isSameData(scenario, current)) return;
     current = scenario;
-    if (
-      !scenario ||
-      !runner.spare ||
-      !isLarge(scenario) ||
-      (!areFixed && changesOf(scenario).length === 0) ||
-      needsPilots(scenario)
-    )
-      return;
+    if (!scenario || !runner.spare || !isLarge(scenario) || needsPilots(scenario)) return;
     for (const seed of seeds) {
       const job = { point: { ...point, scenario }, seed };
       const run = () => runner.spare!(job, () => runner.stopped || current !== scenario);

@@ -45,6 +45,9 @@ export function changeWith(scenario: Scenario, changing: readonly NodeGroup[]): 
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };
 }
 
+export const mayResize = (scenario: Scenario): boolean =>
+  scenario.nodes.some((group) => mayChange(group, scenario));
+
 /** A `lifecycle` alone only says how nodes restart. A model outside the families may resize any group that it names. */
 function mayChange(group: NodeGroup, scenario: Scenario): boolean {
   const { name, lifecycle } = group;

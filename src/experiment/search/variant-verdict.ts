@@ -7,7 +7,7 @@ import { notContinued, withTimes } from '../../scenario/timing.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import type { Point } from '../run/job.js';
 import type { Runner } from '../run/runs.js';
-import { hasOpenTimes } from '../verdict/length.js';
+import { hasOpenTimes } from '../verdict/horizon.js';
 import type { Trial } from '../verdict/trials.js';
 import { runProcedure } from '../verdict/variants.js';
 import { type Decision, decide, decided } from '../verdict/verdict.js';

@@ -9,33 +9,43 @@ import { resourcesIn } from '../../analysis/metrics/resource.js';
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
-import { RISE_MIN } from '../../analysis/stats/growth.js';
-import { mean } from '../../analysis/stats/interval.js';
+import { RISE_MIN } from '../../analysis/stats/drift.js';
+import { roundUp } from '../../analysis/stats/round-up.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
-import { DAY } from '../../language/arrivals/daily.js';
-import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
+import { isStatistical } from '../../scenario/expectations/bounded.js';
 import { costsIn } from '../../scenario/expectations/cost.js';
-import { groupOf, isMetric } from '../../scenario/expectations/index.js';
+import { groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { dailyIn } from '../../scenario/time-of-day.js';
 import { DURATION_MAX, notContinued, withTimes } from '../../scenario/timing.js';
+import { ALLOWANCE, ceilingOf, FLOOR, SEEDS } from '../evaluate/budget.js';
 import { selectsKeyClasses } from '../evaluate/steadiness/classes.js';
 import { backlogReasons } from '../evaluate/steadiness/result.js';
-import { roundUp } from '../evaluate/steadiness.js';
 import type { Drift } from '../evaluate/stocks.js';
-import { BUDGET } from '../evaluate/stopping.js';
 import { predictedOverloads } from '../predict/saturation.js';
+import { mayResize } from '../run/constant-load.js';
 import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
-import { dueAt, GROWTH, pendingIn } from './needs.js';
+import {
+  driftsOf,
+  dueAt,
+  GROWTH,
+  isFar,
+  isGrowing,
+  isOfWholeRun,
+  LEAD,
+  pendingIn,
+  workTimesOf,
+} from './needs.js';
+import type { Inquiry } from './trials.js';
 import {
   checking,
   confirm,
-  costOf,
+  durationFor,
   isComplete,
   isMissed,
   isSuspected,
@@ -53,64 +63,76 @@ export interface Continuation
   readonly unsettled: readonly Reason[];
 }
 
-/** A reason to go on until `end`. A sign of trouble has the whole budget, and a precaution a quarter of it. */
-interface Wish {
+/** A reason to go on until `end`. A sign of trouble may use the work that is left, and a precaution only a share of it. */
+interface Need {
   readonly end: Instant;
-  readonly precaution?: NonNullable<FollowUp['notReached']>[number];
+  readonly isPrecaution?: true;
+  /** What the result names if the run cannot go that far. */
+  readonly subject?: NonNullable<FollowUp['notReached']>[number] | undefined;
 }
 
-const PRECAUTION_SHARE = 0.25;
-/** A process that is always pending, such as an oscillating autoscaler, is followed this often. Its stocks then decide. */
-const FOLLOWED_MAX = 2;
-/** An estimate whose overload has not shown in a run of this many times the length has left something out. */
-const ESTIMATE_FACTOR_MAX = 64;
-/** A timer lies this far into the period that checks it. */
-const LEAD = 0.1;
-/** A period that may have a smaller share of the usual scheduled work does not stand for later ones. */
-const COVERAGE_MIN = 0.8;
+/** A process that is always pending, such as an oscillating controller, is followed this often. Its stocks then decide. */
+export const FOLLOWED_MAX = 2;
+/** A suspicion that neither ends nor comes true is followed for this many times the stated duration. */
+export const PERSISTENCE = GROWTH * GROWTH;
 
-export function* continueRun(measured: Trial, models: Models, isScouting = false): Procedure<Continuation> {
+export const needsLaterPeriods = (measured: Trial, { models }: Inquiry): boolean =>
+  !isComplete(measured) || needsAfter(measured, measured, pendingIn(measured), Infinity, models).length > 0;
+
+export function* continueRun(measured: Trial, inquiry: Inquiry, isScouting = false): Procedure<Continuation> {
   const { scenario, evaluator } = measured;
+  const { models } = inquiry;
   const seeds = [evaluator.runs[0]!.seed];
-  // Even the largest system may grow once.
-  const budget = Math.max(BUDGET.events, (GROWTH + 1) * costOf(measured));
+  // A miss needs fresh seeds that run just as far.
+  const work = inquiry.workLeft / SEEDS.min;
   const followed: Reason['kind'][] = [];
   let last = measured;
-  let spent = 0;
   for (let isStopped = false; ; ) {
     const { duration } = last.scenario;
     const pending = pendingIn(last).filter(
       ({ kind }) => followed.filter((each) => each === kind).length < FOLLOWED_MAX,
     );
-    const reachWith = (events: number) =>
-      Math.min(DURATION_MAX, ((events - spent) * duration) / costOf(last));
-    const wishes = wishesOf(measured, last, pending, reachWith(budget), models);
-    const end = Math.min(
-      ...wishes.flatMap(({ end, precaution }) =>
-        end <= reachWith(precaution ? PRECAUTION_SHARE * BUDGET.events : budget) ? end : [],
-      ),
+    // Even the largest system may double once.
+    const reach = Math.min(
+      DURATION_MAX,
+      Math.max(2 * scenario.duration + longestCycle(scenario), durationFor(work, last)),
     );
-    if (end === Infinity || isStopped) {
-      const found = conclusionOf(measured, last, pending, wishes);
-      return (found.unsettled.length === 0 && (yield* missedInLongRun(scenario, last, models))) || found;
+    const needs = needsAfter(measured, last, pending, reach, models);
+    const reachable = needs.filter(
+      ({ end, isPrecaution }) => end <= (isPrecaution ? precautionReach(last) : reach),
+    );
+    if (reachable.length === 0 || isStopped) {
+      const found = conclusionOf(measured, last, pending, needs);
+      const pooled = found.unsettled.length === 0 ? yield* secondHalf(scenario, last, models) : undefined;
+      const missed = pooled && (yield* confirmedMiss(pooled, inquiry));
+      const heldUntil_s = scenario.duration / SECOND;
+      return missed ? { missed, heldUntil_s, continuedTo_s: duration / SECOND, unsettled: [] } : found;
     }
+    const end = Math.min(...reachable.map((each) => each.end));
     const next = yield* trialOf(continuing(last, laterPeriod(scenario, end)), models, seeds);
     isStopped = !isComplete(next);
-    if (isStopped && isMissed(next)) return { missed: next, heldUntil_s: duration / SECOND, unsettled: [] };
-    if (isStopped) continue;
-    spent += costOf(next);
-    followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
-    const skipped = isMissed(next) ? undefined : yield* worstSkipped(scenario, duration, next, models);
+    const skipped =
+      isStopped || isMissed(next) ? undefined : yield* worstSkipped(scenario, duration, next, models);
     const suspect = skipped && isSuspected(skipped) ? skipped : next;
-    if (isScouting && isMissed(suspect))
+    if ((isStopped || isScouting) && isMissed(suspect))
       return { missed: suspect, heldUntil_s: duration / SECOND, unsettled: [] };
-    const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : undefined;
-    if (missed && isMissed(missed)) {
+    if (isStopped) continue;
+    const missed = yield* confirmedMiss(suspect, inquiry);
+    if (missed) {
       const heldUntil_s = (yield* heldUntil(measured, last, suspect, models)) / SECOND;
       return { missed, heldUntil_s, continuedTo_s: next.scenario.duration / SECOND, unsettled: [] };
     }
+    followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
     last = next;
   }
+}
+
+const precautionReach = (trial: Trial): Instant =>
+  durationFor(ALLOWANCE.precaution * ceilingOf(trial.scenario), trial);
+
+function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
+  const fresh = isSuspected(suspect) ? yield* confirm(suspect, inquiry) : undefined;
+  return fresh && isMissed(fresh) ? fresh : undefined;
 }
 
 /** The scenario that measures the period which ends at `end`, with the expectations that apply there. */
@@ -144,13 +166,13 @@ function laterLength(scenario: Scenario): Duration {
   return Math.ceil((scenario.duration - scenario.warmUp) / period) * period;
 }
 
-function wishesOf(
+function needsAfter(
   measured: Trial,
   last: Trial,
   pending: readonly Reason[],
   reach: Instant,
   models: Models,
-): Wish[] {
+): Need[] {
   const { scenario, evaluator } = measured;
   const length = laterLength(scenario);
   const { duration } = last.scenario;
@@ -165,43 +187,43 @@ function wishesOf(
     duration < GROWTH * scenario.duration ? Math.ceil((GROWTH * scenario.duration) / duration) : GROWTH;
   const longer = aligned(duration * Math.max(2, Math.min(factor, Math.floor(reach / duration))));
   if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
-  const isChecked = scenario.expect.length > 0;
   const isDrifting =
-    driftsOf(last).some((drift) => !isKnown(drift, measured, last)) ||
-    isLingering(measured, last) ||
-    (last !== measured && hasJustFilled(last));
-  const mayMislead =
+    driftsOf(last).some((drift) => !isKnown(drift, measured, last)) || isLingering(measured, last);
+  const isUnusual =
     last === measured &&
     scenario.expect.some(isStatistical) &&
     (evaluator.steadiness.stocks.endsWorse() ||
-      coverageOf(repeatingIn(scenario), { from: scenario.warmUp, to: duration }).least < COVERAGE_MIN);
+      coverageOf(repeatingIn(scenario), { from: scenario.warmUp, to: duration }).least < 1);
+  const next = aligned(duration + length);
+  // Rare slow work causes episodes, which runs that are short against it never see.
+  const long = GROWTH * (workTimesOf(scenario).at(-1) ?? 0);
+  const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
+  const precautions: Need[] = [
+    ...(isShort ? [{ end: longer }] : []),
+    // Any stage of a plan may do harm, so no period is skipped.
+    ...unfinishedPlans(scenario, last.evaluator.runs).map(
+      ({ name, group }): Need => ({ end: next, subject: { kind: 'plan', name: `${name} of ${group}` } }),
+    ),
+    ...timersOf(scenario)
+      .filter(({ at }) => at > duration - length / 2)
+      .map(
+        ({ name, at }): Need => ({
+          end: around(at),
+          subject: at < duration ? undefined : { kind: 'timer', name, at_s: at / SECOND },
+        }),
+      ),
+    ...unseenOverloads(measured, last, models).map(
+      (name): Need => ({ end: longer, subject: { kind: 'overload', name } }),
+    ),
+  ];
   return [
     ...(isDrifting ? [{ end: longer }] : []),
     // The effect of a change may be over before the end of a longer run.
-    ...(mayMislead && (!isDrifting || changesOf(scenario).length > 0)
-      ? [{ end: aligned(duration + length) }]
-      : []),
+    ...(isUnusual && (!isDrifting || changesOf(scenario).length > 0) ? [{ end: next }] : []),
     ...pending.map((each) => ({
-      end: each.kind === 'leak' ? around(dueAt(each)!) : Math.max(dueAt(each)!, duration + length),
+      end: 'needs_s' in each ? Math.max(dueAt(each)!, duration + length) : around(dueAt(each)!),
     })),
-    // Any stage of a plan may do harm, so no period is skipped.
-    ...(isChecked ? unfinishedPlans(scenario, last.evaluator.runs) : []).map(({ name, group }) => ({
-      end: aligned(duration + length),
-      precaution: { kind: 'plan' as const, name: `${name} of ${group}` },
-    })),
-    ...(isChecked ? timersOf(scenario) : [])
-      .filter(({ at }) => at > duration - length / 2)
-      .map(({ name, at }) => ({
-        end: around(at),
-        precaution: { kind: 'timer' as const, name, at_s: at / SECOND },
-      })),
-    ...(isChecked && duration < ESTIMATE_FACTOR_MAX * scenario.duration
-      ? unseenOverloads(measured, last, models)
-      : []
-    ).map((name) => ({
-      end: longer,
-      precaution: { kind: 'overload' as const, name },
-    })),
+    ...(scenario.expect.length > 0 ? precautions : []).map((each): Need => ({ ...each, isPrecaution: true })),
   ];
 }
 
@@ -221,37 +243,22 @@ function timersOf(scenario: Scenario) {
   ].sort((a, b) => a.at - b.at);
 }
 
-const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.stocks.drifts();
-
 /** Whether a queue keeps growing, even one that the expectations leave aside. */
 const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>
   steadiness.steadiness.kind === 'growing' || steadiness.exempt.length > 0;
 
 /** Whether a drift has lasted long enough to tell where it leads. After a change, a failover may yet end it. */
-function isKnown({ reachedAt, kind }: Drift, { scenario }: Trial, last: Trial): boolean {
-  const { steadiness, exempt } = last.evaluator.steadiness;
-  const isPlain =
-    hasBacklog(last) && scenario.faults.length === 0 && scenario.nodes.every(({ lifecycle }) => !lifecycle);
-  if (last.scenario.duration < (isPlain ? GROWTH : GROWTH * GROWTH) * scenario.duration) return false;
-  if (kind === 'queue' && exempt.length > 0) return true;
-  return reachedAt === Infinity ? steadiness.kind === 'growing' : reachedAt > last.scenario.duration + DAY;
+function isKnown(drift: Drift, { scenario }: Trial, last: Trial): boolean {
+  const isPlain = hasBacklog(last) && scenario.faults.length === 0 && !mayResize(scenario);
+  if (last.scenario.duration < (isPlain ? GROWTH : PERSISTENCE) * scenario.duration) return false;
+  if (drift.kind === 'queue' && last.evaluator.steadiness.exempt.length > 0) return true;
+  return drift.reachedAt === Infinity ? isGrowing(last) : isFar(drift, last);
 }
-
-/** Whether a resource has risen to more than half of its limit so recently that the run hardly shows its new state. */
-const hasJustFilled = ({ evaluator }: Trial): boolean =>
-  evaluator.steadiness.stocks.all().some(({ kind, levels, limit, grain }) => {
-    const third = Math.ceil(levels.length / 3);
-    const level = mean(levels.slice(-third));
-    return (
-      kind === 'use' && 2 * level > limit && level - mean(levels.slice(0, third)) > Math.max(grain, limit / 4)
-    );
-  });
 
 /** Whether a queue that drifted in the measured period has not emptied since. Chance can hide a slight overload for a while. */
 function isLingering(measured: Trial, last: Trial): boolean {
   const { stocks } = last.evaluator.steadiness;
-  if (hasBacklog(last) || last.scenario.duration >= GROWTH * GROWTH * measured.scenario.duration)
-    return false;
+  if (hasBacklog(last) || last.scenario.duration >= PERSISTENCE * measured.scenario.duration) return false;
   const suspects = driftsOf(measured).filter(({ limit }) => limit === Infinity);
   return stocks
     .all()
@@ -266,7 +273,9 @@ function isLingering(measured: Trial, last: Trial): boolean {
 /** The resources that the estimate overloads, unless the run shows where the excess goes: into a backlog, or into rejections. */
 function unseenOverloads({ scenario }: Trial, last: Trial, models: Models): string[] {
   const isShown = hasBacklog(last) || resourcesIn(last.evaluator.merged).some(({ rejected }) => rejected > 0);
-  return isShown
+  return isShown ||
+    scenario.expect.length === 0 ||
+    last.scenario.duration >= GROWTH * PERSISTENCE * scenario.duration
     ? []
     : predictedOverloads(scenario, models).map(({ group, resource }) => `${resource} of ${group}`);
 }
@@ -297,62 +306,38 @@ function* worstSkipped(
   return yield* trialOf(continuing(next, period), models, [next.evaluator.runs[0]!.seed]);
 }
 
-/** A long period is a precaution for small systems, whose periods have few events. */
-const LONG_RUN_EVENTS = 300_000;
-
-/**
- * Checks the second half of a long run. Slow processes cause rare episodes, which most periods of the measured
- * length miss. Maxima are left out, because they grow with the period.
- */
-function* missedInLongRun(
-  scenario: Scenario,
-  last: Trial,
-  models: Models,
-): Procedure<Continuation | undefined> {
+/** Pools the second half of a long run. Maxima are left out, because they grow with the period. */
+function* secondHalf(scenario: Scenario, last: Trial, models: Models): Procedure<Trial | undefined> {
   const { duration } = last.scenario;
-  const factor = Math.min(GROWTH, Math.floor(LONG_RUN_EVENTS / costOf(last)));
-  if (duration <= 2 * scenario.duration || factor < 1) return undefined;
-  const later = laterPeriod(scenario, Math.min(DURATION_MAX, factor * duration));
-  const expect = later.expect.filter((each) => isMetric(each) && !boundedBy(each)!.isMaximum);
-  if (expect.length === 0) return undefined;
-  const long = continuing(
-    last,
-    checking(withTimes(later, { warmUp: Math.floor(later.duration / 2) }), expect),
-  );
-  const suspect = yield* trialOf(long, models, [last.evaluator.runs[0]!.seed]);
-  const missed = isSuspected(suspect) ? yield* confirm(suspect, models) : suspect;
-  return isMissed(missed)
-    ? {
-        missed,
-        heldUntil_s: scenario.duration / SECOND,
-        continuedTo_s: long.duration / SECOND,
-        unsettled: [],
-      }
-    : undefined;
+  const expect = last.scenario.expect.filter(isOfWholeRun);
+  if (duration <= 2 * scenario.duration || expect.length === 0) return undefined;
+  const half = checking(withTimes(last.scenario, { warmUp: Math.floor(duration / 2) }), expect);
+  return yield* trialOf(continuing(last, half), models, [last.evaluator.runs[0]!.seed]);
 }
 
 function conclusionOf(
   measured: Trial,
   last: Trial,
   pending: readonly Reason[],
-  wishes: readonly Wish[],
+  needs: readonly Need[],
 ): Continuation {
   const { duration } = last.scenario;
   const { steadiness } = last.evaluator.steadiness;
   const drifts = driftsOf(last).filter(
     ({ kind }) => kind !== 'queue' || !selectsKeyClasses(measured.scenario),
   );
-  const isFar = ({ reachedAt }: Drift) => reachedAt < Infinity && reachedAt > duration + DAY;
   const notReached = [
-    ...drifts.filter(isFar).map(({ group, name, reachedAt }) => ({
-      kind: 'limit' as const,
-      name: `${name} of ${group}`,
-      at_s: reachedAt / SECOND,
-    })),
-    ...wishes.flatMap(({ precaution }) => precaution ?? []),
+    ...drifts
+      .filter((each) => isFar(each, last))
+      .map(({ group, name, reachedAt }) => ({
+        kind: 'limit' as const,
+        name: `${name} of ${group}`,
+        at_s: reachedAt / SECOND,
+      })),
+    ...needs.flatMap(({ subject }) => subject ?? []),
   ];
   const isOverloaded = steadiness.kind === 'growing' && steadiness.limit === Infinity && pending.length === 0;
-  const near = drifts.filter((each) => !isFar(each)).slice(0, 1);
+  const near = drifts.filter((each) => !isFar(each, last)).slice(0, 1);
   return {
     ...(last !== measured && { continuedTo_s: duration / SECOND }),
     ...(last !== measured && laterCostOf(last)),
@@ -386,8 +371,6 @@ const driftReason = (
   ...(limit < Infinity && { limit: { level: limit, reached_s: reachedAt / SECOND } }),
 });
 
-const BISECTIONS_MAX = 5;
-
 /**
  * The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell, or 0 if
  * it misses one in the measured period. A growing backlog hides the values of bounds, so each period is evaluated without its future.
@@ -402,8 +385,7 @@ function* heldUntil(measured: Trial, last: Trial, failed: Trial, models: Models)
   if ((hasBacklog(measured) || isSuspected(measured)) && !(yield* holdsAt(scenario.duration))) return 0;
   let low = (hasBacklog(last) ? measured : last).scenario.duration;
   let high = failed.scenario.duration;
-  const steps = Math.min(BISECTIONS_MAX, Math.floor((PRECAUTION_SHARE * BUDGET.events) / costOf(failed)));
-  for (let i = 0; i < steps; i++) {
+  for (let left = precautionReach(failed); left >= high && high - low > (LEAD * high) / 2; left -= high) {
     const middle = roundUp(Math.ceil((low + high) / 2));
     if (middle >= high) break;
     if (yield* holdsAt(middle)) low = middle;

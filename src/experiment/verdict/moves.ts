@@ -11,9 +11,11 @@ import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
+import { FLOOR, SEEDS, seedsWithin } from '../evaluate/budget.js';
 import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
-import { chooseTimes, hasOpenTimes } from './length.js';
+import { chooseTimes, hasOpenTimes } from './horizon.js';
+import type { Inquiry } from './trials.js';
 import {
   checking,
   confirm,
@@ -34,19 +36,21 @@ export interface Moves {
   readonly missed?: Trial;
 }
 
-/**
- * If one time in seven is unlucky, 20 moves find one with 95 % probability. Large runs get fewer, by a budget of events.
- * It is smaller without regular work, because a busy system always has random work in progress.
- */
-const MOVES = { min: 3, max: 20, events: 100_000, eventsWithRegularWork: 500_000 };
+/** If one time in seven is unlucky, this many moves find one with 95 % probability. */
+export const MOVES_MAX = 20;
+
 /** The number of the worst moves that are tested on fresh seeds. */
-const SUSPECTS_MAX = 2;
+export const SUSPECTS_MAX = 2;
+
+export const canMove = (scenario: Scenario): boolean => shiftsOf(scenario, SEEDS.min).length > 0;
 
 /** @param stated the scenario of `measured` before its times were chosen */
-export function* moveFaults(stated: Scenario, measured: Trial, models: Models): Procedure<Moves> {
+export function* moveFaults(stated: Scenario, measured: Trial, inquiry: Inquiry): Procedure<Moves> {
   const { scenario, evaluator } = measured;
-  const events = regularWork(scenario).length > 0 ? MOVES.eventsWithRegularWork : MOVES.events;
-  const count = Math.max(MOVES.min, Math.min(MOVES.max, Math.floor(events / costOf(measured))));
+  const { models, workLeft } = inquiry;
+  // Large runs get fewer moves, because a busy system always has random work in progress.
+  const work = inquiry.isScreening ? (FLOOR.work * SEEDS.min) / FLOOR.seeds : FLOOR.work;
+  const count = Math.min(MOVES_MAX, seedsWithin(Math.min(workLeft, work), costOf(measured)));
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
   for (const shift of shiftsOf(scenario, count)) {
@@ -58,7 +62,7 @@ export function* moveFaults(stated: Scenario, measured: Trial, models: Models): 
     if (size === Infinity) break;
   }
   for (const { trial } of suspects.sort((a, b) => b.size - a.size).slice(0, SUSPECTS_MAX)) {
-    const missed = yield* confirm(trial, models, yield* asReplayed(stated, trial.scenario, models));
+    const missed = yield* confirm(trial, inquiry, yield* asReplayed(stated, trial.scenario, models));
     if (isMissed(missed)) return { tried, missed };
   }
   return { tried };
@@ -117,7 +121,7 @@ function shiftsOf(scenario: Scenario, count: number): number[] {
   });
   const periods = [
     ...work.map(({ period }) => period),
-    ...timing!.timers.flatMap(({ length, mayRepeat }) => (mayRepeat && length > ARRIVAL ? length : [])),
+    ...timing!.timers.flatMap(({ length, kind }) => (kind === 'parameter' && length > ARRIVAL ? length : [])),
     ...(expect.some(isCorrectness) ? [SPREAD * (duration - warmUp)] : []),
   ].filter((period) => period < duration);
   // Even steps through the longest period also meet the shorter ones at all their phases.

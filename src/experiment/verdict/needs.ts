@@ -1,16 +1,35 @@
 /** What runs say about the time that they lacked. */
 
 import type { Reason } from '../../analysis/results/reason.js';
+import { roundUp } from '../../analysis/stats/round-up.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import { DAY } from '../../language/arrivals/daily.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { isMetric } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { FLOOR, SEEDS } from '../evaluate/budget.js';
 import { bySeedOf } from '../evaluate/evaluator.js';
-import { unsettledReasons } from '../evaluate/reasons.js';
-import { roundUp } from '../evaluate/steadiness.js';
-import { BUDGET } from '../evaluate/stopping.js';
+import type { Drift } from '../evaluate/stocks.js';
 import { changeOf } from '../run/constant-load.js';
+import { unsettledReasons } from '../run/hazards/unfinished.js';
 import type { Trial } from './trials.js';
 
-/** The factor by which a run grows if nothing says how long it must be. */
+/** A run grows by this factor if nothing says how long it must be. It is long against a time that fits into it this often. */
 export const GROWTH = 4;
+
+/** The times of the pieces of work that the file describes, in ascending order. */
+export const workTimesOf = ({ timing }: Scenario): Duration[] =>
+  timing!.timers.flatMap(({ kind, length }) => (kind === 'work' ? length : []));
+
+export const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.stocks.drifts();
+
+export const isGrowing = ({ evaluator }: Trial): boolean =>
+  evaluator.steadiness.steadiness.kind === 'growing';
+
+/** Whether a stock reaches its limit more than a day after the end of the runs. */
+export const isFar = ({ reachedAt }: Drift, { scenario }: Trial): boolean =>
+  reachedAt < Infinity && reachedAt > scenario.duration + DAY;
 
 /** When a process that the simulator knows to be unfinished will have acted, or `undefined` for any other reason. */
 export function dueAt(reason: Reason): Instant | undefined {
@@ -36,8 +55,8 @@ export function durationWanted(reason: Reason, { scenario, evaluator }: Trial): 
   if (why !== undefined && 'durationNeeded_s' in why) return why.durationNeeded_s! * SECOND;
   // All runs together have too few operations, and longer runs of a constant system measure the same thing.
   const runsNeeded = why?.kind === 'check' || why?.kind === 'too few' ? why.runsNeeded : undefined;
-  if (runsNeeded && evaluator.runs.length === BUDGET.runsMax && changeOf(scenario) === undefined)
-    return roundUp(warmUp + Math.ceil(runsNeeded / BUDGET.runsMin) * (duration - warmUp));
+  if (runsNeeded && evaluator.runs.length === SEEDS.max && changeOf(scenario) === undefined)
+    return roundUp(warmUp + Math.ceil(runsNeeded / FLOOR.seeds) * (duration - warmUp));
   const bySeed = bySeedOf(
     evaluator.runs,
     'evaluations',
@@ -49,3 +68,9 @@ export function durationWanted(reason: Reason, { scenario, evaluator }: Trial): 
   const isCutOff = bySeed.some(({ evaluation }) => evaluation.idle === 'too short');
   return why?.kind === 'too short' || metric?.isLowerBound || isCutOff ? longer : 0;
 }
+
+/** The share of a period that comes before its subject: the first guess of a warm-up, and the time before a timer. */
+export const LEAD = 0.1;
+
+/** Whether a bound is on a statistic that more time only makes more precise. */
+export const isOfWholeRun = (bound: Expectation): boolean => isMetric(bound) && !boundedBy(bound)!.isMaximum;

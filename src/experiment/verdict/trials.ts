@@ -2,9 +2,11 @@
  * The runs that a verdict needs. The procedures of this folder are generators that yield them, so that the same code
  * serves the commands, which have worker threads, and the test library, which is synchronous.
  */
+
 import type { ExpectationResult } from '../../analysis/results/result.js';
+import { mean } from '../../analysis/stats/interval.js';
 import { worst } from '../../analysis/verdict.js';
-import { sumOf } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
 import {
   boundedBy,
   isLowerBetter,
@@ -14,16 +16,18 @@ import {
 import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
+import { DURATION_MAX } from '../../scenario/timing.js';
 import { scaleOf } from '../evaluate/bounds/finding.js';
+import { SEEDS, workOf } from '../evaluate/budget.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../evaluate/evaluator.js';
 import { type Outcome, outcomeOf, verdictOfReason } from '../evaluate/reasons.js';
-import { BUDGET } from '../evaluate/stopping.js';
 import { theoryOf } from '../predict/theory.js';
 import { hasConstantLoad } from '../run/constant-load.js';
 import { changesOf } from '../run/course.js';
 import type { Collector } from '../run/job.js';
 import { seedAt } from '../run/seeds.js';
 import { seedsOf } from '../run/simulate.js';
+import type { RunSummary } from '../run/summary.js';
 
 /** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
 export interface Request {
@@ -40,13 +44,43 @@ export interface Trial {
   readonly evaluator: Evaluator;
 }
 
-/** An event of a program costs about this many events of a model. */
-const PROGRAM_WEIGHT = 100;
-
-/** The mean work of a run in events, which budgets count. It is the same on every machine. */
+/** The mean work of a run. */
 export const costOf = ({ scenario, evaluator: { runs } }: Trial): number =>
-  ((scenario.nodes.some(({ env }) => env) ? PROGRAM_WEIGHT : 1) * sumOf(runs, ({ events }) => events)) /
-  runs.length;
+  mean(runs.map((run) => workOf(scenario, run)));
+
+/** The duration of a run that is this much work. */
+export const durationFor = (work: number, trial: Trial): Instant =>
+  Math.min(DURATION_MAX, (trial.scenario.duration * work) / Math.max(1, costOf(trial)));
+
+/** What the steps of one verdict share. */
+export interface Inquiry {
+  readonly models: Models;
+  /** See `EvaluatorOptions`. */
+  readonly isScreening: boolean;
+  /** The work that is left of the ceiling. It falls with each run. */
+  readonly workLeft: number;
+}
+
+/** The same procedure, which also reports each finished run. */
+export function* watched<T>(
+  procedure: Procedure<T>,
+  onRun: (run: RunSummary, scenario: Scenario) => void,
+): Procedure<T> {
+  for (let step = procedure.next(); ; step = procedure.next()) {
+    if (step.done === true) return step.value;
+    const { scenario, seeds, collector } = step.value;
+    const watching: Collector = {
+      get wanted() {
+        return collector.wanted;
+      },
+      add(outcome) {
+        if (outcome.kind === 'finished') onRun(outcome.summary, scenario);
+        collector.add(outcome);
+      },
+    };
+    yield { scenario, seeds, collector: watching };
+  }
+}
 
 export const isComplete = ({ evaluator: { runs, lost } }: Trial): boolean =>
   lost.length === 0 && runs.every(({ stopped }) => stopped === undefined);
@@ -127,16 +161,21 @@ export const isSuspected = (trial: Trial): boolean => isEvidence(trial) && suspi
 const FRESH_FROM = 1000;
 
 /** Tests what one run has missed on fresh seeds, by the usual stopping rule. A violation of safety needs no second run. */
-export function* confirm(suspect: Trial, models: Models, variant = suspect.scenario): Procedure<Trial> {
+export function* confirm(
+  suspect: Trial,
+  { models, isScreening, workLeft }: Inquiry,
+  variant = suspect.scenario,
+): Procedure<Trial> {
   const { reasons } = suspicionsOf(suspect);
   const results = suspect.evaluator.expectations();
   const expect = variant.expect.filter((_, i) => results[i]!.checked > 0);
   const deciding = variant.expect.filter((each, i) => isStatistical(each) && suspicionOf(results[i]!) > 0);
   const { seed } = suspect.evaluator.runs[0]!;
   if (deciding.length < reasons.length) return yield* trialOf({ ...variant, expect }, models, [seed]);
-  return yield* trialOf({ ...variant, expect }, models, seedsOf(seedAt(seed, FRESH_FROM), BUDGET.runsMax), {
+  return yield* trialOf({ ...variant, expect }, models, seedsOf(seedAt(seed, FRESH_FROM), SEEDS.max), {
     deciding,
-    seeksRareViolations: true,
+    isScreening,
+    workLeft,
   });
 }
 

@@ -12,7 +12,7 @@ import type { Collector, FinishedRun, Point } from '../run/job.js';
 import { memoFor } from '../run/memo.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
-import { chooseTimes, hasOpenTimes, withEqualPeriods } from './length.js';
+import { chooseTimes, hasOpenTimes, hasOpenWarmUp, withEqualPeriods } from './horizon.js';
 import type { Procedure } from './trials.js';
 
 export type { Collector };
@@ -149,7 +149,7 @@ export async function withChosenTimes<P extends Point>(
   runner: Runner,
 ): Promise<readonly P[]> {
   const stated = points.map(({ scenario }) => scenario);
-  if (!stated.some(hasOpenTimes)) return points;
+  if (!stated.some((each) => hasOpenTimes(each) || hasOpenWarmUp(each))) return points;
   const chosen: Scenario[] = [];
   for (const point of points)
     chosen.push(

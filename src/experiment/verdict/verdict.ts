@@ -4,22 +4,33 @@ import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';
+import type { Instant } from '../../kernel/time.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
-import { DURATION_MAX, isMovable, notContinued, timeSettings, withTimes } from '../../scenario/timing.js';
+import { earlierRun, isMovable, notContinued, timeSettings, withTimes } from '../../scenario/timing.js';
+import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
 import type { EvaluatorOptions } from '../evaluate/evaluator.js';
+import { operationsOf } from '../evaluate/evaluator.js';
 import { guardReasons, type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
-import { BUDGET, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
-import type { Collector } from '../run/job.js';
 import { seedsOf } from '../run/simulate.js';
-import { type Continuation, continueRun } from './continuation.js';
-import { moveFaults } from './moves.js';
-import { dueAt, durationWanted } from './needs.js';
-import { costOf, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
+import { continueRun, needsLaterPeriods } from './continuation.js';
+import { canMove, moveFaults } from './moves.js';
+import { dueAt, durationWanted, isGrowing } from './needs.js';
+import type { Inquiry } from './trials.js';
+import {
+  costOf,
+  durationFor,
+  isComplete,
+  missesOf,
+  type Procedure,
+  type Trial,
+  trialOf,
+  watched,
+} from './trials.js';
 
 export interface Question {
   /** The scenario as it was parsed, before any times were chosen. */
@@ -30,7 +41,7 @@ export interface Question {
   /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
   readonly isReplay?: boolean | undefined;
   /** The stopping rule of a search, for runs that replace the measured ones. */
-  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax'>;
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax' | 'isScreening'>;
   /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
   readonly isApart?: (reason: Reason) => boolean;
   /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
@@ -49,83 +60,98 @@ export interface Decision extends Outcome {
   readonly settings: readonly Setting[];
 }
 
-/** Decides a scenario from the runs of its measured period. Before a pass, it continues one seed and moves the faults. */
+/** What the steps have found. `shown` is the trial that gives the reasons. */
+interface Findings extends Pick<Decision, 'reasons' | 'shown' | 'followUp'> {
+  readonly measured: Trial;
+  /** Whether a step was left out, or did not end. */
+  readonly isCutShort: boolean;
+}
+
+/** Decides a scenario from the runs of its measured period. It completes the sample, continues one seed and moves the faults. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
-  const procedure = decideFromRuns(question, first);
+  const { models, hasFixedRuns, isScouting, stopping } = question;
+  const { scenario, evaluator } = first;
+  if (scenario.timing === undefined || question.isReplay || !isComplete(first))
+    return decisionOf(question, ofPeriod(question, first, {}));
+  const inquiry = {
+    models,
+    isScreening: Boolean(hasFixedRuns || isScouting || stopping?.isScreening),
+    workLeft: ceilingOf(scenario) - evaluator.runs.length * costOf(first),
+  };
   let guards: readonly Reason[] = [];
-  let step = procedure.next();
-  for (; step.done !== true; step = procedure.next()) {
-    const { collector } = step.value;
-    const watching: Collector = {
-      get wanted() {
-        return collector.wanted;
-      },
-      add(outcome) {
-        if (outcome.kind === 'finished' && guards.length === 0) guards = guardReasons([outcome.summary]);
-        collector.add(outcome);
-      },
-    };
-    yield { ...step.value, collector: watching };
-  }
-  const decision = step.value;
+  const found = yield* watched(examine(question, first, inquiry), (run, own) => {
+    const known = earlierRun(own, run.seed)?.duration ?? 0;
+    inquiry.workLeft -= workOf(own, run) * Math.max(0, 1 - known / own.duration);
+    if (guards.length === 0) guards = guardReasons([run]);
+  });
   // A check that a guard has stopped has not been passed.
-  return guards.length === 0 || decision.verdict === 'fail'
-    ? decision
-    : { ...decision, verdict: 'inconclusive', reasons: [...guards, ...decision.reasons] };
+  return decisionOf(
+    question,
+    guards.length === 0 || found.reasons.some(isFailure)
+      ? found
+      : { ...found, reasons: [...guards, ...found.reasons], isCutShort: true },
+  );
 }
 
-function* decideFromRuns(question: Question, first: Trial): Procedure<Decision> {
-  const { scenario: stated, models } = question;
-  const { timing } = first.scenario;
-  let measured = first;
-  let followUp: FollowUp = {};
-  const decision = (reasons: readonly Reason[], shown = measured) =>
-    decisionOf(stated, measured, { reasons, shown, followUp });
-  if (timing === undefined || question.isReplay || !isComplete(first))
-    return decision(reasonsOf(question, first));
-  if (timing.isContinued) {
-    measured = yield* extended(question, first);
-    if (measured !== first) followUp = { extendedFrom_s: first.scenario.duration / SECOND };
-  }
-  if (reasonsOf(question, measured).some((each) => verdictOfReason(each) === 'fail' && !isAboutLater(each)))
-    return decision(reasonsOf(question, measured));
-  const isGrowing = measured.evaluator.steadiness.steadiness.kind === 'growing';
-  if (timing.isContinued && (isGrowing || hasLastingLoad(measured.scenario))) {
-    const { missed, unsettled, ...facts }: Continuation = yield* continueRun(
-      measured,
-      models,
-      question.isScouting,
+const isFailure = (reason: Reason): boolean => verdictOfReason(reason) === 'fail';
+
+const ofPeriod = (question: Question, measured: Trial, followUp: FollowUp, isCutShort = false): Findings => ({
+  measured,
+  shown: measured,
+  reasons: reasonsOf(question, measured),
+  followUp,
+  isCutShort,
+});
+
+function* examine(question: Question, first: Trial, inquiry: Inquiry): Procedure<Findings> {
+  const { isContinued } = first.scenario.timing!;
+  let measured = yield* sample(question, first, inquiry, isContinued);
+  let facts: FollowUp = {};
+  const isBelowFloor = () =>
+    !inquiry.isScreening && measured.evaluator.runs.length < measured.evaluator.floor;
+  const firm = () => reasonsOf(question, measured).filter((each) => !isAboutLater(each));
+  const found = (isCutShort: boolean): Findings => {
+    const { duration } = first.scenario;
+    const longer = measured.scenario.duration > duration && { extendedFrom_s: duration / SECOND };
+    return ofPeriod(question, measured, { ...longer, ...facts }, isCutShort);
+  };
+  const missedIn = (shown: Trial): Findings => ({ ...found(true), shown, reasons: missesOf(shown).reasons });
+
+  const goesOn = isContinued && (isGrowing(measured) || hasLastingLoad(measured.scenario));
+  if (firm().some(isFailure) || !isComplete(measured))
+    return found(
+      isBelowFloor() || canMove(measured.scenario) || (goesOn && needsLaterPeriods(measured, inquiry)),
     );
-    const staysGrowing = unsettled.some(({ kind }) => kind === 'growing backlog');
-    followUp = { ...followUp, ...facts };
-    if (missed) return decision(missesOf(missed).reasons, missed);
-    if (isGrowing && staysGrowing) return decision(reasonsOf(question, measured));
-    // The backlog was no overload, so the measured period counts as it is.
-    if (isGrowing) {
-      const plain = yield* repeated(question, measured, notContinued(measured.scenario));
-      measured = unsettled.length > 0 ? plain : yield* extended(question, plain);
-      if (measured !== plain) followUp = { ...followUp, extendedFrom_s: first.scenario.duration / SECOND };
+
+  if (goesOn) {
+    const { missed, unsettled, ...later } = yield* continueRun(measured, inquiry, question.isScouting);
+    facts = later;
+    if (missed) return missedIn(missed);
+    if (isGrowing(measured)) {
+      if (unsettled.some(isFailure)) return found(true);
+      // The backlog was no overload, so the measured period counts as it is.
+      const plain = yield* repeated(question, measured, notContinued(measured.scenario), inquiry);
+      measured = yield* sample(question, plain, inquiry, unsettled.length === 0);
     }
-    if (unsettled.length > 0)
-      return decision([...unsettled, ...reasonsOf(question, measured).filter((each) => !isAboutLater(each))]);
+    if (unsettled.length > 0) return { ...found(true), reasons: [...unsettled, ...firm()] };
   }
-  const reasons = reasonsOf(question, measured).filter((each) => !isAboutLater(each));
-  if (!reasons.every(isDoubtedBound)) return decision(reasons);
-  const { tried, missed } = yield* moveFaults(stated, measured, models);
-  if (tried > 0) followUp = { ...followUp, faultTimes: tried };
-  if (missed === undefined) return decision(reasons);
-  const [from_s, to_s] = [measured, missed].map(
-    ({ scenario }) => scenario.faults.find(isMovable)!.at / SECOND,
-  ) as [number, number];
-  followUp = { ...followUp, moved: { from_s, to_s } };
-  return decision(missesOf(missed).reasons, missed);
+
+  const reasons = firm();
+  if (reasons.some(isFailure)) return { ...found(true), reasons };
+  const { tried, missed } = yield* moveFaults(question.scenario, measured, inquiry);
+  if (tried > 0) facts = { ...facts, faultTimes: tried };
+  if (missed && (reasons.length === 0 || missesOf(missed).verdict === 'fail')) {
+    const timeOf = ({ scenario }: Trial) => scenario.faults.find(isMovable)!.at / SECOND;
+    facts = { ...facts, moved: { from_s: timeOf(measured), to_s: timeOf(missed) } };
+    return missedIn(missed);
+  }
+  const { runs, merged } = measured.evaluator;
+  if (reasons.length === 0 && isBelowFloor())
+    facts = { ...facts, belowFloor: { runs: runs.length, operations: operationsOf(merged) } };
+  return { ...found(reasons.length > 0 && runs.length < FLOOR.seeds && isBelowFloor()), reasons };
 }
 
-function decisionOf(
-  stated: Scenario,
-  measured: Trial,
-  found: Pick<Decision, 'reasons' | 'shown' | 'followUp'>,
-): Decision {
+function decisionOf({ scenario: stated }: Question, { measured, isCutShort, ...found }: Findings): Decision {
   const { reasons, shown, followUp } = found;
   // At other times, an expectation may have nothing to check. It then keeps its result from the measured period.
   const others = (shown === measured ? [] : shown.evaluator.expectations()).filter(
@@ -138,12 +164,16 @@ function decisionOf(
     verdict: worst(reasons.map(verdictOfReason)),
     expectations: measured.evaluator
       .expectations()
-      .map((each) => others.find(({ text }) => text === each.text) ?? each),
+      .map((each) => others.find(({ text }) => text === each.text) ?? each)
+      .map((each) => (isCutShort ? asCutShort(each) : each)),
     seeds: measured.evaluator.runs.map(({ seed }) => seed),
     settings:
       shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario),
   };
 }
+
+const asCutShort = (result: ExpectationResult): ExpectationResult =>
+  result.verdict === 'pass' && result.metric ? { ...result, isCutShort: true } : result;
 
 const reasonsOf = ({ isApart }: Question, { scenario, evaluator }: Trial): readonly Reason[] =>
   outcomeOfPeriod(scenario, evaluator).reasons.filter((each) => !isApart?.(each));
@@ -154,63 +184,54 @@ export function isAboutLater(reason: Reason): boolean {
   return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
 }
 
-/** Whether a checker withholds the pass of a bound. At another time of the faults, the bound may plainly fail. */
-const isDoubtedBound = (reason: Reason): boolean =>
-  reason.kind === 'expectation' &&
-  reason.expectation.verdict === 'inconclusive' &&
-  reason.expectation.metric !== undefined &&
-  reason.expectation.reason?.kind === 'check';
-
 function repeated(
-  { models, hasFixedRuns, stopping = {} }: Question,
+  { hasFixedRuns, stopping }: Question,
   { evaluator: { runs } }: Trial,
   scenario: Scenario,
+  { models, isScreening, workLeft }: Inquiry,
 ): Procedure<Trial> {
-  return hasFixedRuns
-    ? trialOf(
-        scenario,
-        models,
-        runs.map(({ seed }) => seed),
-      )
-    : trialOf(scenario, models, seedsOf(runs[0]!.seed, BUDGET.runsMax), stopping);
+  const seeds = hasFixedRuns ? runs.map(({ seed }) => seed) : seedsOf(runs[0]!.seed, SEEDS.max);
+  return trialOf(scenario, models, seeds, hasFixedRuns ? undefined : { ...stopping, isScreening, workLeft });
 }
 
-const EXTENSIONS_MAX = 4;
-
-/** Lengthens runs that cannot decide an expectation for lack of time, as far as the budget allows. */
-function* extended(question: Question, first: Trial): Procedure<Trial> {
-  let trial = first;
-  for (let i = 0; i < EXTENSIONS_MAX; i++) {
+/** Brings runs that have only screened a design up to the floor, and lengthens runs that end too early to decide. */
+function* sample(question: Question, first: Trial, inquiry: Inquiry, mayLengthen: boolean): Procedure<Trial> {
+  const { runs, floor } = first.evaluator;
+  const most = question.stopping?.runsMax ?? seedsWithin(ceilingOf(first.scenario), costOf(first));
+  const isThin = !inquiry.isScreening && runs.length < Math.min(floor, most) && !isGrowing(first);
+  const full =
+    isThin && reasonsOf(question, first).every(isAboutLater)
+      ? yield* repeated(question, first, first.scenario, inquiry)
+      : first;
+  let trial = full;
+  for (let i = 0; mayLengthen && i < LENGTHENINGS_MAX; i++) {
     const { scenario, evaluator } = trial;
-    const reasons = reasonsOf(question, trial);
-    const wanted = reasons.filter((each) => !isAboutLater(each)).map((each) => durationWanted(each, trial));
-    const duration = Math.max(0, ...wanted);
-    const runs = question.hasFixedRuns ? evaluator.runs.length : RUNS_FOR_SPREAD;
-    const isAffordable =
-      duration <= DURATION_MAX && (runs * costOf(trial) * duration) / scenario.duration <= BUDGET.events;
-    // More quiet time must not decide a bound that a fault has left close.
-    const mayDilute = wanted.includes(0) && changesOf(scenario).length > 0;
+    const duration = durationToDecide(reasonsOf(question, trial), trial);
+    const seeds = question.hasFixedRuns ? evaluator.runs.length : SEEDS.min;
     if (
       duration <= scenario.duration ||
-      !isAffordable ||
-      mayDilute ||
-      reasons.some((each) => verdictOfReason(each) === 'fail' && durationWanted(each, trial) === 0)
+      duration > durationFor((ALLOWANCE.sample * inquiry.workLeft) / seeds, trial)
     )
       break;
-    const longer = yield* repeated(
-      question,
-      trial,
-      continuing(trial, withTimes(scenario, { duration }, { isChosen: undefined })),
-    );
-    if (!isComplete(longer)) break;
-    trial = longer;
+    const longer = continuing(trial, withTimes(scenario, { duration }, { isChosen: undefined }));
+    const next = yield* repeated(question, trial, longer, inquiry);
+    if (!isComplete(next)) break;
+    trial = next;
   }
   // If more time has not helped, as with writes that never stop, the reason refers to the stated run.
-  return reasonsOf(question, trial).some(
-    (each) => verdictOfReason(each) === 'fail' && durationWanted(each, trial) > 0,
-  )
-    ? first
+  return reasonsOf(question, trial).some((each) => isFailure(each) && durationWanted(each, trial) > 0)
+    ? full
     : trial;
+}
+
+export const LENGTHENINGS_MAX = 4;
+
+/** The duration that the reasons ask for, or 0 if a failure stands anyway, or if quiet time would dilute a fault. */
+function durationToDecide(reasons: readonly Reason[], trial: Trial): Instant {
+  const wanted = reasons.filter((each) => !isAboutLater(each)).map((each) => durationWanted(each, trial));
+  const mayDilute = wanted.includes(0) && changesOf(trial.scenario).length > 0;
+  const hasFailed = reasons.some((each) => isFailure(each) && durationWanted(each, trial) === 0);
+  return mayDilute || hasFailed ? 0 : Math.max(0, ...wanted);
 }
 
 /** Whether an expectation is missed after the measured period, or at another time of the faults. */
@@ -231,6 +252,9 @@ export function decided(result: Result, decision: Decision | undefined): Result 
     ...result,
     verdict: worst(reasons.map(verdictOfReason)),
     reasons,
+    ...(decision.expectations.some(({ isCutShort }) => isCutShort) && {
+      expectations: result.expectations.map(asCutShort),
+    }),
     ...(Object.keys(followUp).length > 0 && { followUp }),
   };
 }

@@ -2,6 +2,7 @@
 
 import { designSummary, designSummarySoFar } from '../../../reports/pages/design.js';
 import type { DesignResult } from '../../analysis/results/design.js';
+import { SEEDS } from '../../experiment/evaluate/budget.js';
 import type { SeedOptions } from '../../experiment/evaluate/until-ci.js';
 import { loadOf } from '../../experiment/run/load.js';
 import type { Runner } from '../../experiment/run/runs.js';
@@ -34,11 +35,6 @@ export interface DesignOptions
   readonly set?: readonly string[];
   readonly advice: boolean;
 }
-
-/** One run can decide a verdict, but the chart of the tail needs more. */
-const TAIL = { events: 1_000_000, runsMin: 4, runsMax: 50 };
-const runsForTail = (events: number): number =>
-  Math.max(TAIL.runsMin, Math.min(TAIL.runsMax, Math.floor(TAIL.events / events)));
 
 type Parts = Pick<DesignResult, 'limit' | 'failureModes' | 'missing'>;
 type Capacity = Omit<Parts, 'failureModes'>;
@@ -73,7 +69,7 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     const ran = await runScenario(
       source,
       loaded,
-      { ...options, settings, follow: 'system', runsMin: runsForTail, onFailure: show, onStudy: show },
+      { ...options, settings, follow: 'system', runsMin: SEEDS.min, onFailure: show, onStudy: show },
       runner,
     );
     if (ran === undefined) return undefined;

@@ -1,14 +1,15 @@
 /** Runs scenarios for tests, and returns records for matchers. */
 
 import type { RunRecord } from '../../analysis/run-record.js';
+import { SEEDS } from '../../experiment/evaluate/budget.js';
 import { createEvaluator, type Evaluator } from '../../experiment/evaluate/evaluator.js';
-import { addsRuns, BUDGET } from '../../experiment/evaluate/stopping.js';
+import { addsRuns } from '../../experiment/evaluate/stopping.js';
 import { theoryOf } from '../../experiment/predict/theory.js';
 import type { FinishedRun } from '../../experiment/run/job.js';
 import { seedsOf, simulate } from '../../experiment/run/simulate.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
 import { evaluateRecord, runProcedureHere } from '../../experiment/run-one.js';
-import { chooseTimes } from '../../experiment/verdict/length.js';
+import { chooseTimes } from '../../experiment/verdict/horizon.js';
 import type { Question } from '../../experiment/verdict/verdict.js';
 import { cached } from '../../kernel/cached.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
@@ -74,7 +75,7 @@ const withChosenTimes = cached(({ scenario, models }: Runnable) =>
 function untilDecided(what: Runnable, parts: Parts, first: string): readonly Run[] {
   const done: Run[] = [];
   let evaluator: Evaluator | undefined;
-  for (const run of runAll(what, parts, seedsOf(first, BUDGET.runsMax))) {
+  for (const run of runAll(what, parts, seedsOf(first, SEEDS.max))) {
     evaluator ??= evaluatorOf(run);
     evaluator.add(outcomeOfRun(run));
     if (done.push(run) >= evaluator.wanted) break;

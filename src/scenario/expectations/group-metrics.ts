@@ -19,7 +19,7 @@ export const GROUP_METRICS: readonly GroupMetric[] = [
   {
     name: 'backlog',
     about:
-      'The peak amount of waiting work after the warm-up. For a queue or its consumers, it is the number of messages whose processing has not begun. For a log or its consumers, it is the lag in records, summed over the partitions. With several subscriptions, a broker has the largest of their backlogs. For any other node group, it is the number of requests that wait for a thread, core, connection or lock, summed over the nodes. With several runs, the bound applies to the mean of their peaks. A backlog that keeps growing fails any upper bound.',
+      'The peak amount of waiting work after the warm-up. For a queue or its consumers, it is the number of messages whose processing has not begun. For a log or its consumers, it is the lag in records, summed over the partitions. With several subscriptions, a broker has the largest of their backlogs. For any other node group, it is the number of requests that wait for a thread, core, connection or lock, summed over the nodes. With several runs, the bound applies to the peak of nine runs of ten. A backlog that keeps growing fails any upper bound.',
     example: 'backlog(server) < 100',
     metric: { kind: 'max' },
     measure: BACKLOG,

@@ -116,7 +116,7 @@ export interface BoundedMetric extends Compared {
   readonly name: string;
   readonly unit: 'duration' | 'ratio' | 'rate' | 'count' | 'memory' | CostUnit;
   /**
-   * Whether the metric is the worst case within a run. If so, its value over all runs is the mean of the runs' values,
+   * Whether the metric is the worst case within a run. If so, its value over all runs is the one that nine runs of ten meet,
    * or their worst value unless the keyword has `isPerformance`. Otherwise the mean is weighted by `Evaluation.checked`.
    */
   readonly isMaximum: boolean;

@@ -40,7 +40,7 @@ export const peakMemory: ExpectationKeyword<PodBound<'memory'>> = {
   ...COMMON,
   name: 'memory',
   about:
-    'The most memory that one node of the group uses after the warm-up. The bound applies to the mean of the runs’ peaks. It cannot pass while a leak is still growing. Hunts ignore this expectation.',
+    'The most memory that one node of the group uses after the warm-up. The bound applies to the peak of nine runs of ten. It cannot pass while a leak is still growing. Hunts ignore this expectation.',
   example: 'memory(api) < 400Mi',
   groupOf: ({ group }) => group,
   read: (subject) =>
@@ -78,7 +78,7 @@ export const restarts: ExpectationKeyword<PodBound<'restarts'>> = {
   ...COMMON,
   name: 'restarts',
   about:
-    'How often the processes of the group run out of memory or crash by themselves, including the warm-up. Crashes that faults inject do not count. A bound above 0 applies to the mean of the runs. Hunts ignore this expectation.',
+    'How often the processes of the group run out of memory or crash by themselves, including the warm-up. Crashes that faults inject do not count. A bound above 0 applies to nine runs of ten. Hunts ignore this expectation.',
   example: 'restarts(api) <= 0',
   groupOf: ({ group }) => group,
   read: (subject) =>

@@ -37,7 +37,7 @@ type Selection = Pick<SeriesBound, 'of' | 'name' | 'statistic'> & { readonly uni
 export const series: ExpectationKeyword<SeriesBound> = {
   name: 'series',
   about:
-    'Any series of `series.csv`, selected by its columns `of`, `name` and `statistic`. Quote a name that contains a space. The bound applies to the mean of the runs’ values. With "during faults" or "outside faults", the value of a run is that of its worst such period. Hunts ignore this expectation.',
+    'Any series of `series.csv`, selected by its columns `of`, `name` and `statistic`. Quote a name that contains a space. The bound applies to the mean of the runs’ values, or to nine runs of ten for a maximum or a worst window. With "during faults" or "outside faults", the value of a run is that of its worst such period. Hunts ignore this expectation.',
   example: 'series(server, nodes, idle) < 1',
   groups: 'nodes',
   allowsBulkCalls: true,

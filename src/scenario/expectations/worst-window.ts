@@ -26,7 +26,7 @@ import { statisticOf, WINDOW_EXAMPLE, type Windowed } from './windowed.js';
 export const inEvery: ExpectationKeyword<Windowed> = {
   name: 'in every',
   about:
-    'A clause after a bound. The bound then applies to every time window of this length, and the result names the worst window. With several runs, the bound applies to the mean of their worst windows. Windows slide in steps of a tenth of their length. A window with too few operations for the metric is lengthened until it has enough.',
+    'A clause after a bound. The bound then applies to every time window of this length, and the result names the worst window. With several runs, the bound applies to the worst window of nine runs of ten. Windows slide in steps of a tenth of their length. A window with too few operations for the metric is lengthened until it has enough.',
   example: WINDOW_EXAMPLE,
   groups: 'nodes',
   read: () => invariant(false, 'the clause is read together with its bound') as never,

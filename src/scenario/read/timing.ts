@@ -5,8 +5,9 @@ import type { Node } from '../../language/document.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { isNull } from '../../language/section.js';
 import { followsPlan, type Plan } from '../../model/extensions.js';
+import type { ParamSpec } from '../../model/params.js';
 import { occurrencesOf } from '../../sim/faults/index.js';
-import { isCorrectness } from '../expectations/bounded.js';
+import { isCorrectness, isStatistical } from '../expectations/bounded.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Models } from '../source.js';
@@ -15,7 +16,12 @@ import { dailyIn } from '../time-of-day.js';
 import { entriesOf, startsOf, USUAL_DURATION, windowsOf } from '../timing.js';
 
 /** `read` has the longest possible duration if the file states none. */
-export function withTiming(read: Scenario, root: Node, models: Models, isContinued: boolean): Scenario {
+export function withTiming(
+  read: Scenario,
+  root: Node,
+  models: Models,
+  options: Pick<Timing, 'isContinued' | 'effort'>,
+): Scenario {
   const isStated = (path: string) => [nodeIn(root, path)].some((node) => node !== undefined && !isNull(node));
   const { warmUp, warmUpBy } = read;
   const hasDuration = isStated('duration');
@@ -31,6 +37,14 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
     ...(isStated('warmUp') && warmUpBy.kind === 'time' ? [] : (['warmUp'] as const)),
     ...(lacksAt ? (['at'] as const) : []),
   ];
+  const setsStart = read.nodes.some(({ name, model, params }) =>
+    Object.entries<ParamSpec>(models.get(model)?.params ?? {}).some(
+      ([key, spec]) =>
+        'coldStart' in spec && spec.coldStart === params[key] && isStated(`nodes.${name}.params.${key}`),
+    ),
+  );
+  const getsWarmUp =
+    !isStated('warmUp') && options.isContinued && !setsStart && read.expect.some(isStatistical);
   const at = warmUp + Math.floor((duration - warmUp) / 3 / MILLISECOND) * MILLISECOND;
   const entries = entriesOf(read.faults).map((fault, i) => (lacksAt && i === 0 ? { ...fault, at } : fault));
   return {
@@ -43,8 +57,11 @@ export function withTiming(read: Scenario, root: Node, models: Models, isContinu
     ),
     timing: {
       // A warm-up of a number of operations has its own pilot runs, which need a fixed duration.
-      open: hasDuration || warmUpBy.kind === 'operations' ? open.filter((time) => time === 'at') : open,
-      isContinued,
+      open:
+        hasDuration || warmUpBy.kind === 'operations'
+          ? open.filter((time) => time === 'at' || (time === 'warmUp' && getsWarmUp))
+          : open,
+      ...options,
       timers: timersOf(read, root, models),
       plans,
       ending,
@@ -81,10 +98,12 @@ const KINDS_OF_WORK: readonly string[] = ['steps', 'delay', 'delays'];
 
 function timersOf({ nodes, clients, expect }: Scenario, root: Node, models: Models): Timer[] {
   const ofNodes = nodes.flatMap(({ name, model }) =>
-    timesIn(nodeIn(root, `nodes.${name}`), `nodes.${name}`).map((timer) => {
+    timesIn(nodeIn(root, `nodes.${name}`), `nodes.${name}`).map((timer): Timer => {
       const [, , section, key = ''] = timer.path.split('.');
       const kind = section === 'params' ? models.get(model)?.params?.[key]?.kind : undefined;
-      return { ...timer, mayRepeat: kind !== undefined && !KINDS_OF_WORK.includes(kind) };
+      return kind === undefined
+        ? timer
+        : { ...timer, kind: KINDS_OF_WORK.includes(kind) ? 'work' : 'parameter' };
     }),
   );
   const ofClients = clients
@@ -104,7 +123,7 @@ function timesIn(node: Node | undefined, path: string): Timer[] {
   const inText = (text: string) =>
     [...text.matchAll(DURATION)].flatMap(([word]) => {
       const length = parseQuantity('duration', word);
-      return length.ok && length.value > 0 ? { path, length: length.value, mayRepeat: false } : [];
+      return length.ok && length.value > 0 ? { path, length: length.value, kind: 'other' as const } : [];
     });
   if (node.kind === 'scalar') return inText(node.text);
   if (node.kind === 'list')

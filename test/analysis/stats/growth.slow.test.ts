@@ -1,6 +1,8 @@
+
 import { describe, expect, test } from 'vitest';
-import { fallsBehind, rises, SAMPLES_MAX } from '../../../src/analysis/stats/growth.js';
+import { fallsBehind, isOverload } from '../../../src/analysis/stats/drift.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
+import { FLOOR } from '../../../src/experiment/evaluate/budget.js';
 import type { Stream } from '../../../src/kernel/random.js';
 import { stream, times } from './experiments.js';
 import { late, levels } from './queue-levels.js';
@@ -8,7 +10,8 @@ import { late, levels } from './queue-levels.js';
 const runsOf = (next: Stream, load: number, span: number, runs: number) =>
   times(runs, () => late(levels(next, load, span)));
 const meanOf = (runs: readonly number[][]) => runs[0]!.map((_, i) => mean(runs.map((run) => run[i]!)));
-const grows = (runs: readonly number[][]) => rises(meanOf(runs), runs.length, 1, runs.slice(0, SAMPLES_MAX));
+const grows = (runs: readonly number[][]) =>
+  isOverload(meanOf(runs), runs.length, 1, runs.slice(0, FLOOR.seeds));
 
 describe('growth', () => {
   test.each([0.5, 0.8, 0.95])('is reported in fewer than 1 of 100 steady queues at load %d', (load) => {
@@ -39,7 +42,7 @@ describe('growth', () => {
 
   test('is not reported for a filling queue whose rise is significant, but is for an overload in equally short runs', () => {
     const [filling, overloaded] = [0.98, 1.1].map((load) => runsOf(stream('short'), load, 10, 200));
-    expect(rises(meanOf(filling!))).toBe(true);
+    expect(isOverload(meanOf(filling!))).toBe(true);
     expect([grows(filling!), grows(overloaded!)]).toEqual([false, true]);
   });
 
@@ -49,8 +52,8 @@ describe('growth', () => {
   });
 
   test('is not reported for too few observations, or for a shrinking queue', () => {
-    expect(rises([10, 20, 30])).toBe(false);
-    expect(rises([9, 7, 6, 4, 2, 1])).toBe(false);
-    expect(rises([0, 10, 20, 30, 40, 50])).toBe(true);
+    expect(isOverload([10, 20, 30])).toBe(false);
+    expect(isOverload([9, 7, 6, 4, 2, 1])).toBe(false);
+    expect(isOverload([0, 10, 20, 30, 40, 50])).toBe(true);
   });
 });

@@ -1,8 +1,9 @@
 /** The step `batch`: when batches begin, what their members get, and which scenarios are errors. */
+
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../../src/analysis/metrics/resource.js';
-import { roomOf } from '../../../src/experiment/evaluate/batch-fed.js';
 import { busiestOf } from '../../../src/experiment/explain/utilisation.js';
+import { roomOf } from '../../../src/experiment/run/batch-fed.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import type { Request } from '../../../src/model/index.js';
 import { evaluated, parsed } from '../../support/evaluated.js';

@@ -45,7 +45,7 @@ export interface Finding {
   readonly doubt?: ExpectationReason;
   /** The resource that has decided a bound on the busiest of several. */
   readonly resource?: string;
-  /** For a mean of the runs' worst values, the runs that violate the bound, if any. */
+  /** For a maximum, the runs that violate the bound, if any. */
   readonly violating?: MetricResult['violating'];
   /** Set if a run ended while its worst value was still growing. */
   readonly isLowerBound?: true;

@@ -4,6 +4,7 @@
  * The value comes from the merged data of all runs, never from an average of percentiles. The differences between the
  * runs give its error. A single run of a steady system is split into time windows instead.
  */
+
 import {
   countAbove,
   countOf,
@@ -20,6 +21,7 @@ import type { MeasureRecord } from '../../../analysis/run-record.js';
 import { roughRange, shareError } from '../../../analysis/stats/independent.js';
 import { type Interval, sectionedInterval } from '../../../analysis/stats/interval.js';
 import { pooledQuantileInterval, type Tail } from '../../../analysis/stats/pooled-quantile.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
 import { type Counts, shareInterval, shareSample } from '../../../analysis/stats/share-interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
 import { worst } from '../../../analysis/verdict.js';
@@ -40,7 +42,6 @@ import { isAbsolute, isSteady, sampleOfMeasure } from '../statistics/shares.js';
 import { FEW_RUNS, intervalOf, type PerRun, type PooledRuns } from '../statistics/statistics.js';
 import { timesOf } from '../statistics/tails.js';
 import { isOfQueues, type Judged, whyUnreliable } from '../statistics/trust.js';
-import { roundUp } from '../steadiness.js';
 import {
   type Finding,
   findingOf,

@@ -3,6 +3,7 @@
 import { isShare } from '../../../analysis/metrics/share-counts.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
 import { countNeeded, shareInterval } from '../../../analysis/stats/share-interval.js';
 import { studentQuantile } from '../../../analysis/stats/student.js';
 import type { Verdict } from '../../../analysis/verdict.js';
@@ -15,7 +16,6 @@ import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { FEW_RUNS, type Metric } from '../statistics/statistics.js';
-import { roundUp } from '../steadiness.js';
 import { type Finding, finiteValuesOf, isUniform, type SeedEvaluation, type Standard } from './finding.js';
 import { commonWindow } from './per-run.js';
 
@@ -34,7 +34,7 @@ export function verdictOf({ verdict, test }: Finding, standard: Standard): Verdi
  * For a share of exactly 0 or 100 % that the runs meet, the share of independent violations that they could have missed
  * (the rule of three). Returns `undefined` for any other bound.
  */
-export function undetectedShareOf(
+function undetectedShareOf(
   expectation: Expectation,
   { verdict, checked, sample }: Finding,
   { sequential }: Standard,

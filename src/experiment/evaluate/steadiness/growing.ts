@@ -3,7 +3,7 @@
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
 import type { Stock } from '../../../analysis/record/stocks.js';
-import { RISE_MIN, rises } from '../../../analysis/stats/growth.js';
+import { isOverload, RISE_MIN } from '../../../analysis/stats/drift.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { greatest, median, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
@@ -42,7 +42,7 @@ export function findGrowth(observed: Observed): readonly Backlog[] {
     return (
       isDrifting &&
       samples.length > 0 &&
-      rises(stocks.examined(queue), runs, nodes, samples.map(stocks.examined))
+      isOverload(stocks.examined(queue), runs, nodes, samples.map(stocks.examined))
     );
   };
   return queues

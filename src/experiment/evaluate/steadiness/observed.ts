@@ -9,11 +9,11 @@ import {
 import { stationKey } from '../../../analysis/metrics/station.js';
 import type { Stock } from '../../../analysis/record/stocks.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
-import { SAMPLES_MAX } from '../../../analysis/stats/growth.js';
 import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { changeOf, changeWith } from '../../run/constant-load.js';
 import type { RunSummary } from '../../run/summary.js';
+import { FLOOR } from '../budget.js';
 import { trackStocks } from '../stocks.js';
 import { behindQueues, trackClients } from './clients.js';
 import { addStation, createSums, type StatedQueue, type StationSums } from './station.js';
@@ -55,7 +55,7 @@ export function observeRun(observed: Observed, run: RunSummary): void {
   observed.stocks.add(run);
   if (run.isAtGuard)
     observed.atGuard ??= { queues: run.stocks.filter(({ kind }) => kind === 'queue'), endedAt: run.endedAt };
-  if (observed.runs <= SAMPLES_MAX && run.stopped === undefined)
+  if (observed.runs <= FLOOR.seeds && run.stopped === undefined)
     observed.samples.push(...run.stocks.filter(({ kind }) => kind === 'queue'));
   for (const each of resourcesIn(metrics)) {
     const key = stationKey(each.group, each.name);

@@ -6,6 +6,7 @@
 import { maxOf, meanOf } from '../../../analysis/metrics/histogram.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { imbalanceOf, type StationMetrics, stationKey } from '../../../analysis/metrics/station.js';
+import { SATURATED } from '../../../analysis/results/subject.js';
 import { correlationTime, type LoadedQueue } from '../../../analysis/stats/correlation.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
@@ -65,14 +66,11 @@ export interface StationSums
 }
 
 const NS_PER_S = 1e9;
-/** Minimum utilisation of a queue that grows permanently. */
-const BUSY_MIN = 0.98;
-
 /** A calculated load this close to 1 is exactly 100 %. Durations are rounded to nanoseconds. */
 export const LOAD_ROUNDING = 1e-6;
 /** A measured load confirms a calculated one if it is lower by at most this many standard errors, and this share. */
 const SHORTFALL_ERRORS = 3;
-const SHORTFALL_MAX = 0.05;
+const SHORTFALL_MAX = 1 - SATURATED;
 const MISSING_MAX = 0.01;
 /** Standard deviations by which the arrivals at one of many nodes must exceed the mean to count as uneven. */
 const UNEVEN_MIN = 4;
@@ -166,7 +164,7 @@ function independentParts({ busy, time, nodes }: StationSums, load: number): num
 
 /** Whether nearly all servers were busy during the last two thirds of each run. */
 const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
-  lateBusy >= BUSY_MIN * lateTime * servers;
+  lateBusy >= SATURATED * lateTime * servers;
 
 /** At exactly 100 % load, only a queue without any variability keeps up. */
 export const isOverloaded = ({ load, variability }: LoadedQueue): boolean =>
@@ -176,10 +174,10 @@ export const isOverloaded = ({ load, variability }: LoadedQueue): boolean =>
 export function confirmedSaturation(sums: StationSums, stated: StatedQueue): Saturation | undefined {
   const { arrivals, served, busy, busiest, time, servers, resource } = sums;
   const offeredPerBusy = arrivals / Math.max(1, served) / Math.max(1, time);
-  const isNearlyFull = busiest * offeredPerBusy >= (1 - SHORTFALL_MAX) * servers;
+  const isNearlyFull = busiest * offeredPerBusy >= SATURATED * servers;
   const { scheduledShare = 0 } = stated;
   const staysBusy =
-    scheduledShare > 0 && (isBusy(sums) || busy >= (1 - SHORTFALL_MAX) * scheduledShare * time * servers);
+    scheduledShare > 0 && (isBusy(sums) || busy >= SATURATED * scheduledShare * time * servers);
   if (!isNearlyFull && !staysBusy) return undefined;
   const ofLimit = resource === CORES ? stated.saturation?.(CPU_LIMIT) : undefined;
   const saturation = ofLimit ?? stated.saturation?.(resource);

@@ -8,11 +8,12 @@ import { isMovable, withTimes } from '../../../scenario/timing.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
-import type { Collector, Point } from '../../run/job.js';
+import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedAt } from '../../run/seeds.js';
-import { checking, type Procedure } from '../../verdict/trials.js';
-import { runProcedure, runVariant, runVariants } from '../../verdict/variants.js';
+import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/horizon.js';
+import { checking, type Procedure, watched } from '../../verdict/trials.js';
+import { runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { type Decision, decide } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
 import { type Observation, observationOf } from './observation.js';
@@ -92,6 +93,7 @@ export function createBench(
     const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
     return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
   };
+  const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
   const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
   const progress: Progress = {
     update: (_, before, clocks) => line.update(runs, before, clocks),
@@ -100,7 +102,9 @@ export function createBench(
   const observe: Bench['observe'] = async (variants, seeds, wanted) => {
     const observations = variants.map((): Observation | undefined => undefined);
     const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-    const points = variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted));
+    const points = await warmed(
+      variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)),
+    );
     const plan = { variants: points, seeds, collect, isPart: true, progress };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
@@ -139,6 +143,18 @@ export function createBench(
   };
 }
 
+/** Within a stated duration, all variants get the warm-up of the unchanged design, so that their metrics can be compared. */
+function withCommonWarmUp(base: () => Point, runner: Runner) {
+  let chosen: Promise<readonly Point[]> | undefined;
+  const isOpen = ({ scenario }: Point) => hasOpenWarmUp(scenario) && !hasOpenTimes(scenario);
+  return async <P extends Point>(points: readonly P[]): Promise<readonly P[]> => {
+    if (!points.every(isOpen)) return points;
+    chosen ??= withChosenTimes([base()], false, runner);
+    const { warmUp } = (await chosen)[0]!.scenario;
+    return points.map((each) => ({ ...each, scenario: withTimes(each.scenario, { warmUp }) }));
+  };
+}
+
 /** Gives a variant the times of `shown`, and the expectations that apply then. */
 function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario): LoadedScenario {
   if (shown?.timing === undefined) return variant;
@@ -154,26 +170,11 @@ function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario): Loaded
   return { ...variant, scenario: checking(withTimes(scenario, times, timing), expect) };
 }
 
-function* counted<T>(procedure: Procedure<T>, effort: Effort): Procedure<T> {
-  for (let step = procedure.next(); ; step = procedure.next()) {
-    if (step.done === true) return step.value;
-    const { collector } = step.value;
-    const add: Collector['add'] = (outcome) => {
-      effort.runs += 1;
-      if (outcome.kind === 'finished') effort.events += outcome.summary.events;
-      collector.add(outcome);
-    };
-    yield {
-      ...step.value,
-      collector: {
-        add,
-        get wanted() {
-          return collector.wanted;
-        },
-      },
-    };
-  }
-}
+const counted = <T>(procedure: Procedure<T>, effort: Effort): Procedure<T> =>
+  watched(procedure, ({ events }) => {
+    effort.runs += 1;
+    effort.events += events;
+  });
 
 function collectorOf(
   { scenario, models }: Point,
@@ -181,7 +182,7 @@ function collectorOf(
   wanted?: (evaluator: Evaluator) => number,
 ) {
   const { loads } = theoryOf(scenario, models, []);
-  const evaluator = createEvaluator(scenario, { loads, runsMax, seeksRareViolations: true });
+  const evaluator = createEvaluator(scenario, { loads, runsMax, isScreening: true });
   return {
     scenario,
     evaluator,

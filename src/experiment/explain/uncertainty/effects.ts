@@ -24,7 +24,7 @@ import type { Expectation } from '../../../scenario/expectations/index.js';
 import { evaluateMeasured, metricsIn } from '../../../scenario/expectations/measured.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { meanOverRuns } from '../../evaluate/bounds/per-run.js';
+import { valueOverRuns } from '../../evaluate/bounds/per-run.js';
 import { createEvaluator } from '../../evaluate/evaluator.js';
 import { metricsOf } from '../../evaluate/statistics/statistics.js';
 import { trackSteadiness } from '../../evaluate/steadiness.js';
@@ -287,5 +287,5 @@ function pooledValue(expectation: Expectation, index: number, { merged, each }: 
   const evaluations = each.flatMap((run) => run.evaluations[index] ?? []);
   return expectation.kind === 'measured'
     ? evaluateMeasured(expectation, metricsIn(expectation, measures)).value
-    : meanOverRuns(boundedBy(expectation)!, evaluations);
+    : valueOverRuns(boundedBy(expectation)!, evaluations);
 }

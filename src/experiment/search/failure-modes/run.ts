@@ -14,7 +14,8 @@ import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
 import { withTimes } from '../../../scenario/timing.js';
 import { slowestTimerOf } from '../../collapse/triggers.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { addsRuns, RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
+import { SEEDS } from '../../evaluate/budget.js';
+import { addsRuns } from '../../evaluate/stopping.js';
 import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
 import { periodOf } from '../../explain/aggregate.js';
 import type { Point } from '../../run/job.js';
@@ -22,7 +23,7 @@ import { loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import { runCommand, settingText } from '../../run/seeds.js';
 import { seedsOf } from '../../run/simulate.js';
-import { chooseTimes } from '../../verdict/length.js';
+import { chooseTimes } from '../../verdict/horizon.js';
 import { checking, type Procedure, trialOf } from '../../verdict/trials.js';
 import { collectFinished, runProcedure, runVariant } from '../../verdict/variants.js';
 import { type Decision, decide, isElsewhere } from '../../verdict/verdict.js';
@@ -43,7 +44,7 @@ const RECOVERED_BY = 0.75;
 const MOST = 0.75;
 /** A row that is this close to its bound stays undecided. Its command tries more seeds. */
 const RUNS_MAX = 16;
-const STOPPING = { runsMax: RUNS_MAX };
+const STOPPING = { runsMax: RUNS_MAX, isScreening: true };
 const ADDED_ERRORS_MAX = 0.001;
 
 /** `missing` names the modes that have no result. */
@@ -199,7 +200,7 @@ function* examine(
   const collector = collect();
   yield {
     scenario,
-    seeds: seedsOf(seeds[0]!, Math.max(RUNS_FOR_SPREAD, measured.evaluator.runs.length)),
+    seeds: seedsOf(seeds[0]!, Math.max(SEEDS.min, measured.evaluator.runs.length)),
     collector,
   };
   return {

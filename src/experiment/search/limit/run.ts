@@ -7,6 +7,7 @@
  */
 
 import type { LimitResult, Needs } from '../../../analysis/results/limit.js';
+import { SATURATED } from '../../../analysis/results/subject.js';
 import { isBracketed, type SizingResult } from '../../../analysis/results/sweep.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { UsageError } from '../../../kernel/thrown.js';
@@ -278,8 +279,6 @@ const MANY = 200_000;
 /** The same for operations that each take many events. */
 const MANY_EVENTS = 1_400_000;
 
-/** At or above this utilisation, queues settle so slowly that even the longest runs rarely give a verdict. */
-const SATURATED = 0.99;
 /** A bracket counts as narrow if it is at most this many times as wide as the precision. */
 const NARROW = 2.5;
 

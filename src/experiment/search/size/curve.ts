@@ -10,8 +10,8 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { accepts } from '../../../scenario/source.js';
 import { windowsOf, withTimes } from '../../../scenario/timing.js';
 import { rateIn } from '../../collapse/examine.js';
+import { SEEDS } from '../../evaluate/budget.js';
 import { ANY_LENGTH } from '../../evaluate/steadiness.js';
-import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { type Aggregate, createAggregate, periodOf } from '../../explain/aggregate.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -90,7 +90,7 @@ export const curveAt =
       };
       return { aggregate, rough, add };
     };
-    const seeds = seedsOf(result.seeds[0]!, RUNS_FOR_SPREAD);
+    const seeds = seedsOf(result.seeds[0]!, SEEDS.min);
     const plan = { variants, seeds, collect, isPart: true, label: `${source.file}: measuring the curve` };
     const points: CurvePoint[] = [];
     for await (const { variant, collector, isComplete } of runVariants(plan, runner))

@@ -11,7 +11,9 @@ import type { Assumed } from '../../../analysis/results/assumed.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
+import { SATURATED } from '../../../analysis/results/subject.js';
 import { mean } from '../../../analysis/stats/interval.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
 import { type Verdict, worst } from '../../../analysis/verdict.js';
 import { warningText } from '../../../analysis/warnings.js';
 import { put, sumOf } from '../../../kernel/collect.js';
@@ -23,6 +25,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { assumedIn } from '../../evaluate/assumed.js';
+import { SEEDS } from '../../evaluate/budget.js';
 import {
   createEvaluator,
   type Evaluator,
@@ -30,22 +33,20 @@ import {
   type KeptRun,
 } from '../../evaluate/evaluator.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { jobPeriodOf } from '../../evaluate/jobs.js';
-import { nearMissWarnings, runsForNearMisses } from '../../evaluate/near-misses.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
-import { roundUp } from '../../evaluate/steadiness.js';
-import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { warningsOf } from '../../evaluate/warnings.js';
 import { resourcesOf, utilisationDuring } from '../../explain/utilisation.js';
 import type { Period } from '../../run/constant-load.js';
+import { jobPeriodOf } from '../../run/jobs.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf, type RunSummary } from '../../run/summary.js';
 import type { Trial } from '../../verdict/trials.js';
 import type { Collector } from '../../verdict/variants.js';
+import { nearMissWarnings } from './near-misses.js';
 
 export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads' | 'tolerance'> {
   /** All seeds that may be used. */
@@ -101,16 +102,20 @@ export interface SizeEvaluator extends Collector {
   evaluation(): SizeEvaluation;
 }
 
-/** A safety property, or the trend of a nearly saturated queue, gets this many runs even if the bounds are clear. */
+/** A safety property, or the trend of a saturated queue, gets this many runs even if the bounds are clear. */
 const THOROUGH_RUNS = 5;
-const NEARLY_SATURATED = 0.9;
 const NO_LOAD = { kind: 'check', explanation: 'no operation arrived in the measured time' } as const;
 
 export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOptions): SizeEvaluator {
   const { expect } = scenario;
   const others = expect.filter(({ kind }) => kind !== 'cost');
   const deciding = options.isCostApart && others.some(isBounded) ? others : expect;
-  const evaluator = createEvaluator(scenario, { ...options, deciding, runsMax: options.seeds.length });
+  const evaluator = createEvaluator(scenario, {
+    ...options,
+    deciding,
+    runsMax: options.seeds.length,
+    isScreening: true,
+  });
   let last: SizeEvaluation | undefined;
   const sizes = new Map<string, number[]>();
   const evaluation = () =>
@@ -138,9 +143,9 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
       if (verdict === 'fail') return wanted;
       if (longer !== undefined)
         return options.mayLengthen?.(evaluation()) === false ? done : Math.max(done, THOROUGH_RUNS);
-      const isThorough = !expect.every(isStatistical) || (load ?? 1) >= NEARLY_SATURATED;
-      const least = isThorough ? THOROUGH_RUNS : RUNS_FOR_SPREAD;
-      return Math.max(wanted, least, runsForNearMisses(scenario, evaluator));
+      const isThorough = !expect.every(isStatistical) || (load ?? 1) >= SATURATED;
+      const least = isThorough ? THOROUGH_RUNS : SEEDS.min;
+      return Math.max(wanted, least);
     },
   };
 }

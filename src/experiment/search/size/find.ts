@@ -1,20 +1,21 @@
 /** Connects the search (`search.ts`) with the evaluation of single values (`evaluate.ts`). All use the same seeds. */
 
 import { isOfInvalidRun, isPending } from '../../../analysis/results/reason-kinds.js';
+import { SATURATED } from '../../../analysis/results/subject.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { timeSettings, withTimes } from '../../../scenario/timing.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
 import { scaleOf } from '../../evaluate/bounds/finding.js';
+import { SEEDS } from '../../evaluate/budget.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
-import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
 import { continuing } from '../../run/earlier.js';
 import type { RunOutcome } from '../../run/job.js';
 import { needsPilots } from '../../run/warm-up.js';
-import { hasOpenTimes } from '../../verdict/length.js';
+import { hasOpenTimes } from '../../verdict/horizon.js';
 import { collectFinished } from '../../verdict/variants.js';
 import { type Decide, decideValue, isProvisional, needsTime } from './decide.js';
 import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
@@ -225,7 +226,6 @@ function nearerFailure(
 const BLURRED_GAP = 2.2;
 /** A coarser precision is relaxed no further than this one. */
 const RELAXED_MAX = 0.03;
-const NEARLY_SATURATED = 0.96;
 /** The same multiple, and the runs of a value, once the budget is spent. */
 const SPENT = { gap: 4, runs: 6 };
 
@@ -251,7 +251,7 @@ function isBlurred(
   );
   return (
     Math.abs(nextCheaper - answer) <= BLURRED_GAP * precision * answer &&
-    (isUndecided || (passed! >= NEARLY_SATURATED && failed! >= 1))
+    (isUndecided || (passed! >= SATURATED && failed! >= 1))
   );
 }
 
@@ -400,7 +400,7 @@ async function scoutValue(
   const scenario = scenarioAt(value.number);
   // Pilot runs must reach their end.
   const variant = { ...scenario, stopsIfHopeless: !needsPilots(scenario) && !hasOpenTimes(scenario) };
-  const evaluator = await run(variant, seeds.slice(0, RUNS_FOR_SPREAD), value, (warm) => {
+  const evaluator = await run(variant, seeds.slice(0, SEEDS.min), value, (warm) => {
     const { add, evaluation } = createSizeEvaluator(warm, { ...options, loads: loadsOf?.(warm) });
     let wanted = 1;
     return {
@@ -408,7 +408,7 @@ async function scoutValue(
       add(outcome: RunOutcome) {
         add(outcome);
         const used = usedIn(evaluation());
-        if (used === undefined || (used > UNCLEAR.from && used < UNCLEAR.to)) wanted = RUNS_FOR_SPREAD;
+        if (used === undefined || (used > UNCLEAR.from && used < UNCLEAR.to)) wanted = SEEDS.min;
       },
       get wanted() {
         return wanted;
@@ -439,5 +439,3 @@ function usedIn({ verdict, reasons, bounds, load }: SizeEvaluation): number | un
   // A saturated queue can meet a bound for the length of a run.
   return used <= 1 && (load ?? 0) >= SATURATED ? undefined : used;
 }
-
-const SATURATED = 0.99;

@@ -20,7 +20,7 @@ import { isSameData } from '../../run/same-data.js';
 import { flagsText } from '../../run/seeds.js';
 import { type Models, seedsOf } from '../../run/simulate.js';
 import { fingerprintOf } from '../../run/summary.js';
-import { hasOpenTimes } from '../../verdict/length.js';
+import { hasOpenTimes } from '../../verdict/horizon.js';
 import { collectFinished } from '../../verdict/variants.js';
 import { withPeriod, withVariedFaultsPinned } from '../variant-verdict.js';
 import type { Axis } from './axis.js';

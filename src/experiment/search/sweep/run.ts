@@ -13,7 +13,7 @@ import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText, runCommand, settingText } from '../../run/seeds.js';
-import { hasOpenTimes, withEqualPeriods } from '../../verdict/length.js';
+import { hasOpenTimes, withEqualPeriods } from '../../verdict/horizon.js';
 import { GROWTH } from '../../verdict/needs.js';
 import { runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { describePoint, sweepResult } from '../sweep.js';

@@ -1,7 +1,9 @@
 /** Runs a scenario as `foretell run` does, and then with more seeds. A reply precedes each run. */
+
 import { formatCount } from '../../../analysis/format.js';
 import type { ReportData, Result } from '../../../analysis/results/result.js';
-import { addsRuns, BUDGET } from '../../../experiment/evaluate/stopping.js';
+import { SEEDS } from '../../../experiment/evaluate/budget.js';
+import { addsRuns } from '../../../experiment/evaluate/stopping.js';
 import type { Collector } from '../../../experiment/experiment.js';
 import type { Executor, Runner } from '../../../experiment/run/runs.js';
 import { runScenario, type ScenarioRequest, type Source } from '../../../experiment/run-scenario.js';
@@ -57,12 +59,12 @@ export async function sendRuns(
     status = {
       kind: 'progress',
       done: Math.max(done, result.seeds.length),
-      total: BUDGET.runsMax,
+      total: SEEDS.max,
       isOfFile: false,
     };
   };
   while (isRefinable(result)) {
-    const runs = Math.min(BUDGET.runsMax, 2 * result.seeds.length);
+    const runs = Math.min(SEEDS.max, 2 * result.seeds.length);
     onRun({ done: 0 });
     const { report } = (await runScenario(source, loaded, { follow, runs, onRun }, runner))!;
     result = report.result;
@@ -73,7 +75,7 @@ export async function sendRuns(
 
 /** More seeds of the measured period add nothing to a verdict that comes from other times. */
 const isRefinable = ({ seeds, reasons, followUp = {} }: Result): boolean =>
-  seeds.length < BUDGET.runsMax &&
+  seeds.length < SEEDS.max &&
   (followUp.moved ?? followUp.heldUntil_s ?? followUp.extendedFrom_s) === undefined &&
   reasons.every(({ kind }) => kind !== 'drift');
 

@@ -48,7 +48,11 @@ export function showAnswer(
   refill(
     byId('checks'),
     blocksOf(blocks, 'check').map((each) =>
-      check(shown(each.verdict), checkText(each), isDecided ? observedText(each) : each.observed),
+      check(
+        each.isCutShort ? 'pending' : shown(each.verdict),
+        checkText(each),
+        isDecided ? observedText(each) : each.observed,
+      ),
     ),
   );
   // Remedies are buttons, and warnings are premature while more runs may decide the verdict.

@@ -1,44 +1,35 @@
-/** Withholds a pass while the runs may have missed a rare event that would break the bound: a kill, or a long pause. */
+/** Finds a rare event that the runs may have missed, and that would break a bound: a kill, or a long pause. */
 
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { PodUse } from '../../../analysis/results/pods.js';
-import { isOftenViolated } from '../../../analysis/results/subject.js';
 import { mean } from '../../../analysis/stats/interval.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
 import { studentCdf } from '../../../analysis/stats/student.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { boundedBy, isLowerBetter, isStatistical } from '../../../scenario/expectations/bounded.js';
-import { holds } from '../../../scenario/expectations/holds.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { byGroup, type Runs } from '../pods.js';
-import { roundUp } from '../steadiness.js';
 import { isCapped, riskOfKill } from './concurrent-work.js';
-import type { Finding } from './finding.js';
+import { byGroup, type Runs } from './memory.js';
 
 type Uses = readonly PodUse[];
 type Peaks = readonly (number | null)[];
 
-export function withRareEvents(
+/** Returns why `value` may not hold up. Such a reason states the duration or the number of runs that would settle it. */
+export function rareEventFor(
   expectation: Expectation,
-  found: Finding,
+  value: number,
   runs: Runs,
   scenario: Scenario,
-): Finding {
-  const isExposed =
-    isStatistical(expectation) && expectation.kind !== 'cost' && expectation.kind !== 'memory';
-  if (found.value === undefined || !isExposed) return found;
-  const failsInSomeRuns = isOftenViolated(found) && holds(boundedBy(expectation)!, found.value);
-  if (found.verdict !== 'pass' && !failsInSomeRuns) return found;
+): ExpectationReason | undefined {
+  if (!isStatistical(expectation) || expectation.kind === 'cost' || expectation.kind === 'memory')
+    return undefined;
   const groups = byGroup(runs);
-  const [pause] = groups.flatMap((uses) => rarePause(expectation, found.value!, uses, scenario) ?? []);
-  // The runs that violate the bound are those that happened to have the pause, and longer runs would all have it.
-  if (failsInSomeRuns) return pause === undefined ? found : { ...found, doubt: pause };
-  if (pause !== undefined) return { ...found, verdict: 'inconclusive', reason: pause, test: undefined };
-  const [kill] = groups.flatMap((uses) => plausibleKill(uses, scenario) ?? []);
-  if (kill === undefined) return found;
-  if (runs.length === 1) return { ...found, test: () => undefined };
-  return { ...found, test: () => 'inconclusive', doubt: kill };
+  return [
+    ...groups.flatMap((uses) => rarePause(expectation, value, uses, scenario) ?? []),
+    ...groups.flatMap((uses) => plausibleKill(uses, scenario) ?? []),
+  ][0];
 }
 
 /** A kill is plausible if the estimate of its probability in one run exceeds this. One kill can start a cascade. */

@@ -1,15 +1,15 @@
 /** What the runs of a scenario show about memory and restarts, and what they cannot show. */
-import { MEBIBYTE } from '../../analysis/format.js';
-import type { PodUse } from '../../analysis/results/pods.js';
-import type { Reason } from '../../analysis/results/reason.js';
-import type { Result, Row } from '../../analysis/results/result.js';
-import { mean, meanInterval } from '../../analysis/stats/interval.js';
-import type { Warning } from '../../analysis/warnings.js';
-import { greatest, groupedBy } from '../../kernel/collect.js';
-import { hostsNodes } from '../../model/control-plane.js';
-import { modelOf } from '../../scenario/model-of.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { changeOf } from '../run/constant-load.js';
+import { MEBIBYTE } from '../../../analysis/format.js';
+import type { PodUse } from '../../../analysis/results/pods.js';
+import type { Reason } from '../../../analysis/results/reason.js';
+import type { Result, Row } from '../../../analysis/results/result.js';
+import { mean, meanInterval } from '../../../analysis/stats/interval.js';
+import type { Warning } from '../../../analysis/warnings.js';
+import { greatest, groupedBy } from '../../../kernel/collect.js';
+import { hostsNodes } from '../../../model/control-plane.js';
+import { modelOf } from '../../../scenario/model-of.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { changeOf } from '../constant-load.js';
 
 export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
 

@@ -8,10 +8,11 @@
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.5.
  */
 
-import { windowStep } from '../../analysis/metrics/windows.js';
-import { isDraining, transientOf } from '../../analysis/stats/drift.js';
+import { isDraining } from '../../analysis/stats/drift.js';
+import { roundUp } from '../../analysis/stats/round-up.js';
 import { sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { isStatistical } from '../../scenario/expectations/bounded.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
@@ -19,6 +20,7 @@ import {
   DURATION_MAX,
   dayOf,
   earlierRun,
+  entriesOf,
   startsOf,
   USUAL_DURATION,
   windowsOf,
@@ -26,40 +28,86 @@ import {
 } from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { slowestTimerOf } from '../collapse/triggers.js';
-import { goodputOf, totalOf } from '../evaluate/goodput.js';
+import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, shareOfFloor } from '../evaluate/budget.js';
+import { operationsOf } from '../evaluate/evaluator.js';
+import { goodputOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
-import { roundUp } from '../evaluate/steadiness.js';
-import { BUDGET, CLEAR_FACTOR, RUNS_FOR_SPREAD } from '../evaluate/stopping.js';
-import { changesOf, endOf, hasLastingLoad, isCyclic, longestCycle, regularWork } from '../run/course.js';
+import { CLEAR_FACTOR } from '../evaluate/stopping.js';
+import { mayResize } from '../run/constant-load.js';
+import {
+  ARRIVAL,
+  changesOf,
+  endOf,
+  hasLastingLoad,
+  isCyclic,
+  longestCycle,
+  regularWork,
+} from '../run/course.js';
 import { continuing } from '../run/earlier.js';
 import { bordersOf } from '../run/grid.js';
 import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { cycleOf } from '../run/schedules.js';
-import { dueAt, durationWanted, GROWTH, pendingIn } from './needs.js';
-import { costOf, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
+import {
+  driftsOf,
+  dueAt,
+  durationWanted,
+  GROWTH,
+  isGrowing,
+  isOfWholeRun,
+  LEAD,
+  pendingIn,
+  workTimesOf,
+} from './needs.js';
+import { costOf, durationFor, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
 
-/** A run measures a minute, but less if that has more operations than `usual`, and more if it has fewer than `min`. */
-const OPERATIONS = { min: 1000, usual: 20_000 };
-const LENGTH_MIN: Duration = 3 * SECOND;
+export const LENGTH_MIN: Duration = 3 * SECOND;
 /** Closed-loop clients state no rate. */
-const LENGTH_WITHOUT_RATE: Duration = 10 * SECOND;
-/** The first guess of the warm-up, as a share of the measured period. */
-const WARM_UP_SHARE = 0.1;
+export const LENGTH_WITHOUT_RATE: Duration = 10 * SECOND;
 /** A system that has not recovered this long after the last fault is taken to stay as it is. */
-const RECOVERY_MAX: Duration = 3600 * SECOND;
+export const RECOVERY_MAX: Duration = 3600 * SECOND;
 
 export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.includes('duration') === true;
 
+export const hasOpenWarmUp = ({ timing }: Scenario): boolean => timing?.open.includes('warmUp') === true;
+
 /** Returns the scenario with all its times fixed. */
 export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
-  if (!hasOpenTimes(stated)) return stated;
+  if (!hasOpenTimes(stated))
+    return hasOpenWarmUp(stated)
+      ? withTimes(stated, { warmUp: yield* warmUpWithin(stated, models) })
+      : stated;
   const chosen = yield* byPilotRuns(stated, models);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
     yield* trialOf(chosen, models, [stated.seed]);
   return chosen;
+}
+
+/** The latest end of the warm-up within a stated duration. It is 0 if the start is part of the question. */
+function warmUpMax(stated: Scenario): Instant {
+  const { duration, faults } = stated;
+  if (!hasLastingLoad(stated) || dayOf(stated) !== undefined || mayResize(stated)) return 0;
+  return Math.min(
+    Math.floor(duration / 2),
+    ...changesOf(stated),
+    ...entriesOf(faults).flatMap((each) => (isPermanent(each) ? [] : each.at)),
+    ...windowsOf(stated).map((window) => duration - window),
+  );
+}
+
+/** Twice the transient of a short pilot run, because other seeds may take longer. What does not settle is measured. */
+function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
+  const duration = Math.min(
+    warmUpMax(stated),
+    Math.max(usualLength(stated), GROWTH * (workTimesOf(stated).at(-1) ?? 0)),
+  );
+  if (duration < ARRIVAL) return 0;
+  const calm = { ...stated, faults: stated.faults.filter(isPermanent), expect: [], observe: [], report: [] };
+  const pilot = yield* trialOf(withTimes(calm, { warmUp: 0, duration }), models, [stated.seed]);
+  const warmUp = 2 * pilot.evaluator.steadiness.stocks.transient();
+  return warmUp < duration && driftsOf(pilot).length === 0 ? warmUp : 0;
 }
 
 function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
@@ -100,6 +148,7 @@ const wholeSeconds = (time: number): Instant => Math.floor(time / SECOND) * SECO
 const fixed = (stated: Scenario, warmUp: Instant, duration: Instant): Scenario =>
   withTimes(stated, { warmUp, duration: Math.min(duration, DURATION_MAX) }, { open: [], isChosen: true });
 
+/** A minute, or the time for one seed's share of the floor if that is shorter. */
 function usualLength({ clients, nodes }: Scenario): Duration {
   const rate = sumOf(
     clients,
@@ -108,83 +157,122 @@ function usualLength({ clients, nodes }: Scenario): Duration {
   // An autoscaler decides only a few times a minute.
   if (nodes.some(({ lifecycle }) => lifecycle !== undefined)) return USUAL_DURATION;
   if (Number.isNaN(rate)) return LENGTH_WITHOUT_RATE;
-  return Math.min(USUAL_DURATION, Math.max(LENGTH_MIN, wholeSeconds((OPERATIONS.usual * SECOND) / rate)));
+  return Math.min(
+    USUAL_DURATION,
+    Math.max(LENGTH_MIN, wholeSeconds((FLOOR.operations * SECOND) / FLOOR.seeds / rate)),
+  );
 }
 
-/** The longest run that leaves room in the budget for a few seeds. Even the largest system may grow once. */
-const reachOf = (first: Trial): Instant =>
-  Math.min(
-    DURATION_MAX,
-    first.scenario.duration * Math.max(GROWTH, BUDGET.events / RUNS_FOR_SPREAD / costOf(first)),
+/** The longest run of which a sample can have this many. Even the largest system may grow once. */
+const reachOf = (first: Trial, seeds: number = SEEDS.min): Instant =>
+  durationFor(
+    Math.max(GROWTH * costOf(first), (ALLOWANCE.sample * ceilingOf(first.scenario)) / seeds),
+    first,
   );
 
-/** Whether the queues grow in two successive pilot runs, and nothing is pending that could end that. */
-const isOverloaded = (...trials: readonly (Trial | undefined)[]): boolean =>
-  trials.every(
-    (each) =>
-      each?.evaluator.steadiness.steadiness.kind === 'growing' &&
-      each.evaluator.steadiness.stocks.drifts().every(({ limit }) => limit === Infinity) &&
-      pendingIn(each).length === 0,
-  );
+const isFarOff = (trial: Trial): boolean => missesOf(trial).size > CLEAR_FACTOR - 1;
 
-/** Whether two successive pilot runs miss a bound by far, without any sign of a change. */
-const staysMissed = (earlier: Trial | undefined, trial: Trial): boolean =>
-  earlier !== undefined &&
-  missesOf(earlier).size > CLEAR_FACTOR - 1 &&
-  missesOf(trial).size >= missesOf(earlier).size &&
-  pendingIn(trial).length === 0 &&
-  trial.evaluator.steadiness.stocks.drifts().length === 0;
+/** Whether anything may still end a failure: a queue that drains, or a process that is pending. */
+const isImproving = (trial: Trial): boolean =>
+  pendingIn(trial).length > 0 ||
+  unfinishedPlans(trial.scenario, trial.evaluator.runs).length > 0 ||
+  trial.evaluator.steadiness.stocks.all().some(({ kind, levels }) => kind === 'queue' && isDraining(levels));
+
+/** Whether a queue grows, and no limit will end that. */
+const isOverloaded = (trial: Trial): boolean =>
+  isGrowing(trial) && driftsOf(trial).every(({ limit }) => limit === Infinity);
 
 /** @param isMeasured whether the result will be measured, and not only give the warm-up */
 function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): Procedure<Scenario> {
-  const isOpen = stated.timing!.open.includes('warmUp');
   const length = Math.max(usualLength(stated), ...windowsOf(stated));
-  const guess = isOpen ? roundUp(WARM_UP_SHARE * length) : stated.warmUp;
-  const first = yield* trialOf(fixed(stated, guess, guess + length), models, [stated.seed]);
+  const leadOf = (time: Duration) => (hasOpenWarmUp(stated) ? roundUp(LEAD * time) : stated.warmUp);
+  const first = yield* trialOf(fixed(stated, leadOf(length), leadOf(length) + length), models, [stated.seed]);
   if (!isComplete(first)) return first.scenario;
-  const reach = reachOf(first);
-  const jobs = cyclesOf(stated).filter(({ period }) => 2 * period <= reach);
-  const cycle = jobs.length === 0 ? 1 : Math.min(cycleOf(jobs), reach / 2);
-  const inCycles = (time: number) => Math.ceil(Math.ceil(time / cycle) * cycle);
-  let trial = first;
-  let earlier: Trial | undefined;
-  for (;;) {
+  const slowest = workTimesOf(stated).findLast((time) => (1 + GROWTH) * time <= reachOf(first)) ?? 0;
+  const due = pendingIn(first).map((each) => ('needs_s' in each ? dueAt(each)! : 0));
+  const declared = roundUp(Math.max((1 + GROWTH) * slowest, ...due.filter((at) => at <= reachOf(first))));
+  for (let trial = first; ; ) {
     const { duration } = trial.scenario;
-    const { stocks, spans } = trial.evaluator.steadiness;
-    const transient =
-      windowStep(duration) *
-      Math.max(0, ...stocks.all().map(({ levels, grain }) => transientOf(levels, grain)));
-    const due = earlier
-      ? 0
-      : Math.max(0, ...pendingIn(trial).map((each) => (each.kind === 'leak' ? 0 : dueAt(each)!)));
-    const isSettled = stocks.drifts().length === 0 && 2 * transient <= duration && due === 0;
-    if (isSettled) {
-      const warmUp = isOpen ? inCycles(Math.max(guess, roundUp(transient))) : guess;
-      const operations = totalOf(goodputOf(first.evaluator.merged, []), 'offered');
-      const rate =
-        sumOf(stated.clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) / SECOND || operations / length;
-      // Near saturation, a precise value needs very long runs. A bound that is missed by far needs none.
-      const steady = missesOf(trial).size > CLEAR_FACTOR - 1 ? 0 : spans(RUNS_FOR_SPREAD).steady;
-      const wanted = isMeasured ? Math.max(rate && OPERATIONS.min / rate, steady) : 0;
-      const end = warmUp + inCycles(Math.max(length, roundUp(Math.ceil(Math.min(wanted, reach - warmUp)))));
-      return isMeasured ? continuing(trial, fixed(stated, warmUp, end)) : fixed(stated, warmUp, end);
+    const transient = trial.evaluator.steadiness.stocks.transient();
+    const isSettled = driftsOf(trial).length === 0 && 2 * transient <= duration;
+    if (isSettled && duration >= declared) {
+      const warmUp = Math.max(first.scenario.warmUp, roundUp(Math.max(transient, slowest)));
+      const wanted = Math.max(
+        GROWTH * slowest,
+        isMeasured ? sampleLength(trial, reachOf(first, FLOOR.seeds) - warmUp) : 0,
+      );
+      const chosen = inWholeCycles(stated, warmUp, Math.max(length, roundUp(Math.ceil(wanted))), first);
+      return isMeasured ? continuing(trial, chosen) : chosen;
     }
-    const next = Math.max(GROWTH * duration, due);
-    if (isOverloaded(earlier, trial)) return continuing(trial, earlier!.scenario);
-    if (next > reach || staysMissed(earlier, trial)) return trial.scenario;
-    earlier = trial;
-    trial = yield* trialOf(
-      continuing(trial, fixed(stated, isOpen ? roundUp(WARM_UP_SHARE * next) : guess, next)),
-      models,
-      [stated.seed],
-    );
-    if (!isComplete(trial)) return earlier.scenario;
+    const end = duration < declared ? Math.min(declared, GROWTH * duration) : GROWTH * duration;
+    // One seed can follow a slow drift further than all can.
+    if (
+      end >
+      Math.max(
+        declared,
+        GROWTH * first.scenario.duration,
+        Math.min(reachOf(first), durationFor(FLOOR.work, first)),
+      )
+    )
+      return trial.scenario;
+    const longer = yield* trialOf(continuing(trial, fixed(stated, leadOf(end), end)), models, [stated.seed]);
+    if (!isComplete(longer)) return trial.scenario;
+    const lasts = (state: (each: Trial) => boolean) => state(trial) && state(longer) && !isImproving(longer);
+    if (lasts(isOverloaded)) return continuing(longer, trial.scenario);
+    if (lasts(isFarOff) && driftsOf(longer).length === 0 && missesOf(longer).size >= missesOf(trial).size)
+      return longer.scenario;
+    trial = longer;
   }
+}
+
+/**
+ * The measured time that one seed contributes to the floor. Only the whole-run statistics of a steady system may get it
+ * from few long runs. Near saturation, runs must also be long against the memory of the queues.
+ */
+function sampleLength(trial: Trial, most: Duration): Duration {
+  const { scenario, evaluator } = trial;
+  const { warmUp, duration, expect, clients, faults } = scenario;
+  const rate =
+    sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) / SECOND ||
+    operationsOf(evaluator.merged) / (duration - warmUp);
+  const least = rate && FLOOR.operations / SEEDS.max / rate;
+  // A bound that is missed by far needs no precise value.
+  if (isFarOff(trial)) return Math.min(most, least);
+  const bounds = expect.filter((each) => isStatistical(each) && each.kind !== 'cost');
+  const isPooled =
+    bounds.length > 0 &&
+    bounds.every(isOfWholeRun) &&
+    scenario.timing!.isContinued &&
+    faults.every(isPermanent) &&
+    !mayResize(scenario);
+  const ofFloor = isPooled ? 1 / shareOfFloor(rate, costOf(trial) / duration) / FLOOR.seeds : 0;
+  return Math.min(
+    most,
+    Math.max(
+      least,
+      ofFloor,
+      Math.min(evaluator.steadiness.spans(FLOOR.seeds).steady, durationFor(FLOOR.work, trial)),
+    ),
+  );
+}
+
+/** Covers whole cycles of the regular work. The first cycle lacks that work, so it is the warm-up if the floor still fits. */
+function inWholeCycles(stated: Scenario, settledAt: Instant, length: Duration, first: Trial): Scenario {
+  const most = reachOf(first) / (1 + LEAD);
+  const jobs = cyclesOf(stated).filter(({ period }) => period <= most);
+  const cycle = jobs.length === 0 ? 1 : Math.min(cycleOf(jobs), most);
+  const whole = (time: number) => Math.ceil(Math.ceil(time / cycle) * cycle);
+  const own =
+    2 * cycle <= reachOf(first, FLOOR.seeds)
+      ? whole(settledAt)
+      : Math.max(settledAt, Math.ceil(LEAD * cycle));
+  const warmUp = hasOpenWarmUp(stated) ? own : stated.warmUp;
+  return fixed(stated, warmUp, warmUp + whole(length));
 }
 
 function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> {
   const { warmUp, faults, expect } = stated;
-  const cycles = (dayOf(stated) === undefined ? RUNS_FOR_SPREAD : 1) * longestCycle(stated);
+  const cycles = (dayOf(stated) === undefined ? SEEDS.min : 1) * longestCycle(stated);
   const last = Math.max(warmUp, ...changesOf(stated));
   const window = Math.max(0, ...windowsOf(stated));
   const calm = expect
@@ -207,12 +295,7 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     reach ??= reachOf(trial);
     const { recoveredAt = last } = trial.evaluator.runs[0]!;
     const next = roundUp(Math.min(reach, last + GROWTH * (end - last)));
-    const isHopeless =
-      recoveredAt === Infinity &&
-      unfinishedPlans(stated, trial.evaluator.runs).length === 0 &&
-      (end - last > RECOVERY_MAX ||
-        staysFailed(earlier, trial, end - last, models) ||
-        (faults.length === 0 ? isOverloaded(earlier, trial) : hasCollapsed(trial)));
+    const isHopeless = recoveredAt === Infinity && cannotRecover(earlier, trial, end - last, models);
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
       return continuing(
         trial,
@@ -228,31 +311,22 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
   }
 }
 
-/** Whether an expectation has failed, and a queue still grows after the last fault has ended. More time only adds to that. */
-const hasCollapsed = (trial: Trial): boolean =>
-  trial.scenario.faults.every((each) => isPermanent(each) || each.duration !== undefined) &&
-  trial.evaluator.steadiness.stocks
-    .drifts()
-    .some(({ kind, levels }) => kind === 'queue' && !isDraining(levels)) &&
-  pendingIn(trial).length === 0 &&
-  missesOf(trial).verdict === 'fail';
-
-/** Whether the faults and the load last, and two successive pilot runs fail although every timer has had time to act. */
-function staysFailed(earlier: Trial | undefined, trial: Trial, waited: Duration, models: Models): boolean {
+/** Whether more time would only add to a failure. While a disturbance lasts, every timer first gets the time to act. */
+function cannotRecover(earlier: Trial | undefined, trial: Trial, waited: Duration, models: Models): boolean {
   const { scenario, evaluator } = trial;
-  return (
-    scenario.faults.every(({ duration }) => duration === undefined) &&
-    [earlier, trial].every((each) => each && missesOf(each).verdict === 'fail') &&
-    waited >
-      2 *
-        Math.max(
-          slowestTimerOf({ scenario, models }),
-          ...scenario.timing!.timers.map(({ length }) => length),
-        ) &&
-    !evaluator.steadiness.stocks.all().some(({ kind, levels }) => kind === 'queue' && isDraining(levels)) &&
-    pendingIn(trial).length === 0 &&
-    !lacksTime(trial)
+  const { faults, timing } = scenario;
+  if (waited > RECOVERY_MAX) return unfinishedPlans(scenario, evaluator.runs).length === 0;
+  if (isImproving(trial)) return false;
+  if (faults.length === 0 && earlier && isOverloaded(earlier) && isOverloaded(trial)) return true;
+  if (missesOf(trial).verdict !== 'fail') return false;
+  const hasEnded =
+    faults.length > 0 && faults.every((each) => isPermanent(each) || each.duration !== undefined);
+  if (hasEnded && driftsOf(trial).some(({ kind }) => kind === 'queue')) return true;
+  const slowest = Math.max(
+    slowestTimerOf({ scenario, models }),
+    ...timing!.timers.map(({ length }) => length),
   );
+  return earlier !== undefined && waited > 2 * slowest && !lacksTime(trial);
 }
 
 /** Whether a job, the work of a load that ends, or a check have not finished. */
@@ -317,7 +391,8 @@ export function withEqualPeriods(
   );
   const to = latest(({ timing }, i) => (timing?.outage?.to ?? 0) + shiftOf(i));
   return stated.map((own, i) => {
-    if (!hasOpenTimes(own)) return own;
+    if (!hasOpenTimes(own))
+      return hasOpenWarmUp(own) ? withTimes(own, { warmUp: Math.min(warmUp, warmUpMax(own)) }) : own;
     const { outage } = chosen[i]!.timing!;
     const firstChange = changesOf(chosen[i]!)[0] ?? Infinity;
     const times = {

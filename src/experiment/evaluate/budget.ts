@@ -1,0 +1,45 @@
+/**
+ * The least and the most work that a verdict gets. `docs/explanation/verdicts.md` has these numbers in one table.
+ *
+ * Work is counted in simulated events, which are the same on every machine and in both engines.
+ */
+
+import { cached } from '../../kernel/cached.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { engineOf } from '../run/simulate/engine.js';
+
+/** The evidence for a pass of a statistical bound: this many seeds, and in all this many operations or as much work. */
+export const FLOOR = { seeds: 10, operations: 200_000, work: 2_000_000 } as const;
+
+/** Fewer seeds than `min` hardly show what differs from run to run, so a verdict gets these even beyond the ceiling. */
+export const SEEDS = { min: 3, max: 200 } as const;
+
+export const CEILING = { general: 40_000_000, compiled: 100_000_000 } as const;
+
+/** A sample may use this share of the work that is left, and a check without any sign of trouble this share of the ceiling. */
+export const ALLOWANCE = { sample: 0.5, precaution: 0.1 } as const;
+
+/** An event of a program costs about this many events of a model. */
+export const PROGRAM_WEIGHT = 100;
+
+export const effortOf = ({ timing }: Scenario): number => timing?.effort ?? 1;
+
+/** The work of one verdict. It depends on whether the scenario can be compiled, and not on the engine that runs it. */
+export const ceilingOf = cached((scenario: Scenario): number => {
+  const models = new Map(
+    scenario.families.flatMap(({ models }) => models.map((each) => [each.name, each] as const)),
+  );
+  const isBuiltIn = scenario.nodes.every(({ model }) => models.has(model));
+  return effortOf(scenario) * CEILING[isBuiltIn ? engineOf(scenario, models, {}).name : 'general'];
+});
+
+export const workOf = ({ nodes }: Scenario, { events }: { readonly events: number }): number =>
+  nodes.some(({ env }) => env) ? PROGRAM_WEIGHT * events : events;
+
+/** The share of the floor that these operations or this work make up, whichever is larger. */
+export const shareOfFloor = (operations: number, work: number): number =>
+  Math.max(operations / FLOOR.operations, work / FLOOR.work);
+
+/** The number of seeds that a sample may have, if each is `work` and `left` remains of the ceiling. */
+export const seedsWithin = (left: number, work: number): number =>
+  Math.min(SEEDS.max, Math.max(SEEDS.min, Math.floor((ALLOWANCE.sample * left) / Math.max(1, work))));
