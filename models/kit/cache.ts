@@ -62,7 +62,8 @@ export function createCache<V = Json>(
 }
 
 export class JsonCache<V> implements Cache<V> {
-  private readonly keys: KeyCache;
+  /** A private field is no part of the state that a counterexample compares and shows. */
+  readonly #keys: KeyCache;
   /** The key and the value in each slot. A cache may have millions, so they are kept in one list. */
   private readonly pairs: (Json | V | undefined)[] = [undefined, undefined];
   /** The clock of `keys` starts at 0, but the host's may start earlier to replay the time before a run. */
@@ -81,7 +82,7 @@ export class JsonCache<V> implements Cache<V> {
     this.countsBytes = memory > 0;
     this.valueSize = valueSize;
     this.admitSize = admitSize || Infinity;
-    this.keys = createKeyCache(policyOf(settings), {
+    this.#keys = createKeyCache(policyOf(settings), {
       ...settings,
       capacity: memory > 0 ? memory : capacity,
       repair: true,
@@ -89,7 +90,7 @@ export class JsonCache<V> implements Cache<V> {
       admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
       random: () => host.random(),
       onEvict: (id, cause) => {
-        const slot = this.keys.slotOf(id);
+        const slot = this.#keys.slotOf(id);
         onEvict?.(this.entryAt(slot), cause);
         this.store(slot);
       },
@@ -135,13 +136,13 @@ export class JsonCache<V> implements Cache<V> {
   restore({ key, value, expiresAt }: Entry<V>): void {
     const id = idOf(key);
     if (this.current().restore(id, this.weightOf(this.valueSize), expiresAt - this.origin))
-      this.store(this.keys.slotOf(id), key, value);
+      this.store(this.#keys.slotOf(id), key, value);
   }
 
   delete(key: Json): boolean {
     const id = idOf(key);
     const slot = this.current().slotOf(id);
-    const wasCached = this.keys.remove(id);
+    const wasCached = this.#keys.remove(id);
     if (wasCached) this.store(slot);
     return wasCached;
   }
@@ -149,7 +150,7 @@ export class JsonCache<V> implements Cache<V> {
   entries(): Entry<V>[] {
     return this.pairs
       .flatMap((key, i) =>
-        i % 2 === 0 && key !== undefined ? this.entryAt(this.keys.slotOf(idOf(key as Json))) : [],
+        i % 2 === 0 && key !== undefined ? this.entryAt(this.#keys.slotOf(idOf(key as Json))) : [],
       )
       .filter(({ expiresAt }) => expiresAt > this.host.monotonicClock());
   }
@@ -158,13 +159,18 @@ export class JsonCache<V> implements Cache<V> {
     return this.current().count;
   }
 
+  /** The count at the last use. Unlike {@link count}, it lets no entry expire. */
+  lastCount(): number {
+    return this.#keys.count;
+  }
+
   used(): number {
     return this.current().used;
   }
 
   private current(): KeyCache {
-    this.keys.advance(this.host.monotonicClock() - this.origin);
-    return this.keys;
+    this.#keys.advance(this.host.monotonicClock() - this.origin);
+    return this.#keys;
   }
 
   private weightOf(size: number): number {
@@ -172,7 +178,7 @@ export class JsonCache<V> implements Cache<V> {
   }
 
   private find(key: Json): Entry<V> | undefined {
-    const slot = this.keys.has(idOf(key)) ? this.keys.slotOf(idOf(key)) : 0;
+    const slot = this.#keys.has(idOf(key)) ? this.#keys.slotOf(idOf(key)) : 0;
     return this.holds(slot, key) ? this.entryAt(slot) : undefined;
   }
 
@@ -187,7 +193,7 @@ export class JsonCache<V> implements Cache<V> {
     return {
       key: pairs[2 * slot] as Json,
       value: pairs[2 * slot + 1] as V,
-      expiresAt: this.keys.expiryOf(slot) + this.origin,
+      expiresAt: this.#keys.expiryOf(slot) + this.origin,
     };
   }
 

@@ -44,12 +44,13 @@ export interface ChainJournal extends Journal {
 
 export function journalFor(subject: Subject): ChainJournal {
   const { journal, contents } = collecting(subject.from, subject.aftermathTo ?? subject.to);
+  /** A report asks for the chain before and after the search for a cause. */
+  let own: readonly Entry[] | undefined;
   return {
     ...journal,
     chain(record, run) {
       const { steps, lines, nodes } = contents();
-      const own =
-        lines.length > 0 ? loggedEntries(subject, lines, nodes) : modelEntries(subject, steps, nodes);
+      own ??= lines.length > 0 ? loggedEntries(subject, lines, nodes) : modelEntries(subject, steps, nodes);
       if (own.length === 0) return [];
       // A model's step shows the fate of each message, whereas a program's log does not.
       const shownElsewhere = [
