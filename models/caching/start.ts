@@ -173,8 +173,17 @@ export class StartedCache<V> implements Cache<V> {
     return Math.max(this.cache.count(), this.past?.count?.() ?? 0);
   }
 
+  /** Also finds an entry from before the run that has not been used yet. */
   inspect(name: Json): ReturnType<Cache<V>['inspect']> {
-    return this.cache.inspect(name);
+    const { format, cache, past } = this;
+    if (past === undefined || this.known!.has(name)) return cache.inspect(name);
+    const now = this.clock.monotonicClock();
+    const place = cache.lastCount() < this.capacity ? format.placeOf(name) : undefined;
+    const recalled = place && past.recall(place, now, cache.lastCount());
+    const entry = recalled && format.restore(recalled);
+    return entry && entry.expiresAt > now
+      ? { value: entry.value, expiresIn: entry.expiresAt - now }
+      : undefined;
   }
 
   restore(entry: Entry<V>): void {

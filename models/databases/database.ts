@@ -245,7 +245,7 @@ const store: Model<Database> = {
     // A node that replays its log passes through old values, but serves no reads.
     get: ({ contents, leader, log }, key) =>
       leader !== undefined || (log instanceof StreamingLog && log.hasRecovered)
-        ? contents.data.rows.get(keyInData(key))
+        ? (contents.data.rows.get(keyInData(key)) ?? { value: null })
         : undefined,
     count: ({ contents }) => contents.data.rows.size,
   },

@@ -89,7 +89,9 @@ const model: Model<ReadModel> = {
   },
   resources: () => ({ projector: { servers: 1, queueLimit: Infinity, isHeld: false } }),
   sometimes: ['a read finds the copy behind', 'an old message is ignored'],
-  entries: { get: (_state, key, { disk }) => disk.read(rowName({ key })) as Change | undefined },
+  entries: {
+    get: (_state, key, { disk }) => (disk.read(rowName({ key })) as Change | undefined) ?? { value: null },
+  },
   demand: {
     request(p, load) {
       if (load.isRead) return connected(load, executed(load));

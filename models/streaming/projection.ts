@@ -92,7 +92,8 @@ export const projection: Model<Projection> = {
   },
   resources: () => ({ projector: { servers: 1, queueLimit: Infinity, isHeld: false } }),
   entries: {
-    get: ({ view, rebuild }, key) => (rebuild === undefined ? view.rows[JSON.stringify(key)] : undefined),
+    get: ({ view, rebuild }, key) =>
+      rebuild === undefined ? (view.rows[JSON.stringify(key)] ?? { value: null }) : undefined,
     count: ({ view }) => view.size,
   },
   // A rebuild can span several crashes, and can outlast the run.

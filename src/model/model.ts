@@ -234,7 +234,10 @@ export interface StoredEntry {
 
 /** Access by key to the records of clients that a node holds. */
 export interface Entries<State, Params = unknown> {
-  /** Returns the node's own copy, for the expectation `erasure`. Siblings are returned as a list. It must change nothing. */
+  /**
+   * Returns the node's own copy, for the expectation `erasure`. Siblings are returned as a list. The value `null` stands
+   * for the record from before the run. It must change nothing.
+   */
   get(state: State, key: Json, ctx: Pick<Context<ModelTypes>, 'disk'>): StoredEntry | undefined;
   /** Whether `get` is meaningful with these parameters. By default it always is. */
   isReadable?(params: Params): boolean;

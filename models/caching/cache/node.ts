@@ -63,7 +63,9 @@ export const commonCacheFields: Pick<
       const buffered = unflushed?.get(name);
       if (buffered !== undefined) return { value: buffered.request.value ?? null };
       const entry = entries.inspect(name);
-      return entry?.value.result.ok ? { ...entry, value: entry.value.result.value } : undefined;
+      return entry?.value.result.ok
+        ? { value: entry.value.result.value, expiresIn: entry.expiresIn }
+        : undefined;
     },
     // With versioned keys, another group knows which entry is current.
     isReadable: (params) => !hasPlainRatio(params) && params.invalidation !== 'versioned-keys',

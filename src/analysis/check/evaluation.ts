@@ -61,7 +61,7 @@ export interface Evaluation {
   readonly trial?: { readonly trigger: string; readonly seed: string; readonly timeSeries: TimeSeries };
   /** An error in the expectation that shows only in a run. The command ends with this message, and without a verdict. */
   readonly mistake?: string;
-  /** Rules that were never tested. */
+  /** Rules or copies that were never tested. */
   readonly untested: readonly string[];
   /**
    * Set if the run had nothing to check or was too short, and the verdict is inconclusive for that reason alone. Random

@@ -1,5 +1,5 @@
 /** `erasure(users) < 5s` bounds the time from an acknowledged delete until the last copy of the record is gone for good. */
-import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
+import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
 import { formatBeside, formatCount, formatDuration, formatInstant } from '../../analysis/format.js';
 import type { DeleteRecord } from '../../analysis/run-record.js';
 import { greatest } from '../../kernel/collect.js';
@@ -19,7 +19,7 @@ const EXAMPLE = 'erasure(users) < 5s';
 export const erasure: ExpectationKeyword<Erasure> = {
   name: 'erasure',
   about:
-    'The longest time from an acknowledged `delete` until the deleted record is erased from every replica, cache and projection, as the GDPR requires. A value that comes back counts until it is gone again. The result is inconclusive if a model cannot report its contents.',
+    'The longest time from an acknowledged `delete` until the deleted record is erased from every replica, cache and projection, as the GDPR requires. A value that comes back counts until it is gone again. Records from before the run count too. The result is inconclusive if a group never held a deleted record, or if its model cannot report its contents.',
   example: EXAMPLE,
   groups: 'clients',
   read(subject) {
@@ -83,10 +83,6 @@ function evaluate(expectation: Erasure, { record }: Evidence): Evaluation {
     const reason = `a copy may remain in ${names}, whose contents cannot be read by key. docs/how-to/erasure.md lists the models and settings that can be checked`;
     return evaluation('inconclusive', 'not checked in every copy', checked, { reason });
   }
-  if (checked === 0)
-    return nothingChecked(
-      `no acknowledged delete of ${client} removed a value that was written and stored earlier in the run; add writes, or use fewer keys`,
-    );
   const undecided = greatest(open, ({ at }) => at);
   if (undecided !== undefined)
     return evaluation('inconclusive', time, checked, {
@@ -94,10 +90,17 @@ function evaluate(expectation: Erasure, { record }: Evidence): Evaluation {
       reason: `${explain(undecided)}. The deadline had not passed, so lengthen the run or check a shorter deadline`,
       durationNeeded: undecided.at + bound,
     });
-  const holders = copies.flatMap(({ group, hasHeld }) => (hasHeld ? group : [])).join(', ');
+  const untested = copies.flatMap(({ group, hasHeld }) => (hasHeld ? [] : group));
+  if (checked === 0 || untested.length > 0) {
+    const where = untested.join(' or ') || 'any node';
+    const reason = `no acknowledged delete of ${client} removed a record that ${where} held. Use fewer keys, more reads and writes, or a longer duration`;
+    const observed = checked === 0 ? 'nothing was checked' : `never tested in ${where}`;
+    // No delete was checked in every copy, so a hunt does not count this run.
+    return evaluation('inconclusive', observed, 0, { reason, untested, idle: 'nothing to check' });
+  }
+  const holders = copies.map(({ group }) => group).join(', ');
   return evaluation('pass', `${time} (${formatCount(checked, 'delete')} from ${holders})`, checked, {
     value,
-    untested: copies.flatMap(({ group, hasHeld }) => (hasHeld ? [] : group)),
   });
 }
 

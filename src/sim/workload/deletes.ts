@@ -1,12 +1,12 @@
 /**
  * Follows the values that clients have deleted through all nodes that may hold a copy.
  *
- * A delete removes the values of its key whose writes were acknowledged before it began. Any other write may be ordered
- * after the delete. Watching changes nothing in the nodes.
+ * A delete removes the value that its key had before the run, and those whose writes were acknowledged before it began.
+ * Any other write may be ordered after the delete. Watching changes nothing in the nodes.
  */
 import { mapKeyOf } from '../../analysis/history/version-order.js';
 import type { DeleteRecord, ErasureRecord } from '../../analysis/run-record.js';
-import { put } from '../../kernel/collect.js';
+import { greatest, put } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 import type { RequestSpec } from '../../model/message.js';
@@ -17,24 +17,51 @@ import { watchSteps } from '../world/step-watch.js';
 import type { World } from '../world/world.js';
 import type { Recorder } from './recorder.js';
 
-type Delete = { -readonly [K in keyof DeleteRecord]: DeleteRecord[K] } & { readonly beganAt: Instant };
+/** What a node returns for a record that has not changed since before the run. */
+const INITIAL = null;
+
+type Period = NonNullable<DeleteRecord['last']>;
+
+interface Delete extends Omit<DeleteRecord, 'last'> {
+  readonly beganAt: Instant;
+}
+
+/** The deletes whose value a group has held, each with the last period that has ended after the acknowledgement. */
+type Held = Map<Delete, Period | undefined>;
+
+/** A group that may hold copies. A cache has no records of its own, but keeps what it has read from stores. */
+export interface Holder {
+  readonly group: Group;
+  readonly isCache: boolean;
+}
+
+interface Findings extends Holder {
+  readonly written: Held;
+  /** Only tombstones tell {@link INITIAL} from a missing record, so these count once tombstones have been seen. */
+  readonly initial: Held;
+  hasTombstones: boolean;
+}
 
 interface Key {
   readonly key: Json;
   /** The values that no delete has removed. Two client groups can write the same one, so `open` counts its unacknowledged writes. */
   readonly written: Map<Json, { open: number; lastBeganAt: Instant }>;
   readonly deleted: Map<Json, Delete>;
+  /** The values that its deletes have carried. */
+  readonly tombstones: Set<Json>;
 }
 
 /** A period in which a node holds a deleted value. */
 interface Stay {
   readonly of: Delete;
+  readonly origin: 'written' | 'initial';
   readonly from: Instant;
   readonly expiresAt: Instant;
 }
 
 interface Copy {
   readonly node: Node;
+  readonly findings: Findings;
   readonly stays: Map<Key, Stay>;
   /** The position in the deleted keys at which the next step goes on. */
   next: number;
@@ -43,30 +70,38 @@ interface Copy {
 type Reader = (key: Json) => StoredEntry | undefined;
 
 /**
- * After each step of a node, this many of the deleted keys are looked up in turn, and as many of those that it still
- * holds. With more keys, a change is noticed some steps later.
+ * After each step of a node, this many keys of each kind are looked up: deleted keys with an operation in progress, those
+ * that the node still holds, and all deleted keys in turn. With more keys, a change is noticed some steps later.
  */
 const LOOKUPS_MAX = 32;
 
 export class DeleteWatch {
   private readonly keys = new Map<Json, Key>();
   private readonly deletedKeys: Key[] = [];
-  /** The deletes whose value was found in a copy. */
-  private deletes = new Set<Delete>();
-  private holders = new Set<Group>();
+  /** The deleted keys with the number of their operations in progress. A step most likely changes one of them. */
+  private readonly inUse = new Map<Key, number>();
+  private readonly findings: readonly Findings[];
   private readonly copies: Copy[] = [];
   private readonly acknowledged: Delete[] = [];
 
   constructor(
     private readonly world: World,
     readonly client: string,
-    private readonly groups: readonly Group[],
+    holders: readonly Holder[],
   ) {
-    for (const group of groups.filter((each) => this.hasEntries(each) || each.model!.contents)) {
+    this.findings = holders.map((each) => ({
+      ...each,
+      written: new Map(),
+      initial: new Map(),
+      hasTombstones: false,
+    }));
+    for (const findings of this.findings) {
+      const { group } = findings;
+      if (!this.hasEntries(group) && !group.model!.contents) continue;
       const own = new Map(
         group.members.map((id): [number, Copy] => [
           id,
-          { node: world.nodes[id]!, stays: new Map(), next: 0 },
+          { node: world.nodes[id]!, findings, stays: new Map(), next: 0 },
         ]),
       );
       this.copies.push(...own.values());
@@ -77,16 +112,20 @@ export class DeleteWatch {
   /** Returns a recorder that also reports the writes and deletes of a client group. */
   recording(client: string, recorder: Recorder): Recorder {
     const onAcknowledged = new Map<number, (() => void) | undefined>();
+    const onEnded = new Map<number, (() => void) | undefined>();
     return {
       invoke: (process, request, ...times) => {
         const id = recorder.invoke(process, request, ...times);
         if (request.f !== DELETE) onAcknowledged.set(id, this.beginWrite(request));
         else if (client === this.client) onAcknowledged.set(id, this.beginDelete(request));
+        onEnded.set(id, this.beginUse(request));
         return id;
       },
       complete(id, reported, ...rest) {
         if (reported === 'ok' || reported === 'degraded') onAcknowledged.get(id)?.();
         onAcknowledged.delete(id);
+        onEnded.get(id)?.();
+        onEnded.delete(id);
         recorder.complete(id, reported, ...rest);
       },
       record: () => recorder.record(),
@@ -100,28 +139,60 @@ export class DeleteWatch {
 
   /** What has become of the deletes that began by `until`. It looks at all keys, but leaves the watch as it is. */
   record(until: Instant): ErasureRecord {
-    const { deletes, holders, acknowledged } = this;
-    const before = acknowledged.map(({ last }) => last);
-    [this.deletes, this.holders] = [new Set(deletes), new Set(holders)];
-    const copies = this.copies.map((copy) => ({ ...copy, stays: new Map(copy.stays) }));
+    const all = this.findings.map((each) => this.untilNow(each));
+    const stores = all.filter(({ isCache }) => !isCache);
+    const cachesReadTombstones = stores.length > 0 && stores.every((each) => each.hasTombstones);
+    const heldBy = ({ written, initial, isCache, hasTombstones }: Findings) =>
+      (isCache ? cachesReadTombstones : hasTombstones) ? [written, initial] : [written];
+    const held = all.flatMap(heldBy);
+    const deletes = this.acknowledged.filter(
+      (of) => of.beganAt <= until && held.some((each) => each.has(of)),
+    );
+    return {
+      client: this.client,
+      deletes: deletes.map((of) => {
+        const periods = held.flatMap((each) => each.get(of) ?? []);
+        const last = periods.find(({ isOpen }) => isOpen) ?? greatest(periods, ({ to }) => to);
+        return { key: of.key, at: of.at, last };
+      }),
+      copies: all.map((findings) => {
+        const { group } = findings;
+        const hasHeld = heldBy(findings).some((each) => deletes.some((of) => each.has(of)));
+        // `contents` can have any form, so only a value that was found there shows that it was understood.
+        return {
+          group: group.name,
+          model: group.model!.name,
+          hasHeld,
+          isReadable: this.hasEntries(group) || hasHeld,
+        };
+      }),
+    };
+  }
+
+  /** Returns a copy of the findings that includes the stays which have not ended. */
+  private untilNow(own: Findings): Findings {
+    const findings = { ...own, written: new Map(own.written), initial: new Map(own.initial) };
+    const copies = this.copies.flatMap((copy) =>
+      copy.findings === own ? { ...copy, findings, stays: new Map(copy.stays) } : [],
+    );
     for (const copy of copies) this.examine(copy, this.deletedKeys);
     for (const { node, stays } of copies)
-      for (const { of, from } of stays.values())
-        of.last = { node: node.name, from, to: this.world.kernel.now, isOpen: true };
-    const record = {
-      client: this.client,
-      deletes: [...this.deletes].flatMap(({ beganAt, ...each }) => (beganAt <= until ? each : [])),
-      copies: this.groups.map((group) => ({
-        group: group.name,
-        model: group.model!.name,
-        hasHeld: this.holders.has(group),
-        // `contents` can have any form, so only a value that was found there shows that it was understood.
-        isReadable: this.hasEntries(group) || this.holders.has(group),
-      })),
-    };
-    for (const [i, last] of before.entries()) acknowledged[i]!.last = last;
-    [this.deletes, this.holders] = [deletes, holders];
-    return record;
+      for (const { of, origin, from } of stays.values())
+        findings[origin].set(of, { node: node.name, from, to: this.world.kernel.now, isOpen: true });
+    return findings;
+  }
+
+  private keyOf(key: Json): Key {
+    const id = mapKeyOf(key);
+    return (
+      this.keys.get(id) ??
+      put(this.keys, id, {
+        key,
+        written: new Map([[INITIAL, { open: 0, lastBeganAt: -Infinity }]]),
+        deleted: new Map(),
+        tombstones: new Set(),
+      })
+    );
   }
 
   private hasEntries({ model, members }: Group): boolean {
@@ -131,12 +202,18 @@ export class DeleteWatch {
     );
   }
 
+  private beginUse({ key = null }: RequestSpec): (() => void) | undefined {
+    const { inUse } = this;
+    const known = this.keys.get(mapKeyOf(key));
+    if (known === undefined || known.deleted.size === 0) return undefined;
+    inUse.set(known, (inUse.get(known) ?? 0) + 1);
+    return () => (inUse.get(known) === 1 ? inUse.delete(known) : inUse.set(known, inUse.get(known)! - 1));
+  }
+
   private beginWrite({ f, key = null, value: sent = null }: RequestSpec): (() => void) | undefined {
     const value = f === 'cas' && Array.isArray(sent) ? sent[1] : sent;
     if (typeof value === 'object') return undefined;
-    const id = mapKeyOf(key);
-    const { written, deleted } =
-      this.keys.get(id) ?? put(this.keys, id, { key, written: new Map(), deleted: new Map() });
+    const { written, deleted } = this.keyOf(key);
     const write = written.get(value) ?? put(written, value, { open: 0, lastBeganAt: 0 });
     write.open++;
     write.lastBeganAt = this.world.kernel.now;
@@ -144,23 +221,22 @@ export class DeleteWatch {
     return () => write.open--;
   }
 
-  private beginDelete({ key = null }: RequestSpec): (() => void) | undefined {
+  private beginDelete({ key = null, value: tombstone = null }: RequestSpec): () => void {
     const { kernel } = this.world;
     const beganAt = kernel.now;
-    const known = this.keys.get(mapKeyOf(key));
-    if (known === undefined) return undefined;
+    const known = this.keyOf(key);
+    if (tombstone !== INITIAL) known.tombstones.add(tombstone);
     const { written, deleted } = known;
-    const values = new Set([...written].flatMap(([value, { open }]) => (open === 0 ? [value] : [])));
-    const holding = this.copies.filter(({ node }) =>
-      valuesIn(readerOf(node)(key)?.value).some((value) => values.has(value)),
-    );
-    for (const { node } of holding) this.holders.add(node.group);
+    const values = [...written].flatMap(([value, { open }]) => (open === 0 ? [value] : []));
+    const before = this.copies.map(({ node }) => valuesOf(readerOf(node)(key)));
     return () => {
-      const removed = [...values].filter((value) => (written.get(value)?.lastBeganAt ?? Infinity) < beganAt);
+      const removed = values.filter((value) => (written.get(value)?.lastBeganAt ?? Infinity) < beganAt);
       if (removed.length === 0) return;
-      const done: Delete = { key, beganAt, at: kernel.now, last: undefined };
+      const done: Delete = { key, beganAt, at: kernel.now };
       this.acknowledged.push(done);
-      if (holding.length > 0) this.deletes.add(done);
+      for (const [i, { findings }] of this.copies.entries())
+        for (const value of before[i]!)
+          if (removed.includes(value)) findings[originOf(value)].set(done, undefined);
       if (deleted.size === 0) this.deletedKeys.push(known);
       for (const value of removed) {
         written.delete(value);
@@ -178,6 +254,8 @@ export class DeleteWatch {
     }
     const keys: Key[] = [];
     for (const key of copy.stays.keys()) if (keys.push(key) === LOOKUPS_MAX) break;
+    const most = keys.length + LOOKUPS_MAX;
+    for (const key of this.inUse.keys()) if (keys.push(key) === most) break;
     for (let i = 0; i < LOOKUPS_MAX; i++) {
       copy.next = (copy.next + 1) % deletedKeys.length;
       keys.push(deletedKeys[copy.next]!);
@@ -185,38 +263,47 @@ export class DeleteWatch {
     this.examine(copy, keys);
   }
 
-  private examine({ node, stays }: Copy, keys: readonly Key[]): void {
+  private examine({ node, findings, stays }: Copy, keys: readonly Key[]): void {
     if (keys.length === 0) return;
     const { now } = this.world.kernel;
     const read = readerOf(node);
     for (const key of keys) {
       const entry = read(key.key);
-      const of = oldestDelete(key, entry);
       const stay = stays.get(key);
+      findings.hasTombstones ||= valuesOf(entry).some((value) => key.tombstones.has(value));
+      const of = entry && oldestDelete(key, entry.value);
+      const origin = originOf(entry?.value);
+      const goesOn = stay !== undefined && stay.of === of && stay.origin === origin;
       // A stay that goes on is added again, which moves it behind those that have waited longer for their turn.
-      stays.delete(key);
-      if (stay !== undefined && stay.of !== of) {
+      if (stay !== undefined) stays.delete(key);
+      if (stay !== undefined && !goesOn) {
+        const held = findings[stay.origin];
         const to = Math.min(now, stay.expiresAt);
-        if (to > (stay.of.last?.to ?? stay.of.at))
-          stay.of.last = { node: node.name, from: stay.from, to, isOpen: false };
+        if (to > (held.get(stay.of)?.to ?? stay.of.at))
+          held.set(stay.of, { node: node.name, from: stay.from, to, isOpen: false });
       }
       if (of === undefined) continue;
+      // A store that becomes empty, as before it replays its log, has not got the old record back.
+      if (origin === 'initial' && !findings.isCache && !goesOn && now > of.at) continue;
       const expiresAt = now + node.clock.inVirtualTime(entry!.expiresIn ?? Infinity);
-      stays.set(key, { of, from: stay?.of === of ? stay.from : now, expiresAt });
-      this.deletes.add(of);
-      this.holders.add(node.group);
+      stays.set(key, { of, origin, from: goesOn ? stay.from : now, expiresAt });
+      if (!goesOn && !findings[origin].has(of)) findings[origin].set(of, undefined);
     }
   }
 }
 
-function oldestDelete({ deleted }: Key, entry: StoredEntry | undefined): Delete | undefined {
-  let oldest: Delete | undefined;
-  for (const value of valuesIn(entry?.value)) {
-    const found = deleted.get(value);
-    if (found !== undefined && found.at < (oldest?.at ?? Infinity)) oldest = found;
-  }
-  return oldest;
+const originOf = (value: Json | undefined): Stay['origin'] => (value === INITIAL ? 'initial' : 'written');
+
+function oldestDelete({ deleted }: Key, stored: Json): Delete | undefined {
+  if (stored === INITIAL || typeof stored !== 'object') return deleted.get(stored);
+  return greatest(
+    valuesIn(stored).flatMap((value) => deleted.get(value) ?? []),
+    ({ at }) => -at,
+  );
 }
+
+const valuesOf = (entry: StoredEntry | undefined): readonly Json[] =>
+  entry?.value === INITIAL ? [INITIAL] : valuesIn(entry?.value);
 
 /** The written values in a stored one, which may be a list, or a message or version with the field `value`. */
 function valuesIn(stored: Json | undefined): readonly Json[] {

@@ -1,5 +1,6 @@
 /** The expectation `erasure`, against times that follow from the schedule of each case. */
 import { describe, expect, test } from 'vitest';
+import { findWorstRun } from '../../../src/experiment/evaluate/bounds/checks.js';
 import { decided } from '../../support/decided.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
@@ -46,7 +47,15 @@ describe('the time of erasure', () => {
   test('includes the return of a value, which a tombstone prevents', () => {
     expect(erasureOf({ ...LATE_FILL, [TTL]: '1s' }).value! / S).toBeCloseTo(2.3 + 1 - 2.1, 2);
     expect(erasureOf(LATE_FILL)).toMatchObject({ verdict: 'fail', isLowerBound: true });
-    expect(erasureOf({ ...LATE_FILL, 'nodes.cache.params.holdOff': '1s' })).toMatchObject({
+    // A later delete finds its value in the cache, which is otherwise never tested.
+    const tested = {
+      ...LATE_FILL,
+      'clients.author.arrivals': 'trace([1s, 2.8s])',
+      'clients.reader.arrivals': 'trace([2s, 3.5s])',
+      'clients.users.arrivals': 'trace([2.1s, 3.6s])',
+    };
+    expect(erasureOf(tested).value).toBeGreaterThan(0);
+    expect(erasureOf({ ...tested, 'nodes.cache.params.holdOff': '1s' })).toMatchObject({
       verdict: 'pass',
       value: 0,
     });
@@ -109,12 +118,82 @@ describe('the time of erasure', () => {
   });
 });
 
+describe('a record from before the run', () => {
+  const UNWRITTEN = { 'clients.author.operations': '{ read: 100% }' };
+
+  test('must leave a cache that has read it', () => {
+    expect(erasureOf({ ...UNWRITTEN, ...FORGOTTEN }).verdict).toBe('fail');
+    expect(erasureOf(UNWRITTEN)).toMatchObject({ verdict: 'pass', checked: 1 });
+  });
+
+  test('must leave a warm cache, although no client reads it in the run', () => {
+    const warm = {
+      'nodes.cache.params': '{ start: warm, capacity: 100k }',
+      clients: `{
+        reader: { target: api, arrivals: poisson(20/s), operations: { read: 100% }, keys: uniform(100k) },
+        users: { target: api, arrivals: poisson(2/s), operations: { delete: 100% }, keys: uniform(100k) } }`,
+      expect: '[erasure(users) < 1s]',
+    };
+    expect(erasureOf({ ...warm, ...FORGOTTEN }).verdict).toBe('fail');
+    expect(erasureOf(warm).verdict).toBe('pass');
+    expect(erasureOf({ ...warm, 'nodes.cache.params': '{ start: cold }' }).verdict).toBe('inconclusive');
+  });
+
+  test.each(['database', 'consensus/raft'])(
+    'stays in a replica of %s that is cut off, but no restart brings it back',
+    (model) => {
+      const verdictWith = (faults: string) =>
+        erasureOf({
+          ...UNWRITTEN,
+          'nodes.db': `{ model: ${model}, count: 3 }`,
+          'nodes.api.calls.db': '{ timeout: 300ms, attempts: 10, backoff: constant(100ms) }',
+          'clients.users.timeout': '5s',
+          faults,
+          expect: '[erasure(users) < 1s]',
+        }).verdict;
+      expect(verdictWith('[{ at: 2.05s, partition: isolate(db/3) }]')).toBe('fail');
+      expect(verdictWith('[{ at: 3s, for: 500ms, crash: db/3 }]')).toBe('pass');
+    },
+  );
+
+  test('is not confused with a cached "not found"', () => {
+    const { verdict } = erasureOf({
+      'nodes.db': '{ model: replication/leaderless, count: 3 }',
+      'nodes.api.params.operations.delete': '[call db, call cache.invalidate]',
+      'clients.reader.arrivals': 'trace([2s, 3s])',
+    });
+    expect(verdict).toBe('pass');
+  });
+});
+
+test('the first missed deadline ends the wait for later deletes', () => {
+  const { verdict, value } = erasureOf({
+    ...FORGOTTEN,
+    'clients.author.arrivals': 'trace([1s, 3s])',
+    'clients.users.arrivals': 'trace([2.1s, 3.9s])',
+  });
+  expect([verdict, value! / S]).toEqual(['fail', expect.closeTo(10, 2)]);
+});
+
 describe('erasure does not pass', () => {
-  test('if no delete removed a stored value', () => {
-    expect(erasureOf({ 'clients.author.arrivals': 'trace([3s])' })).toMatchObject({
-      verdict: 'fail',
+  test('if no delete was acknowledged', () => {
+    expect(erasureOf({ faults: '[{ at: 2.05s, crash: api }]' })).toMatchObject({
+      verdict: 'inconclusive',
       checked: 0,
     });
+  });
+
+  test('if a copy was never tested, unless another run tests it', () => {
+    const { scenario, evaluations } = evaluated(ONE_KEY, { 'clients.reader.arrivals': 'trace([3s])' });
+    const untested = evaluations[0]!;
+    const verdictOf = (...all: (typeof untested)[]) =>
+      findWorstRun(
+        scenario.expect[0]!,
+        all.map((evaluation, i) => ({ seed: `${i}`, evaluation })),
+      ).verdict;
+    expect(untested).toMatchObject({ untested: ['cache'], checked: 0 });
+    expect(verdictOf(untested, untested)).toBe('inconclusive');
+    expect(verdictOf(untested, erasureOf())).toBe('pass');
   });
 
   test.each([

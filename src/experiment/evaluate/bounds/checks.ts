@@ -10,7 +10,11 @@ import { boundedBy, isCorrectness, isLowerBetter } from '../../../scenario/expec
 import { type Expectation, summaryOf } from '../../../scenario/expectations/index.js';
 import { type Finding, findingOf, type SeedEvaluation } from './finding.js';
 
-export function findWorstRun(expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding {
+export function findWorstRun(expectation: Expectation, all: readonly SeedEvaluation[]): Finding {
+  // A run that only left something untested takes nothing away from a run that tested it.
+  const bySeed = all.some(({ evaluation }) => evaluation.verdict === 'pass')
+    ? all.filter(({ evaluation }) => !evaluation.idle || evaluation.untested.length === 0)
+    : all;
   const checked = sumOf(bySeed, ({ evaluation }) => evaluation.checked);
   const verdict = worst(bySeed.map(({ evaluation }) => evaluation.verdict));
   const metric = boundedBy(expectation);
@@ -23,16 +27,16 @@ export function findWorstRun(expectation: Expectation, bySeed: readonly SeedEval
         : undefined;
   if (verdict === 'pass')
     return { verdict, ...describePass(expectation, bySeed, checked), checked, value, reason: undefined };
-  if (bySeed.length === 1) return findingOf(bySeed[0]!.evaluation);
+  if (all.length === 1) return findingOf(bySeed[0]!.evaluation);
   const bad = bySeed.filter(({ evaluation }) => evaluation.verdict === verdict);
-  const often = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(bad.length)} of ${formatCount(bySeed.length, 'run')}`;
+  const often = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(bad.length)} of ${formatCount(all.length, 'run')}`;
   return {
     verdict,
     observed: often + meanNote(expectation, bySeed),
     opensWith: 'runs',
     checked,
     value,
-    reason: reasonInRuns(bad, bySeed.length, bad[0]!),
+    reason: reasonInRuns(bad, all.length, bad[0]!),
   };
 }
 

@@ -2,7 +2,7 @@
 import { cached } from '../../../kernel/cached.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, END_OF_TIME } from '../../../kernel/time.js';
-import { forwards } from '../../../model/extensions.js';
+import { forwards, readsStoredValues } from '../../../model/extensions.js';
 import type { AnyModel } from '../../../model/model.js';
 import { upstreamOf } from '../../../scenario/called-groups.js';
 import { visible } from '../../../scenario/read/params.js';
@@ -25,9 +25,16 @@ export function watchDeletes(world: World, scenario: Scenario): readonly Watched
   return boundsByClient(expect, observe).map(([client, bounds]) => {
     const stores = nodes
       .filter((group) => mayHoldCopies(group, world.groups.get(group.name)!.model!))
-      .map(({ name }) => {
+      .map((group) => {
+        const { name } = group;
+        const model = world.groups.get(name)!.model!;
+        const isCache = kindOf(group, model) === 'cache' || readsStoredValues.of(model) !== undefined;
         const upstream = upstreamOf(scenario, name);
-        return { name, users: clients.flatMap((each) => (upstream.has(each.target) ? each.name : [])) };
+        return {
+          name,
+          isCache,
+          users: clients.flatMap((each) => (upstream.has(each.target) ? each.name : [])),
+        };
       });
     const sharing = stores.flatMap(({ users }) => (users.includes(client) ? users : []));
     // A group that no client reaches may still fetch data by itself.
@@ -37,7 +44,7 @@ export function watchDeletes(world: World, scenario: Scenario): readonly Watched
           ? users.some((each) => sharing.includes(each))
           : world.groups.get(name)!.model!.kind !== undefined,
       )
-      .map(({ name }) => world.groups.get(name)!);
+      .map(({ name, isCache }) => ({ group: world.groups.get(name)!, isCache }));
     const deadline = Math.max(...bounds.map(({ bound }) => bound));
     return { watch: new DeleteWatch(world, client, copies), sharing, deadline };
   });
@@ -52,7 +59,7 @@ export const withDeletes = (recorder: Recorder, client: string, all: readonly Wa
 
 /**
  * Continues the run to the deadline of its last delete, but at most for its duration, to see whether a value returns.
- * It then goes on while a node holds a value that can still be erased in time.
+ * It then goes on while a node holds a value that can still be erased in time. The first missed deadline ends the wait.
  */
 export function awaitErasure(
   { watch, deadline }: WatchedDeletes,
@@ -61,10 +68,21 @@ export function awaitErasure(
 ): void {
   const lastAt = watch.lastAt(duration);
   const last = Math.min(lastAt + deadline + 1, WAIT_MAX * duration, END_OF_TIME);
+  const least = Math.min(lastAt + duration, last);
   for (let until = lastAt; until < last; ) {
-    until = Math.min(until + duration, last);
+    const { deletes } = watch.record(duration);
+    if (deletes.some((each) => (each.last?.to ?? each.at) - each.at > deadline)) return;
+    const oldest = deletes.find((each) => each.last?.isOpen);
+    if (oldest === undefined && until >= least) return;
+    const next = Math.min(
+      until < least ? least : until + duration,
+      (oldest?.at ?? Infinity) + deadline + 1,
+      last,
+    );
+    // The clock of a run that was stopped stands still.
+    if (next <= until) return;
+    until = next;
     driver.runTo(until);
-    if (!watch.record(duration).deletes.some((each) => each.last?.isOpen)) return;
   }
 }
 
@@ -75,9 +93,12 @@ const boundsByClient = cached((expect: Scenario['expect'], observe: Scenario['ob
   ),
 ]);
 
+const kindOf = ({ params }: NodeGroup, { kind }: AnyModel) =>
+  typeof kind === 'function' ? kind(visible(params)) : kind;
+
 /** A model that does not say what it is may store anything, unless it only passes requests on. */
-function mayHoldCopies({ params }: NodeGroup, model: AnyModel): boolean {
+function mayHoldCopies(group: NodeGroup, model: AnyModel): boolean {
   if (model.entries !== undefined) return model.entries !== 'none';
-  const kind = typeof model.kind === 'function' ? model.kind(visible(params)) : model.kind;
+  const kind = kindOf(group, model);
   return kind === undefined ? forwards.of(model) === undefined : kind === 'store' || kind === 'cache';
 }
