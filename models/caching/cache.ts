@@ -15,7 +15,7 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
-import { ALGORITHMS } from '../kit/partitioners/index.js';
+import { ALGORITHMS, algorithmOf } from '../kit/partitioners/index.js';
 import { rule, withinGroup } from '../kit/rule.js';
 import { serveAside } from './cache/aside.js';
 import { holdersIn } from './cache/holders.js';
@@ -122,7 +122,9 @@ export const cache: Model<Server> = {
       const isHot = replicas > 1 && load.keys.bands.some(({ each }) => each * load.nodes > 0.1);
       const shared =
         isHot && demand.ignores('that replicas share the requests for a hot key', { resources: 'all' });
-      return isSharded ? demand.on('key', [demand.needs(1, replicas), shared, served]) : served;
+      const isRing = isSharded && load.nodes > 1 && algorithmOf(p.partitioner).reads.includes('points');
+      const uneven = isRing && demand.ignores('the uneven shares of a hash ring', { resources: 'all' });
+      return isSharded ? demand.on('key', [demand.needs(1, replicas), shared, uneven, served]) : served;
     },
   },
   init(_durable, ctx, prepared) {

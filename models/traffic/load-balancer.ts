@@ -162,6 +162,7 @@ function balancerDemand(p: MeansOf<typeof params>, load: Load): Demand {
     p.weights.length > 0 && !isByGroup && demand.ignores('the weights of single servers', 'all'),
     (p.prefer !== 'none' || p.balancePer !== 'request' || p.balance === 'first' || p.balance === 'ip-hash') &&
       demand.ignores('uneven balancing', 'all'),
+    p.balance === 'consistent-hash' && demand.ignores('the uneven shares of a hash ring', 'all'),
     demand.use('requests', p.maxRequests, 0, {
       during: demand.use('connection slots', slots, 0, { growsWith, during: sent }),
     }),

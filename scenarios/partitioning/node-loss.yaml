@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Nine nodes in three zones hold the data, and a tenth coordinates. Each slot (a partition of the keys) has one copy in
-# each zone.
+# each zone. Each seed has its own hash ring, so the times and sizes below are approximate.
 #
 # A node fails permanently at 15 s, and is declared dead one second later (`nodeTimeout`). An operation needs all copies
 # of its slot, so until then every slot with a copy on that node is unavailable. This affects a third of all slots, and
@@ -12,7 +12,7 @@
 # the two remaining zones takes 4 s, and transfers 15 MiB. The zone returns at 50 s. Spreading the copies over three
 # zones again takes 4 s and transfers 17 MiB, but does not affect clients. No acknowledged write is lost.
 #
-# With one copy (`--set nodes.store.params.replicas=1`), one key in eight becomes permanently unavailable. A smaller
+# With one copy (`--set nodes.store.params.replicas=1`), that node's keys become permanently unavailable. A smaller
 # `nodeTimeout` shortens the outages. However, slow nodes are then declared dead more often, and their data has to be
 # copied each time.
 name: A node is lost, and then a zone

@@ -4,12 +4,12 @@
 #
 # When the new node joins, ideally a sixth of the keys (17 %) move, all of them to the new node. With `modulo`, five in
 # six keys (83 %) move, between all nodes. Each node sends 40 KiB per second, so moving this 1.0 MiB takes seven
-# seconds. A hash ring moves 140 KiB in less than one second. Clients keep calling a key's old owner until it redirects
-# them. This happens 400 times with modulo, and 45 times with a ring. All responses are correct, and a slot is rarely
+# seconds. The hash ring of seed 1 moves 14 % of the keys in 1.5 s. Clients keep calling a key's old owner until it redirects
+# them. This happens 400 times with modulo, and less often with a ring. All responses are correct, and a slot is rarely
 # without an owner for more than 3 ms.
 #
 # The algorithm that moves the fewest keys does not always have the lowest tail latency, because 256 slots are too few
-# for an even distribution. With rendezvous hashing, the new node gets a tenth of the slots instead of a sixth. The
+# for an even distribution. With a ring or rendezvous hashing, the share of each node differs from seed to seed. The
 # nodes with the most slots then determine the tail latency.
 name: Resharding under load
 question: How many keys move when a node joins, and how are clients affected, by modulo and by consistent hashing?

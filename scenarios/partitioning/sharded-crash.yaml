@@ -4,7 +4,7 @@
 # receives slots, and the coordinator. No acknowledged write is lost, and no operation is executed twice. An interrupted
 # move starts again, and a new owner takes over only when its copy is complete. Each key has a single copy, so clients
 # must wait for its owner. They wait 1 s for a crashed owner to restart, and 2 ms for a slot to change owners. The whole
-# change takes 5 s. Afterwards, two nodes hand over their slots and leave.
+# change takes several seconds. Afterwards, two nodes hand over their slots and leave.
 name: A node dies during a move
 question: What happens if the old owner, the new owner or the coordinator crashes while data is moving?
 duration: 30s

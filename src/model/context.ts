@@ -107,6 +107,12 @@ export interface Context<T extends ModelTypes> {
   name(node: NodeId): string;
   /** The name of a node's group, such as `db`. */
   groupName(node: NodeId): string;
+  /**
+   * The text to hash where a real system hashes a node's address or id, as on a hash ring. Each seed draws other
+   * addresses. All nodes of a run see the same ones, also after a restart, and they do not depend on the names of groups.
+   * An address has the form `NETWORK.HOST`, and each group is one network.
+   */
+  address(node: NodeId): string;
 
   /** Sends over the network: the message may arrive late, twice, out of order or never, depending on the link. */
   send(to: NodeId, message: MessagesOf<T> | SentBy<T> | Request | Reply): void;

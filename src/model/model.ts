@@ -358,7 +358,9 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>
   >;
   /** Creates the initial router of a client. Clients can use `balance: by-key` only if the model defines this. */
-  readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name' | 'controlPlane'>) => Router;
+  readonly router?: (
+    group: Pick<Context<T>, 'params' | 'members' | 'name' | 'address' | 'controlPlane'>,
+  ) => Router;
   /**
    * Whether callers that set no `balance` use `by-key`. This requires a `router`. A function decides for each group,
    * from its size and from those parameters that are plain numbers, flags or choices.

@@ -169,7 +169,10 @@ export type Predictor = (
   quantiles: readonly number[],
 ) => readonly (readonly [row: Pick<Row, 'metric' | 'of' | 'operation' | 'quantile'>, value: number])[];
 
-/** Simulates a variant of the scenario with a given seed. */
+/**
+ * Simulates a variant of the scenario with a given seed. All pilot runs share their hash rings, so they can be compared.
+ * The runs of the scenario have other rings.
+ */
 export type Pilot = (variant: Scenario, seed: string, initial: InitialState) => RunRecord;
 
 /**

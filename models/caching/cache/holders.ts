@@ -2,7 +2,14 @@
 
 import type { Json, NodeId } from '../../../src/model/index.js';
 import { mix32 } from '../../kit/partitioners/hash/murmur3.js';
-import { createReplicas, keyOf, layoutOf, member, partitionerOf } from '../../kit/partitioners/index.js';
+import {
+  createReplicas,
+  hashOf,
+  keyOf,
+  layoutOf,
+  member,
+  partitionerOf,
+} from '../../kit/partitioners/index.js';
 
 /** Lists the nodes that cache a key, starting with the key's owner. */
 type Holders = (key: Json) => readonly NodeId[];
@@ -13,7 +20,7 @@ interface Group {
     readonly replicas: number;
   };
   readonly members: readonly NodeId[];
-  name(node: NodeId): string;
+  address(node: NodeId): string;
 }
 
 /** The nodes of a group and its callers share one function. */
@@ -38,9 +45,9 @@ const RECENT = 1024;
 const SCORED_MAX = 64;
 
 /** Rendezvous hashing follows no product, so a number needs no text and no particular hash function. */
-const numberAsKey = (key: number) => ({
+const numberAsKey = (key: number, salt: number) => ({
   text: '',
-  high: mix32(key ^ 0x9e3779b1),
+  high: mix32(key ^ salt ^ 0x9e3779b1),
   low: mix32(key / 2 ** 32 + key),
 });
 
@@ -51,9 +58,13 @@ function createHolders(group: Group): Holders {
   } = group;
   if (members.length === 1 || partitioner === 'none') return () => members;
   const singles = members.map((id) => [id]);
+  const isJump = partitioner === 'rendezvous' && members.length > SCORED_MAX;
+  // Jump hashing ignores the addresses, so it gets one with each key.
+  const prefix = isJump ? group.address(members[0]!) : '';
+  const salt = isJump ? hashOf(prefix).low : 0;
   const layout = layoutOf(
-    partitioner === 'rendezvous' && members.length > SCORED_MAX ? 'jump' : partitioner,
-    members.map((id) => member(group.name(id))),
+    isJump ? 'jump' : partitioner,
+    members.map((id) => member(group.address(id))),
   );
   const placesOf = createReplicas(partitionerOf(layout), replicas);
   const keys = new Array<Json | undefined>(RECENT).fill(undefined);
@@ -63,8 +74,8 @@ function createHolders(group: Group): Holders {
     if (keys[slot] !== key) {
       const places = placesOf(
         partitioner === 'rendezvous' && typeof key === 'number'
-          ? numberAsKey(key)
-          : keyOf(String(key), layout.settings.hash),
+          ? numberAsKey(key, salt)
+          : keyOf(prefix + String(key), layout.settings.hash),
       );
       keys[slot] = key;
       holders[slot] = places.length === 1 ? singles[places[0]!]! : places.map((place) => members[place]!);

@@ -119,7 +119,7 @@ export function start(ctx: Ctx): State {
   ctx.setTimer({ kind: 'fade' }, window);
   const layout = layoutOf(
     partitioner,
-    upstream.map((shard) => member(ctx.name(shard))),
+    upstream.map((shard) => member(ctx.address(shard))),
     { points: virtualNodes },
   );
   const lookup = partitionerOf(layout);

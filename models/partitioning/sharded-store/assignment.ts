@@ -34,22 +34,23 @@ export function slotOfKey(key: Json, { slots }: Pick<Params, 'slots'>): number {
 
 /** The initial configuration, in which every slot is held by its target nodes. */
 export function firstConfig(group: Group): Durable {
-  const layout = firstLayout(group);
+  const { params, members } = group;
+  const nodes = members.length === 1 ? members : members.slice(1, 1 + memberCount(members.length, params));
+  const layout = firstLayout(nodes, group);
   const targets = slotTargets(layout, group);
   const views = targets.map((holders) => ({ number: 1, owner: holders[0]!, holders }));
   const config = { version: 1, change: 1, views, targets, gone: [], complete: true };
-  return { config, layout, wanted: layout.members.map(({ id }) => id) };
+  return { config, layout, wanted: nodes.map((node) => group.name(node)) };
 }
 
 /** The initial number of members. It excludes spare nodes, and excludes the coordinator unless that is the only node. */
 export const memberCount = (nodes: number, { initialMembers }: Pick<Params, 'initialMembers'>): number =>
   Math.max(1, Math.min(nodes - 1, initialMembers || Infinity));
 
-function firstLayout(group: Group): Layout {
+function firstLayout(nodes: readonly NodeId[], group: Group): Layout {
   const { params, members } = group;
   const { partitioner, virtualNodes } = params;
-  const nodes = members.length === 1 ? members : members.slice(1, 1 + memberCount(members.length, params));
-  const holders = nodes.map((node) => memberNamed(group.name(node), group));
+  const holders = nodes.map((node) => memberOf(node, group));
   // AnchorHash needs spare capacity, because a membership change adds members before it removes others.
   return layoutOf(partitioner, holders, {
     points: virtualNodes,
@@ -58,20 +59,23 @@ function firstLayout(group: Group): Layout {
   });
 }
 
-/** A member with the zone in which its node is placed. */
-function memberNamed(id: string, group: Group): Member {
-  const place = group.controlPlane().placeOf(group.members.find((node) => group.name(node) === id)!);
-  return member(id, 1, place?.zone ?? place?.region ?? '');
+/** A member with the address and the zone of its node. */
+function memberOf(node: NodeId, group: Group): Member {
+  const place = group.controlPlane().placeOf(node);
+  return member(group.address(node), 1, place?.zone ?? place?.region ?? '');
 }
 
-/** The layout with exactly these members. Adds members before removing others. */
-export function layoutWith(layout: Layout, wanted: readonly string[], group: Group): Layout {
+/** The layout with exactly the nodes of these names. Adds members before removing others. */
+export function layoutWith(layout: Layout, names: readonly string[], group: Group): Layout {
+  const wanted = group.members
+    .filter((node) => names.includes(group.name(node)))
+    .map((node) => memberOf(node, group));
   const present = layout.members.map(({ id }) => id);
   const added = wanted
-    .filter((id) => !present.includes(id))
-    .reduce((before, id) => changed(before, { kind: 'add', member: memberNamed(id, group) }), layout);
+    .filter(({ id }) => !present.includes(id))
+    .reduce((before, each) => changed(before, { kind: 'add', member: each }), layout);
   return present
-    .filter((id) => !wanted.includes(id))
+    .filter((id) => !wanted.some((each) => each.id === id))
     .reduce((before, id) => changed(before, { kind: 'remove', id }), added);
 }
 
@@ -79,7 +83,7 @@ export function layoutWith(layout: Layout, wanted: readonly string[], group: Gro
 export function slotTargets(layout: Layout, group: Group): readonly (readonly NodeId[])[] {
   const { params } = group;
   const partitioner = partitionerOf(layout);
-  const nodes = new Map(group.members.map((node) => [group.name(node), node]));
+  const nodes = new Map(group.members.map((node) => [group.address(node), node]));
   const keys = {
     length: params.slots,
     at: (slot: number) => keyOf(`slot ${slot}`, layout.settings.hash),

@@ -38,4 +38,4 @@ export interface ShardedStore {
 export type Ctx = Context<ShardedStore>;
 
 /** The parts of `Ctx` that describe the group. */
-export type Group = Pick<Ctx, 'params' | 'members' | 'name' | 'controlPlane'>;
+export type Group = Pick<Ctx, 'params' | 'members' | 'name' | 'address' | 'controlPlane'>;

@@ -50,7 +50,7 @@ export interface Routing {
 
 type Ctx = Pick<
   Context<Routing>,
-  'params' | 'after' | 'call' | 'controlPlane' | 'fail' | 'groupName' | 'name' | 'ok' | 'random' | 'track'
+  'params' | 'after' | 'call' | 'controlPlane' | 'fail' | 'groupName' | 'address' | 'ok' | 'random' | 'track'
 >;
 type Message<K> = Extract<Routing['messages'], { kind: K }>;
 
@@ -142,7 +142,7 @@ export function route(state: State, { caller, key }: NameQuery, ctx: Ctx): Targe
   const { routing } = ctx.params;
   if (routing === 'key') {
     const cells = state.forced ?? state.targets;
-    return cells[keyOf(JSON.stringify(key ?? ctx.name(caller)), 'murmur3-32').low % cells.length];
+    return cells[keyOf(JSON.stringify(key ?? ctx.address(caller)), 'murmur3-32').low % cells.length];
   }
   const usable = usableOf(state, ctx);
   const control = ctx.controlPlane();

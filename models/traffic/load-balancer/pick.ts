@@ -65,6 +65,6 @@ export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
  */
 function hashedText({ from, key }: Request, ctx: Ctx): string {
   const { like, balance, hashBy } = ctx.params;
-  if (balance === 'ip-hash' && like === NGINX) return groupOf(from, ctx);
-  return balance === 'ip-hash' || hashBy === 'client' ? ctx.name(from) : JSON.stringify(key ?? null);
+  if (balance === 'ip-hash' && like === NGINX) return ctx.address(from).split('.')[0]!;
+  return balance === 'ip-hash' || hashBy === 'client' ? ctx.address(from) : JSON.stringify(key ?? null);
 }

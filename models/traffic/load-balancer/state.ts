@@ -170,6 +170,7 @@ const createServer = (id: NodeId, level: number, weight: number, ctx: Ctx): Serv
   accepted: 0,
   reported: 0,
   name: ctx.name(id),
+  address: ctx.address(id),
   configured: weight,
   nominal: weight,
   penalty: 0,

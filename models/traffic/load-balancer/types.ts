@@ -15,10 +15,11 @@ import type {
   Ticket,
 } from '../../../src/model/index.js';
 import type { params } from './params.js';
-import type { NamedCandidate, RequestPicker } from './pick/picker.js';
+import type { RequestPicker, RingCandidate } from './pick/picker.js';
 
-export interface Server extends NamedCandidate {
+export interface Server extends RingCandidate {
   readonly id: NodeId;
+  readonly name: string;
   index: number;
   /** Whether the balancer has the server in its list. This is always true in a group of fixed size. */
   listed: boolean;

@@ -75,6 +75,8 @@ export interface SimulateOptions {
   readonly seed: string;
   /** Replaces the random streams that the seed would give. */
   readonly streams?: Streams;
+  /** Replaces the seed for the addresses of nodes. */
+  readonly addressSeed?: string;
   /** The implementation of the event queue. Both implementations give the same record. The default is `fast`. */
   readonly queue?: 'fast' | 'heap';
   /** With `auto`, the default, the compiled tier runs what it can. Both engines give the same record. */

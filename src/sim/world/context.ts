@@ -95,6 +95,10 @@ export class NodeContext implements ContextWithTimers {
     return this.world.nodes[node]!.group.name;
   }
 
+  address(node: NodeId): string {
+    return this.world.addressOf(node);
+  }
+
   send(to: NodeId, message: Message): void {
     this.world.send(this.id, to, signed(message, this.self));
     if (message.kind === 'request')

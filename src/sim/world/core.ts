@@ -63,6 +63,8 @@ export interface WorldCore extends TimerPort {
 
   /** The random stream for this purpose. */
   stream(purpose: string): Stream;
+  /** See `Context.address`. */
+  addressOf(node: NodeId): string;
   /** Ends the run after the current event. */
   giveUp(reason: string): void;
   /** Ends the run after the current event if there are more than `max` of `what`; see `guards.ts`. */

@@ -20,6 +20,8 @@ export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups' | 'network
 
 export interface WorldOptions {
   readonly seed: string;
+  /** Replaces the seed for the addresses of nodes. */
+  readonly addressSeed?: string | undefined;
   /** Replaces the random streams that the seed would give. */
   readonly streams?: Streams | undefined;
   /** The event loop of the compiled tier, which replaces the kernel. */

@@ -25,6 +25,7 @@ import { OperationKinds } from '../../model/operations.js';
 import type { Process } from '../../model/process.js';
 import { REFUSED } from '../calls/engine.js';
 import { HANDSHAKE } from '../calls/request.js';
+import { addressesIn } from './addresses.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { WorldCore } from './core.js';
@@ -68,6 +69,7 @@ interface WorldControl extends ControlPlane {
 export class World implements WorldCore {
   readonly kernel: Kernel;
   readonly streams: Streams;
+  readonly addressOf: WorldCore['addressOf'];
   readonly network: Network;
   readonly nodes = objectList<Node>();
   readonly groups = new Map<string, Group>();
@@ -124,6 +126,7 @@ export class World implements WorldCore {
 
   constructor(options: WorldOptions) {
     this.streams = options.streams ?? createStreams(options.seed);
+    this.addressOf = addressesIn(this, options.addressSeed ?? options.seed);
     this.kinds = new OperationKinds(options.operations);
     this.keyClasses = compileKeyClasses(options.keyClasses);
     this.topology = options.topology;

@@ -41,3 +41,25 @@ test.each([
 ])('with a %s start, a bound on the look-ups of writes must %s', (start, verdict) => {
   expect(evaluated(PAYMENTS, { 'nodes.accounts.params.start': start }).verdicts).toEqual([verdict]);
 });
+
+/** A node holds all of its keys if the balancer divides them, and half of them otherwise. */
+const BALANCED = `duration: 1s
+nodes:
+  lb: { model: traffic/load-balancer, params: { upstream: cache, balance: consistent-hash } }
+  cache: { model: caching/cache, count: 8, params: { upstream: db, partitioner: none, capacity: 2500, ttl: 1h } }
+  db: { model: database }
+clients:
+  users: { target: lb, count: 1, keys: uniform(5k), arrivals: poisson(300/s), operations: { read: 100% } }
+expect:
+  - mean(cache.hit) > 90%
+  - mean(cache.hit) > 30%
+`;
+
+test.each([
+  ['key', 'warm', ['pass', 'pass']],
+  ['client', 'warm', ['fail', 'pass']],
+  ['key', 'cold', ['fail', 'fail']],
+])('behind a ring that hashes the %s, a %s start gives %j', (hashBy, start, verdicts) => {
+  const settings = { 'nodes.lb.params.hashBy': hashBy, 'nodes.cache.params.start': start };
+  expect(evaluated(BALANCED, settings).verdicts).toEqual(verdicts);
+});

@@ -149,6 +149,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
           { name: 'unread' },
         ),
       groupName: absent,
+      address: absent,
       respond: absent,
       forward: absent,
       token: absent,

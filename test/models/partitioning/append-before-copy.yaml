@@ -2,6 +2,7 @@
 #
 # The last chunk of a copy to db/2 is lost, while db/2 still stores the slot as it was when it was the owner. A write then
 # reaches the new owner. Until version 0.2.0, db/2 appended that write to its old log.
+# This needs a particular hash ring, which the test selects.
 name: An append before the copy of a slot has arrived
 question: Does a new holder wait for its copy before it appends?
 duration: 2s

@@ -41,6 +41,7 @@ const groupWith = (params: Partial<Group['params']>, isPlaced = true): Group => 
   } as Group['params'],
   members: Array.from({ length: 10 }, (_, i) => i),
   name: (node) => `store/${node + 1}`,
+  address: (node) => `net.${node}`,
   controlPlane: () =>
     ({
       placeOf: (node) => (isPlaced ? { region: 'us', zone: `us-${node % 3}` } : undefined),

@@ -102,6 +102,8 @@ describe('each rule', () => {
 test('a new holder gets no append before it has confirmed its copy', () => {
   const { record } = simulate(scenarioOf('../models/partitioning/append-before-copy.yaml'), models, {
     seed: '2174',
+    // With this ring, db/2 gets back a slot that it once owned.
+    addressSeed: '41',
   });
   expect(record.violations).toEqual([]);
 });

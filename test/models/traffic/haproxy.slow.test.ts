@@ -68,8 +68,8 @@ describe('server selection', () => {
   });
 
   test('when one of ten servers leaves, consistent hashing moves only its keys, and map-based hashing moves nearly all', () => {
-    const moved = (how: string) => {
-      const faults = [command(1, 'disable', 4), command(3, 'enable', 4)];
+    const moved = (how: string, leaver = 4) => {
+      const faults = [command(1, 'disable', leaver), command(3, 'enable', leaver)];
       const { order } = haproxy(`balance: ${how}`, [...keys(600), ...keys(600, 2), ...keys(600, 4)], {
         servers: 10,
         faults,
@@ -77,16 +77,17 @@ describe('server selection', () => {
       expect(order.slice(1200)).toBe(order.slice(0, 600));
       return [...order.slice(0, 600)].filter((server, key) => server !== order[600 + key]).join('');
     };
-    const consistent = moved('consistent-hash');
-    expect(consistent).toMatch(/^d+$/);
-    expectWithin(consistent.length / 600, 0.07, 0.138);
+    // The share of one server depends on the ring, so this takes the mean of five departures, as the measurement did.
+    const consistent = [1, 2, 3, 4, 5].map((leaver) => moved('consistent-hash', leaver));
+    expect(consistent.join(' ')).toMatch(/^a+ b+ c+ d+ e+$/);
+    expectWithin(consistent.join('').length / (5 * 600), 0.07, 0.138);
     expectShare(moved('hash').length / 600, 0.915, 600);
   });
 
   // The model uses a different hash function, so each key was chosen to reach the servers in the measured order.
   test.each([
-    [150, [1, 1, 1, 1, 1], 'dabcdbacdabdabdbacdabdabdbacda', 146],
-    [125, [1, 2, 3, 1], 'bacbcccbbcacbcbcacbcbaccbbcacb', 8],
+    [150, [1, 1, 1, 1, 1], 'dabcdbacdabdabdbacdabdabdbacda', 66],
+    [125, [1, 2, 3, 1], 'bacbcccbbcacbcbcacbcbaccbbcacb', 5],
   ])('a hot key spills along the ring beyond %i percent', (bound, weights, order, key) => {
     const params = `balance: consistent-hash, weights: [${weights}]`;
     const servers = weights.length;

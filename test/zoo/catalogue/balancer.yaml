@@ -95,8 +95,8 @@ mutants:
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/pick.ts
     test: test/models/traffic/nginx.slow.test.ts
-    find: "return groupOf(from, ctx)"
-    replace: "return ctx.name(from)"
+    find: "return ctx.address(from).split('.')[0]!"
+    replace: "return ctx.address(from)"
     foundBy: ["ip_hash sends"]
   - name: bounded loads admit one request too many
     source: HAProxy 2.6.12, measured

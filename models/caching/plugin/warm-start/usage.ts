@@ -69,7 +69,7 @@ export function usagesOf(original: Scenario, pilot: Pilot, flows: readonly Flow[
   }));
   const depth = ({ uses }: Usage) => Math.max(...uses.map(({ behind }) => behind.length));
   return filled
-    .map((group) => usageOf(group, { missing, hitting, plain }, stickyCallers(original, group) > 0))
+    .map((group) => usageOf(group, { missing, hitting, plain }, hasAffinity(original, group)))
     .sort((a, b) => depth(a) - depth(b));
 }
 
@@ -81,6 +81,17 @@ export function stickyCallers({ clients, nodes }: Scenario, { name, count }: Nod
   ];
   return count === 1 ? 0 : sumOf(callers, (each) => each.count);
 }
+
+/** Whether callers stay with a node that the seed selects, by their own choice or by a hash of their addresses. */
+const hasAffinity = (scenario: Scenario, group: NodeGroup): boolean =>
+  stickyCallers(scenario, group) > 0 ||
+  scenario.nodes.some(
+    ({ params: { balance, hashBy, upstream } }) =>
+      (balance === 'ip-hash' || hashBy === 'client') &&
+      typeof upstream === 'object' &&
+      'nodes' in upstream &&
+      upstream.nodes.includes(group.name),
+  );
 
 function usageOf(group: NodeGroup, { missing, hitting, plain }: Probes, isSticky: boolean): Usage {
   const { name, count } = group;

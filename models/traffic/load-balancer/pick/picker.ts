@@ -6,9 +6,9 @@ export interface RequestPicker<S extends Candidate> extends Omit<Picker<S>, 'pic
   pick(allowed: (server: S) => boolean, request: Request): S | undefined;
 }
 
-/** A server with a name, which determines the server's positions on a hash ring. */
-export interface NamedCandidate extends Candidate {
-  readonly name: string;
+/** A server with an address, which determines the server's positions on a hash ring. */
+export interface RingCandidate extends Candidate {
+  readonly address: string;
 }
 
 export const totalWeight = (servers: readonly Candidate[]): number =>

@@ -7,10 +7,10 @@ import {
   type Partitioner,
   partitionerOf,
 } from '../../../kit/partitioners/index.js';
-import { type NamedCandidate, type RequestPicker, totalWeight } from './picker.js';
+import { type RequestPicker, type RingCandidate, totalWeight } from './picker.js';
 
 /** Picks the first server after the key's position on the ring, skipping servers above `boundPercent` of their fair share. */
-export function consistentHash<S extends NamedCandidate>(
+export function consistentHash<S extends RingCandidate>(
   servers: readonly S[],
   points: number,
   boundPercent: number,
@@ -34,7 +34,7 @@ export function consistentHash<S extends NamedCandidate>(
  * Implements HAProxy's `random`, which draws random positions on the ring and picks the least busy of their servers. The
  * same server can be drawn twice. In a tie, the later draw wins.
  */
-export function haproxyRandom<S extends NamedCandidate>(
+export function haproxyRandom<S extends RingCandidate>(
   servers: readonly S[],
   points: number,
   draws: number,
@@ -73,14 +73,14 @@ function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly 
  * Maintains the hash ring. A server that is out of rotation keeps its points and is skipped, so only a weight change
  * rebuilds the ring.
  */
-function ringOf<S extends NamedCandidate>(servers: readonly S[], points: number) {
+function ringOf<S extends RingCandidate>(servers: readonly S[], points: number) {
   let ring: Partitioner | undefined;
   return {
     next(key: Key, allowed: (server: S) => boolean): S | undefined {
       ring ??= partitionerOf(
         layoutOf(
           'ring',
-          servers.map(({ name, weight }) => member(name, weight)),
+          servers.map(({ address, weight }) => member(address, weight)),
           { points },
         ),
       );

@@ -38,7 +38,10 @@ import { programsOf } from './programs.js';
 export function buildWorld(
   scenario: Scenario,
   models: Models,
-  options: Pick<WorldOptions, 'seed' | 'streams' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'> & {
+  options: Pick<
+    WorldOptions,
+    'seed' | 'addressSeed' | 'streams' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'
+  > & {
     readonly queue?: 'fast' | 'heap';
     readonly journal?: Journal;
   },
@@ -54,6 +57,7 @@ export function buildWorld(
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const settings: WorldOptions = {
     seed: options.seed,
+    addressSeed: options.addressSeed,
     borders,
     streams: options.streams,
     onEvent: options.onEvent,

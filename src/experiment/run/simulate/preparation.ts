@@ -11,7 +11,7 @@ import { clockListener, withClockListener } from './clock-listener.js';
 type Simulate = (
   scenario: Scenario,
   models: Models,
-  options: { readonly seed: string; readonly preparation: Preparation },
+  options: { readonly seed: string; readonly addressSeed: string; readonly preparation: Preparation },
 ) => { readonly record: RunRecord };
 
 /** A search loads a variant again for each of its phases, so the preparations of the last few variants are kept. */
@@ -60,7 +60,9 @@ function prepare(
     withClockListener(
       // The scenario's own run has not begun. The listener may still abandon a pilot run.
       () => outer?.({ now: 0, duration }),
-      () => simulate(variant, models, { seed, preparation: { initial, facts: new Map() } }).record,
+      () =>
+        simulate(variant, models, { seed, addressSeed: 'pilot', preparation: { initial, facts: new Map() } })
+          .record,
     );
   const all = scenario.families.flatMap(({ preparations }) =>
     preparations.flatMap((preparer) => preparer(scenario, pilot) ?? []),
