@@ -131,10 +131,18 @@ export function runProcedureHere<T>(
   models: Models,
   options: RunOptions = { histories: 'needed' },
 ): T {
+  return runProcedureWith(procedure, (scenario, seed) => runOne(scenario, models, seed, options));
+}
+
+/** The same with any source of runs. */
+export function runProcedureWith<T>(
+  procedure: Procedure<T>,
+  run: (scenario: Scenario, seed: string) => FinishedRun,
+): T {
   for (let step = procedure.next(); ; step = procedure.next()) {
     if (step.done === true) return step.value;
     const { scenario, seeds, collector } = step.value;
     for (let i = 0; i < Math.min(seeds.length, collector.wanted ?? Infinity); i++)
-      collector.add(runOne(scenario, models, seeds[i]!, options));
+      collector.add(run(scenario, seeds[i]!));
   }
 }

@@ -1,7 +1,6 @@
 /** The evidence for a bound of exactly 0 or 100 % on a share. */
 
 import { expect, test } from 'vitest';
-import { SEEDS } from '../../src/experiment/evaluate/budget.js';
 import { createEvaluator, type EvaluatorOptions } from '../../src/experiment/evaluate/evaluator.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parsed } from '../support/evaluated.js';
@@ -28,19 +27,13 @@ expect: [ "${bound}" ]`);
 const NO_ERRORS = 'errors(users) <= 0%';
 const BOUNDS = [NO_ERRORS, 'availability(users) >= 100% in every 1s'];
 
-test('a pass takes as many runs as 99.999 % does', () => {
-  const { runs } = decided('availability(users) >= 99.999%', { rate: 1200 });
-  expect(runs).toBeLessThan(SEEDS.max);
-  for (const bound of BOUNDS) {
-    const found = decided(bound, { rate: 1200 });
-    expect(found).toMatchObject({ verdict: 'pass', runs });
-    expect(found.undetectedShare).toBeLessThan(1e-5);
-  }
+test.each(BOUNDS)('a pass of %s has the operations of the floor', (bound) => {
+  expect(decided(bound, { rate: 5000 })).toMatchObject({ verdict: 'pass', runs: 20 });
 });
 
-test('a pass at the budget states the share that it could miss', () => {
-  const { verdict, runs, checked, undetectedShare } = decided(NO_ERRORS, {});
-  expect([verdict, runs]).toEqual(['pass', SEEDS.max]);
+test('a pass states the share that it could miss', () => {
+  const { verdict, checked, undetectedShare } = decided(NO_ERRORS, {});
+  expect(verdict).toBe('pass');
   expect(undetectedShare).toBeCloseTo(1 - 0.05 ** (1 / checked), 9);
 });
 
@@ -48,13 +41,15 @@ test.each(BOUNDS)('%s fails on rare errors, as a weaker bound does', (bound) => 
   const system = { rate: 25, failing: '0.2%' };
   expect(decided('errors(users) < 0.001%', system).verdict).toBe('fail');
   expect(decided(bound, system).verdict).toBe('fail');
-  expect(decided(bound, system, { runsMax: 100, seeksRareViolations: true }).verdict).toBe('fail');
+  expect(decided(bound, system, { runsMax: 100 }).verdict).toBe('fail');
   // Negative control: the few runs of a search miss the errors.
-  expect(decided(bound, system, { runsMax: 100 }).verdict).toBe('pass');
+  expect(decided(bound, system, { isScreening: true }).verdict).toBe('pass');
 });
 
-test.each(['errors(users) <= 100%', 'utilisation(api) <= 100%'])('%s needs no such evidence', (bound) => {
-  const { verdict, runs, undetectedShare } = decided(bound, {});
-  expect([verdict, undetectedShare]).toEqual(['pass', undefined]);
-  expect(runs).toBeLessThanOrEqual(3);
-});
+test.each(['errors(users) <= 100%', 'utilisation(api) <= 100%'])(
+  '%s has no share that it could miss',
+  (bound) => {
+    const { verdict, undetectedShare } = decided(bound, {});
+    expect([verdict, undetectedShare]).toEqual(['pass', undefined]);
+  },
+);

@@ -120,7 +120,7 @@ describe('over all runs', () => {
     expect(found(evaluating(slow), runs(1, 9), content).informational).toMatchObject([
       { finding: 'inconclusive' },
     ]);
-    expect(found(evaluating(slow), runs(2, 3, 2, 3), content).informational).toMatchObject([
+    expect(found(evaluating(slow), runs(2, 3, 2, 3, 2, 3, 2, 3, 2, 3), content).informational).toMatchObject([
       { finding: 'pass' },
     ]);
     expect(found(evaluating(slow), runs(3, 9, 9, 9, 9, 9), content).informational).toMatchObject([

@@ -58,6 +58,7 @@ nodes:
   api: { model: service, params: { threads: 1, operations: [ wait 1050ms ] } }
 clients: { users: { target: jobs, arrivals: constant(1/s) } }
 duration: 60s
+warmUp: 0s
 expect: [ lag(jobs) < 11s ]`;
   const { seeds, shown, followUp } = decided(parsed(text), 1, counted.models);
   expect(counted.worlds).toBe(new Set([...seeds, ...shown.evaluator.runs.map(({ seed }) => seed)]).size);

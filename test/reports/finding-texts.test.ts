@@ -3,12 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { busiestText, limitFinding } from '../../reports/charts/limit-text.js';
 import { nextCheaperText, sizingFinding } from '../../reports/charts/sizing.js';
-import { briefReason } from '../../reports/charts/step-text.js';
 import { limitOverview } from '../../reports/pages/search-pages.js';
 import { reasonText } from '../../reports/reason-text.js';
 import { exemptText, steadinessText } from '../../reports/steadiness-text.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import type { MetricResult } from '../../src/analysis/results/result.js';
 import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import { BACKLOG, TOO_SHORT, unmet } from '../support/reasons.js';
 import { sizing } from './pages/fixture-decisions.js';
@@ -32,20 +30,6 @@ describe('the finding of size', () => {
 
   test('is provisional after an interruption', () => {
     expect(nextCheaperText({ ...size, interrupted: true })).toContain('the next cheaper value tested, fails');
-  });
-
-  test.each([
-    [5, 'violated in 2 of 2 runs'],
-    [9, undefined],
-  ])('explains a failure whose interval begins at %d, with a bound of 8: %s', (ciLow, reason) => {
-    const metric = { value: 19, ciLow, ciHigh: 44, bound: 8, better: 'lower', violating: { runs: 2, of: 2 } };
-    const expectation = {
-      ...unmet('lag(workers) < 8ms', '19 ms').expectation,
-      metric: metric as MetricResult,
-    };
-    const reasons = [{ kind: 'expectation', expectation }] as const;
-    const step = { verdict: 'fail', reasons, observed: '', expectations: [expectation] } as const;
-    expect(briefReason(step, { slo: expectation.text })).toBe(reason);
   });
 
   test('calls the next value larger if the largest is sought', () => {

@@ -22,6 +22,9 @@ export const ALLOWANCE = { sample: 0.5, precaution: 0.1 } as const;
 /** An event of a program costs about this many events of a model. */
 export const PROGRAM_WEIGHT = 100;
 
+/** Setting up and summarising a run costs about this many events, however short it is. */
+export const RUN_OVERHEAD = 20_000;
+
 export const effortOf = ({ timing }: Scenario): number => timing?.effort ?? 1;
 
 /** The work of one verdict. It depends on whether the scenario can be compiled, and not on the engine that runs it. */

@@ -35,7 +35,7 @@ import { findPerRun, typicalRun, valueOverRuns } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
 import { withUnpushed } from './bounds/unpushed.js';
-import { ceilingOf, FLOOR, SEEDS, seedsWithin, shareOfFloor, workOf } from './budget.js';
+import { ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, seedsWithin, shareOfFloor, workOf } from './budget.js';
 import { goodputOf, totalOf } from './goodput.js';
 import { findingAtGuard } from './guards.js';
 import { overWholePeriods } from './schedules.js';
@@ -334,7 +334,7 @@ export const operationsOf = (metrics: Metrics): number => totalOf(goodputOf(metr
 const floorOf = (scenario: Scenario, first: KeptRun, metrics: Metrics): number =>
   Math.max(
     FLOOR.seeds,
-    Math.round(1 / shareOfFloor(operationsOf(metrics), workOf(scenario, first))),
+    Math.round(1 / shareOfFloor(operationsOf(metrics), RUN_OVERHEAD + workOf(scenario, first))),
     seedsFor(choicesIn(scenario, metrics)),
   );
 

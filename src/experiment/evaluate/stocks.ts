@@ -77,8 +77,7 @@ export function trackStocks(scenario: Scenario) {
         .sort((a, b) => a.reachedAt - b.reachedAt || b.perSecond - a.perSecond),
     /** The time after which all stocks have reached their usual levels. */
     transient: (): Duration =>
-      step *
-      Math.max(0, ...all().map((each) => (isCreeping(each) ? 0 : transientOf(each.levels, each.grain)))),
+      step * Math.max(0, ...all().map((each) => (isCreeping(each) ? 0 : settlingOf(each)))),
 
     /** Whether the measured period ends in a worse state than it had on average, or right after a change. */
     endsWorse: (): boolean =>
@@ -89,6 +88,15 @@ export function trackStocks(scenario: Scenario) {
         return longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0 && !isCreeping(stock);
       }),
   };
+}
+
+/** The number of windows until a stock has settled. MSER takes a quiet end for a late transient, unless a drift confirms it. */
+function settlingOf({ levels, grain }: Stock): number {
+  const late = levels.slice(Math.ceil(BEGINNING * levels.length));
+  const isMoving = [late, late.map((level) => -level)].some((each) => driftOf(each, grain) !== undefined);
+  let cut = transientOf(levels, grain);
+  while (!isMoving && 2 * cut > levels.length) cut = transientOf(levels.slice(0, cut), grain);
+  return cut;
 }
 
 /** A high-water mark never falls, and rises more slowly than the square root of time. A stock that fills keeps its pace. */

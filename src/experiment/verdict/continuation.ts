@@ -74,7 +74,7 @@ interface Need {
 /** A process that is always pending, such as an oscillating controller, is followed this often. Its stocks then decide. */
 export const FOLLOWED_MAX = 2;
 /** A suspicion that neither ends nor comes true is followed for this many times the stated duration. */
-export const PERSISTENCE = GROWTH * GROWTH;
+const PERSISTENCE = GROWTH * GROWTH;
 
 export const needsLaterPeriods = (measured: Trial, { models }: Inquiry): boolean =>
   !isComplete(measured) || needsAfter(measured, measured, pendingIn(measured), Infinity, models).length > 0;

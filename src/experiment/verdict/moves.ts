@@ -15,6 +15,7 @@ import { FLOOR, SEEDS, seedsWithin } from '../evaluate/budget.js';
 import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
 import { chooseTimes, hasOpenTimes } from './horizon.js';
+import { LEAD } from './needs.js';
 import type { Inquiry } from './trials.js';
 import {
   checking,
@@ -88,8 +89,6 @@ function* asReplayed(stated: Scenario, moved: Scenario, models: Models): Procedu
 
 /** The multiples of this number, modulo 1, cover an interval evenly however many of them are used. */
 const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
-/** The range of moves against work in progress, as a share of the measured period. */
-const SPREAD = 0.1;
 
 /** The moves in ns, in whole milliseconds. The list is empty if timing cannot matter. */
 function shiftsOf(scenario: Scenario, count: number): number[] {
@@ -122,7 +121,7 @@ function shiftsOf(scenario: Scenario, count: number): number[] {
   const periods = [
     ...work.map(({ period }) => period),
     ...timing!.timers.flatMap(({ length, kind }) => (kind === 'parameter' && length > ARRIVAL ? length : [])),
-    ...(expect.some(isCorrectness) ? [SPREAD * (duration - warmUp)] : []),
+    ...(expect.some(isCorrectness) ? [LEAD * (duration - warmUp)] : []),
   ].filter((period) => period < duration);
   // Even steps through the longest period also meet the shorter ones at all their phases.
   const range = Math.max(0, ...periods);

@@ -16,6 +16,9 @@ export interface InProcess extends Executor {
 
 /** If a run takes less time than this, the next run of its scenario is not made interruptible, to save time. */
 const SHORT_RUN_MS = 200;
+/** An event of the compiled tier counts as this share of one of the general engine. */
+const COMPILED_COST = 0.25;
+
 const ABANDONED = Symbol('the run was abandoned');
 
 export function createInProcess(options: RunOptions): InProcess {
@@ -44,6 +47,8 @@ export function createInProcess(options: RunOptions): InProcess {
       try {
         const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
         cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
+        if (outcome.kind === 'finished' && outcome.summary.engine.name === 'compiled')
+          cost.lastEvents *= COMPILED_COST;
         if (outcome.kind === 'pilot') cost.lastEvents = outcome.pilot.events;
         cost.events += cost.lastEvents;
         return outcome;

@@ -27,15 +27,23 @@ describe('drift', () => {
     ['a constant', () => 50],
     ['a fall', (i) => 60 - i],
     ['cycles whose peaks rise', (i) => i * (i % 10)],
-    ['a late burst', (i) => (i > 54 ? 500 : 1)],
-    ['a rise that has ended', (i) => Math.min(i, 30)],
+    ['a burst that has ended', (i) => (i > 45 && i < 55 ? 500 : 1)],
     ['a rise by less than the grain', (i) => i / 100],
   ])('is not found in %s', (_, level) => {
     expect(driftOf(times(60, level), 1)).toBeUndefined();
   });
 
-  test('is not found in fewer periods than batches', () => {
-    expect(driftOf([10, 20, 30, 40, 50], 1)).toBeUndefined();
+  test('is found in a sudden rise that stays', () => {
+    expect(
+      driftOf(
+        times(60, (i) => (i > 54 ? 500 : 1)),
+        1,
+      ),
+    ).toBeDefined();
+  });
+
+  test('is not found in three periods', () => {
+    expect(driftOf([10, 20, 30], 1)).toBeUndefined();
   });
 
   const shareAt = (load: number, span: number, queues: number) => {
@@ -43,9 +51,13 @@ describe('drift', () => {
     return times(queues, () => driftOf(late(levels(next, load, span)), 1)).filter(Boolean).length / queues;
   };
 
-  // Independent troughs would give 0.8 %, and more than 7 of 300 then have a probability of 0.3 %.
-  test.each([0.5, 0.8, 0.9])('is found in fewer than 1 of 40 stable queues at load %d', (load) => {
-    expect(shareAt(load, 50, 300)).toBeLessThan(1 / 40);
+  // The test also finds sudden rises, so it has the rates of false alarms that `stocks.test.ts` allows for a whole run.
+  test.each([
+    [0.5, 0.01],
+    [0.8, 0.02],
+    [0.9, 0.06],
+  ])('is found in stable queues at load %d with a frequency of at most %d', (load, most) => {
+    expect(shareAt(load, 50, 300)).toBeLessThanOrEqual(most);
   });
 
   test('control: it is found in at least 19 of 20 queues at load 1.2', () => {

@@ -92,7 +92,7 @@ test('a latency that never doubles is described as steady, and a single point by
 
 test('two designs are compared at a load at which neither is saturated', () => {
   expect(title(pooling())).toMatch(
-    /^At users arrivals = 380 per s, the p99 response time of desk is [\d,]+ ms with queues “one for all” and [\d,]+ ms with queues “one each”$/,
+    /^At users arrivals = 360 per s, the p99 response time of desk is [\d,]+ ms with queues “one for all” and [\d,]+ ms with queues “one each”$/,
   );
 });
 

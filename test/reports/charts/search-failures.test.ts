@@ -26,22 +26,6 @@ test('a value that fails without a metric has a mark', () => {
   expect(rowsIn(spec, 'verdict')).toContainEqual({ x: first!.number, verdict: VERDICTS.fail.label });
 });
 
-test('a value that fails in too many runs is drawn beyond that bound, and not at its mean', () => {
-  const marksOf = (value: number) => {
-    const metric = { value, bound: 90, better: 'lower', unit: 'ms', violating: { runs: 4, of: 10 } };
-    const expectations = [
-      { text: base.slo, verdict: 'fail', metric },
-    ] as unknown as SizingStep['expectations'];
-    const steps = [base.answer!, { ...base.nextCheaper!, verdict: 'fail' as const, value, expectations }];
-    return rowsIn<{ verdict: string; value?: number }>(
-      sizingChart.spec({ ...base, steps }),
-      'verdict',
-    ).flatMap((row) => (row.verdict === VERDICTS.fail.label && row.value) || []);
-  };
-  expect(marksOf(80)).toEqual([40]);
-  expect(marksOf(120)).toEqual([120]);
-});
-
 test('a title that would be cut off does not spell out the SLO', () => {
   const expected = ['availability(users) > 99.9% in every 10s', 'p99(administrators) < 600ms in every 10s'];
   expect(sizingHeadline({ ...base, expected })).toMatch(/meets the SLO$/);

@@ -11,8 +11,8 @@ mutants:
     source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     file: src/sim/world/callers.ts
     scenario: test/scenarios/services/raft-hunt.yaml
-    find: this.respond(node, request, status, value, error, undefined, degraded,
-    replace: "this.respond(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
+    find: this.respond(node, request, status, value, error, undefined, undefined, details
+    replace: "this.respond(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, undefined, details"
     foundBy: [linearizable(app)]
   - name: a call reports the outcome of its last attempt, not the least certain one
     source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'

@@ -11,6 +11,7 @@ import { type Expectation, isMetric } from '../../../scenario/expectations/index
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
+import { ALLOWANCE, CEILING, effortOf } from '../../evaluate/budget.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
@@ -41,8 +42,8 @@ interface SafetyChecks {
   runs(): number;
 }
 
-/** The budget counts simulated work, so that it is the same on every machine. */
-const SEARCH_BUDGET = { events: 20_000_000, runsMin: 28, runsMax: 120 };
+/** A search may do as much work as the sample of a verdict in the general engine, within these numbers of runs. */
+const SEARCH_RUNS = { runsMin: 28, runsMax: 120 };
 /** With runs of this many events, a search takes long enough to confirm its first pass before it looks for better ones. */
 const LONG_SEARCH_EVENTS = 300_000;
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
@@ -206,8 +207,9 @@ function trialsOf(setup: Setup): Trials {
   const { design, bench, clues, screen, result, runner, safety } = setup;
   const base = screen.base.observation;
   const { events, seeds } = base;
-  const { runsMin, runsMax } = SEARCH_BUDGET;
-  const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
+  const { runsMin, runsMax } = SEARCH_RUNS;
+  const work = ALLOWANCE.sample * CEILING.general * effortOf(clues.scenario);
+  const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, work / events));
   const expectations = checkedIn(clues.scenario, result);
   // A growing backlog leaves bounds undecided that it does not affect. Their metrics say nothing about a remedy.
   const missed = clues.failed.filter((i) => usedBy(expectations[i]!) > 1);
@@ -259,7 +261,7 @@ function trialsOf(setup: Setup): Trials {
         },
       }),
     runs: () => bench.runs + bench.followUps.runs + (safety?.runs() ?? 0),
-    spent: () => bench.runs / budget + bench.followUps.events / SEARCH_BUDGET.events,
+    spent: () => bench.runs / budget + bench.followUps.events / work,
     isStopped: () => runner.stopped,
   };
   return trials;

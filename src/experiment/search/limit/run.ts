@@ -21,6 +21,7 @@ import { accepts, ifMistake, sweepOf } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { isResized } from '../../collapse/triggers.js';
+import { ALLOWANCE, CEILING, effortOf } from '../../evaluate/budget.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
@@ -305,8 +306,8 @@ function isEndless(tried: readonly TestedValue[]): boolean {
   return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
 }
 
-/** The events after which a search of large runs economises: a fixed number, and a multiple of the first run. */
-const BUDGET = { events: 5_000_000, runs: 12, precision: 0.03 };
+/** The events after which a search of large runs economises: a share of the ceiling, and a multiple of the first run. */
+const BUDGET = { runs: 12, precision: 0.03 };
 
 /** The budget grows with the effort that the options ask for. */
 function exceedsBudget(
@@ -316,7 +317,11 @@ function exceedsBudget(
   if (!isCostly(tried)) return false;
   const effort = Math.max(1, runs / RUNS_MAX) * Math.max(1, BUDGET.precision / precision);
   const spent = sumOf(tried, ({ evaluation }) => evaluation.events * evaluation.runs);
-  return spent > effort * (BUDGET.events + BUDGET.runs * tried[0]!.evaluation.events);
+  const { trial, events } = tried[0]!.evaluation;
+  return (
+    spent >
+    effort * effortOf(trial.scenario) * (ALLOWANCE.precaution * CEILING.general + BUDGET.runs * events)
+  );
 }
 
 const economical = (sizing: Sizing): Sizing => ({

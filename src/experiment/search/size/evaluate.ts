@@ -25,7 +25,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { SEEDS } from '../../evaluate/budget.js';
+import { ceilingOf, SEEDS } from '../../evaluate/budget.js';
 import {
   createEvaluator,
   type Evaluator,
@@ -304,16 +304,16 @@ const FAILURES_MAX = 200;
 const STEP = 20;
 const GROWTH_MIN = 1.5;
 /** Limits on the effort for one value. */
-const EVENTS_MAX = 200_000_000;
 const RUN_OPERATIONS_MAX = 1_000_000;
 const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
 
 /** Returns the duration of the next, longer runs of a steady system, or `undefined` if the limits on the effort are reached. */
 function durationForShares(
   results: readonly ExpectationResult[],
-  { duration, warmUp, maxEvents }: Scenario,
+  scenario: Scenario,
   all: readonly KeptRun[],
 ): Duration | undefined {
+  const { duration, warmUp, maxEvents } = scenario;
   const runs = all.length;
   const events = sumOf(all, (run) => run.events);
   const span = duration - warmUp;
@@ -329,7 +329,7 @@ function durationForShares(
     let growth = Math.min(
       FAILURES_MAX / failures,
       (RUN_OPERATIONS_MAX * runs) / count,
-      Math.min(EVENTS_MAX, (runs * maxEvents) / 2) / events,
+      Math.min(ceilingOf(scenario), (runs * maxEvents) / 2) / events,
       DURATION_MAX / span,
     );
     while (growth / STEP >= GROWTH_MIN) growth /= STEP;

@@ -1,0 +1,277 @@
+/** The whole procedure on synthetic records. Nothing is simulated, so the truth is known and a large system costs nothing. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { evaluation } from '../../../src/analysis/check/evaluation.js';
+import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
+import { windowStep } from '../../../src/analysis/metrics/windows.js';
+import { SATURATED, VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
+import { ERRORS_MIN, OVERLOAD_MIN } from '../../../src/analysis/stats/drift.js';
+import {
+  ALLOWANCE,
+  CEILING,
+  FLOOR,
+  PROGRAM_WEIGHT,
+  RUN_OVERHEAD,
+  SEEDS,
+} from '../../../src/experiment/evaluate/budget.js';
+import { CHOICES_MAX, CLEAR_FACTOR, SEEDS_PER_CHOICE } from '../../../src/experiment/evaluate/stopping.js';
+import type { RunSummary } from '../../../src/experiment/run/summary.js';
+import { FOLLOWED_MAX } from '../../../src/experiment/verdict/continuation.js';
+import { LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
+import { MOVES_MAX, SUSPECTS_MAX } from '../../../src/experiment/verdict/moves.js';
+import { GROWTH, LEAD } from '../../../src/experiment/verdict/needs.js';
+import { LENGTHENINGS_MAX } from '../../../src/experiment/verdict/verdict.js';
+import { MILLISECOND, SECOND } from '../../../src/kernel/time.js';
+import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
+import { holds } from '../../../src/scenario/expectations/holds.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
+import { USUAL_DURATION } from '../../../src/scenario/timing.js';
+import { normal, stream, times } from '../../analysis/stats/experiments.js';
+import { decidedBy } from '../../support/decided.js';
+import { parsed } from '../../support/evaluated.js';
+import type { Settings } from '../../support/small-scenario.js';
+
+const FILE = `
+duration: 60s
+warmUp: 0s
+nodes:
+  api: { model: service, params: { operations: [ wait 1ms ] } }
+clients:
+  users: { target: api, arrivals: poisson(50/s) }
+expect: [ "p99(users) < 100ms in every 10s" ]`;
+
+interface System {
+  /** The value of every bound in a run, in ms. `noise` is standard normal, and times are in seconds. */
+  value?(run: { noise: number; from: number; to: number; faultAt: number }): number;
+  /** The use of a resource whose limit is 1,000. */
+  use?(second: number): number;
+  readonly eventsPerSecond?: number;
+}
+
+function recordOf(
+  { value = () => 50, use, eventsPerSecond = 5000 }: System,
+  scenario: Scenario,
+  seed: string,
+): RunSummary {
+  const { warmUp, duration, faults } = scenario;
+  const run = { from: warmUp / SECOND, to: duration / SECOND, faultAt: (faults[0]?.at ?? 0) / SECOND };
+  const own = MILLISECOND * value({ ...run, noise: normal(stream(seed)) });
+  const step = windowStep(duration);
+  const levels = use && times(Math.floor(duration / step), (i) => use(((i + 1) * step) / SECOND));
+  return {
+    seed,
+    engine: { name: 'general', reason: '' },
+    digest: '',
+    events: eventsPerSecond * run.to,
+    endedAt: duration,
+    stopped: undefined,
+    metrics: { ...emptyMetrics(scenario), runs: 1 },
+    stocks: levels ? [{ group: 'api', name: 'threads', kind: 'use', limit: 1000, grain: 1, levels }] : [],
+    evaluations: scenario.expect.map((each) =>
+      evaluation(holds(boundedBy(each)!, own) ? 'pass' : 'fail', '', 1000, { value: own }),
+    ),
+    collected: new Map(),
+    faults: [],
+    outages: [],
+    counters: [],
+    measures: [],
+    violations: [],
+    informational: [],
+    disturbed: [],
+  };
+}
+
+function verdictOf(system: System, settings: Settings = {}, runs?: number) {
+  const read = parsed(FILE, settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const decision = decidedBy(
+    (scenario, seed) => ({
+      kind: 'finished',
+      seed,
+      summary: recordOf(system, scenario, seed),
+      span: undefined,
+    }),
+    read.scenario,
+    runs,
+  );
+  const { warmUp, duration } = decision.shown.scenario;
+  return { ...decision, runs: decision.seeds.length, from: warmUp / SECOND, to: duration / SECOND };
+}
+
+describe('the floor', () => {
+  test.each([
+    [5000, 10],
+    [500, 40],
+  ])('gives a pass with %i events a second %i seeds of the stated duration', (eventsPerSecond, runs) => {
+    expect(verdictOf({ eventsPerSecond })).toMatchObject({ verdict: 'pass', runs, to: 60 });
+  });
+
+  test('does not apply to a clear failure, or to a stated number of runs', () => {
+    expect(verdictOf({ value: () => 500 })).toMatchObject({ verdict: 'fail', runs: 3 });
+    expect(verdictOf({}, {}, 2)).toMatchObject({ verdict: 'pass', runs: 2 });
+  });
+
+  test('keeps the number of windows if the duration is left out', () => {
+    expect(verdictOf({ eventsPerSecond: 500 }, { duration: 'null' })).toMatchObject({ runs: 40, to: 60 });
+  });
+
+  test('has four seeds for each node that a fault may hit', () => {
+    const store = {
+      'nodes.api': '{ model: raft, count: 5 }',
+      faults: '[{ at: 9s, for: 1s, crash: random(api) }]',
+    };
+    expect(verdictOf({}, store).runs).toBe(20);
+  });
+
+  test('finds what one run in three shows, whereas a single run often passes', () => {
+    const passes = (runs?: number) =>
+      times(20, (i) =>
+        verdictOf({ value: ({ noise }) => (noise > 0.43 ? 900 : 50) }, { seed: `${1000 * i}` }, runs),
+      ).filter(({ verdict }) => verdict === 'pass').length;
+    // Ten seeds all miss it with a probability of 1.7 %, and three of 20 experiments with one of 0.5 %.
+    expect(passes()).toBeLessThan(3);
+    expect(passes(1)).toBeGreaterThan(7);
+  });
+});
+
+describe('the ceiling', () => {
+  const large = { eventsPerSecond: 1e6 };
+
+  test('leaves a large system three seeds, and the result says so', () => {
+    expect(verdictOf(large)).toMatchObject({ verdict: 'pass', followUp: { belowFloor: { runs: 3 } } });
+  });
+
+  test('is scaled by effort', () => {
+    const { runs, followUp } = verdictOf(large, { effort: '20' });
+    expect([runs, followUp]).toEqual([10, {}]);
+  });
+
+  test('ends an open bound, and later if the scenario compiles', () => {
+    const close: System = { eventsPerSecond: 1e6 / 60, value: ({ noise }) => 100 + noise - 1.28 };
+    expect(verdictOf(close)).toMatchObject({ verdict: 'inconclusive', runs: 50 });
+    expect(verdictOf(close, { 'nodes.api': '{ model: raft, count: 3 }' }).runs).toBe(20);
+  });
+});
+
+test.each([80, 85, 87, 89, 95])(
+  'with a mean of %i ms, the verdict agrees with the printed interval',
+  (centre) => {
+    const { verdict, expectations } = verdictOf({ value: ({ noise }) => centre + 10 * noise });
+    const { ciLow, ciHigh } = expectations[0]!.metric!;
+    expect(verdict).toBe(ciHigh! < 100 ? 'pass' : ciLow! >= 100 ? 'fail' : 'inconclusive');
+    expect(verdict).not.toBe(centre + 12.8 < 100 ? 'fail' : 'pass');
+  },
+);
+
+test('a bound that holds beside a failure is cut short, unless it has had all its checks', () => {
+  const both = { expect: '["p99(users) < 10ms in every 10s", "p90(users) < 1s in every 10s"]' };
+  expect([undefined, 3].map((runs) => verdictOf({}, both, runs).expectations[1]!.isCutShort)).toEqual([
+    true,
+    undefined,
+  ]);
+});
+
+describe('a stock', () => {
+  const leak: System = {
+    use: (second) => Math.min(1000, 2 * second),
+    value: ({ to }) => (to > 500 ? 900 : 50),
+  };
+
+  test('that fills is followed until the bound fails, unless only the stated period matters', () => {
+    const { verdict, followUp } = verdictOf(leak);
+    expect([verdict, Math.round(followUp.heldUntil_s! / 100)]).toEqual(['fail', 5]);
+    expect(verdictOf(leak, { continue: 'false' }).verdict).toBe('pass');
+  });
+
+  test('that still fills at the ceiling is inconclusive', () => {
+    expect(verdictOf(leak, { effort: '0.01' })).toMatchObject({
+      verdict: 'inconclusive',
+      reasons: [{ kind: 'drift' }],
+    });
+  });
+
+  test('that creeps like a high-water mark is not followed', () => {
+    expect(verdictOf({ use: (second) => 100 + 20 * Math.log(second) }).followUp).toEqual({});
+  });
+});
+
+describe('a stated duration', () => {
+  const election: System = {
+    use: (second) => (second <= 2 ? 500 : 10),
+    value: ({ from }) => (from < 2 ? 900 : 50),
+  };
+
+  test('gets a warm-up if the start differs from the rest', () => {
+    expect(verdictOf(election, { warmUp: 'null' })).toMatchObject({ verdict: 'pass', from: 4, to: 60 });
+    expect(verdictOf({}, { warmUp: 'null' }).from).toBe(0);
+  });
+
+  test.each<Settings>([
+    { warmUp: '0s' },
+    { continue: 'false' },
+    { 'clients.users.until': '50s' },
+    { faults: '[{ at: 0s, for: 1s, pause: api }]' },
+    { 'nodes.api': '{ model: cache, params: { start: cold } }', 'clients.users.keys': 'uniform(10)' },
+  ])('gets none with %j', (settings) => {
+    expect(verdictOf(election, { warmUp: 'null', ...settings })).toMatchObject({ verdict: 'fail', from: 0 });
+  });
+});
+
+describe('without a duration, a run', () => {
+  const open = { duration: 'null', warmUp: 'null' };
+
+  test('is long against the slowest work', () => {
+    expect(verdictOf({}, { ...open, 'nodes.api.params.operations': '[wait 100s]' })).toMatchObject({
+      from: 100,
+      to: 500,
+    });
+  });
+
+  test('covers a nightly batch', () => {
+    const cron = { 'clients.cron': '{ target: api, arrivals: "every(24h, batch=1000)" }' };
+    const { from, to } = verdictOf({ eventsPerSecond: 150 }, { ...open, ...cron });
+    expect([from > 0, to - from]).toEqual([true, 86_400]);
+  });
+});
+
+test('a fault moves against regular work, unless it is pinned', () => {
+  const system: System = { value: ({ faultAt }) => (faultAt % 20 < 1 ? 900 : 50) };
+  const settings = {
+    'clients.job': '{ target: api, arrivals: constant(3/min) }',
+    faults: '[{ at: 30s, for: 1s, pause: api }]',
+  };
+  expect(verdictOf(system, settings)).toMatchObject({ verdict: 'fail', followUp: { moved: { from_s: 30 } } });
+  expect(verdictOf(system, { ...settings, 'faults.0.pinned': 'true' }).verdict).toBe('pass');
+});
+
+test('the table in the documentation has the values of the code', () => {
+  const page = readFileSync(new URL('../../../docs/explanation/verdicts.md', import.meta.url), 'utf8');
+  const cells = page
+    .split('## Constants')[1]!
+    .split('\n## ')[0]!
+    .match(/[^|]*\|$/gm)!;
+  const numbers = cells
+    .join(' ')
+    .match(/\d[\d,.]*/g)!
+    .map((each) => Number(each.replaceAll(',', '')));
+  expect(numbers).toEqual([
+    ...[FLOOR, SEEDS, CEILING, ALLOWANCE].flatMap(Object.values),
+    RUN_OVERHEAD,
+    PROGRAM_WEIGHT,
+    SEEDS_PER_CHOICE,
+    CHOICES_MAX,
+    CLEAR_FACTOR,
+    VIOLATING_SHARE_MAX,
+    ...[USUAL_DURATION, LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX].map((time) => time / SECOND),
+    LEAD,
+    GROWTH,
+    LENGTHENINGS_MAX,
+    FOLLOWED_MAX,
+    ERRORS_MIN,
+    OVERLOAD_MIN,
+    SATURATED,
+    MOVES_MAX,
+    SUSPECTS_MAX,
+  ]);
+});
