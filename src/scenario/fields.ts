@@ -75,16 +75,6 @@ const topFields = {
     about:
       'The number of runs. Each run has a different seed. By default, foretell run adds runs until the bounds are decided, and a sweep has one run for each point.',
   }).optional(),
-  effort: byDefault(
-    field({
-      is: 'number',
-      min: 0.001,
-      max: 1000,
-      about:
-        'A factor for the budget of work. A larger budget decides closer bounds and reaches later times. A smaller one ends sooner, and the result says if that has reduced its evidence.',
-    }),
-    1,
-  ),
   maxEvents: byDefault(
     field({
       is: 'count',
@@ -94,6 +84,16 @@ const topFields = {
         'The maximum number of simulation events in a run. A run that reaches it stops, and is INCONCLUSIVE unless it has already failed.',
     }),
     100_000_000,
+  ),
+  effort: byDefault(
+    field({
+      is: 'number',
+      min: 0.001,
+      max: 1000,
+      about:
+        'A factor for the budget of work. A larger budget decides closer bounds and reaches later times. A smaller one ends sooner, and the result says if that has reduced its evidence.',
+    }),
+    1,
   ),
 };
 

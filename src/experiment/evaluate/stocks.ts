@@ -36,12 +36,13 @@ export function trackStocks(scenario: Scenario) {
   const batchesFrom = (window: number) =>
     Math.floor(((windows - window) * step) / Math.max(step, longestCycle(scenario)));
 
-  /** If a run ends right after a change, only a queue that has stayed long shows that more is to come. */
-  const riseOf = ({ kind, levels, grain }: Stock): number | undefined => {
-    if (batchesFrom(first()) >= BATCHES.min)
-      return driftOf(levels.slice(first()), grain, batchesFrom(first()));
-    return kind === 'queue' ? driftOf(levels, RISE_MIN) : undefined;
-  };
+  /** A queue that a change has filled, and that is neither empty nor full since, has drifted over the whole run. */
+  const riseOf = ({ kind, levels, grain, limit }: Stock): number | undefined =>
+    driftOf(levels.slice(first()), grain, batchesFrom(first())) ??
+    (kind === 'queue' &&
+    (batchesFrom(first()) < BATCHES.min || (calmFrom > step && 2 * levels.at(-1)! < limit))
+      ? driftOf(levels, RISE_MIN)
+      : undefined);
 
   const isCreeping = (stock: Stock): boolean =>
     calmFrom <= BEGINNING * BEGINNING * duration && isHighWaterMark(stock) && riseOf(stock) !== undefined;

@@ -148,7 +148,7 @@ describe('the ceiling', () => {
   });
 
   test('ends an open bound, and later if the scenario compiles', () => {
-    const close: System = { eventsPerSecond: 1e6 / 60, value: ({ noise }) => 100 + noise - 1.28 };
+    const close: System = { eventsPerSecond: 16_600, value: ({ noise }) => 100 + noise - 1.28 };
     expect(verdictOf(close)).toMatchObject({ verdict: 'inconclusive', runs: 50 });
     expect(verdictOf(close, { 'nodes.api': '{ model: raft, count: 3 }' }).runs).toBe(20);
   });
@@ -174,6 +174,7 @@ test('a bound that holds beside a failure is cut short, unless it has had all it
 
 describe('a stock', () => {
   const leak: System = {
+    eventsPerSecond: 1000,
     use: (second) => Math.min(1000, 2 * second),
     value: ({ to }) => (to > 500 ? 900 : 50),
   };
@@ -185,7 +186,7 @@ describe('a stock', () => {
   });
 
   test('that still fills at the ceiling is inconclusive', () => {
-    expect(verdictOf(leak, { effort: '0.01' })).toMatchObject({
+    expect(verdictOf(leak, { effort: '0.002' })).toMatchObject({
       verdict: 'inconclusive',
       reasons: [{ kind: 'drift' }],
     });

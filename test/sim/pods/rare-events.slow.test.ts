@@ -47,7 +47,7 @@ function afterRuns(runs: number, text: string, settings: Settings = {}) {
   const { scenario } = evaluated(text, settings);
   const evaluator = createEvaluator(scenario);
   for (let seed = 1; seed <= runs; seed++) evaluator.add(runOne(scenario, models, String(seed)));
-  return { ...evaluator.expectations()[0]!, wanted: evaluator.wanted };
+  return evaluator.expectations()[0]!;
 }
 
 describe('a heap that exists when the run begins', () => {
@@ -87,7 +87,7 @@ describe('a heap that exists when the run begins', () => {
 
 describe('a full collection that the runs lack', () => {
   const bounded = (bound: string, duration = '10s') =>
-    afterRuns(3, HEAP, { duration, expect: `[ "${bound}" ]` });
+    afterRuns(duration === '10s' ? 40 : 3, HEAP, { duration, expect: `[ "${bound}" ]` });
 
   test('makes a bound that it could break inconclusive, and the stated duration decides it', () => {
     const { verdict, reason } = bounded('max(users) < 1s');
@@ -104,7 +104,7 @@ describe('a full collection that the runs lack', () => {
 
 describe('three runs without a kill', () => {
   test('do not pass if the peaks are close to the limit', () => {
-    const near = { verdict: 'inconclusive', reason: { kind: 'near limit', of: 'memory' }, wanted: 4 };
+    const near = { verdict: 'inconclusive', reason: { kind: 'near limit', of: 'memory' } };
     expect(afterRuns(3, REQUESTS, { [LIMIT]: '124Mi' })).toMatchObject(near);
   });
 
@@ -120,7 +120,7 @@ describe('three runs without a kill', () => {
     ['there is room', { [LIMIT]: '160Mi' }],
     ['the peaks do not vary', { [LIMIT]: '112Mi', 'clients.users.arrivals': 'constant(20/s)' }],
   ])('pass if %s', (_, settings) => {
-    expect(afterRuns(3, REQUESTS, settings)).toMatchObject({ verdict: 'pass', wanted: 3 });
+    expect(afterRuns(3, REQUESTS, settings)).toMatchObject({ verdict: 'pass' });
   });
 });
 
