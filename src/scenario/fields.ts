@@ -83,7 +83,7 @@ const topFields = {
       about:
         'The maximum number of simulation events in a run. A run that reaches it stops, and is INCONCLUSIVE unless it has already failed.',
     }),
-    100_000_000,
+    500_000_000,
   ),
   effort: byDefault(
     field({

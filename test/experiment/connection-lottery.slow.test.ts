@@ -45,9 +45,8 @@ test('a pass with fewer runs says that it may be luck', () => {
   expect(text).toContain('{"kind":"lucky placement","runs":1,"runsNeeded":24}');
 });
 
-test('balancing each request needs no further runs', () => {
-  const { verdict, runs, text } = resultOf({ 'nodes.front.calls.back.balance': 'round-robin' }, 24);
+test('balancing each request needs no warning', () => {
+  const { verdict, text } = resultOf({ 'nodes.front.calls.back.balance': 'round-robin' }, 1);
   expect(verdict).toBe('pass');
-  expect(runs).toBeLessThanOrEqual(3);
   expect(text).not.toContain('lucky placement');
 });

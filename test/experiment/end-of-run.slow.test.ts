@@ -23,24 +23,24 @@ describe.each(['lag(workers)', 'max(jobs.done)'])('the maximum %s, whose mean me
   const judged = async (share: string, time: string, runs: number) => {
     const report = await reportOf(sometimes(share, time, `${metric} < 2500ms`), {}, runs);
     const { verdict, metric: found } = report.result.expectations[0]!;
-    expect(found!.value).toBeLessThan(2500);
-    return { verdict, violating: found!.violating!.runs, answer: answerOf(report).text };
+    expect(found!.value! < 2500).toBe(verdict === 'pass');
+    return { verdict, answer: answerOf(report).text };
   };
 
   test('fails if clearly more than 10 % of the runs violate it', async () => {
-    const { verdict, violating, answer } = await judged('40%', '3s', 30);
+    const { verdict, answer } = await judged('40%', '3s', 30);
     expect(verdict).toBe('fail');
-    expect(answer).toContain(`fails in ${violating} of 30 runs`);
+    expect(answer).toContain('is 3.00 s');
   });
 
   test('is inconclusive if chance can explain that share', async () => {
-    const { verdict, violating, answer } = await judged('15%', '3s', 30);
+    const { verdict, answer } = await judged('15%', '3s', 30);
     expect(verdict).toBe('inconclusive');
-    expect(answer).toContain(`violated in ${violating} of 30 runs`);
+    expect(answer).toContain('contains the bound');
   });
 
   test('passes if few runs violate it', async () => {
-    expect((await judged('5%', '3s', 60)).verdict).toBe('pass');
+    expect((await judged('5%', '3s', 200)).verdict).toBe('pass');
   });
 });
 

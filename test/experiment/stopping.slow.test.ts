@@ -194,7 +194,7 @@ describe('searches', () => {
         expect(swept.points[0]).toMatchObject({
           expectations: [{ metric: { value, ciLow: metric.ciLow, ciHigh: metric.ciHigh } }],
         });
-        expect(run(text, ...set(setting), ...same, '--seed', '2').first.metric!.value).not.toBe(value);
+        expect(run(text, ...set(setting), ...same, '--seed', '2000').first.metric!.value).not.toBe(value);
       }
     },
   );

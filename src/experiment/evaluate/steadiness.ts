@@ -50,6 +50,11 @@ export function trackSteadiness(
 
   let found: { growth?: readonly Backlog[]; steadiness?: Steadiness } = {};
   const growth = () => (found.growth ??= findGrowth(observed));
+  const isApart = (backlog: Backlog) =>
+    isExempt(observed, backlog) &&
+    !selectedClasses(scenario).some(
+      ({ client, name }) => reliabilityOf(observed, [backlog], client, undefined, name).growing,
+    );
   // A backlog that grows is judged by its trend.
   const queuesOf = (bounds: readonly StageBound[]) =>
     growth().length > 0 ? [] : bounds.flatMap((each) => queuesOn(observed, each));
@@ -62,13 +67,13 @@ export function trackSteadiness(
     get steadiness() {
       found.steadiness ??= steadinessOf(
         observed,
-        growth().filter((each) => !isExempt(observed, each)),
+        growth().filter((each) => !isApart(each)),
         queuesOf(stages),
       );
       return found.steadiness;
     },
     get exempt() {
-      return growth().filter((each) => isExempt(observed, each));
+      return growth().filter(isApart);
     },
 
     spans: (runs) => neededSpans(observed, runs, queuesOf(stages)),

@@ -33,8 +33,11 @@ export function simulateAndFollow(
     return execute(scenario, models, options);
   let spans: Spans | undefined;
   const grid = gridOf(scenario);
+  // Repeating a short beginning costs less than replaying the whole run for its spans.
+  const isNew = 2 * (earlierRun(scenario, options.seed)?.endedAt ?? Infinity) < scenario.duration;
   const run = execute(scenario, models, {
     ...options,
+    ...(isNew && { isNew }),
     spans: (world) => (spans = new Spans(world, grid, follow)),
   });
   if (spans) tracedOf.set(run.nodes, { inputs: [grid, follow], traced: spans.conclude() });

@@ -7,6 +7,7 @@
 import { WHOLE_SYSTEM } from '../../analysis/cost.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
 import { windowStep } from '../../analysis/metrics/windows.js';
+import type { Stock } from '../../analysis/record/stocks.js';
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import { RISE_MIN } from '../../analysis/stats/drift.js';
@@ -255,19 +256,19 @@ function isKnown(drift: Drift, { scenario }: Trial, last: Trial): boolean {
   return drift.reachedAt === Infinity ? isGrowing(last) : isFar(drift, last);
 }
 
-/** Whether a queue that drifted in the measured period has not emptied since. Chance can hide a slight overload for a while. */
+/** Whether an unlimited queue has not emptied since it drifted, or its servers are never idle. Either may be a slight overload. */
 function isLingering(measured: Trial, last: Trial): boolean {
   const { stocks } = last.evaluator.steadiness;
   if (hasBacklog(last) || last.scenario.duration >= PERSISTENCE * measured.scenario.duration) return false;
-  const suspects = driftsOf(measured).filter(({ limit }) => limit === Infinity);
-  return stocks
-    .all()
-    .some(
-      (stock) =>
-        suspects.some(
-          ({ kind, group, name }) => kind === stock.kind && group === stock.group && name === stock.name,
-        ) && stocks.examined(stock).every((level) => level > RISE_MIN),
-    );
+  const isOf = (queue: Stock, kind: Stock['kind']) => (each: Stock) =>
+    each.kind === kind && each.group === queue.group && each.name === queue.name;
+  const staysAbove = (stock: Stock, level: number) => stocks.examined(stock).every((each) => each > level);
+  return stocks.all().some((queue, _, all) => {
+    if (queue.kind !== 'queue' || queue.limit < Infinity) return false;
+    const use = all.find(isOf(queue, 'use'));
+    if (use && stocks.examined(use).length > 0 && staysAbove(use, use.limit - use.grain)) return true;
+    return driftsOf(measured).some(isOf(queue, 'queue')) && staysAbove(queue, RISE_MIN);
+  });
 }
 
 /** The resources that the estimate overloads, unless the run shows where the excess goes: into a backlog, or into rejections. */

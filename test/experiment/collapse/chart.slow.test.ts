@@ -33,8 +33,8 @@ test('if stable fails, the first chart shows the collapse, and there is no warni
   expect(lead).not.toContain('run too short');
 });
 
-test('a bound on the same design gets the chart of its own run, and the warning', async () => {
+test('a bound on the same design gets the chart of its own run, and no doubt beside its pass', async () => {
   const { chart, lead } = await reportOf('p50(c) < 10s');
   expect(chart).not.toContain('the trial');
-  expect(lead).toContain('run too short');
+  expect(lead).not.toMatch(/too short|rough/);
 });

@@ -4,7 +4,7 @@ import { remedyText } from '../../../reports/advice-text.js';
 import { adviceRemarks } from '../../../reports/pages/advice.js';
 import type { Remedy } from '../../../src/analysis/results/advice.js';
 import type { HuntResult } from '../../../src/analysis/results/hunt.js';
-import { improvedMetric, isNeedless } from '../../../src/experiment/explain/interventions/advise.js';
+import { improvedMetric } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
 import { caseOf, runSeries, seedsFrom } from '../../../src/experiment/hunt/remedies/cases.js';
 import { evidenceOf } from '../../../src/experiment/hunt/remedies/evidence.js';
@@ -270,15 +270,14 @@ clients:
 expect: [ lag(workers) < 2500ms ]`;
 
   test('is not repaired by a change that leaves it long in some runs', async () => {
-    const { bench, clues } = await checksOf(SOMETIMES);
+    const { bench } = await checksOf(SOMETIMES);
     const changed = (path: string, value: string) => [{ path: `nodes.workers.${path}`, value }];
     const variants = [[], changed('count', '2'), changed('params.operations', '[ wait 2s ]')];
     const observed = await bench.observe(variants, seedsFrom('1', 30));
     expect(observed.map((each) => each!.verdict)).toEqual(['fail', 'fail', 'pass']);
-    // In few runs the share is not significant, and the mean meets the bound.
-    const [before, ...others] = await bench.observe(variants, seedsFrom('1', 4));
-    const needless = others.map((after) => isNeedless(before!, after!, { ...clues, isOfSafety: false }));
-    expect(needless).toEqual([true, false]);
+    // In few runs the share is not significant, but it prevents a pass.
+    const few = await bench.observe(variants, seedsFrom('1', 4));
+    expect(few.map((each) => each!.verdict === 'pass')).toEqual([false, false, true]);
   });
 
   test('is compared on the same seeds with and without a remedy', async () => {
@@ -289,6 +288,6 @@ expect: [ lag(workers) < 2500ms ]`;
     const { metric, seeds } = result.advice![0] ?? result.diagnosis!.closest!;
     const [before] = await bench.observe([[]], seeds);
     expect(metric).toMatchObject({ before: before!.expectations[0]!.metric!.value, runs: seeds.length });
-    expect(metric!.before).toBeLessThan(0.9 * result.expectations[0]!.metric!.value!);
+    expect(seeds).not.toContain(seed);
   });
 });

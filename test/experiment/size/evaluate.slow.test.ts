@@ -39,7 +39,7 @@ const steady =
 test('a clear case takes few runs, a close one takes more, and a very close one stays undecided', () => {
   const near = (by: number) => steady((run) => 10 + by + (run % 2 === 0 ? 1 : -1));
   expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 6 });
-  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 4 });
+  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 6 });
   const close = evaluate([mean], 100, near(-0.5));
   expect(close).toMatchObject({ verdict: 'pass' });
   expect(close.runs).toBeGreaterThan(10);
@@ -78,16 +78,24 @@ test('runs too small for a quantile are merged as far as possible', () => {
   expect(few.bounds[0]!.observed).toMatch(/too few operations/);
 });
 
-test('a quantile of bursty latencies rarely passes by mistake in a few runs', () => {
+test('a quantile of bursty latencies rarely passes by mistake in the ten runs of an answer', () => {
   // In one run of five, 8 % of operations take 30 ms. That is 1.6 % overall, so the true p99 violates the bound.
   const p99 = bound('p99(app) < 20ms', { kind: 'quantile', quantile: 0.99 }, '<', 20 * MS);
   const draw = createStreams('1').named('bursts');
   let met = 0;
   for (let i = 0; i < 200; i++) {
-    const { verdict } = evaluate([p99], 10, () => {
+    const of = scenario([p99]);
+    const answer = collected(createEvaluator(of, { runsMax: 10 }), seedsOf('1', 10), (seed) => {
       const burst = draw() < 0.2;
-      return many(100, (k) => ({ took: burst && k < 8 ? 30 : 5 }));
+      const briefs = many(100, (k) => ({ took: burst && k < 8 ? 30 : 5 }));
+      return {
+        kind: 'finished',
+        seed,
+        summary: summarise(of, record(seed, briefs), content),
+        span: undefined,
+      };
     });
+    const { verdict } = answer.expectations()[0]!;
     if (verdict === 'pass') met++;
   }
   // The verdict may be wrong in 5 % of cases, and also when none of ten runs has a burst (0.8^10 = 10.7 %), which

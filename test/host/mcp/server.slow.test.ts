@@ -143,7 +143,7 @@ describe('the commands', () => {
     const onprogress = vi.fn();
     const { data } = await call('run', { file: 'small.yaml', ...ENDLESS, seconds: 2 }, { onprogress });
     expect(data).toMatchObject({ verdict: 'inconclusive', cutShort: true, report: expect.any(String) });
-    expect(onprogress.mock.calls[0]![0].message).toMatch(/of 1000000 runs/);
+    expect(onprogress.mock.calls.map(([{ message }]) => message).join()).toMatch(/of 1000000 runs/);
   });
 
   test('a budget that ends during the search for remedies does not cut the result short', async () => {

@@ -354,8 +354,7 @@ export function isNeedless(before: Observation, after: Observation, { failed, is
     const old = before.expectations[i]!;
     const now = after.expectations[i]!;
     if (old.metric === undefined || usedBy(old) > 1) return false;
-    if (now.metric?.violating) return true;
-    return !old.metric.violating && usedBy(now) > (1 - GAIN_MIN) * usedBy(old);
+    return usedBy(now) > (1 - GAIN_MIN) * usedBy(old);
   });
 }
 

@@ -47,6 +47,7 @@ expect:
 test('a bounded queue is full, and the work that it rejects counts as offered', async () => {
   const result = await resultOf(`
 duration: 90s
+warmUp: 0s
 nodes:
   sdk:
     model: service
