@@ -65,7 +65,6 @@ export const KNOWN_FAILURES = [
   { id: 'metamorphic/95', right: 'no break', today: 'run/bound' },
   { id: 'metamorphic/140', right: 'no break', today: 'run/length' },
   { id: 'metamorphic/147', right: 'no break', today: 'run/bound' },
-  { id: 'metamorphic/rare-episodes.yaml', right: 'no PASS, because the p99 is above 14 s', today: 'pass' },
 
   // The model's stall rate is 41 % too high.
   {

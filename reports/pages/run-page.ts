@@ -10,6 +10,7 @@ import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { Failure, OperationRow, ReportData, Result } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
+import { periodText } from '../charts/system/title.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import { caveatText } from '../expectation-reason.js';
 import { reasonText } from '../reason-text.js';
@@ -74,6 +75,9 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
     reproduce: reproduce(result, {
       rerun: detail.rerun,
       digests: [
+        ...(result.period && result.followUp?.belowFloor
+          ? [['period', periodText(result.period, result.followUp)] as const]
+          : []),
         ['digest', result.digest],
         ...(result.engine
           ? [['engine', `${result.engine.name}, because ${result.engine.reason}`] as const]

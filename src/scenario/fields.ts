@@ -83,7 +83,7 @@ const topFields = {
       about:
         'The maximum number of simulation events in a run. A run that reaches it stops, and is INCONCLUSIVE unless it has already failed.',
     }),
-    500_000_000,
+    250_000_000,
   ),
   effort: byDefault(
     field({

@@ -81,7 +81,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     ...timesTree(scenario),
     seed: scenario.seed,
     runs: scenario.runs,
-    maxEvents: unless(scenario.maxEvents, 100_000_000),
+    maxEvents: unless(scenario.maxEvents, 250_000_000),
     unknown: undefined,
     operations: unlessEmpty(Object.fromEntries(declared)),
     keyClasses: scenario.keyClasses && printKeyClasses(scenario.keyClasses),

@@ -6,6 +6,7 @@
  * are designs, whose last point is the rejected alternative, and outages, whose first point is the incident.
  *
  * Outside `npm run soak -- full`, a long scenario is only run as written. It is neither repeated nor swept.
+ * That command also gives each file the final verdict at its full size, whereas the suite stops at the measured period.
  */
 
 import { readFileSync } from 'node:fs';
@@ -199,7 +200,8 @@ function testScenario(file: string): void {
 
   test('has the stated verdict', async () => {
     const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
-    const result = CONTINUED[file] ? await decided(text, CONTINUED[file]) : (await asWritten()).report.result;
+    const settings = CONTINUED[file] ?? effort(undefined, {});
+    const result = settings ? await decided(text, settings) : (await asWritten()).report.result;
     expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],

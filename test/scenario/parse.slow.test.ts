@@ -36,7 +36,7 @@ test('the example parses to the expected scenario', () => {
     warmUpBy: { kind: 'time' },
     seed: '1',
     runs: 20,
-    maxEvents: 100_000_000,
+    maxEvents: 250_000_000,
     operations: {},
     nodes: [
       {

@@ -32,6 +32,7 @@ export const PARTS = {
   'full/designs/dilution': 3,
   'full/experiment/collapse/stable': 6,
   'full/generator/campaigns': 11,
+  'full/generator/healthy': 4,
   'full/host/page/browser': 9,
 };
 

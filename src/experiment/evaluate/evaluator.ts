@@ -348,14 +348,15 @@ function runsWanted(
 ): number {
   const done = runs.length;
   const bounds = (deciding ?? scenario.expect).filter(isBounded);
-  const most = runsMax ?? seedsWithin(workLeft, mean(runs.map((run) => workOf(scenario, run))));
+  const affordable = seedsWithin(workLeft, mean(runs.map((run) => workOf(scenario, run))));
+  const most = runsMax ?? affordable;
   if (bounds.length === 0 || done >= most) return done;
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
   if (steadiness.kind === 'growing') return steadiness.certain ? done : Math.max(2, done);
   const findings = new Map(
     bounds.map((each) => [each, find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each)))]),
   );
-  const counts = { done, floor: isScreening ? SEEDS.min : floor, most };
+  const counts = { done, floor: isScreening ? SEEDS.min : Math.min(floor, affordable), most };
   // A single run has only one pilot run, so `--runs 1` would not reproduce it.
   const least = scenario.warmUpBy.kind === 'time' ? 1 : 2;
   return Math.max(least, seedsWanted(findings, standard, counts, deciding === undefined));

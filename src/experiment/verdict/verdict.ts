@@ -69,13 +69,13 @@ interface Findings extends Pick<Decision, 'reasons' | 'shown' | 'followUp'> {
 
 /** Decides a scenario from the runs of its measured period. It completes the sample, continues one seed and moves the faults. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
-  const { models, hasFixedRuns, isScouting, stopping } = question;
+  const { models, hasFixedRuns, stopping } = question;
   const { scenario, evaluator } = first;
   if (scenario.timing === undefined || question.isReplay || !isComplete(first))
     return decisionOf(question, ofPeriod(question, first, {}));
   const inquiry = {
     models,
-    isScreening: Boolean(hasFixedRuns || isScouting || stopping?.isScreening),
+    isScreening: Boolean(hasFixedRuns || stopping?.isScreening),
     workLeft: ceilingOf(scenario) - evaluator.runs.length * costOf(first),
   };
   let guards: readonly Reason[] = [];
@@ -197,7 +197,10 @@ function repeated(
 /** Brings runs that have only screened a design up to the floor, and lengthens runs that end too early to decide. */
 function* sample(question: Question, first: Trial, inquiry: Inquiry, mayLengthen: boolean): Procedure<Trial> {
   const { runs, floor } = first.evaluator;
-  const most = question.stopping?.runsMax ?? seedsWithin(ceilingOf(first.scenario), costOf(first));
+  const most = Math.min(
+    question.stopping?.runsMax ?? Infinity,
+    seedsWithin(ceilingOf(first.scenario), costOf(first)),
+  );
   const isThin = !inquiry.isScreening && runs.length < Math.min(floor, most) && !isGrowing(first);
   const full =
     isThin && reasonsOf(question, first).every(isAboutLater)

@@ -1,10 +1,11 @@
 /** A sample of the metamorphic campaign, and a negative control for each of its relations. */
+
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { expectRightOrKnown } from '../../support/known.mjs';
+import { effort } from '../../support/effort.js';
 import { openBuild, ROOT } from './build.mjs';
 import { createCache } from './cache.mjs';
 import { mutantOf, ORIGINALS } from './mutants.mjs';
@@ -89,9 +90,16 @@ describe('a design with rare episodes', () => {
     expect((await build.run({ ...design, duration: '1h' })).verdict).toBe('fail');
   });
 
-  test('does not pass with default options', async () => {
-    const { verdict } = await build.run(design);
-    expectRightOrKnown('metamorphic/rare-episodes.yaml', verdict === 'pass' ? verdict : undefined);
+  // Distant first seeds share no runs.
+  test.each([
+    ['test/campaigns/metamorphic/rare-episodes.yaml', effort(0, 1)],
+    ['test/corpus/verdicts/rare-exports.yaml', 0],
+  ])('%s passes from at most %i first seeds', async (file, most) => {
+    const own = parse(readFileSync(join(ROOT, file), 'utf8'));
+    const verdicts: string[] = [];
+    for (let i = 0; i < effort(1, 20); i++)
+      verdicts.push((await build.run({ ...own, seed: 1 + 10_000 * i })).verdict);
+    expect(verdicts.filter((verdict) => verdict === 'pass').length).toBeLessThanOrEqual(most);
   });
 });
 
@@ -123,7 +131,7 @@ test('answers of searches that hold only in the stated period are breaks', async
   expect(findings).toMatchObject(['size', 'limit', 'remedy'].map((search) => ({ search, isBreak: true })));
 });
 
-test('the campaign fails if significantly over 2 % of the mutants break, or of the correct passes become inconclusive', () => {
+test('the campaign fails if significantly over 1 % of the mutants break, or of the correct passes become inconclusive', () => {
   const outcomes = (count: number, change = {}) =>
     Array.from({ length: 100 }, (_, index) => ({
       index,
@@ -133,7 +141,7 @@ test('the campaign fails if significantly over 2 % of the mutants break, or of t
       ...(index < count && change),
     }));
   for (const change of [{ verdict: 'inconclusive' }, { findings: [{ isBreak: true }] }])
-    expect([6, 7].map((count) => summaryOf(outcomes(count, change), outcomes(0)).isAcceptable)).toEqual([
+    expect([4, 5].map((count) => summaryOf(outcomes(count, change), outcomes(0)).isAcceptable)).toEqual([
       true,
       false,
     ]);

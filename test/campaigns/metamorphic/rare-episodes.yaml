@@ -1,5 +1,4 @@
 # Slow requests sometimes hold all three threads of a node. Five runs of an hour give a p99 of 14.3 s.
-# With default options, the first seeds 1, 3 and 4 wrongly pass.
 nodes:
   api:
     model: service

@@ -11,8 +11,8 @@ import { servicesOf } from './mutations.mjs';
 import { longEndOf, secondsOf, timeText } from './oracle.mjs';
 
 const BOUND_FACTOR = 1.25;
-/** A verdict that needs more runs is so near its bound that twins would be costly, and could differ by chance. */
-const RUNS_MAX = 50;
+/** A verdict that needs more runs than any floor is so near its bound that twins would be costly, and could differ by chance. */
+const RUNS_MAX = 100;
 /** If the build chooses the length, the long run is at most this many times that for the stated length. */
 const CHOSEN_LENGTH_MAX = 4;
 
@@ -132,7 +132,9 @@ async function compareTwins({ build, submitted, refute }, design, result, twins)
     if (!(await build.load(twin))) continue;
     const other = await build.run(submitted(twin));
     for (const [i, expectation] of design.expect.entries()) {
-      const verdicts = [result, other].map(({ expectations }) => expectations[i].verdict);
+      const verdicts = [result, other].map(({ expectations }) =>
+        expectations[i].isCutShort ? 'inconclusive' : expectations[i].verdict,
+      );
       const forbidden = result.verdict === 'fail' ? 'fail,pass' : 'pass,fail';
       if (relation === 'bound' ? verdicts.join() !== forbidden : verdicts[0] === verdicts[1]) continue;
       // Only a PASS of the whole design promises anything about longer runs.
@@ -142,7 +144,8 @@ async function compareTwins({ build, submitted, refute }, design, result, twins)
       ].find(([, { verdict }]) => verdict === 'pass');
       const isMissed = passing !== undefined && (await refute(...passing, [i])) !== undefined;
       // The two bounds are more than 10 % apart and the runs are the same, so chance is no excuse.
-      const isBreak = isMissed || (relation === 'bound' && twin.expect[i] !== expectation);
+      const isFlip = relation === 'renaming' && !verdicts.includes('inconclusive');
+      const isBreak = isMissed || isFlip || (relation === 'bound' && twin.expect[i] !== expectation);
       findings.push({
         relation,
         expectation,

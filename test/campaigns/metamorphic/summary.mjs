@@ -6,7 +6,7 @@ import { PART_COUNT } from '../../support/part.mjs';
 import { FAR } from './bounds.mjs';
 
 /** The acceptable share of mutants that break, and of correct passes that become inconclusive. */
-const SHARE_MAX = 0.02;
+const SHARE_MAX = 0.01;
 
 const relationOf = ({ search = 'run', relation }) => `${search}/${relation}`;
 const breaksOf = ({ findings }) => findings.filter(({ isBreak }) => isBreak);

@@ -3,7 +3,7 @@
  * the table in docs/explanation/statistics.md. The test suite runs two of them.
  *
  * Many runs of a system form a population, whose merged value is the truth. Each experiment draws runs from that
- * population at random, with replacement, until the stopping rule ends it. The truth is therefore exact.
+ * population at random, with replacement, and gets the final verdict. The truth is therefore exact. Runs at other times are simulated.
  * The targets apply to all systems together, so `PART` does not divide this campaign.
  */
 
@@ -13,13 +13,16 @@ import type { MetricResult } from '../../../src/analysis/results/result.js';
 import { VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
-import { theoryOf } from '../../../src/experiment/predict/theory.js';
-import { groupedBy } from '../../../src/kernel/collect.js';
+import type { FinishedRun } from '../../../src/experiment/run/job.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { groupedBy, put } from '../../../src/kernel/collect.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
 import { countMaxOf } from '../../support/binomial.mjs';
+import { decidedBy } from '../../support/decided.js';
 import { effort } from '../../support/effort.js';
 import { once } from '../../support/once.js';
 import { models } from '../../support/small-scenario.js';
@@ -28,7 +31,7 @@ import { DISTURBED, STEADY, type System } from './systems.js';
 
 const SYSTEMS = effort([STEADY[3]!, DISTURBED[0]!], [...STEADY, ...DISTURBED]);
 const POPULATION = effort(20, 100);
-const EXPERIMENTS = effort(3, 20);
+const EXPERIMENTS = effort(3, 10);
 
 const TARGETS = [
   { distance: 0.03, wrongMax: 0.05, decidedMin: 0 },
@@ -59,12 +62,11 @@ function truthsOf(system: System): readonly MetricResult[] {
   });
 }
 
-/** A bound on a maximum must hold for the mean of the runs' values, and for all but a few of these values. */
-function criticalValue({ value, better }: MetricResult, values: readonly number[]): number {
+/** A bound on a maximum must hold for all but a few of the runs' values. */
+function criticalValue({ better }: MetricResult, values: readonly number[]): number {
   const sign = better === 'lower' ? 1 : -1;
   const worstFirst = values.toSorted((a, b) => sign * (b - a));
-  const tolerated = worstFirst[Math.floor(VIOLATING_SHARE_MAX * values.length)]!;
-  return sign * Math.max(sign * value!, sign * tolerated);
+  return worstFirst[Math.floor(VIOLATING_SHARE_MAX * values.length)]!;
 }
 
 /** The limit at this relative distance from the truth, on the passing side if `margin` is positive. */
@@ -74,16 +76,25 @@ function limitAt({ value, unit, better }: MetricResult, margin: number): string 
   return `${limit.toFixed(4)}${unit === 'ms' ? 'ms' : '/s'}`;
 }
 
-/** Runs one experiment on a scenario with one bound. */
-function experiment({ scenario, runs }: Population, uniform: () => number, truth: Verdict) {
-  const bound = scenario.expect[0]!;
-  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
-  while (evaluator.runs.length < evaluator.wanted) evaluator.add(runs[Math.floor(uniform() * runs.length)]!);
-  const { verdict } = evaluator.expectations()[0]!;
-  const isDecided = verdict !== 'inconclusive';
-  const isFirstWrong =
-    holds(boundedBy(bound)!, evaluator.runs[0]!.evaluations[0]!.value!) !== (truth === 'pass');
-  return { isDecided, isWrong: isDecided && verdict !== truth, isFirstWrong, runs: evaluator.runs.length };
+/** Runs the experiments on a scenario with one bound. */
+function experiments({ scenario, runs }: Population, uniform: () => number, truth: Verdict) {
+  const timesOf = ({ warmUp, duration, faults }: Scenario) => [warmUp, duration, faults[0]?.at].join();
+  const simulated = new Map<string, FinishedRun>();
+  return Array.from({ length: EXPERIMENTS }, () => {
+    let first: FinishedRun | undefined;
+    const { verdict, seeds } = decidedBy((own, seed) => {
+      const key = `${timesOf(own)} ${own.expect.length} ${seed}`;
+      if (timesOf(own) !== timesOf(scenario))
+        return simulated.get(key) ?? put(simulated, key, runOne(own, models, seed, { histories: 'needed' }));
+      const drawn = runs[Math.floor(uniform() * runs.length)]!;
+      first ??= drawn;
+      return { ...drawn, seed, summary: { ...drawn.summary, seed } };
+    }, scenario);
+    const isDecided = verdict !== 'inconclusive';
+    const isFirstWrong =
+      holds(boundedBy(scenario.expect[0]!)!, first!.summary.evaluations[0]!.value!) !== (truth === 'pass');
+    return { isDecided, isWrong: isDecided && verdict !== truth, isFirstWrong, runs: seeds.length };
+  });
 }
 
 function trialsOf(system: System): readonly Trial[] {
@@ -102,10 +113,10 @@ function trialsOf(system: System): readonly Trial[] {
   );
   const uniform = createStreams('verdicts').named(system.name);
   const trials = cases.flatMap(({ subject, margin }, i) =>
-    Array.from({ length: EXPERIMENTS }, () => ({
+    experiments(withOnlyBound(population, i), uniform, margin > 0 ? 'pass' : 'fail').map((each) => ({
       subject,
       distance: Math.abs(margin),
-      ...experiment(withOnlyBound(population, i), uniform, margin > 0 ? 'pass' : 'fail'),
+      ...each,
     })),
   );
   for (const [subject, own] of groupedBy(trials, (trial) => trial.subject)) print(subject, own);

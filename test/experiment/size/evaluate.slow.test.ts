@@ -5,6 +5,7 @@
  */
 
 import { expect, test } from 'vitest';
+import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { createSizeEvaluator } from '../../../src/experiment/search/size/evaluate.js';
