@@ -65,7 +65,7 @@ function finding(result: SweepResult): string {
   const count = (kind: string) => all.filter((each) => kindOf(each, view) === kind).length;
   if (limit !== undefined)
     return `The ${nameOf(view)} is below ${quantity(limit, 'ms')} in ${count('within')} of ${all.length} combinations`;
-  if (count('overloaded') > 0) return `${count('overloaded')} of ${all.length} combinations are overloaded`;
+  if (count('overloaded') > 0) return `${count('overloaded')} of ${all.length} combinations are saturated`;
   const values = scaledValues(view);
   return `The ${nameOf(view)} ranges from ${quantity(values[0]!, 'ms')} to ${quantity(values.at(-1)!, 'ms')}`;
 }
@@ -119,7 +119,7 @@ function spec(result: SweepResult): Spec {
   const labels = {
     within: `below ${bound}`,
     over: `${bound} or more`,
-    overloaded: 'overloaded',
+    overloaded: 'saturated',
     empty: 'no value',
   };
   const key = (['within', 'over', 'overloaded', 'empty'] as const)

@@ -140,7 +140,7 @@ const meanAloneHasTheory = (points: readonly SweepPoint[], subject: Subject): bo
     );
   });
 
-/** Whether the servers of some station were always busy, so that its queue may have grown without limit. */
+/** Whether the servers of some station were nearly always busy, so that its queue may have grown without limit. */
 export const isSaturated = ({ rows }: SweepPoint): boolean =>
   rows.some(
     ({ metric, unit, value }) => metric === 'utilisation' && unit === 'ratio' && (value ?? 0) >= SATURATED,

@@ -18,7 +18,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX } from '../../scenario/timing.js';
 import { scaleOf } from '../evaluate/bounds/finding.js';
-import { SEEDS, workOf } from '../evaluate/budget.js';
+import { ceilingOf, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../evaluate/evaluator.js';
 import { type Outcome, outcomeOf, verdictOfReason } from '../evaluate/reasons.js';
 import { theoryOf } from '../predict/theory.js';
@@ -51,6 +51,10 @@ export const costOf = ({ scenario, evaluator: { runs } }: Trial): number =>
 /** The duration of a run that is this much work. */
 export const durationFor = (work: number, trial: Trial): Instant =>
   Math.min(DURATION_MAX, (trial.scenario.duration * work) / Math.max(1, costOf(trial)));
+
+/** The seeds that a pass needs, as far as they fit under the ceiling. */
+export const seedsForPass = (trial: Trial): number =>
+  Math.min(trial.evaluator.floor, seedsWithin(ceilingOf(trial.scenario), costOf(trial)));
 
 /** What the steps of one verdict share. */
 export interface Inquiry {

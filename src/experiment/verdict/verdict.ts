@@ -10,7 +10,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
 import { earlierRun, isMovable, notContinued, timeSettings, withTimes } from '../../scenario/timing.js';
-import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
+import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, workOf } from '../evaluate/budget.js';
 import type { EvaluatorOptions } from '../evaluate/evaluator.js';
 import { operationsOf } from '../evaluate/evaluator.js';
 import { guardReasons, type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
@@ -27,6 +27,7 @@ import {
   isComplete,
   missesOf,
   type Procedure,
+  seedsForPass,
   type Trial,
   trialOf,
   watched,
@@ -196,12 +197,8 @@ function repeated(
 
 /** Brings runs that have only screened a design up to the floor, and lengthens runs that end too early to decide. */
 function* sample(question: Question, first: Trial, inquiry: Inquiry, mayLengthen: boolean): Procedure<Trial> {
-  const { runs, floor } = first.evaluator;
-  const most = Math.min(
-    question.stopping?.runsMax ?? Infinity,
-    seedsWithin(ceilingOf(first.scenario), costOf(first)),
-  );
-  const isThin = !inquiry.isScreening && runs.length < Math.min(floor, most) && !isGrowing(first);
+  const wanted = Math.min(question.stopping?.runsMax ?? Infinity, seedsForPass(first));
+  const isThin = !inquiry.isScreening && first.evaluator.runs.length < wanted && !isGrowing(first);
   const full =
     isThin && reasonsOf(question, first).every(isAboutLater)
       ? yield* repeated(question, first, first.scenario, inquiry)

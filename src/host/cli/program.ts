@@ -106,7 +106,7 @@ runs(program.command('sweep'))
   .option('--resume', 'continue an interrupted sweep')
   .action(lazily(async () => (await import('./commands/sweep.js')).sweep));
 
-runs(program.command('compare'), 'the file’s runs, or 3 if the file has only one')
+runs(program.command('compare'), 'the file’s runs, or as many as a pass needs, and at least 3')
   .description('run two designs with the same seeds, and show how they differ')
   .argument('<a>', 'scenario file')
   .argument('[b]', 'scenario file of the second design (default: the first file, changed by --set)')

@@ -40,6 +40,7 @@ export const ${name} = {
 name: ${name}
 question: Who survives?
 duration: 1s
+warmUp: 0s
 nodes:
   db: { model: ./${name}.mjs }
   raft: { model: consensus/raft, count: 3 }

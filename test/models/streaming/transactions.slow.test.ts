@@ -104,7 +104,7 @@ test.each<[string, Settings, string]>([
   'a run that ends before its reader has caught up decides %s with %j',
   async (bounds, settings, verdict) => {
     const short = { duration: '30s', 'faults.0.pinned': 'true', expect: `[ ${bounds} ]`, ...settings };
-    expect((await advised(textOf(OPEN), short, { advice: false, runs: 2 })).result.verdict).toBe(verdict);
+    expect((await advised(textOf(OPEN), short, { advice: false, runs: 4 })).result.verdict).toBe(verdict);
   },
 );
 

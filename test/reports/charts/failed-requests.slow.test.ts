@@ -108,7 +108,7 @@ describe('charts of a sweep', () => {
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),
     );
-    expect(title).toBe('27 of 72 combinations are overloaded');
+    expect(title).toBe('28 of 72 combinations are saturated');
     expect(JSON.stringify(spec)).toContain('"value":null,"kind":"overloaded"');
   });
 });

@@ -244,7 +244,7 @@ test('guarantees: the title counts the variants for which all of them hold, and 
 
 test('the heat map marks saturated cells, and shows why cells are empty', () => {
   const spec = heatMap.spec(grid());
-  expect(titleOf(spec)).toBe('26 of 72 combinations are overloaded');
+  expect(titleOf(spec)).toBe('27 of 72 combinations are saturated');
   expect(subtitleOf(spec)).toContain(
     'Grey cells have no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
   );

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { dashboard } from '../../../reports/charts/dashboard.js';
 import { measures } from '../../../reports/charts/measures.js';
-import { briefReason } from '../../../reports/charts/step-text.js';
 import { answerOf } from '../../../reports/pages/run-answer.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
@@ -55,8 +54,8 @@ test.each([
 
 test('the answer and the charts of a failed maximum name their statistic', async () => {
   const report = await reportOf({ expect: '[max(app) < 1ms, max(db.replication-lag) < 1us]' });
-  expect(answerOf(report).text).toMatch(/max\(app\) is \S+ ms in an average run, above/);
-  expect(JSON.stringify(dashboard.spec(report))).toContain('mean over the runs');
+  expect(answerOf(report).text).toMatch(/max\(app\) is \S+ ms or worse in 1 run of 10, above/);
+  expect(JSON.stringify(dashboard.spec(report))).toContain('9 runs of 10');
   expect(JSON.stringify(measures.spec(report).title)).toMatch(/^[^:]*:\[?"max\(db.replication-lag\) is/);
 });
 
@@ -96,13 +95,4 @@ expect: [ p99(users) < 1s ]`;
   const screen = screenOf(await advised(text, {}, { advice: false, runs: 1 }));
   expect(screen).toContain('Cause: slow api/1');
   expect(screen.includes('may be slightly overloaded too')).toBe(isWarned);
-});
-
-test('a step of a search that fails with its mean within the bound says how many runs violate it', async () => {
-  const below = async (ms: number) =>
-    (await reportOf({ duration: '3s', runs: '16', expect: `[max(app) < ${ms}ms]` })).result;
-  const result = await below(Math.ceil((await below(1)).expectations[0]!.metric!.value!));
-  const { text, metric } = result.expectations[0]!;
-  expect(metric!.value).toBeLessThan(metric!.bound);
-  expect(briefReason({ ...result, observed: '' }, { slo: text })).toMatch(/^violated in \d+ of 16 runs$/);
 });

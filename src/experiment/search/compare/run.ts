@@ -7,7 +7,10 @@ import { quoted } from '../../../kernel/text.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
+import { SEEDS } from '../../evaluate/budget.js';
 import { RUNS_MIN } from '../../evaluate/precision.js';
+import { outcomeOfPeriod } from '../../evaluate/reasons.js';
+import { addsRuns } from '../../evaluate/stopping.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../evaluate/until-ci.js';
 import { END_SEEDS_MAX, type InputEffects, inputEffects } from '../../explain/uncertainty/effects.js';
@@ -17,15 +20,13 @@ import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
 import type { RunSummary } from '../../run/summary.js';
+import { isComplete, seedsForPass } from '../../verdict/trials.js';
 import { type Collector, type Plan, runVariants } from '../../verdict/variants.js';
 import type { Decision } from '../../verdict/verdict.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
 import { decideVariant, hasSettled } from '../variant-verdict.js';
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
-
-/** The number of runs used if the scenario has only one, because a single pair of runs gives no interval. */
-const RUNS_DEFAULT = 3;
 
 /** Runs the comparison. Returns `undefined` if it was interrupted before the first pair of runs was complete. */
 export async function compareScenarios(
@@ -36,16 +37,7 @@ export async function compareScenarios(
   const { version } = runner;
   const { untilCi } = options;
   const { scenario: base } = sides[0].loaded;
-  const seeds = seedsRequested(options, (base.runs ?? 1) > 1 ? base : { ...base, runs: RUNS_DEFAULT });
-  const followed = options.report ? seeds[0] : undefined;
-  const variants = sides.map(
-    ({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` }),
-  );
-  const { comparison, systems, done, firstRuns } = await runPairs(
-    { label: sides[0].file, variants, seeds },
-    untilCi,
-    runner,
-  );
+  const { comparison, systems, done, firstRuns, seeds } = await runEnoughPairs(sides, options, runner);
   const all = 2 * seeds.length;
   if (runner.stopped) runner.report(`interrupted after ${done} of ${all} runs`);
   const name = [...new Set(sides.map(({ file }) => file))].join(' and ');
@@ -80,6 +72,34 @@ export async function compareScenarios(
     rerun: rerunOf(sides, seeds, options, runner.options),
     files: {},
   };
+}
+
+/** A single pair of runs gives no interval. Unless the number is stated, a side that may pass gets the floor, and the other its seeds. */
+async function runEnoughPairs(
+  sides: ScenarioPair<Side>,
+  options: SeedOptions & { readonly report?: boolean },
+  runner: Runner,
+) {
+  const { scenario: base } = sides[0].loaded;
+  const run = async (runs: number) => {
+    const seeds = seedsRequested(options, (base.runs ?? 1) > 1 ? base : { ...base, runs });
+    const followed = options.report ? seeds[0] : undefined;
+    const variants = sides.map(
+      ({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` }),
+    );
+    return { seeds, ...(await runPairs({ label: sides[0].file, variants, seeds }, options.untilCi, runner)) };
+  };
+  const few = await run(SEEDS.min);
+  if (runner.stopped || (options.runs ?? options.untilCi ?? base.runs) !== undefined) return few;
+  const open = (few.comparison?.trials ?? []).filter(
+    (each) =>
+      addsRuns(each.scenario) &&
+      isComplete(each) &&
+      outcomeOfPeriod(each.scenario, each.evaluator).verdict !== 'fail',
+  );
+  const wanted = Math.max(0, ...open.map(seedsForPass));
+  const more = wanted > SEEDS.min ? await run(wanted) : few;
+  return more.done < few.done ? few : more;
 }
 
 function sideOf({ loaded, ...side }: Side, result: Result): Omit<ComparedSide, 'text'> {
