@@ -148,7 +148,7 @@ function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'>
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,
     format(ciLow) !== format(ciHigh) && ` (${joinedRange(format(ciLow), format(ciHigh))})`,
-    variesByRun(metric) && ` ${IN_MOST_RUNS}`,
+    variesByRun(metric) && expectation.verdict !== 'fail' && ` ${IN_MOST_RUNS}`,
     caveatText(expectation),
     violating && `; violated in ${violating.runs} of ${violating.of} runs`,
   ];

@@ -33,8 +33,8 @@ clients:
 faults:
   - { at: 5s, request: coordinator(store), f: change-membership, nodes: [store/2, store/3, store/4, store/5, store/6, store/7] }
   - { at: 5.3s, for: 1s, crash: 'random(giving(store))', disk: lose }
-  - { at: 7.5s, for: 1s, crash: 'random(taking(store))', disk: lose }
-  - { at: 8.6s, for: 1s, crash: coordinator(store) }
+  - { at: 6.5s, for: 1s, crash: 'random(taking(store))', disk: lose }
+  - { at: 7.6s, for: 1s, crash: coordinator(store) }
   - { at: 16s, request: coordinator(store), f: change-membership, nodes: [store/4, store/5, store/6, store/7] }
   - { at: 16.2s, for: 1s, crash: coordinator(store) }
 expect:

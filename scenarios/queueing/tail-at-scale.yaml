@@ -11,7 +11,7 @@
 name: The tail at scale
 question: How slow is a request that waits for the slowest of up to 2,000 servers, and how much does hedging help?
 duration: 22s
-runs: 5
+runs: 10
 nodes:
   root: { model: queueing/fork-join, params: { upstream: leaf, fanOut: 100, hedgeAfter: 20ms } }
   leaf:

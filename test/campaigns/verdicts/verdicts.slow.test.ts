@@ -21,6 +21,7 @@ import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import { withTimes } from '../../../src/scenario/timing.js';
 import { countMaxOf } from '../../support/binomial.mjs';
 import { decidedBy } from '../../support/decided.js';
 import { effort } from '../../support/effort.js';
@@ -82,14 +83,19 @@ function experiments({ scenario, runs }: Population, uniform: () => number, trut
   const simulated = new Map<string, FinishedRun>();
   return Array.from({ length: EXPERIMENTS }, () => {
     let first: FinishedRun | undefined;
-    const { verdict, seeds } = decidedBy((own, seed) => {
-      const key = `${timesOf(own)} ${own.expect.length} ${seed}`;
-      if (timesOf(own) !== timesOf(scenario))
-        return simulated.get(key) ?? put(simulated, key, runOne(own, models, seed, { histories: 'needed' }));
-      const drawn = runs[Math.floor(uniform() * runs.length)]!;
-      first ??= drawn;
-      return { ...drawn, seed, summary: { ...drawn.summary, seed } };
-    }, scenario);
+    const { verdict, seeds } = decidedBy(
+      (own, seed) => {
+        const key = `${timesOf(own)} ${own.expect.length} ${seed}`;
+        if (timesOf(own) !== timesOf(scenario))
+          return (
+            simulated.get(key) ?? put(simulated, key, runOne(own, models, seed, { histories: 'needed' }))
+          );
+        const drawn = runs[Math.floor(uniform() * runs.length)]!;
+        first ??= drawn;
+        return { ...drawn, seed, summary: { ...drawn.summary, seed } };
+      },
+      withTimes(scenario, {}, { open: [] }),
+    );
     const isDecided = verdict !== 'inconclusive';
     const isFirstWrong =
       holds(boundedBy(scenario.expect[0]!)!, first!.summary.evaluations[0]!.value!) !== (truth === 'pass');
