@@ -60,12 +60,6 @@ export const KNOWN_FAILURES = [
     today: 'names the engine.disk.bandwidth of part2',
   },
 
-  // campaigns/metamorphic/README.md describes the causes.
-  { id: 'metamorphic/76', right: 'no break', today: 'run/bound' },
-  { id: 'metamorphic/95', right: 'no break', today: 'run/bound' },
-  { id: 'metamorphic/140', right: 'no break', today: 'run/length' },
-  { id: 'metamorphic/147', right: 'no break', today: 'run/bound' },
-
   // The model's stall rate is 41 % too high.
   {
     id: 'rocksdb/tiered, 4 MB memtable, 200 MB of data',

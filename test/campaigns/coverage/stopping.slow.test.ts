@@ -21,7 +21,7 @@ import { DISTURBED, type System } from '../verdicts/systems.js';
 
 const SMALL: System = {
   name: 'brief slowdown',
-  bounds: ['max(users) < 1s'],
+  bounds: ['mean(users) < 1s'],
   text: `duration: 1s
 warmUp: 0s
 nodes: { api: { model: service, params: { cores: 1, operations: [ "compute lognormal(p50=5ms, p99=50ms)" ] } } }
@@ -65,7 +65,12 @@ function boundsAt(system: System, distances: readonly number[]): string[] {
 const metricOf = (evaluator: Evaluator) => evaluator.expectations()[0]!.metric!;
 
 /** For each experiment, whether its interval covers the truth, and whether that of the same runs as a fixed number does. */
-function trialsOf(scenario: Scenario, runs: readonly FinishedRun[], experiments: number) {
+function trialsOf(
+  scenario: Scenario,
+  runs: readonly FinishedRun[],
+  experiments: number,
+  isScreening: boolean,
+) {
   const all = createEvaluator(scenario);
   for (const run of runs) all.add(run);
   const truth = metricOf(all).value!;
@@ -75,7 +80,7 @@ function trialsOf(scenario: Scenario, runs: readonly FinishedRun[], experiments:
   };
   const uniform = createStreams('coverage').named(scenario.expect[0]!.text);
   return Array.from({ length: experiments }, () => {
-    const stopped = createEvaluator(scenario, { runsMax: RUNS_MAX });
+    const stopped = createEvaluator(scenario, { runsMax: RUNS_MAX, isScreening });
     const fixed = createEvaluator(scenario);
     while (stopped.runs.length < stopped.wanted) {
       const run = runs[Math.floor(uniform() * runs.length)]!;
@@ -100,7 +105,8 @@ function coverageOf(system: System, distances: readonly number[]) {
   const population = populationOf(system, bounds, POPULATION);
   const trials = bounds.flatMap((text, i) => {
     const { scenario, runs } = withOnlyBound(population, i);
-    const own = trialsOf(scenario, runs, EXPERIMENTS / bounds.length);
+    // Without the floor, as in a search, runs stop earliest.
+    const own = trialsOf(scenario, runs, EXPERIMENTS / bounds.length, system === SMALL);
     coverageIn(`  ${text}`, own);
     return own;
   });
