@@ -24,10 +24,7 @@ const SUITES: Readonly<Record<string, readonly string[]>> = {
   gc: namedIn('sim/pods/gc-measured', /^ {2}([A-Z]\d+): \[/gm),
   'generator-cause': numbered(SIZES.generator),
   'generator-limit': numbered(SIZES.generator),
-  metamorphic: [
-    ...numbered(SIZES.metamorphic),
-    ...namedIn('campaigns/metamorphic/metamorphic', /'metamorphic\/(.+?)'/g),
-  ],
+  metamorphic: numbered(SIZES.metamorphic),
   rocksdb: CASES.map(({ name }) => name),
   serf: namedIn('models/coordination/serf', /'serf\/(.+?)'/g),
 };

@@ -7,8 +7,7 @@
 
 import { sumOf } from '../../kernel/collect.js';
 import { normalQuantile } from '../../kernel/math/normal.js';
-import type { Interval } from './interval.js';
-import { mean } from './interval.js';
+import { type Interval, mean } from './interval.js';
 import { betaCdf, studentQuantile } from './student.js';
 
 /**

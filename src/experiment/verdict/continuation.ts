@@ -42,11 +42,11 @@ import {
   pendingIn,
   workTimesOf,
 } from './needs.js';
-import type { Inquiry } from './trials.js';
 import {
   checking,
   confirm,
   durationFor,
+  type Inquiry,
   isComplete,
   isMissed,
   isSuspected,

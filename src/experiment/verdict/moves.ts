@@ -16,11 +16,11 @@ import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
 import { chooseTimes, hasOpenTimes } from './horizon.js';
 import { LEAD } from './needs.js';
-import type { Inquiry } from './trials.js';
 import {
   checking,
   confirm,
   costOf,
+  type Inquiry,
   isComplete,
   isMissed,
   type Procedure,

@@ -4,15 +4,13 @@ import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';
-import type { Instant } from '../../kernel/time.js';
-import { SECOND } from '../../kernel/time.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models } from '../../scenario/source.js';
 import { earlierRun, isMovable, notContinued, timeSettings, withTimes } from '../../scenario/timing.js';
 import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, workOf } from '../evaluate/budget.js';
-import type { EvaluatorOptions } from '../evaluate/evaluator.js';
-import { operationsOf } from '../evaluate/evaluator.js';
+import { type EvaluatorOptions, operationsOf } from '../evaluate/evaluator.js';
 import { guardReasons, type Outcome, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
 import { changesOf, hasLastingLoad } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
@@ -20,10 +18,10 @@ import { seedsOf } from '../run/simulate.js';
 import { continueRun, needsLaterPeriods } from './continuation.js';
 import { canMove, moveFaults } from './moves.js';
 import { dueAt, durationWanted, isGrowing } from './needs.js';
-import type { Inquiry } from './trials.js';
 import {
   costOf,
   durationFor,
+  type Inquiry,
   isComplete,
   missesOf,
   type Procedure,

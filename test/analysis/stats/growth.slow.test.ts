@@ -1,4 +1,3 @@
-
 import { describe, expect, test } from 'vitest';
 import { fallsBehind, isOverload } from '../../../src/analysis/stats/drift.js';
 import { mean } from '../../../src/analysis/stats/interval.js';

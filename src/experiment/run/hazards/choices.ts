@@ -1,8 +1,7 @@
 /** Finds the random choices that decide a whole run. A few runs can then agree closely, and all miss the case that matters. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
-import type { Selector } from '../../../language/selectors/selector.js';
-import { groupsOf } from '../../../language/selectors/selector.js';
+import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 import { scalable } from '../../../model/control-plane.js';
 import { electsLeader, forwards } from '../../../model/extensions.js';
 import { nameService } from '../../../model/places.js';
