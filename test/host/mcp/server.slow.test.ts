@@ -141,9 +141,11 @@ describe('the commands', () => {
 
   test('an expired budget returns the completed runs, after reporting progress', async () => {
     const onprogress = vi.fn();
-    const { data } = await call('run', { file: 'small.yaml', ...ENDLESS, seconds: 2 }, { onprogress });
+    // Without a pilot run, the first report is about the measured runs.
+    write('warm.yaml', `warmUp: 0s\n${SMALL}`);
+    const { data } = await call('run', { file: 'warm.yaml', ...ENDLESS, seconds: 2 }, { onprogress });
     expect(data).toMatchObject({ verdict: 'inconclusive', cutShort: true, report: expect.any(String) });
-    expect(onprogress.mock.calls.map(([{ message }]) => message).join()).toMatch(/of 1000000 runs/);
+    expect(onprogress.mock.calls[0]![0].message).toMatch(/of 1000000 runs/);
   });
 
   test('a budget that ends during the search for remedies does not cut the result short', async () => {
