@@ -143,7 +143,7 @@ describe('the commands', () => {
     const onprogress = vi.fn();
     // Without a pilot run, the first report is about the measured runs.
     write('warm.yaml', `warmUp: 0s\n${SMALL}`);
-    const { data } = await call('run', { file: 'warm.yaml', ...ENDLESS, seconds: 2 }, { onprogress });
+    const { data } = await call('run', { file: 'warm.yaml', ...ENDLESS, seconds: 4 }, { onprogress });
     expect(data).toMatchObject({ verdict: 'inconclusive', cutShort: true, report: expect.any(String) });
     expect(onprogress.mock.calls[0]![0].message).toMatch(/of 1000000 runs/);
   });
