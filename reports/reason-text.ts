@@ -40,10 +40,6 @@ export function reasonText(reason: Reason): string {
       return pendingText(reason);
     case 'overcommitted':
       return `the nodes on one machine of ${reason.machines} use up to ${formatBytes(reason.peak_bytes)} of memory, but it has ${formatBytes(reason.allocatable_bytes)}. Evictions are not simulated; raise the memory requests to what the nodes use`;
-    case 'too short':
-      return reason.needs_s === null
-        ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
-        : `runs are too short; each would have to last ${formatDuration(reason.needs_s * SECOND)}`;
     case 'no success':
       return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
     case 'idle fault':

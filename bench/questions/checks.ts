@@ -58,7 +58,7 @@ export const noRecovery: Check<Result> = ({ steadiness, phases }) => {
 /** The range overlaps the interval from the recommended load to the next load that fails. */
 export const limitOverlaps =
   ([low, high]: Range): Check<LimitResult> =>
-  ({ load, answer, steps }) => {
+  ({ load, answer, variants: steps }) => {
     const held = load?.held;
     if (!held || !answer) return ['no interval'];
     const above = steps.filter((step) => step.verdict === 'fail' && step.number > answer.number);

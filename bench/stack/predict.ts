@@ -87,7 +87,7 @@ function capacityOf(imported: string, foretell: Foretell): Answer {
 }
 
 /** The highest load that `limit` confirms. The interval ends at the lowest load that it has seen fail. */
-export function capacityIn({ load, steps }: LimitResult): Answer {
+export function capacityIn({ load, variants: steps }: LimitResult): Answer {
   if (load?.held == null) return {};
   const failing = steps.flatMap(({ verdict, number }) => (verdict === 'fail' ? (number ?? []) : []));
   return { capacityPerS: { value: load.held, low: load.held, high: Math.min(...failing) } };

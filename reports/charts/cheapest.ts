@@ -18,14 +18,14 @@ export const cheapest: Chart<CheapestResult> = {
       'A mark above the panel is off the scale, or fails for another reason.',
     ),
   needs: 'tested designs',
-  applies: ({ designs }) => designs.length > 0,
+  applies: ({ variants: designs }) => designs.length > 0,
   finding: cheapestFinding,
   spec: (result) =>
     frame(
       result,
       {
         title: headline(result),
-        subtitle: [`${result.designs.length} of ${counted(result.grid.designs, 'design')} were tested.`],
+        subtitle: [`${result.variants.length} of ${counted(result.grid.designs, 'design')} were tested.`],
         notes: result.doubts.map((text) => `${text}.`),
       },
       panel(result),
@@ -33,7 +33,7 @@ export const cheapest: Chart<CheapestResult> = {
 };
 
 export function cheapestFinding(result: CheapestResult): string {
-  const { answer, designs, costUnit, interrupted } = result;
+  const { answer, variants: designs, costUnit, interrupted } = result;
   if (answer === null && interrupted) return stoppedText(counted(designs.length, 'design'), result);
   if (answer === null)
     return `None of the ${counted(designs.length, 'design')} tested is shown to meet ${sloText(result)}`;
@@ -52,14 +52,14 @@ const headline = (result: CheapestResult): string =>
 const HEIGHT = 300;
 
 function panel(result: CheapestResult): Spec {
-  const { designs, answer, parameters, costUnit, budget = Infinity } = result;
+  const { variants: designs, answer, parameters, costUnit, budget = Infinity } = result;
   const byCost = (design: TestedDesign) => ({ ...design, number: design.cost });
   const search = {
     ...result,
     goal: 'smallest' as const,
     parameter: { ...parameters[0]!, label: 'cost', unit: costUnit },
     // The label of the answer goes to the first design with its cost.
-    steps: [answer ?? [], designs.filter(({ text }) => text !== answer?.text)].flat().map(byCost),
+    variants: [answer ?? [], designs.filter(({ text }) => text !== answer?.text)].flat().map(byCost),
     answer: answer && byCost(answer),
     nextCheaper: null,
   };

@@ -8,6 +8,7 @@ import { isBottleneck } from '../advice-text.js';
 import { otherAnswerText, searchInputsText } from '../measured-inputs-text.js';
 import {
   bottleneckTexts,
+  crossingText,
   distantFailureOf,
   lastSteps,
   nextCheaperText,
@@ -41,7 +42,7 @@ const failsOnMetric =
  */
 export function limitFinding(
   result: LimitResult,
-  terms = `with ${sloText(result)} (${requiredConfidence(result)})`,
+  terms = `with ${sloText(result)}${result.hasTimedFaults ? ', including the faults in the file' : ''} (${requiredConfidence(result)})`,
 ): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { answer, nextCheaper, interrupted } = result;
@@ -69,10 +70,9 @@ export function limitFinding(
     result.burst_s === undefined
       ? `sustains ${held}`
       : `absorbs a burst of ${held} for ${timeText(result.burst_s)}`;
-  const upper =
-    failure === undefined
-      ? ''
-      : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
+  const upper = result.crossing
+    ? `. The limit${daily ? ' of the peak' : ''} lies ${crossingText(result.crossing, (value) => loadText(result, value))}`
+    : '';
   const range = otherAnswerText(
     result.uncertainty,
     (end) => `the limit may be as low as ${loadText(result, end.number)}`,
@@ -101,7 +101,7 @@ export function failureAbove(result: LimitResult): SizingStep | undefined {
 /** Describes the lowest tested load above the limit that fails the SLO. */
 export function beyondText(result: LimitResult): string | undefined {
   if (!isOfLoad(result)) return nextCheaperText(result);
-  const { answer, nextCheaper, steps } = result;
+  const { answer, nextCheaper, variants: steps } = result;
   const failing = failureAbove(result);
   if (failing === undefined && result.interrupted) return 'No load has failed yet';
   if (failing === undefined && nextCheaper !== null)

@@ -93,7 +93,7 @@ export function scatterPanel(
   markers: NonNullable<Shared['markers']>,
   height: number,
 ): Spec {
-  const { steps, parameter } = result;
+  const { variants: steps, parameter } = result;
   const xs = steps.map(({ number }) => number);
   const x = { ...metricsUpTo(highest(xs), parameterTitle(parameter)), field: 'x' };
   const shared = { x, xs, xTitle: null, xUnit: null, legend: null, markers, isScattered: true };

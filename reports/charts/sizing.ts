@@ -1,7 +1,7 @@
 /** Draws the chart of `foretell size`: the SLO's metric at every tested value, with the bound and the chosen value. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
-import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
+import { isCloseCall, isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
@@ -29,7 +29,7 @@ export const sizing: Chart<Search> = {
   howToRead: (result) =>
     sentences(
       `Each coloured mark in the first panel is a value of ${result.parameter.label} that was tested, with the metric of the SLO${
-        result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
+        result.variants.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
       `A value passes or fails only with ${requiredConfidence(result)}.`,
       'A mark above the panel is off the scale, or fails for another reason.',
@@ -37,7 +37,7 @@ export const sizing: Chart<Search> = {
         'Small dots are values that were measured with a few short runs. They have no verdict, and understate the latency near saturation.',
     ),
   needs: 'values that were tried and measured',
-  applies: ({ steps }) => steps.some(({ value, verdict }) => value !== null || verdict === 'fail'),
+  applies: ({ variants: steps }) => steps.some(({ value, verdict }) => value !== null || verdict === 'fail'),
   finding: sizingFinding,
   spec,
 };
@@ -107,11 +107,29 @@ export function runsNeededTexts(result: Search): readonly string[] {
 }
 
 /** The standard that every verdict of a search meets. */
-export const requiredConfidence = ({
-  confidence,
-  tolerance,
-}: Pick<Search, 'confidence' | 'tolerance'>): string =>
-  `${quantity(confidence, 'ratio')} confidence, ${quantity(tolerance, 'ratio')} tolerance on the metric`;
+export const requiredConfidence = ({ confidence }: Pick<Search, 'confidence'>): string =>
+  `${quantity(confidence, 'ratio')} confidence`;
+
+/** The interval of the answer, such as `between 140/s and 150/s, at about 146/s`. */
+export const crossingText = (
+  { low, high, estimate }: NonNullable<Search['crossing']>,
+  format: (value: number) => string,
+): string =>
+  `between ${format(low)} and ${format(high)}${estimate !== null && estimate > low && estimate < high ? `, at about ${format(estimate)}` : ''}`;
+
+/** The sentence that follows the answer of `size`. With measured inputs, their effect on the answer takes its place. */
+function thresholdText(result: Search): string {
+  const { crossing, answer, nextCheaper, parameter } = result;
+  const format = (value: number) => quantity(value, parameter.unit ?? 'count');
+  if (otherValueText(result) !== '') return otherValueText(result);
+  if (
+    parameter.unit === 'count' &&
+    nextCheaper?.reasons.every(isCloseCall) &&
+    Math.abs(nextCheaper.number - answer!.number) === 1
+  )
+    return `. The value ${format(nextCheaper.number)} is too close to call`;
+  return crossing ? `. The threshold lies ${crossingText(crossing, format)}` : '';
+}
 
 /** The metric whose values are shown: `p99(users)`. */
 export const metricName = ({ slo, metric = slo }: Pick<Search, 'slo' | 'metric'>): string =>
@@ -131,9 +149,10 @@ export function sizingFinding(result: Search): string {
   const slo = sloText(result);
   if (answer !== null && result.identicalTo !== undefined)
     return `${noEffectText(result)}. Both values meet ${slo}`;
-  const meets = result.nextCheaper?.verdict === 'inconclusive' ? 'is shown to meet' : 'meets';
+  const meets =
+    result.crossing || result.nextCheaper?.verdict === 'inconclusive' ? 'is shown to meet' : 'meets';
   if (answer !== null)
-    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that ${meets} ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${otherValueText(result)}`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that ${meets} ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${thresholdText(result)}`;
   if (result.conflict !== undefined) return conflictText(result, result.conflict);
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
@@ -197,7 +216,7 @@ function metricOf(step: SizingStep, result: Search): string {
 }
 
 /** The steps of the search, sorted by value. If a value was tried repeatedly, only its last result is kept. */
-export function lastSteps({ steps }: Search): readonly SizingStep[] {
+export function lastSteps({ variants: steps }: Search): readonly SizingStep[] {
   const last = new Map(steps.map((step) => [step.number, step]));
   return [...last.values()].sort((a, b) => a.number - b.number);
 }

@@ -75,7 +75,7 @@ export function briefReason(
   if (main.kind === 'blocked job') return `the job never gets ${main.waitsFor}`;
   if (main.kind === 'guard') return main.why;
   if (main.kind === 'resizing') return 'runs end before the size settles';
-  return main.kind === 'too short' ? 'runs too short' : 'invalid run';
+  return 'invalid run';
 }
 
 /** Whether a step fails, and the metric in its row of a table is the whole reason. */

@@ -74,8 +74,8 @@ const TESTED = columnsOf(testedDesign).filter((key) => key !== 'text');
 
 /** One line per value or design that a search has tested. */
 export function sizingCsv(result: Search | CheapestResult): string {
-  const isGrid = 'designs' in result;
-  const tested: readonly Partial<SizingStep & TestedDesign>[] = isGrid ? result.designs : result.steps;
+  const isGrid = 'parameters' in result;
+  const tested: readonly Partial<SizingStep & TestedDesign>[] = result.variants;
   const columns = columnsFor(TESTED, tested).filter((key) => isGrid || key in sizingStep.shape);
   return table(
     [...(isGrid ? result.parameters.map(({ path }) => path) : [columnOf(result.parameter)]), ...columns],

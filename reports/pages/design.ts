@@ -61,7 +61,7 @@ const asBlock = (each: Remark): Block => ({
 function guardTexts({ run, limit, failureModes }: DesignResult): string[] {
   const parts = [
     { text: 'the planned load', reasons: run.reasons },
-    { text: 'the capacity', reasons: limit?.steps.flatMap(({ reasons }) => reasons) ?? [] },
+    { text: 'the capacity', reasons: limit?.variants.flatMap(({ reasons }) => reasons) ?? [] },
     ...failureModes,
   ].flatMap(({ text, reasons }) => {
     const guard = reasons.find((each) => each.kind === 'guard');
@@ -224,7 +224,7 @@ function headroomText({ limit, missing }: DesignResult): string {
       : 'Not measured, because no clients have a load that can be raised';
   const { stated, held } = limit.load;
   if (limit.interrupted && (held ?? 0) <= stated) return 'Not measured';
-  const guard = limit.steps
+  const guard = limit.variants
     .flatMap(({ number, reasons }) => (number <= stated ? reasons : []))
     .find((each) => each.kind === 'guard');
   if (guard && (held ?? 0) <= stated) return `Not measured, because runs ${guard.why}`;

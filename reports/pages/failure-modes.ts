@@ -190,7 +190,7 @@ export function worstFailureText(design: DesignResult): string {
   const { text, length_s, errors, client, goodput, lostWrites, recovery_s, expectations } = worst;
   const missed = expectations.find(({ verdict }) => verdict === 'fail');
   const effects = [
-    errors.value && `${metricText(errors.value, 'ratio')} of the requests of ${client} fail`,
+    errors.value && `${failedShareText(errors.value)} requests of ${client} fail during that time`,
     !errors.value && goodput && `${goodput.of} does ${Math.round(100 * goodput.value!)} % of its usual work`,
     lostWrites?.value &&
       `${trimZeros(formatNumber(lostWrites.value, 2))} acknowledged writes are lost on average`,
@@ -200,5 +200,15 @@ export function worstFailureText(design: DesignResult): string {
         ? 'the SLO does not hold again within the run'
         : `the SLO holds again ${roughly(recovery_s.value)} after the failure began`),
   ].filter((each) => typeof each === 'string');
-  return `${worst === harmful[0] || worst.kind === 'group unreachable' ? 'With' : 'Outages of whole groups aside, with'} ${text} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}`;
+  const others =
+    worst === harmful[0] || worst.kind === 'group unreachable'
+      ? ''
+      : ', which include outages of whole groups';
+  const subject = text.replace(/ (\S+)$/, ' is $1');
+  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}${others}`;
+}
+
+/** A reader takes a share such as 99.995 % for an availability. */
+function failedShareText(share: number): string {
+  return share === 1 ? 'all' : share >= 0.95 ? 'nearly all' : `${metricText(share, 'ratio')} of the`;
 }

@@ -33,7 +33,7 @@ import { briefReason, isOverBudget, isTabulated, stepText, stepWarnings } from '
 import { capital, counted, listed, MAXIMUM_REPORTED, quantity } from '../charts/text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { aside, command, hinted, type Overview, type ResultPage, remark, sentence } from './overview.js';
+import { aside, command, type Overview, type ResultPage, remark, sentence } from './overview.js';
 import { type Block, capped, type Drawn, left, note, type Remark, right, table, titled } from './page.js';
 import { sensitivityBlocks, sensitivityRemarks } from './sensitivity.js';
 import { stabilityBlocks, stabilityFindings, stabilitySteps } from './stability.js';
@@ -84,11 +84,6 @@ export const sizingOverview = (result: SizingResult): StudyOverview => ({
   ],
 });
 
-const TIMED_FAULTS = hinted(
-  'The search for the limit includes all faults in the file. The tests for a collapse include only faults that begin at 0 s and have no end',
-  'Use --set faults=[] to omit all faults',
-);
-
 export function limitOverview(result: LimitResult): StudyOverview {
   const shared = searchOverview(result);
   const stability = stabilityFindings(result);
@@ -97,7 +92,6 @@ export function limitOverview(result: LimitResult): StudyOverview {
   return {
     ...shared,
     ...(isUrgent && { numbers: onlyKeyRows(shared.numbers!) }),
-    warnings: [...shared.warnings, ...(result.hasTimedFaults ? [TIMED_FAULTS] : [])],
     topic: result.parameter.path === 'load' ? 'How much load does the design sustain?' : topicOf(result),
     answer: [limitFinding(result), recovery ?? []].flat().map(sentence).join(' '),
     findings: [
@@ -144,7 +138,7 @@ const searchSteps = (result: SizingResult | LimitResult): Remark[] =>
     : runsNeededTexts(result).map((text) => aside('Next', text));
 
 /** The columns for the bounds on other metrics than the deciding one, which a terminal has no room for, and the cost. */
-function otherColumns({ kind, steps, slo, deciding = slo, costUnit }: SizingResult | LimitResult) {
+function otherColumns({ kind, variants: steps, slo, deciding = slo, costUnit }: SizingResult | LimitResult) {
   const bounds = steps[0]?.expectations ?? [];
   const shown = bounds.filter(({ text }) => text === deciding);
   for (const bound of bounds) if (shown.length < BOUNDS_MAX && !counterpart(bound, shown)) shown.push(bound);
@@ -186,7 +180,7 @@ function searchOverview(
     verdictColumn((step) => (step === steps[at] ? 'answer' : briefReason(step, result))),
   ]);
   return {
-    warnings: searchWarnings(result, result.steps),
+    warnings: searchWarnings(result, result.variants),
     numbers: { table: tested, noun: 'value', keyRows },
     steps: searchSteps(result),
   };
@@ -198,7 +192,7 @@ const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
 
 /** Builds the table of the values that the search tested. */
 function searchBlocks(result: Search): Block[] {
-  const { steps, unit, parameter, slo, answer } = result;
+  const { variants: steps, unit, parameter, slo, answer } = result;
   const resources = [...new Set(steps.flatMap(({ resource }) => resource ?? []))];
   const loadCell = ({ load, resource }: SizingStep) =>
     load === null ? '–' : `${formatRatio(load)}${resources.length > 1 ? ` (${resource})` : ''}`;
@@ -247,7 +241,7 @@ function resources(result: LimitResult): Block[] {
 }
 
 export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPage {
-  const { answer, designs, doubts, pods } = result;
+  const { answer, variants: designs, doubts, pods } = result;
   const sorted = designs.toSorted((a, b) => a.cost - b.cost);
   const at =
     answer === null ? sorted.length - AROUND - 1 : sorted.findIndex(({ text }) => text === answer.text);
@@ -301,7 +295,7 @@ export const cheapestSummary = printed(composeCheapest);
 const marginText = (design: TestedDesign, { costUnit }: CheapestResult): string =>
   `${design.text} costs ${quantity(design.cost, costUnit)}, but ${design.verdict === 'fail' ? 'fails' : 'is inconclusive'}: ${stepText(design)}`;
 
-function searchText({ designs, grid }: CheapestResult): string {
+function searchText({ variants: designs, grid }: CheapestResult): string {
   const reasons = [
     [grid.costMore, 'cannot cost less'],
     [grid.assumedToFail, 'should fail because a safer design fails'],

@@ -22,7 +22,7 @@ function judged(settings: Settings) {
   const { scenario } = evaluated(SESSIONS, settings);
   const seeds = ['1', '2', '3'];
   const experiment = createExperiment(scenario, models, { seeds, version: 'test', file: 'test.yaml' });
-  const search = createSizeEvaluator(scenario, { seeds, confidence: 0.95, tolerance: 0.05 });
+  const search = createSizeEvaluator(scenario, { seeds, confidence: 0.95 });
   for (const seed of seeds) {
     const outcome = runOne(scenario, models, seed);
     experiment.add(outcome);

@@ -78,7 +78,7 @@ test.each(['general', 'compiled'])(
       ),
     );
     const options = { seed: '1', engine: engine === 'general' ? engine : 'auto' } as const;
-    const hopeless = { ...scenario, stopsIfHopeless: true };
+    const hopeless = { ...scenario, stopsIfHopeless: { factor: 20, misses: 0 } };
     const run = new Run(hopeless, models, options);
     expect(run.read(hopeless, options).record).toMatchObject({
       stopped: expect.stringMatching(/^cannot meet/),

@@ -162,7 +162,7 @@ describe('a search', () => {
     };
     const bound = { expect: '[ utilisation(gateways.cpu-limit) < 70% ]' };
     const { scenario } = evaluated(TICKER, { ...idle, ...bound, ...settings });
-    const search = createSizeEvaluator(scenario, { seeds: SEEDS, confidence: 0.95, tolerance: 0.05 });
+    const search = createSizeEvaluator(scenario, { seeds: SEEDS, confidence: 0.95 });
     for (const seed of SEEDS) search.add(runOne(scenario, models, seed));
     return search.evaluation();
   }

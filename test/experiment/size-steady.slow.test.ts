@@ -49,7 +49,8 @@ const servers = (rate: number) => (count: number) => ({
   arrivals: `poisson(${rate}/s)`,
   station: `service: exponential(10ms), servers: ${count}`,
 });
-const at = ({ steps }: SizingOutcome, number: number) => steps.find((step) => step.number === number);
+const at = ({ variants: steps }: SizingOutcome, number: number) =>
+  steps.find((step) => step.number === number);
 
 describe('a value whose backlog grows', () => {
   // In five seconds no request exceeds the allowed wait, although arrivals exceed the capacity.
@@ -101,16 +102,16 @@ describe('runs that end before queues have settled', () => {
   test('are not lengthened if queues are short, and no note is printed', async () => {
     const found = await size({ at: rates, range: [20, 50], slo: 'mean(users) < 300ms', goal: 'largest' });
     expect(found).toMatchObject({ answer: { number: 50 }, notes: [] });
-    expect(found.steps.every((step) => !('duration_s' in step))).toBe(true);
+    expect(found.variants.every((step) => !('duration_s' in step))).toBe(true);
   });
 
   test('leave a value undecided if the required run would take too long', async () => {
     const found = await size({ at: () => rates(99.9), range: [1, 2], slo: 'mean(users) < 100s' });
     expect(found).toMatchObject({ answer: null, undecided: true });
-    expect(found.steps[0]).toMatchObject({
+    expect(found.variants[0]).toMatchObject({
       verdict: 'inconclusive',
       expectations: [{ metric: { isRough: true } }],
     });
-    expect(found.steps[0]!.reasons).toMatchObject([{ kind: 'too short' }]);
+    expect(found.variants[0]!.reasons).toMatchObject([{ kind: 'too short' }]);
   });
 });

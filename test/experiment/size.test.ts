@@ -1,7 +1,6 @@
 /** Sizing with synthetic runs whose latency depends on the value: the answer, the search and the report. */
 
 import { expect, test } from 'vitest';
-import { briefReason } from '../../reports/charts/step-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { findSize, type SizingOptions } from '../../src/experiment/search/size/find.js';
@@ -55,7 +54,7 @@ test('reports the smallest passing value, why the next smaller one fails, and al
   const {
     answer,
     nextCheaper,
-    steps,
+    variants: steps,
     goal,
     unit,
     bound: limit,
@@ -80,7 +79,7 @@ test('finds the largest passing value if larger values are worse', async () => {
 
 test('an interrupted search reports the values tried, and no answer', async () => {
   const found = await size({ took: (n) => 100 / n }, { run: async () => undefined });
-  expect(found).toMatchObject({ interrupted: true, answer: null, steps: [] });
+  expect(found).toMatchObject({ interrupted: true, answer: null, variants: [] });
   expect((await size({ took: (n) => 100 / n })).interrupted).toBe(false);
 });
 
@@ -98,7 +97,7 @@ test('with several bounds, the metrics of the deciding bound are reported', asyn
 test('there is no answer if no value passes or none can be decided', async () => {
   const none = await size({ took: () => 50 });
   expect(none).toMatchObject({ answer: null, nextCheaper: null, undecided: false });
-  expect(none.steps.every(({ verdict }) => verdict === 'fail')).toBe(true);
+  expect(none.variants.every(({ verdict }) => verdict === 'fail')).toBe(true);
   expect(await size({ took: () => 10 })).toMatchObject({ answer: null, undecided: true });
 });
 
@@ -133,7 +132,7 @@ test('after a predicted answer, a distant value is listed only if its single run
     saturationOf: () => 3.1,
   };
   const plain = await size({ took: (value) => (value < 4 ? 20 : 5) }, options);
-  expect(plain.steps.map(({ number }) => number)).toEqual([1, 4, 3]);
+  expect(plain.variants.map(({ number }) => number)).toEqual([1, 4, 3]);
   const odd = await size({ took: (value) => (value < 4 || value > 8 ? 20 : 5) }, options);
   expect(odd.answer?.number).toBe(4);
   expect(odd.notes).toEqual([expect.stringContaining('10 servers fails mean(app) < 10ms')]);
@@ -145,39 +144,6 @@ test('three runs suffice if no operation comes near a bound on a percentile', as
   expect(answer).toMatchObject({ number: 1, runs: 3 });
 });
 
-test('the nearest failure chooses the metric if the runs of the next cheaper value are too short', async () => {
-  const service = { took: (value: number) => (value < 3 ? 50 : 5) };
-  const { tried } = await size(
-    service,
-    { range: { from: 1, to: 4, whole: true, precision: 0, open: false } },
-    [rarely, below10],
-  );
-  const at = (verdict: string) => tried.find(({ evaluation }) => evaluation.verdict === verdict)!;
-  const bounds = at('pass').evaluation.bounds.map((each) => ({ ...each, verdict: 'inconclusive' as const }));
-  const evaluation = {
-    ...at('pass').evaluation,
-    verdict: 'inconclusive' as const,
-    bounds,
-    longer: 1e12,
-    reasons: [{ kind: 'too short' as const, needs_s: 1000 }],
-  };
-  const values = [
-    { ...at('fail'), number: 1 },
-    { ...at('pass'), number: 2, evaluation },
-    { ...at('pass'), number: 3 },
-  ];
-  const describe = (number: number) => ({ text: String(number), number });
-  const goals = { goal: 'smallest', goalByDefault: 'smallest' } as const;
-  const { deciding, steps } = outcomeOf(
-    { goal: 'smallest', answer: 3, nextCheaper: 2 },
-    values,
-    describe,
-    goals,
-  );
-  expect(deciding).toBe(below10.text);
-  expect(briefReason(steps[1]!, { slo: below10.text })).toBe('runs too short');
-});
-
 test('a bound that is only undecided at the next cheaper value yields to the bound that fails beyond it', async () => {
   const range = { from: 1, to: 4, whole: true, precision: 0, open: false };
   const { tried } = await size({ took: (value) => (value < 3 ? 50 : 5) }, { range }, [rarely, below10]);
@@ -187,10 +153,9 @@ test('a bound that is only undecided at the next cheaper value yields to the bou
   const next = { ...at('pass'), number: 2, evaluation: { ...at('pass').evaluation, verdict, bounds } };
   const decidingWith = (...beyond: typeof tried) =>
     outcomeOf(
-      { goal: 'smallest', answer: 3, nextCheaper: 2 },
+      { goal: 'smallest', answer: 3, failure: 1, estimate: null },
       [...beyond, next, { ...at('pass'), number: 3 }],
       (number) => ({ text: String(number), number }),
-      { goal: 'smallest', goalByDefault: 'smallest' },
     ).deciding;
   expect(decidingWith({ ...at('fail'), number: 1 })).toBe(below10.text);
   expect(decidingWith()).toBe(rarely.text);
@@ -225,7 +190,7 @@ test('finds the passing values between two that fail one bound for opposite reas
 
 test('does not search between values that fail the same bound', async () => {
   const found = await size({ took: () => 50 }, {}, [below10, rarely]);
-  expect([found.steps.length, found.conflict]).toEqual([3, undefined]);
+  expect([found.variants.length, found.conflict]).toEqual([3, undefined]);
 });
 
 test('a value fails if its whole interval misses a bound, however many other bounds there are', async () => {
@@ -234,10 +199,11 @@ test('a value fails if its whole interval misses a bound, however many other bou
     bound(`error-rate(app) < ${limit}%`, { kind: 'errors' }, '<', limit / 100),
   );
   const often = bound('error-rate(app) < 11.5%', { kind: 'errors' }, '<', 0.115);
-  const { steps } = await size({ took: () => 5, failing: () => 0.35 }, { range, seeds: seedsOf('1', 5) }, [
-    often,
-    ...loose,
-  ]);
+  const { variants: steps } = await size(
+    { took: () => 5, failing: () => 0.35 },
+    { range, seeds: seedsOf('1', 5) },
+    [often, ...loose],
+  );
   expect(steps[0]!.ciLow).toBeGreaterThan(0.115);
   expect(steps[0]!.verdict).toBe('fail');
 });

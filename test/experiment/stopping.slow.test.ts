@@ -204,7 +204,7 @@ describe('searches', () => {
       runCommand('size', service('mean(users) < 10ms'), '--vary', `${THREADS}=7..8`, '--runs', '20', ...args);
     const usual = size();
     const exact = size('--tolerance', '0.1%');
-    const { tolerance, steps } = usual.json as SizingResult;
+    const { tolerance, variants: steps } = usual.json as SizingResult;
     expect(tolerance).toBe(0.05);
     expect(usual.output).toMatch(/tolerance/i);
     expect(steps[0]!.verdict).not.toBe('inconclusive');
@@ -213,7 +213,7 @@ describe('searches', () => {
       tolerance: 0.001,
       rerun: expect.stringContaining('--tolerance 0.1%'),
     });
-    expect((exact.json as SizingResult).steps[0]).toMatchObject({ verdict: 'inconclusive', runs: 20 });
+    expect((exact.json as SizingResult).variants[0]).toMatchObject({ verdict: 'inconclusive', runs: 20 });
   });
 });
 

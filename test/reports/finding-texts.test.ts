@@ -54,7 +54,7 @@ describe('the finding of limit', () => {
     const step = (number: number, verdict: SizingStep['verdict']) => ({ ...size.answer!, number, verdict });
     const steps = [step(80, 'pass'), step(82, 'inconclusive'), step(fails, 'fail')];
     expect(
-      limitFinding({ ...limit, goal: 'largest', steps, answer: steps[0]!, nextCheaper: steps[1]! }),
+      limitFinding({ ...limit, goal: 'largest', variants: steps, answer: steps[0]!, nextCheaper: steps[1]! }),
     ).toMatch(text);
   });
 

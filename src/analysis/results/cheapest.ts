@@ -29,8 +29,8 @@ export const cheapestResult = record('Output of foretell size with several --var
   ...sizingResult.omit({
     parameter: true,
     goal: true,
+    crossing: true,
     maximum: true,
-    steps: true,
     curve: true,
     sensitivity: true,
     bottleneck: true,
@@ -49,7 +49,7 @@ export const cheapestResult = record('Output of foretell size with several --var
     .describe(
       'The most expensive of the tested designs that cost less than the answer; null if there is none.',
     ),
-  designs: list('The tested designs, in the order of the search.', testedDesign),
+  variants: list('The tested designs, in the order of the search.', testedDesign),
   grid: record('The number of designs, and why some were not tested.', {
     designs: count('Number of valid combinations of the values.'),
     costMore: count('Number of designs whose fixed costs alone are at least the cost of the answer.'),

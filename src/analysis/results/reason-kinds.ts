@@ -11,3 +11,7 @@ export const isOfSafety = (reason: Reason): boolean =>
 
 /** Whether nodes found no machine. Unlike other failures, this one is not helped by a larger group. */
 export const isPending = ({ kind }: Reason): boolean => kind === 'pending';
+
+/** Whether a bound is open because its interval reaches across it. */
+export const isCloseCall = (reason: Reason): boolean =>
+  reason.kind === 'expectation' && ['close', 'too short'].includes(reason.expectation.reason?.kind ?? '');

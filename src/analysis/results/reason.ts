@@ -76,10 +76,6 @@ export const reason = z
     ),
     pending,
     overcommitted,
-    worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
-      needs_s: numberOrNull('The duration that each run would need, or null if none is long enough.'),
-    }),
-
     worded('no success', 'No operation of a client group succeeded.', {
       client: text('The client group.'),
       failed: count('Number of operations that failed without a timeout.'),

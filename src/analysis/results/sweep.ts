@@ -262,12 +262,21 @@ export const sizingResult = record('Output of foretell size.', {
     'The bound that determines the result. Present only if the SLO has several bounds.',
   ).exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
-  tolerance: number('A metric within this share of its bound may get either verdict.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
   interrupted: mark(
     'Present if Ctrl-C or the time limit ended the search. The answer is then the best value so far.',
   ),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),
+  crossing: record(
+    'Where the SLO stops holding. One end is the answer, and the other is the nearest value that fails. Absent if none fails, or if they are neighbouring whole numbers.',
+    {
+      low: number('Lower end of the interval, in the unit of the parameter.'),
+      high: number('Upper end of the interval.'),
+      estimate: numberOrNull(
+        'Where the fitted curve crosses the bound. Null if the metric has no finite value on one side.',
+      ),
+    },
+  ).exactOptional(),
   identicalTo: number(
     'A neighbouring value whose results are identical to those of the answer. If present, the runs did not exercise the answer.',
   ).exactOptional(),
@@ -282,7 +291,7 @@ export const sizingResult = record('Output of foretell size.', {
     high: text('The expectation that large values fail.'),
     from: number('The smallest value tested that fails it.'),
   }).exactOptional(),
-  steps: list('All values tried, in the order of the search.', sizingStep),
+  variants: list('The values that have a verdict, in the order of the search.', sizingStep),
   curve,
   ...bottleneckFields,
   uncertainty: searchUncertainty.exactOptional(),
@@ -309,9 +318,9 @@ export type SizingStep = TypeOf<typeof sizingStep>;
 const BRACKET_MAX = 2;
 
 /** Whether a load close above the answer fails. Otherwise the limit may be much higher than the answer. */
-export const isBracketed = ({ answer, steps }: Pick<SizingResult, 'answer' | 'steps'>): boolean =>
+export const isBracketed = ({ answer, variants }: Pick<SizingResult, 'answer' | 'variants'>): boolean =>
   answer !== null &&
-  steps.some(
+  variants.some(
     ({ verdict, number }) =>
       verdict === 'fail' && number > answer.number && number <= Math.ceil(BRACKET_MAX * answer.number),
   );

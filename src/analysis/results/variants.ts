@@ -3,7 +3,7 @@ import type { Assumed } from './assumed.js';
 import type { TypeOf } from './definition.js';
 import type { study, Variant } from './study.js';
 
-const VARIANT_KEYS = ['points', 'a', 'b', 'steps', 'designs', 'failureModes'] as const;
+const VARIANT_KEYS = ['variants', 'points', 'a', 'b', 'failureModes'] as const;
 
 /** The keys of a study that hold a variant, another result, or a list of these. */
 export const PART_KEYS = [...VARIANT_KEYS, 'answer', 'nextCheaper', 'curve', 'run', 'limit'] as const;

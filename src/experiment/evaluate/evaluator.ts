@@ -55,8 +55,6 @@ export interface EvaluatorOptions {
   readonly steadiness?: SteadinessTracker | undefined;
   /** The one-sided confidence of each verdict. The default is 0.95. */
   readonly confidence?: number;
-  /** A metric within this share of its bound may get either verdict. The default is 0. */
-  readonly tolerance?: number | undefined;
   /** The maximum number of runs. By default, the work that is left limits them. */
   readonly runsMax?: number;
   /** The work that is left of the ceiling. By default, nothing has been spent. */
@@ -91,7 +89,7 @@ export interface Evaluator extends Collector {
 
 export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = {}): Evaluator {
   const { expect, observe } = scenario;
-  const standard = standardOf(options.confidence ?? CONFIDENCE, options.tolerance ?? 0);
+  const standard = standardOf(options.confidence ?? CONFIDENCE);
   // A system with a permanent fault still has a steady state.
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness =

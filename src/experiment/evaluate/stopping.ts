@@ -17,10 +17,9 @@ import { verdictOf } from './bounds/result.js';
 import { SEEDS } from './budget.js';
 
 /** The evidence that a verdict needs. `confidence` is one-sided, and covers the whole experiment. */
-export const standardOf = (confidence: number, tolerance: number): Standard => ({
+export const standardOf = (confidence: number): Standard => ({
   confidence,
   sequential: confidence,
-  tolerance,
 });
 
 /** The error probability of each early check, as a share of that of the last check. */

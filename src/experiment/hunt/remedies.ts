@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../scenario/source.js';
 import { effectOf, isSafety, type ShortHunt } from '../explain/interventions/advise.js';
-import { type Bench, createBench } from '../explain/interventions/bench.js';
+import { type Bench, createBench, freshSeeds } from '../explain/interventions/bench.js';
 import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
 import { type Listener, searchRemedies, type Trials } from '../explain/interventions/remedies.js';
@@ -206,7 +206,7 @@ function testOf(
       changes,
       variations: variedCases(changed, hunter),
       random(count) {
-        fresh = bench.freshSeeds(count);
+        fresh = freshSeeds(count);
         return withSeeds(cases, fresh);
       },
     });

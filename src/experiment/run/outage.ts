@@ -24,7 +24,7 @@ export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
   const expect = scenario.expect.filter((each) => isMetric(each) && canBeDiluted(each));
   if (timing?.outage === undefined || expect.length === 0) return undefined;
   const { from, to } = timing.outage;
-  const parts = { expect, observe: [], report: [], stopsIfHopeless: false };
+  const parts = { expect, observe: [], report: [], stopsIfHopeless: false as const };
   return {
     ...scenario,
     ...parts,

@@ -208,3 +208,10 @@ function withJob({ point, seed }: Job, error: unknown): Error {
   named.stack = `${where}: ${stack ?? `${name}: ${message}`}`;
   return named;
 }
+
+/** Begins work at once if there is a core to spare, and otherwise when its result is asked for. */
+export function inAdvance<T>(runner: Runner, work: () => Promise<T>): () => Promise<T> {
+  const begun = runner.spare && work();
+  begun?.catch(() => {}); // the error is thrown when the result is asked for
+  return () => begun ?? work();
+}

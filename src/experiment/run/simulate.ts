@@ -227,7 +227,7 @@ export class Run {
       if (world.kernel.now < horizon) this.hopeless ??= reason;
       world.giveUp(reason);
     };
-    if (stated.stopsIfHopeless) stopIfHopeless(world, stated, () => world.kernel.now > countsAfter, stop);
+    stopIfHopeless(world, stated, () => world.kernel.now > countsAfter, stop);
     driver.runTo(horizon);
     this.reached = stateAt(horizon, stated.duration, world, options.seed);
     awaitResponses(scenario, stated.duration, world, driver);

@@ -40,7 +40,9 @@ export interface Question {
   /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
   readonly isReplay?: boolean | undefined;
   /** The stopping rule of a search, for runs that replace the measured ones. */
-  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'tolerance' | 'runsMax' | 'isScreening'>;
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening'>;
+  /** The most work for longer runs, if a search would rather try another value. */
+  readonly sampleWork?: number | undefined;
   /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
   readonly isApart?: (reason: Reason) => boolean;
   /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
@@ -205,14 +207,12 @@ function* sample(question: Question, first: Trial, inquiry: Inquiry, mayLengthen
   for (let i = 0; mayLengthen && i < LENGTHENINGS_MAX; i++) {
     const { scenario, evaluator } = trial;
     const duration = durationToDecide(reasonsOf(question, trial), trial);
+    const workLeft = Math.min(inquiry.workLeft, (question.sampleWork ?? Infinity) / ALLOWANCE.sample);
     const seeds = question.hasFixedRuns ? evaluator.runs.length : SEEDS.min;
-    if (
-      duration <= scenario.duration ||
-      duration > durationFor((ALLOWANCE.sample * inquiry.workLeft) / seeds, trial)
-    )
+    if (duration <= scenario.duration || duration > durationFor((ALLOWANCE.sample * workLeft) / seeds, trial))
       break;
     const longer = continuing(trial, withTimes(scenario, { duration }, { isChosen: undefined }));
-    const next = yield* repeated(question, trial, longer, inquiry);
+    const next = yield* repeated(question, trial, longer, { ...inquiry, workLeft });
     if (!isComplete(next)) break;
     trial = next;
   }

@@ -71,7 +71,7 @@ export async function sizeSeveral(
   });
   if (result.interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.answer !== null) return EXIT.pass;
-  return result.designs.some(({ verdict }) => verdict === 'inconclusive') ? EXIT.inconclusive : EXIT.fail;
+  return result.variants.some(({ verdict }) => verdict === 'inconclusive') ? EXIT.inconclusive : EXIT.fail;
 }
 
 function axesOf(search: Search, varied: readonly string[]): readonly GridAxis[] {

@@ -73,14 +73,19 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
       runner,
     );
     if (ran === undefined) return undefined;
+    let capacity: Capacity = unknown;
+    let modes: Omit<Parts, 'limit'> = NO_MODES;
+    const update = (ofCapacity = capacity, ofModes = modes) => {
+      [capacity, modes] = [ofCapacity, ofModes];
+      output.show(versionOf(ran, partsOf(capacity, modes)));
+    };
     if (!runner.stopped) await output.write(versionOf(ran, partsOf(unknown)));
-    const onCapacity = (soFar: Capacity) => output.show(versionOf(ran, partsOf(soFar)));
-    const capacity =
-      (loadOf(loaded.scenario) && (await capacityOf(source, options, runner, onCapacity))) ?? unknown;
-    onCapacity(capacity);
-    const modes = await runFailureModes({ ...options, source, settings }, runner, (soFar) =>
-      output.show(versionOf(ran, partsOf(capacity, soFar))),
-    );
+    // The parts take turns, so that a hard search cannot use up a time limit before any failure mode has run.
+    const onModes = (soFar: typeof modes) => update(capacity, soFar);
+    await Promise.all([
+      loadOf(loaded.scenario) && capacityOf(source, options, runner, update).then(update),
+      runFailureModes({ ...options, source, settings }, runner, onModes).then(onModes),
+    ]);
     return versionOf(ran, partsOf(capacity, modes));
   });
   if (last !== undefined) await output.finish({ ...last, text: designSummary });

@@ -11,7 +11,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Run on many machines:': ['worker', 'merge'],
   'Connect editors and assistants:': ['schema', 'mcp'],
   'Get help:': ['help'],
-  'Search:': ['--goal', '--precision', '--confidence', '--tolerance'],
+  'Search:': ['--goal', '--precision', '--confidence'],
   'Runs:': ['--runs', '--seed', '--until-ci', '--for', '--resume', '--shuffle-ties'],
   'Diagnosis:': ['--sensitivity', '--margin', '--mean-time', '--no-advice', '--no-shrink', '--shrink-for'],
   'Output:': ['--verbose', '--json', '--out', '--force', '--no-report', '--open'],

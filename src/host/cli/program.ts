@@ -115,11 +115,7 @@ runs(program.command('compare'), 'the file’s runs, or as many as a pass needs,
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches(
-  program.command('size'),
-  precisionOption(' (default: 1%, or 10% for CPU and memory; integers are exact)'),
-  100,
-)
+searches(program.command('size'), precisionOption(' (default: 3%, or 10% for CPU and memory)'))
   .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
   .option(
@@ -132,7 +128,7 @@ searches(
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
-searches(program.command('limit'), precisionOption().default(LIMIT_DEFAULTS.precision, '3%'), 20)
+searches(program.command('limit'), precisionOption().default(LIMIT_DEFAULTS.precision, '3%'))
   .description('find the maximum sustainable load, the bottleneck, and whether the design can collapse')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')

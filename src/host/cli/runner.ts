@@ -94,8 +94,10 @@ export async function withRunner<T>(
   /** The executor for other machines, if one was started. */
   let others: Executor | undefined;
   let journal: string | undefined;
+  /** An error in one part of a command also ends the parts that run beside it. */
+  let hasFailed = false;
   const deadline = performance.now() + limitMs;
-  const isStopped = () => interrupted || performance.now() >= deadline;
+  const isStopped = () => hasFailed || interrupted || performance.now() >= deadline;
   // A model that calls `process.exit(0)` in this thread would otherwise look like success.
   const onExit = (code: number) => {
     if (here.running === undefined) return;
@@ -142,6 +144,9 @@ export async function withRunner<T>(
     });
     if (journal !== undefined && !isStopped()) rmSync(journal, { recursive: true, force: true });
     return result;
+  } catch (error) {
+    hasFailed = true;
+    throw error;
   } finally {
     await others?.end();
     await threads.end();

@@ -14,8 +14,8 @@ export function precisionOption(remark = ''): Option {
 }
 
 /** Adds the options of a command that searches for a value. */
-export function searches(command: Command, precision: Option, runsMax: number): Command {
-  return runs(command, `until a value is decided, but at most ${runsMax}`)
+export function searches(command: Command, precision: Option): Command {
+  return runs(command, 'for each value, until it is decided or has used its budget')
     .addOption(
       new Option(
         '--goal <goal>',
@@ -29,14 +29,6 @@ export function searches(command: Command, precision: Option, runsMax: number): 
       ),
     )
     .addOption(precision)
-    .addOption(
-      share(
-        '--tolerance <share>',
-        'how close to its bound a metric may be to get either verdict; for an availability, a share of the allowed failures (default: 5%)',
-        0,
-        1,
-      ),
-    )
     .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
     .option(
       '--surviving <fault>',

@@ -1,53 +1,68 @@
 /**
- * Executes runs in this thread and in worker threads. Each thread compiles the simulator anew and has a heap of its own,
- * so with few cores it pays to keep using the thread that has done so already.
+ * Executes runs in this thread and in one worker. Each thread compiles the simulator anew and has a heap of its own, so
+ * with few cores it pays to keep using the thread that has done so already.
+ *
+ * This thread cannot hand out jobs while it simulates. Waiting jobs are therefore offered to the worker in advance, and
+ * the thread that becomes free first claims the next one.
  */
-import { setTimeout } from 'node:timers/promises';
-import type { Executor } from '../../experiment/run/runs.js';
 
-/** The longest wait for a worker, as a share of the time of a run. */
-const WAIT_SHARE = 0.5;
+import { setImmediate } from 'node:timers/promises';
+import { dropped, type Executor, type Outcome } from '../../experiment/run/runs.js';
+import { earlierRun } from '../../scenario/timing.js';
+import { claim, createTicket } from './ticket.js';
+import type { WorkerPool } from './worker-pool.js';
+
+/** Two jobs run, and the others wait for either thread. */
+const JOBS_MAX = 6;
 
 /**
  * @param isCold whether a new worker would take longer for a run than this thread takes for two. It then repeats one run
  * of this thread, whose outcome nobody awaits, before it gets runs of its own.
  */
-export function createAssisted(here: Executor, workers: Executor, isCold: boolean): Executor {
+export function createAssisted(here: Executor, workers: WorkerPool, isCold: boolean): Executor {
   let warming: Promise<unknown> | undefined;
-  let isWarm = !isCold;
-  let isBusy = false;
-  let away: Promise<unknown> | undefined;
-  let lastMs = 0;
   let hasEnded = false;
-  return {
-    get atOnce() {
-      return isWarm ? workers.atOnce : 1;
-    },
-    async run(job, isOver, advanced) {
-      if (isBusy) {
-        const outcome = workers.run(job, isOver, advanced);
-        away = outcome.catch(() => {});
-        return outcome;
-      }
+  let turn: Promise<unknown> = Promise.resolve();
+  /** For each job that this thread has not begun, the function that gives it up. */
+  const waiting = new Set<() => void>();
+  let jobsHere = 0;
+  /** The runs that the worker has made last. A run goes on in the thread that has it open. */
+  const away = new Set<string>();
+  const run: Executor['run'] = (job, isOver, advanced) =>
+    new Promise<Outcome>((resolve, reject) => {
+      const key = `${job.point.name} ${job.seed}`;
+      const goesOn = earlierRun(job.point.scenario, job.seed) !== undefined;
+      const isAway = goesOn && away.has(key);
+      const ticket = createTicket();
       // The same error reaches the caller from this thread.
-      if (!isWarm)
-        warming ??= workers
-          .run(job, () => hasEnded)
-          .then(
-            () => (isWarm = true),
-            () => {},
-          );
-      isBusy = true;
-      try {
-        // A worker gets no new job while this thread is busy, so one that is about to finish is awaited.
-        await Promise.race([away, setTimeout(WAIT_SHARE * lastMs, undefined, { ref: false })]);
-        const began = performance.now();
-        const outcome = await here.run(job, isOver, advanced);
-        lastMs = performance.now() - began;
-        return outcome;
-      } finally {
-        isBusy = false;
-      }
+      if (isCold) warming ??= workers.offer(job, createTicket(), () => hasEnded).catch(() => {});
+      if (goesOn ? isAway : jobsHere > 0)
+        workers.offer(job, ticket, isOver, advanced).then((outcome) => {
+          if (outcome === undefined) return;
+          away.add(key);
+          resolve(outcome);
+        }, reject);
+      if (isAway) return;
+      const drop = () => void (claim(ticket) && resolve(dropped(job)));
+      waiting.add(drop);
+      jobsHere += 1;
+      turn = turn.then(async () => {
+        // The other jobs of a round must reach the worker first.
+        await setImmediate();
+        waiting.delete(drop);
+        if (isOver?.()) drop();
+        const outcome = claim(ticket) ? await here.run(job, isOver, advanced).catch(reject) : undefined;
+        jobsHere -= 1;
+        if (!outcome) return;
+        away.delete(key);
+        resolve(outcome);
+      });
+    });
+  return {
+    atOnce: JOBS_MAX,
+    run,
+    drop() {
+      for (const drop of waiting) drop();
     },
     async end() {
       hasEnded = true;

@@ -26,41 +26,47 @@ export function createInProcess(options: RunOptions): InProcess {
   let running: Job | undefined;
   let areRunsShort = false;
   const cost = { lastEvents: 0, events: 0, cpuMs: 0 };
+  let turn: Promise<unknown> = Promise.resolve();
+  const execute: Executor['run'] = async (job, isOver, advanced) => {
+    areRunsShort &&= job.point === lastPoint;
+    lastPoint = job.point;
+    if (!areRunsShort) await readyToInterrupt();
+    const began = performance.now();
+    const cpuBefore = process.cpuUsage();
+    const listener = throttled((clock) => {
+      advanced?.(clock);
+      if (isOver?.()) throw ABANDONED;
+    });
+    const run = () => runJob(job.point, job.seed, options);
+    running = job;
+    try {
+      const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
+      cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
+      if (outcome.kind === 'finished' && outcome.summary.engine.name === 'compiled')
+        cost.lastEvents *= COMPILED_COST;
+      if (outcome.kind === 'pilot') cost.lastEvents = outcome.pilot.events;
+      cost.events += cost.lastEvents;
+      return outcome;
+    } catch (error) {
+      if (error === ABANDONED) return dropped(job);
+      throw error;
+    } finally {
+      running = undefined;
+      cost.cpuMs += process.cpuUsage(cpuBefore).user / 1000;
+      areRunsShort = performance.now() - began < SHORT_RUN_MS;
+      await setImmediate(); // lets Ctrl-C be handled between two runs
+    }
+  };
   return {
     atOnce: 1,
     cost,
     get running() {
       return running;
     },
-    async run(job, isOver, advanced) {
-      areRunsShort &&= job.point === lastPoint;
-      lastPoint = job.point;
-      if (!areRunsShort) await readyToInterrupt();
-      const began = performance.now();
-      const cpuBefore = process.cpuUsage();
-      const listener = throttled((clock) => {
-        advanced?.(clock);
-        if (isOver?.()) throw ABANDONED;
-      });
-      const run = () => runJob(job.point, job.seed, options);
-      running = job;
-      try {
-        const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
-        cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
-        if (outcome.kind === 'finished' && outcome.summary.engine.name === 'compiled')
-          cost.lastEvents *= COMPILED_COST;
-        if (outcome.kind === 'pilot') cost.lastEvents = outcome.pilot.events;
-        cost.events += cost.lastEvents;
-        return outcome;
-      } catch (error) {
-        if (error === ABANDONED) return dropped(job);
-        throw error;
-      } finally {
-        running = undefined;
-        cost.cpuMs += process.cpuUsage(cpuBefore).user / 1000;
-        areRunsShort = performance.now() - began < SHORT_RUN_MS;
-        await setImmediate(); // lets Ctrl-C be handled between two runs
-      }
+    run(...job) {
+      const outcome = turn.then(() => execute(...job));
+      turn = outcome.catch(() => {});
+      return outcome;
     },
     async end() {},
   };

@@ -5,6 +5,7 @@ import type { RunOptions } from '../../experiment/run/job.js';
 import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createAssisted } from './assisted.js';
 import type { InProcess } from './in-process.js';
+import type { WorkerPool } from './worker-pool.js';
 import { createWorkerPool } from './worker-pool.js';
 
 /** If the cost of a run is unknown, threads are started for this many runs. */
@@ -13,8 +14,8 @@ const RUNS_MIN = 4;
 const START_EVENTS = 1_500_000;
 /** The same as a time, for programs, whose events are few and slow. */
 const START_MS = 20_000;
-/** With more cores, the workers would wait too long for their next job while this thread is busy. */
-const ASSISTED_CORES_MAX = 3;
+/** With more cores, one worker beside this thread would leave some idle. */
+const ASSISTED_CORES_MAX = 2;
 
 /** @param jobs the number of threads, if the user has chosen it */
 export function createThreads(
@@ -23,7 +24,7 @@ export function createThreads(
   jobs: number | undefined,
 ): Pick<Runner, 'executor' | 'spare'> & Pick<Executor, 'end'> {
   const cores = jobs ?? availableParallelism();
-  let workers: Executor | undefined;
+  let workers: WorkerPool | undefined;
   let assisted: Executor | undefined;
   let areWorkersAlone = jobs !== undefined;
   let hasEnded = false;
@@ -39,7 +40,8 @@ export function createThreads(
     async executor(runs = Infinity, isPart = false) {
       const { lastEvents, events, cpuMs } = here.cost;
       const isLongStep = (runs - 1) * lastEvents > START_EVENTS;
-      const isLong = isLongStep || (lastEvents < START_EVENTS && (events > START_EVENTS || cpuMs > START_MS));
+      const isLong =
+        isLongStep || (lastEvents < START_EVENTS && (events > START_EVENTS / 5 || cpuMs > START_MS));
       areWorkersAlone ||= isPart ? isLong && runs > 2 && cores > ASSISTED_CORES_MAX : runs >= RUNS_MIN;
       // The first runs of an experiment stay here, where the report can keep them.
       if (

@@ -5,20 +5,23 @@
  * package swallows errors, so this module listens for them directly. Acquiring more than `max` threads would block.
  * Threads are stopped individually, because the package's `destroy` uses a deprecated call.
  */
+
 import type { Worker } from 'node:worker_threads';
 import Pool from 'worker-threads-pool';
-import type { Point, RunOptions } from '../../experiment/run/job.js';
+import type { LostRun, Point, RunOptions } from '../../experiment/run/job.js';
+import type { Outcome } from '../../experiment/run/runs.js';
 import { dropped, type Executor, type Job } from '../../experiment/run/runs.js';
-import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
+import type { ClockListener, RunClock } from '../../experiment/run/simulate/clock-listener.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { withoutKeywords } from '../../language/outside.js';
+import { claim, isWithWorker, type Ticket } from './ticket.js';
 import type { Advanced, RunRequest, WorkerReply } from './worker.js';
 
-/** A worker thread. Every request gets a reply, which is `Died` if the thread has exited. */
+/** A worker thread. Requests are served in order. Each gets a reply, which is `Died` if the thread has exited. */
 export interface Thread {
   /** @param continues receives the simulated time of a long run; if it returns false, the thread is terminated */
-  run(job: Job, continues: (clock: RunClock) => boolean): Promise<WorkerReply | WorkerDeath>;
+  run(job: Job, continues: (clock: RunClock) => boolean, ticket?: Ticket): Promise<WorkerReply | WorkerDeath>;
   end(): Promise<unknown>;
 }
 
@@ -27,10 +30,20 @@ export interface WorkerDeath {
   readonly why: string;
 }
 
+export interface WorkerPool extends Executor {
+  /** Queues a job in one thread, which runs it unless its ticket has been claimed by then. The outcome is then `undefined`. */
+  offer(
+    job: Job,
+    ticket: Ticket,
+    isOver?: () => boolean,
+    advanced?: ClockListener,
+  ): Promise<Outcome | undefined>;
+}
+
 const TRIES = 2;
 
 /** @param concurrency number of threads, at least 1 */
-export function createWorkerPool(options: RunOptions, concurrency: number): Executor {
+export function createWorkerPool(options: RunOptions, concurrency: number): WorkerPool {
   const pool = new Pool({ max: concurrency });
   const start = () =>
     new Promise<Thread>((resolve, reject) => {
@@ -40,59 +53,105 @@ export function createWorkerPool(options: RunOptions, concurrency: number): Exec
         else reject(error);
       });
     });
-  return withTurns(createPool(start, concurrency));
-}
-
-/** Makes jobs beyond `atOnce` wait. A sweep continues one point while the runs of others occupy all threads. */
-function withTurns(executor: Executor): Executor {
-  const waiting: (() => void)[] = [];
-  let jobs = 0;
-  return {
-    ...executor,
-    async run(...job) {
-      if (++jobs > executor.atOnce) await new Promise<void>((resolve) => waiting.push(resolve));
-      try {
-        return await executor.run(...job);
-      } finally {
-        jobs -= 1;
-        waiting.shift()?.();
-      }
-    },
-  };
+  return createPool(start, concurrency);
 }
 
 /** @param start starts a thread; it is called only while fewer than `concurrency` threads are alive */
-export function createPool(start: () => Promise<Thread>, concurrency: number): Executor {
+export function createPool(start: () => Promise<Thread>, concurrency: number): WorkerPool {
   const idle: Thread[] = [];
-  return {
-    atOnce: concurrency,
-    async run(job, isOver, advanced) {
-      let isDropped = false;
-      const continues = (clock: RunClock) => {
-        advanced?.(clock);
-        isDropped ||= isOver?.() === true;
-        return !isDropped;
-      };
+  const turns = createTurns(concurrency);
+  /** The thread that has the offered jobs, while there are any. */
+  let shared: { readonly thread: Promise<Thread>; jobs: number } | undefined;
+  const unfinished = new Set<Promise<unknown>>();
+  const tracked = <T>(work: Promise<T>): Promise<T> => {
+    const own = work.finally(() => unfinished.delete(own));
+    unfinished.add(own);
+    return own;
+  };
+  const run: Executor['run'] = async (job, isOver, advanced) => {
+    await turns.take();
+    try {
       const crashes: string[] = [];
       while (crashes.length < TRIES) {
         // Retries in a fresh thread, because an earlier run may have damaged this one.
         const thread = (crashes.length === 0 ? idle.pop() : undefined) ?? (await start());
-        const reply = await thread.run(job, continues);
-        if (isDropped) return dropped(job);
-        if (reply.kind !== 'died') idle.push(thread);
-        if (reply.kind === 'threw')
-          throw reply.isMistake ? new UsageError((reply.error as Error).message) : reply.error;
-        if (reply.kind !== 'died') return reply;
+        const reply = await replyOf(thread, job, isOver, advanced);
+        if (reply.kind !== 'died' && reply.kind !== 'lost') idle.push(thread);
+        if (reply.kind !== 'died') return outcomeOf(reply)!;
         crashes.push(reply.why);
       }
       const [first, second] = crashes;
-      const why = first === second ? `${first}, twice` : crashes.join('; then ');
-      return { kind: 'lost', seed: job.seed, why };
-    },
+      return {
+        kind: 'lost',
+        seed: job.seed,
+        why: first === second ? `${first}, twice` : crashes.join('; then '),
+      };
+    } finally {
+      turns.release();
+    }
+  };
+  const offer: WorkerPool['offer'] = async (job, ticket, isOver, advanced) => {
+    shared ??= { thread: turns.take().then(() => idle.pop() ?? start()), jobs: 0 };
+    const own = shared;
+    own.jobs += 1;
+    const thread = await own.thread;
+    const reply = await replyOf(thread, job, isOver, advanced, ticket);
+    const isGone = reply.kind === 'died' || reply.kind === 'lost';
+    if (shared === own && (--own.jobs === 0 || isGone)) {
+      shared = undefined;
+      if (!isGone) idle.push(thread);
+      turns.release();
+    }
+    if (reply.kind !== 'died') return outcomeOf(reply);
+    if (!claim(ticket, 'worker') && !isWithWorker(ticket)) return undefined;
+    return isOver?.() ? dropped(job) : run(job, isOver, advanced);
+  };
+  return {
+    atOnce: concurrency,
+    run: (...job) => tracked(run(...job)),
+    offer: (...job) => tracked(offer(...job)),
     async end() {
+      await Promise.allSettled(unfinished);
       await Promise.all(idle.map((thread) => thread.end()));
     },
   };
+}
+
+/** Makes jobs beyond a number wait. A sweep continues one point while the runs of others occupy all threads. */
+function createTurns(atOnce: number) {
+  const waiting: (() => void)[] = [];
+  let jobs = 0;
+  return {
+    take: () => new Promise<void>((resolve) => (++jobs > atOnce ? waiting.push(resolve) : resolve())),
+    release() {
+      jobs -= 1;
+      waiting.shift()?.();
+    },
+  };
+}
+
+/** A job that is over ends its thread, and is dropped. */
+async function replyOf(
+  thread: Thread,
+  job: Job,
+  isOver?: () => boolean,
+  advanced?: ClockListener,
+  ticket?: Ticket,
+) {
+  let isDropped = false;
+  const continues = (clock: RunClock) => {
+    advanced?.(clock);
+    isDropped ||= isOver?.() === true;
+    return !isDropped;
+  };
+  const reply = await thread.run(job, continues, ticket);
+  return isDropped ? dropped(job) : reply;
+}
+
+function outcomeOf(reply: WorkerReply | LostRun): Outcome | undefined {
+  if (reply.kind === 'threw')
+    throw reply.isMistake ? new UsageError((reply.error as Error).message) : reply.error;
+  return reply.kind === 'passed over' ? undefined : reply;
 }
 
 /** Wraps a new worker. Call it before the worker sends its first message, or that message is lost. */
@@ -102,13 +161,13 @@ function createThread(worker: Worker): Thread {
   let isEnding = false;
   /** The scenario that the thread has received last. */
   let ready: Point | undefined;
-  let settle = (_: WorkerReply | WorkerDeath) => {};
-  let continues = (_: RunClock) => true;
+  const pending: { settle(reply: WorkerReply | WorkerDeath): void; continues?(clock: RunClock): boolean }[] =
+    [];
   worker.on('message', (message: WorkerReply | Advanced) => {
     // A thread that is being ended keeps its place in the pool until it has exited.
     if (isEnding) return;
-    if (message.kind !== 'advanced') settle(message);
-    else if (!continues(message.clock)) {
+    if (message.kind !== 'advanced') pending.shift()?.settle(message);
+    else if (pending[0]?.continues?.(message.clock) === false) {
       isEnding = true;
       void worker.terminate();
     }
@@ -123,18 +182,17 @@ function createThread(worker: Worker): Thread {
   });
   worker.on('exit', (code) => {
     died = { kind: 'died', why: why ?? `its thread ended with exit code ${code}` };
-    settle(died);
+    for (const { settle } of pending.splice(0)) settle(died);
   });
   return {
-    run({ point, seed }, listener) {
-      continues = listener;
+    run({ point, seed }, continues, ticket) {
       if (died !== undefined) return Promise.resolve(died); // the thread exited while it was idle
       return new Promise((resolve) => {
-        settle = resolve;
+        pending.push({ settle: resolve, continues });
         const { name, scenario, modelFiles, cases, followed } = point;
         const plain =
           ready === point ? undefined : withoutKeywords({ name, scenario, modelFiles, cases, followed });
-        worker.postMessage({ seed, point: plain } satisfies RunRequest);
+        worker.postMessage({ seed, point: plain, ticket } satisfies RunRequest);
         ready = point;
       });
     },
@@ -142,7 +200,7 @@ function createThread(worker: Worker): Thread {
     end: () =>
       new Promise((resolve) => {
         if (died !== undefined) resolve(died);
-        settle = resolve;
+        pending.push({ settle: resolve });
         worker.postMessage('end');
       }),
   };

@@ -13,11 +13,14 @@ import { withKeywords } from '../../language/outside.js';
 import { keywordsOf } from '../../scenario/family.js';
 import { loadModels } from '../files/model-files.js';
 import { throttled } from './throttled.js';
+import { claim, type Ticket } from './ticket.js';
 
 export interface RunRequest {
   readonly seed: string;
   /** The scenario to run, or `undefined` if it is the same as in the previous request. */
   readonly point: Omit<Point, 'models'> | undefined;
+  /** Set if another thread may run the job instead. The reply is then `passed over`. */
+  readonly ticket?: Ticket | undefined;
 }
 
 /**
@@ -26,6 +29,7 @@ export interface RunRequest {
  */
 export type WorkerReply =
   | ReturnType<typeof runJob>
+  | { readonly kind: 'passed over' }
   | { readonly kind: 'threw'; readonly error: unknown; readonly isMistake?: boolean };
 
 /** A long run sends these messages before its reply. */
@@ -39,9 +43,15 @@ const port = parentPort;
 const options = workerData as RunOptions;
 let ready: Point | undefined;
 
-port.on('message', async (request: RunRequest | 'end') => {
+let turn = Promise.resolve();
+
+port.on('message', (request: RunRequest | 'end') => {
+  turn = turn.then(() => serve(request));
+});
+
+async function serve(request: RunRequest | 'end'): Promise<void> {
   if (request === 'end') process.exit(); // ends only this thread
-  const { seed, point } = request;
+  const { seed, point, ticket } = request;
   try {
     if (point !== undefined) {
       const { models, families, problems } = await loadModels(point.modelFiles);
@@ -49,10 +59,12 @@ port.on('message', async (request: RunRequest | 'end') => {
       ready = { ...withKeywords(point, keywordsOf(families)), models };
     }
     invariant(ready !== undefined, 'the first request includes a scenario');
+    if (ticket && !claim(ticket, 'worker'))
+      return port.postMessage({ kind: 'passed over' } satisfies WorkerReply);
     const listener = throttled((clock) => port.postMessage({ kind: 'advanced', clock } satisfies Advanced));
     port.postMessage(withClockListener(listener, () => runJob(ready!, seed, options)) satisfies WorkerReply);
   } catch (error) {
     const isMistake = error instanceof UsageError;
     port.postMessage({ kind: 'threw', error, isMistake } satisfies WorkerReply);
   }
-});
+}

@@ -149,7 +149,7 @@ describe('verdicts', () => {
       };
       const found = findMeasured(expectation, evaluations, measures, all);
       return expectationResultOf(expectation, found, evaluations, {
-        standard: standardOf(0.95, 0),
+        standard: standardOf(0.95),
         statistics: [],
         steady: undefined,
       });

@@ -75,7 +75,7 @@ export const decide = (
 ) =>
   intervalTest({ comparison, bound, unit: 'duration' }, estimate, (confidence) =>
     intervalAround(estimate, values, confidence),
-  )(standardOf(0.9, 0));
+  )(standardOf(0.9));
 
 /** The totals of equal parts of a run, as the windows of a pilot run have them. */
 export const inWindows = (values: readonly number[], size = values.length / 400) =>

@@ -28,7 +28,7 @@ expect: [ restarts(gateways) <= 0 ]
 
 function observed(settings: Settings) {
   const { scenario } = evaluated(CASCADE, settings);
-  const evaluator = createEvaluator(scenario, { confidence: 0.95, tolerance: 0.05 });
+  const evaluator = createEvaluator(scenario, { confidence: 0.95 });
   evaluator.add(runOne(scenario, models, '1'));
   const warnings = modelWarnings(scenario, { runs: evaluator.runs });
   return { ...observationOf(scenario, evaluator), found: warnings };

@@ -54,24 +54,24 @@ test('an interrupted search reports the best value so far and the nearest failur
 
 test('a search that is stopped without an answer says so first', async () => {
   const result = await size('nodes.api.params.threads=2..8', { stopAt: '8' });
-  expect(result).toMatchObject({ interrupted: true, answer: null, steps: [{ number: 2 }] });
+  expect(result).toMatchObject({ interrupted: true, answer: null, variants: [{ number: 2 }] });
   expect(sizingFinding(result)).toMatch(/^The time limit .* 1 value,/);
 });
 
 test('the estimate leads to the answer, with the same steps for any number of threads', async () => {
   const one = await size('nodes.api.params.threads', {});
   const many = await size('nodes.api.params.threads', { atOnce: 64 });
-  expect(one.steps.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual(['3 pass', '2 fail']);
+  expect(one.variants.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual(['3 pass', '2 fail']);
   expect(sizingFinding(one)).not.toContain('so far');
-  const [answer, cheaper] = one.steps.map(({ runs }) => runs) as [number, number];
+  const [answer, cheaper] = one.variants.map(({ runs }) => runs) as [number, number];
   expect(cheaper).toBeLessThanOrEqual(2);
   expect(one.runs).toBe(answer + cheaper);
-  expect(many.steps).toEqual(one.steps);
+  expect(many.variants).toEqual(one.variants);
   expect(many.runs).toBe(one.runs);
 });
 
 test('the estimate also skips the hopeless start of a stated range', async () => {
-  const { steps } = await size('nodes.api.params.threads=1..16', {});
+  const { variants: steps } = await size('nodes.api.params.threads=1..16', {});
   expect(steps.map(({ number }) => number)).toEqual([3, 2]);
 });
 

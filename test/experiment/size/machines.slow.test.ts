@@ -116,7 +116,7 @@ describe('a search', () => {
     const plan = planPods(source, [], 'api');
     const request = { pods: 'api', slo: [SLO], confidence: 0.95, runs: 5 };
     const search = { source, fixed: [], request, losses: [{ fixed: [] }], axes: plan.axes, varied: [], plan };
-    const { answer, pods, designs } = (await findCheapest(search, runnerOf()))!;
+    const { answer, pods, variants: designs } = (await findCheapest(search, runnerOf()))!;
     expect(designs.some(({ reasons }) => reasons[0]?.kind === 'pending')).toBe(true);
     const pasted = pods!.lines.map((line) => `nodes.api.${line}`.split(/: (.*)/).slice(0, 2));
     const { verdict } = await run({

@@ -34,7 +34,7 @@ const sized = once(async (text: string) => {
 });
 
 test('no design in the whole grid is cheaper than the answer, and few are tested', async () => {
-  const { answer, designs, pods } = await sized(scenarioOf());
+  const { answer, variants: designs, pods } = await sized(scenarioOf());
   const grid = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((count) =>
     [100, 125, 150, 200, 250, 300, 350, 400, 500, 600, 700, 800, 900, 1000].map((cpu) => ({ count, cpu })),
   );

@@ -43,7 +43,7 @@ async function largestWait(stepsIn = (steps: number, _seed: string) => steps) {
 }
 
 test('a distant value gets one run, and is not reported if that run was stopped', async () => {
-  const { answer, nextCheaper, steps, runsOf } = await largestWait();
+  const { answer, nextCheaper, variants: steps, runsOf } = await largestWait();
   expect(answer).toMatchObject({ number: 9, verdict: 'pass', runs: 3 });
   expect(nextCheaper).toMatchObject({ number: 10, verdict: 'fail' });
   expect(nextCheaper!.value).toBeCloseTo(102, 0);
@@ -63,7 +63,11 @@ test.each([
 
 test('only a run that cannot meet its bound stops early', () => {
   const runOf = (waitMs: number, stopsIfHopeless: boolean) =>
-    runOne({ ...parsed(design(waitMs)), stopsIfHopeless }, models, '1').summary;
+    runOne(
+      { ...parsed(design(waitMs)), stopsIfHopeless: stopsIfHopeless && { factor: 20, misses: 0 } },
+      models,
+      '1',
+    ).summary;
   expect(runOf(200, true).events).toBeLessThan(0.4 * runOf(200, false).events);
   expect(runOf(90, true).digest).toBe(runOf(90, false).digest);
 });
@@ -80,7 +84,9 @@ test('a search starts from the estimate if the file is heavily overloaded', () =
       'clients.users.balance=round-robin',
     ).json,
   );
-  expect([sized.steps[0]!.number, sized.answer!.number]).toEqual([6, 6]);
-  const { steps } = limitResult.parse(runCommand('limit', design(50, 5), '--precision', '20%').json);
+  expect([sized.variants[0]!.number, sized.answer!.number]).toEqual([6, 6]);
+  const { variants: steps } = limitResult.parse(
+    runCommand('limit', design(50, 5), '--precision', '20%').json,
+  );
   expect(steps[0]!.number).toBe(90);
 });

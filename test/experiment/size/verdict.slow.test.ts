@@ -92,7 +92,7 @@ describe('a failure after the measured period', () => {
     const { answer, nextCheaper } = result;
     expect([answer!.number, nextCheaper!.number]).toEqual([41, 40]);
     expect(briefReason(nextCheaper!, result)).toMatch(/^after \d/);
-    expect(result.steps.filter(({ number, verdict }) => number < 41 && verdict === 'pass')).toEqual([]);
+    expect(result.variants.filter(({ number, verdict }) => number < 41 && verdict === 'pass')).toEqual([]);
     for (const { text, verdict } of [answer!, nextCheaper!])
       expect((await advised(EXPORTS, { [THREADS]: text }, { advice: false })).result.verdict).toBe(verdict);
     expect((await size(`${EXPORTS}continue: false`, `${THREADS}=35..45`)).answer!.number).toBe(35);
@@ -103,7 +103,7 @@ describe('a failure after the measured period', () => {
   });
 
   test('is sought only at the answer, if that holds', async () => {
-    const { steps } = await size(EXPORTS, `${THREADS}=50..100`);
+    const { variants: steps } = await size(EXPORTS, `${THREADS}=50..100`);
     expect(steps.length).toBeGreaterThan(1);
     expect(steps.filter(({ followUp }) => followUp).map(({ number }) => number)).toEqual([50]);
   });
@@ -129,7 +129,7 @@ describe('a failure after the measured period', () => {
   });
 
   test('that no run can reach is named beside the answer', async () => {
-    const { answer, steps } = await size(
+    const { answer, variants: steps } = await size(
       REPORT.replace('report: 10s', 'report: 30d'),
       'nodes.db.params.cores=2..3',
     );

@@ -36,9 +36,12 @@ const run = (...args: string[]) => foretell(...args, '--jobs', '1', '--no-report
 const BOTH = ['--vary', `${COUNT}=1..6`, '--vary', `${CORES}=1,2,4`];
 
 test('the answer is the cheapest point that passes in a sweep of all designs', () => {
-  const { answer, designs, grid, doubts } = cheapestResult.parse(
-    JSON.parse(run('size', 'a.yaml', ...BOTH).stdout),
-  );
+  const {
+    answer,
+    variants: designs,
+    grid,
+    doubts,
+  } = cheapestResult.parse(JSON.parse(run('size', 'a.yaml', ...BOTH).stdout));
   const { points } = sweepResult.loose().parse(JSON.parse(run('sweep', 'a.yaml').stdout));
   const costs = points.flatMap(({ verdict, rows }) =>
     verdict === 'pass' ? rows.find(({ metric }) => metric === 'cost')!.value! : [],

@@ -127,7 +127,7 @@ test('size measures the cost on both sides of its answer, but only for a report'
         .stdout,
     );
   const [drawn, plain] = [[], ['--no-report']].map((more) => size(...more));
-  expect(drawn.steps).toEqual(plain.steps);
+  expect(drawn.variants).toEqual(plain.variants);
   expect(plain.curve).toBeUndefined();
   const curve: NonNullable<DesignResult['limit']>['curve'] = drawn.curve;
   expect(curve!.map(({ rows }) => Math.round(rows.find(({ metric }) => metric === 'cost')!.value!))).toEqual([

@@ -176,9 +176,9 @@ test('with --surviving, size needs one node more than limit --vary finds without
 test('if no load passes, the finding names the bound that fails at most loads', () => {
   const result = limit(station('service: 10ms', 'arrivals: constant(50/s)'), '--precision', '30%');
   const step = (number: number, observed: string, failsOn = 'cost < $1/month') => {
-    const expectation = { ...result.steps[0]!.expectations[0]!, ...unmet(failsOn, observed).expectation };
+    const expectation = { ...result.variants[0]!.expectations[0]!, ...unmet(failsOn, observed).expectation };
     return {
-      ...result.steps[0]!,
+      ...result.variants[0]!,
       number,
       verdict: 'fail' as const,
       observed,
@@ -197,7 +197,7 @@ test('a design that sustains no load fails, also with two threads', () => {
   const found = limit(THREE, ...args);
   expect(found).toMatchObject({ status: 1, answer: null });
   expect(found.stability).toBeUndefined();
-  expect(new Set(found.steps.map(({ verdict }) => verdict))).toEqual(new Set(['fail']));
+  expect(new Set(found.variants.map(({ verdict }) => verdict))).toEqual(new Set(['fail']));
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
 

@@ -98,7 +98,7 @@ test.each([
 });
 
 test('size: the offered load includes the backlog of a queue in front of the bottleneck', () => {
-  const { steps, output } = size(
+  const { variants: steps, output } = size(
     queue(45, 'lag(worker) < 500ms'),
     '--vary',
     'nodes.worker.count=1..5',
@@ -153,7 +153,7 @@ test('limit: a load at which no operation arrives does not fail', () => {
     '--set',
     'nodes.api.params.threads=1',
   );
-  const empty = limitResult.parse(json).steps.filter(({ observed }) => observed.includes('no operation'));
+  const empty = limitResult.parse(json).variants.filter(({ observed }) => observed.includes('no operation'));
   expect(new Set(empty.map(({ verdict }) => verdict))).toEqual(new Set(['inconclusive']));
   expect(output).toContain('runs are needed');
   expect(status).toBe(2);
@@ -249,7 +249,7 @@ test('limit keeps the history for a correctness expectation', () => {
   const text = replicas('expect: [ p50(users) < 1s, read-your-writes(users) ]');
   const { json, status } = runCommand('limit', text, ...FEW);
   expect(status).toBe(1);
-  expect(limitResult.parse(json).steps.at(-1)!.reasons).toContainEqual(failing('read-your-writes(users)'));
+  expect(limitResult.parse(json).variants.at(-1)!.reasons).toContainEqual(failing('read-your-writes(users)'));
 });
 
 test.each([
@@ -326,7 +326,7 @@ test('compare uses three seeds by default, and suggests --runs after a single on
     );
   const stepsOf = (json: unknown) =>
     leadOf(composeComparison(comparisonResult.parse(json), { charts: [], missing: [] }))
-      .steps.map(({ text }) => text)
+      .variants.map(({ text }) => text)
       .join();
   const { json } = compare();
   expect(comparisonResult.parse(json).seeds).toHaveLength(3);

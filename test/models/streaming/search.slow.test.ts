@@ -40,7 +40,7 @@ expect: [ lag(billing) < 15s ]
 
 test('size fails five consumers, because the one with two partitions has a load of 120 %', async () => {
   const { result } = (await runSizing(...(await searchOf('poisson(12/s)'))))!;
-  expect(result.steps.at(-1)).toMatchObject({
+  expect(result.variants.at(-1)).toMatchObject({
     verdict: 'fail',
     reasons: [{ kind: 'expectation' }],
     resource: 'billing handlers',

@@ -169,7 +169,7 @@ describe('sizing', () => {
     goal: 'smallest',
     parameter: { path: 'a.b', label: 'queue limit', unit: 'count' },
   });
-  const last = (result: SizingResult) => result.steps.at(-1)!;
+  const last = (result: SizingResult) => result.variants.at(-1)!;
   /** The backlog grows for every failing value. */
   const growing = (): SizingResult => {
     const grown = (step: SizingStep): SizingStep =>
@@ -183,7 +183,7 @@ describe('sizing', () => {
             observed: 'the backlog grows',
           }
         : step;
-    return { ...sizing(), steps: sizing().steps.map(grown), nextCheaper: grown(sizing().nextCheaper!) };
+    return { ...sizing(), variants: sizing().variants.map(grown), nextCheaper: grown(sizing().nextCheaper!) };
   };
   keepsContract({
     charts: sizingCharts,
@@ -194,11 +194,19 @@ describe('sizing', () => {
       ['values whose backlog grows', growing()],
       [
         'one value',
-        { ...sizing(), steps: sizing().steps.slice(0, 1), answer: sizing().steps[0]!, nextCheaper: null },
+        {
+          ...sizing(),
+          variants: sizing().variants.slice(0, 1),
+          answer: sizing().variants[0]!,
+          nextCheaper: null,
+        },
       ],
       [
         'values of zero',
-        { ...sizing(), steps: sizing().steps.map((step) => ({ ...step, value: 0, ciLow: 0, ciHigh: 0 })) },
+        {
+          ...sizing(),
+          variants: sizing().variants.map((step) => ({ ...step, value: 0, ciLow: 0, ciHigh: 0 })),
+        },
       ],
       [
         'an inconclusive next cheaper value',
@@ -210,20 +218,20 @@ describe('sizing', () => {
           ...sizing(),
           answer: null,
           nextCheaper: null,
-          steps: sizing().steps.map((step) => ({ ...step, value: null, ciLow: null, ciHigh: null })),
+          variants: sizing().variants.map((step) => ({ ...step, value: null, ciLow: null, ciHigh: null })),
         },
       ],
       [
         'a hundred values, one of which was tried twice',
         {
           ...sizing(),
-          steps: [
+          variants: [
             ...Array.from({ length: 100 }, (_, i) => ({
-              ...sizing().steps[i % 5]!,
+              ...sizing().variants[i % 5]!,
               number: i + 1,
               text: String(i + 1),
             })),
-            { ...sizing().steps[0]!, number: 7 },
+            { ...sizing().variants[0]!, number: 7 },
           ],
         },
       ],

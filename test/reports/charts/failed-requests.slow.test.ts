@@ -115,7 +115,7 @@ describe('charts of a sweep', () => {
 
 test('sizing: a value at which requests are rejected is shaded instead of marked', () => {
   const found = sizing();
-  const steps = found.steps.map((step) =>
+  const steps = found.variants.map((step) =>
     step.verdict === 'fail'
       ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'failed' as const, at_least_ms: 3 }
       : step,

@@ -21,8 +21,8 @@ const unmeasured = (step: SizingStep): SizingStep => ({
 });
 
 test('a value that fails without a metric has a mark', () => {
-  const [first, ...others] = base.steps;
-  const spec = sizingChart.spec({ ...base, steps: [unmeasured(first!), ...others] });
+  const [first, ...others] = base.variants;
+  const spec = sizingChart.spec({ ...base, variants: [unmeasured(first!), ...others] });
   expect(rowsIn(spec, 'verdict')).toContainEqual({ x: first!.number, verdict: VERDICTS.fail.label });
 });
 
@@ -36,10 +36,10 @@ test('a title that would be cut off does not spell out the SLO', () => {
 });
 
 test('a search in which every value fails without a metric still has a chart', () => {
-  const steps = base.steps.map(unmeasured);
-  expect(sizingChart.applies({ ...base, steps })).toBe(true);
+  const steps = base.variants.map(unmeasured);
+  expect(sizingChart.applies({ ...base, variants: steps })).toBe(true);
   const undecided = steps.map((step): SizingStep => ({ ...step, verdict: 'inconclusive' }));
-  expect(sizingChart.applies({ ...base, steps: undecided })).toBe(false);
+  expect(sizingChart.applies({ ...base, variants: undecided })).toBe(false);
 });
 
 test('the utilisation bars of a limit begin with the confirmed bottleneck', () => {

@@ -64,8 +64,8 @@ test('a search has a column for each bounded metric, and for the cost if there a
     bound(base.slo, 'p99', 50),
     bound('p99 < 1s', 'p99', 50),
   ];
-  const steps = base.steps.map((step) => ({ ...step, expectations, cost: 100 * step.number }));
-  const { columns, rows } = sizingOverview({ ...base, steps, costUnit: '$/month' }).numbers!.table;
+  const steps = base.variants.map((step) => ({ ...step, expectations, cost: 100 * step.number }));
+  const { columns, rows } = sizingOverview({ ...base, variants: steps, costUnit: '$/month' }).numbers!.table;
   expect(columns.slice(2, -1).map(({ title }) => title)).toEqual(['lag < 3s', 'Cost']);
   expect(rows[0]!.slice(2, -1).map(({ text }) => text)).toEqual(['12.0 ms', '$200/month']);
   expect(sizingOverview(base).numbers!.table.columns).toHaveLength(3);

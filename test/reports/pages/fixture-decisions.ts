@@ -159,11 +159,10 @@ export function sizing(bound = 90): SizingResult {
     unit: 'ms',
     bound,
     confidence: 0.95,
-    tolerance: 0.05,
     goal: 'smallest',
     answer: steps[2]!,
     nextCheaper: steps[4]!,
-    steps,
+    variants: steps,
     rerun:
       'foretell size scenarios/queueing/desks.yaml --vary nodes.desk.params.servers --slo "p99(users) < 90ms"',
     files: { report: 'out/desks/size/report.html' },
@@ -173,7 +172,7 @@ export function sizing(bound = 90): SizingResult {
 /** A sizing in which no value meets the SLO, and one value could not be measured. */
 export function sizingWithoutAnswer(): SizingResult {
   const found = sizing(20);
-  const steps = found.steps.map(
+  const steps = found.variants.map(
     (step, i): SizingStep =>
       i === 3
         ? {
@@ -186,5 +185,5 @@ export function sizingWithoutAnswer(): SizingResult {
           }
         : step,
   );
-  return { ...found, steps, answer: null, nextCheaper: null };
+  return { ...found, variants: steps, answer: null, nextCheaper: null };
 }

@@ -15,8 +15,6 @@ export interface Standard {
   readonly confidence: number;
   /** The one-sided confidence for a test that may be repeated after every run without losing its validity. */
   readonly sequential: number;
-  /** The interval may reach beyond the bound by this share of the bound. For a share, see {@link scaleOf}. */
-  readonly tolerance: number;
   /** Set if the verdict would end an experiment that could go on. */
   readonly isEarly?: boolean;
 }
@@ -101,14 +99,13 @@ function intervalBy(
   return { low: interval.low, high: interval.high + reach * Math.min(1, (2 * reach) / value) };
 }
 
-/** Confirms the verdict of a value if its whole interval has the same verdict, apart from the tolerance. */
+/** Confirms the verdict of a value if its whole interval has the same verdict. */
 export const intervalTest =
   (limit: Limit, value: number, intervalAt: IntervalAt): Test =>
   (standard) => {
     const interval = intervalBy(standard, limit, value, intervalAt);
     if (interval === undefined) return undefined;
-    const slack = standard.tolerance * scaleOf(limit);
-    const ends = [Math.min(value, interval.low + slack), Math.max(value, interval.high - slack)];
+    const ends = [Math.min(value, interval.low), Math.max(value, interval.high)];
     if (ends.every((end) => holds(limit, end))) return 'pass';
     return ends.some((end) => holds(limit, end)) ? 'inconclusive' : 'fail';
   };

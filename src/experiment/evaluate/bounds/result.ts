@@ -25,8 +25,7 @@ import { commonWindow } from './per-run.js';
  */
 export function verdictOf({ verdict, test }: Finding, standard: Standard): Verdict | undefined {
   const tested = test === undefined ? verdict : test(standard);
-  // Within the tolerance, it does not matter that the value and the bound share a bucket of the histogram.
-  if (tested === undefined || (verdict === 'inconclusive' && standard.tolerance > 0)) return tested;
+  if (tested === undefined) return tested;
   return tested === verdict ? verdict : 'inconclusive';
 }
 

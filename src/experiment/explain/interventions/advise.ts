@@ -18,7 +18,7 @@ import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { laterPeriod } from '../../verdict/continuation.js';
 import type { Decision } from '../../verdict/verdict.js';
-import { type Bench, createBench } from './bench.js';
+import { type Bench, createBench, freshSeeds } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
 import { remedyAtEnd } from './measured-inputs.js';
@@ -164,6 +164,9 @@ export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }
   };
 }
 
+/** A race drops a variant once it has twice the bad operations that a bound allows, and a third of those of the failure. */
+const LOSER = { factor: 2, shareOfFailure: 1 / 3 };
+
 /** Compares variants on the fewest of these seeds that show the failure. Returns `undefined` if it is interrupted. */
 export async function screenOf(
   bench: Bench,
@@ -182,7 +185,17 @@ export async function screenOf(
       return {
         base: score(observed),
         accepts: (changes) => bench.load(changes) !== undefined,
-        score: async (variants) => (await bench.observe(variants, seeds)).map((each) => each && score(each)),
+        async score(variants, isRace) {
+          const misses = (LOSER.shareOfFailure * observed.missed * observed.operations) / seeds.length;
+          const stops = isRace && { factor: LOSER.factor * seeds.length, misses };
+          return (await bench.observe(variants, seeds, undefined, stops)).map(
+            (each) =>
+              each &&
+              (each.reasons.some(({ kind }) => kind === 'stopped') && isRace
+                ? { ...score(observed), isMet: false, observation: each, isDropped: true }
+                : score(each)),
+          );
+        },
       };
   }
 }
@@ -261,7 +274,7 @@ function trialsOf(setup: Setup): Trials {
         },
       }),
     runs: () => bench.runs + bench.followUps.runs + (safety?.runs() ?? 0),
-    spent: () => bench.runs / budget + bench.followUps.events / work,
+    spent: () => bench.work / budget + bench.followUps.events / work,
     isStopped: () => runner.stopped,
   };
   return trials;
@@ -312,7 +325,7 @@ async function testFresh(
   setup: Setup,
 ): Promise<(Objection & Pick<Effect, 'verdict'> & Record<'before' | 'after', Observation>) | undefined> {
   const { bench, clues, screen, result } = setup;
-  const seeds = bench.freshSeeds(CONFIRMATION_RUNS.max);
+  const seeds = freshSeeds(CONFIRMATION_RUNS.max);
   const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
   const [after] = await bench.observe([changes], seeds, wanted);
   // The new seeds may be easier or harder, so they are also run without the change.

@@ -1,6 +1,6 @@
 /** Runs changed scenarios for a search, and counts what that costs. */
 
-import { numbersFrom, put } from '../../../kernel/collect.js';
+import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
@@ -10,7 +10,8 @@ import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
-import { seedAt } from '../../run/seeds.js';
+import { seedsOf } from '../../run/simulate.js';
+import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/horizon.js';
 import { checking, type Procedure, watched } from '../../verdict/trials.js';
 import { runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
@@ -25,11 +26,13 @@ export interface Bench {
    * Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail.
    *
    * @param wanted returns the number of runs that a variant needs; by default it uses all seeds, with a limit on events
+   * @param stopsIfHopeless ends the runs of a variant as soon as one of them is hopeless
    */
   observe(
     variants: readonly (readonly Setting[])[],
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
+    stopsIfHopeless?: Scenario['stopsIfHopeless'],
   ): Promise<readonly (Observation | undefined)[]>;
   /** The verdict of the file with these changes, at its own times. There is none if the runs do not finish. */
   decide(
@@ -37,10 +40,10 @@ export interface Bench {
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
   ): Promise<Decision | undefined>;
-  /** Seeds that no earlier call has returned, and that an ordinary experiment does not reach. */
-  freshSeeds(count: number): readonly string[];
   /** The number of observed runs of changed scenarios so far. */
   readonly runs: number;
+  /** The same, with a run that was stopped early as a part of one. */
+  readonly work: number;
   /** What verdicts have needed beyond their measured periods. */
   readonly followUps: Readonly<Effort>;
 }
@@ -75,7 +78,7 @@ export function createBench(
   const loaded = new Map<string, LoadedScenario | undefined>();
   const followUps = { runs: 0, events: 0 };
   let runs = 0;
-  let batches = 0;
+  let work = 0;
   let eventsMax = Infinity;
   const load: Bench['load'] = (changes) => {
     const key = JSON.stringify(changes);
@@ -99,16 +102,28 @@ export function createBench(
     update: (_, before, clocks) => line.update(runs, before, clocks),
     end: line.end,
   };
-  const observe: Bench['observe'] = async (variants, seeds, wanted) => {
+  const observe: Bench['observe'] = async (variants, seeds, wanted, stopsIfHopeless) => {
     const observations = variants.map((): Observation | undefined => undefined);
-    const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
+    const collect = (point: Point) =>
+      collectorOf(point, seeds.length, stopsIfHopeless ? untilStopped : wanted);
     const points = await warmed(
       variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)),
     );
-    const plan = { variants: points, seeds, collect, isPart: true, progress };
+    const plan = {
+      variants: points.map((each) => stoppingAt(stopsIfHopeless, each)),
+      seeds,
+      collect,
+      isPart: true,
+      progress,
+    };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
       runs += Number(isChanged);
+      if (isChanged)
+        work += Math.min(
+          1,
+          (collector.evaluator.runs.at(-1)?.endedAt ?? Infinity) / variant.scenario.duration,
+        );
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
       const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
@@ -133,15 +148,26 @@ export function createBench(
         .catch(ifMistake(undefined));
     },
     followUps,
-    freshSeeds(count) {
-      batches += 1;
-      return numbersFrom(0, count).map((i) => seedAt(`confirm-${batches}`, i));
+    get work() {
+      return work;
     },
     get runs() {
       return runs;
     },
   };
 }
+
+/** Seeds that no search has used, and that an ordinary experiment does not reach. All confirmations share them. */
+export const freshSeeds = (count: number): readonly string[] => seedsOf('confirm-1', count);
+
+/** Pilot runs must reach their end. */
+const stoppingAt = <P extends Point>(stopsIfHopeless: Scenario['stopsIfHopeless'], point: P): P =>
+  stopsIfHopeless && !hasOpenTimes(point.scenario) && !needsPilots(point.scenario)
+    ? { ...point, scenario: { ...point.scenario, stopsIfHopeless } }
+    : point;
+
+const untilStopped = ({ runs, lost }: Evaluator): number =>
+  runs.length + Number(lost.length === 0 && runs.at(-1)?.stopped === undefined);
 
 /** Within a stated duration, all variants get the warm-up of the unchanged design, so that their metrics can be compared. */
 function withCommonWarmUp(base: () => Point, runner: Runner) {

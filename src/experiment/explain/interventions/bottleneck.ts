@@ -9,6 +9,7 @@ import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { effectOf, screenOf } from './advise.js';
 import type { Bench } from './bench.js';
+import { freshSeeds } from './bench.js';
 import { addsCapacity, type Candidate } from './candidate.js';
 import type { Clues } from './priority.js';
 import { type Score, usedBy } from './score.js';
@@ -41,7 +42,7 @@ export async function confirmBottleneck(
     const best = await bestAttempt(candidates, clues, screen);
     if (best === undefined) continue;
     const unused = seeds.slice(best.observation.seeds.length);
-    check ??= await gainScreenOf(bench, clues, unused.length > 0 ? unused : bench.freshSeeds(seeds.length));
+    check ??= await gainScreenOf(bench, clues, unused.length > 0 ? unused : freshSeeds(seeds.length));
     const [again] = (await check?.score([settingsOf(best.moves)])) ?? [];
     if (again === undefined || gainOf(again, check!.base) < GAIN.clear) continue;
     const { metric } = effectOf(screen.base.observation, best.observation, clues);

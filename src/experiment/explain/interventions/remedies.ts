@@ -12,6 +12,7 @@ import type { Clues } from './priority.js';
 import { compareCosts, usedBy } from './score.js';
 import {
   type Attempt,
+  BATCH_SIZE,
   canJoin,
   contains,
   createSearch,
@@ -78,10 +79,16 @@ const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
 /** Confirmations may exceed the budget by this factor, so that a late find is not lost. */
 const OVERDRAFT = { first: 2, further: 1.25 };
-/** After the first pass, the search looks for better remedies among this many likely variants. */
-const ALTERNATIVES = { afterSetting: 8, otherwise: 16, priorityMin: 0.15, spentMax: 0.25 };
-/** If only hardware has passed, it then tries this many variants that cost nothing. */
-const FREE = { variantsMax: 12, priorityMin: 0.03, spentMax: 0.5 };
+/** A change with this priority is a likely one. */
+const LIKELY = 0.15;
+/**
+ * After the first pass, the other candidates race for a share of the budget. Hardware hides most mistakes in the settings,
+ * so until a remedy costs nothing, the race is longer and includes unlikely changes.
+ */
+const RACE = {
+  withFree: { share: 0.1, priorityMin: LIKELY },
+  withoutFree: { share: 0.4, priorityMin: 0.01 },
+};
 
 /** Learns of remedies while the search goes on. */
 export interface Listener {
@@ -251,39 +258,19 @@ async function nextPassing(
     for (const attempt of found.filter(({ isMet }) => isMet))
       passed.push(...(await shrunkPasses(attempt, search, onPass)));
   };
-  const bestRank = () => Math.min(...passed.filter(isConvincing).map(({ moves }) => rankOf(moves)));
-  let sinceFirst = 0;
-  while (trials.spent() < 1 && !trials.isStopped()) {
-    const found = await search.advance({
-      priorityMin: passed.some(isConvincing) ? ALTERNATIVES.priorityMin : 0,
-    });
-    if (found === undefined) break;
-    if (passed.length > 0) sinceFirst += found.length;
-    await take(found);
-    const hasSetting = bestRank() < RANK.givesUp;
-    if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
-    if (hasSetting && sinceFirst > 0 && trials.spent() > ALTERNATIVES.spentMax) break;
-  }
-  // Any capacity can hide a mistake in a policy, so the likeliest policies get their turn before it is accepted.
-  const needsCapacity = ({ moves }: Attempt) => moves.some(({ candidate }) => addsCapacity(candidate));
-  if (
-    passed.some(needsCapacity) &&
-    !passed.some(({ moves }) => isOfPolicy(moves)) &&
-    trials.spent() < 1 &&
-    !trials.isStopped()
-  )
-    await take(
-      (await search.advance({ priorityMin: ALTERNATIVES.priorityMin, isWanted: isFreePolicy })) ?? [],
-    );
-  // Hardware hides most mistakes in the settings, such as a short TTL, and its candidates come first.
-  for (let tried = 0; tried < FREE.variantsMax && bestRank() === RANK.hardware; ) {
-    const found =
-      trials.spent() < FREE.spentMax &&
-      !trials.isStopped() &&
-      (await search.advance({ priorityMin: FREE.priorityMin, isWanted: isFree }));
-    if (!found) break;
-    tried += found.length;
-    await take(found);
+  const advance = async (batch: Parameters<Search['advance']>[0]) => {
+    const found = trials.spent() < 1 && !trials.isStopped() ? await search.advance(batch) : undefined;
+    await take(found ?? []);
+    return found !== undefined;
+  };
+  while (passed.length === 0 && (await advance({ priorityMin: 0 })));
+  const hasFree = () => passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.hardware);
+  const race = () => RACE[hasFree() ? 'withFree' : 'withoutFree'];
+  for (const began = trials.spent(); passed.length > 0 && trials.spent() - began < race().share; ) {
+    const isRace = passed.some(isConvincing);
+    const hasFreeLeft = await advance({ priorityMin: race().priorityMin, isRace, isWanted: isFree });
+    const hasOthersLeft = await advance({ priorityMin: isRace ? LIKELY : 0, isRace, size: BATCH_SIZE / 2 });
+    if (!hasFreeLeft && !hasOthersLeft) break;
   }
   return [...new Set(passed.some(isConvincing) ? passed.filter(isConvincing) : passed)];
 }
@@ -486,7 +473,7 @@ async function outsideCauses(
 ): Promise<(readonly Move[])[]> {
   const strongest = candidates.map((each) => ({ ...each, steps: each.steps.slice(-1) }));
   const found = await createSearch(strongest, clues, trials).advance({
-    priorityMin: ALTERNATIVES.priorityMin,
+    priorityMin: LIKELY,
   });
   const passed = found?.find(isClear);
   const confirmation = passed && (await trials.confirm(settingsOf(passed.moves)));

@@ -19,6 +19,8 @@ export interface Score {
   /** How far the variant is from passing. It serves only to compare variants. */
   readonly distance: number;
   readonly observation: Observation;
+  /** Set if a race has stopped the runs early. The variant then counts as no better than the failure. */
+  readonly isDropped?: true;
 }
 
 /** The share of its bound that a metric may use. Rates, counts and costs hardly vary, and often have no room to spare. */

@@ -29,12 +29,13 @@ export interface Screen {
   /** The score of the unchanged scenario. */
   readonly base: Score;
   accepts(changes: readonly Setting[]): boolean;
-  /** A variant has no score if its runs were lost or interrupted. */
-  score(variants: readonly (readonly Setting[])[]): Promise<readonly (Score | undefined)[]>;
+  /** A variant has no score if its runs were lost or interrupted. In a race, runs may stop as soon as they have lost. */
+  score(variants: readonly (readonly Setting[])[], isRace?: boolean): Promise<readonly (Score | undefined)[]>;
 }
 
 interface Batch {
   readonly priorityMin: number;
+  readonly isRace?: boolean;
   /** The number of variants that run side by side. */
   readonly size?: number;
   /** Restricts the variants to those that consist of such candidates. */
@@ -112,8 +113,8 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
   };
   const root = { ...screen.base, moves: [] };
   const starts = [startAt(root, 1, candidates, clues)];
-  const run = async (variants: readonly (readonly Move[])[]) => {
-    const scores = await screen.score(variants.map(settingsOf));
+  const run = async (variants: readonly (readonly Move[])[], isRace = false) => {
+    const scores = await screen.score(variants.map(settingsOf), isRace);
     const found = variants.map((moves, i) => put(known, keyOf(moves), scores[i] && { ...scores[i], moves }));
     attempts.push(...found.filter((each) => each !== undefined));
     return found;
@@ -130,7 +131,7 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
     screen,
     attempts,
     attempt,
-    async advance({ priorityMin, size = BATCH_SIZE, isWanted = () => true }) {
+    async advance({ priorityMin, isRace, size = BATCH_SIZE, isWanted = () => true }) {
       const limits = known.size === 0 ? pressedLimits(starts[0]!, screen) : [];
       const batch =
         limits.length > 1 ? [{ start: starts[0]!, candidate: limits[0]!.candidate, moves: limits }] : [];
@@ -145,7 +146,10 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
         batch.push({ ...next, moves });
       }
       if (batch.length === 0) return undefined;
-      const found = await run(batch.map(({ moves }) => moves));
+      const found = await run(
+        batch.map(({ moves }) => moves),
+        isRace,
+      );
       for (const [i, { start, candidate }] of batch.entries()) {
         const parent = known.get(keyOf(start.moves)) ?? root;
         if (found[i] === undefined) continue;
@@ -156,7 +160,7 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
           discredit(candidate, DECAY.useless);
         if (isClear(found[i])) continue;
         starts.push(
-          ...startsAfter(found[i], parent, candidate, candidates, clues),
+          ...(found[i].isDropped ? [] : startsAfter(found[i], parent, candidate, candidates, clues)),
           ...otherSizes(found[i], parent, candidate, attempts, clues),
         );
       }
@@ -273,8 +277,8 @@ function otherSizes(
   // The best size may lie on either side of this one.
   if (last.hasOptimum && !isInert) return [halfway(), startAt(found, 0.4, [last], clues)];
   const isPromising = found.moves.length > parent.moves.length && gainOf(found, parent) > -GAIN_NOTICEABLE;
-  // A threshold, such as a timeout or a TTL, may not help at all until it is much larger.
-  const isThreshold = last.factor.role === 'setting' && last.direction === 'more' && last.isStated;
+  // A threshold, such as a timeout or a TTL, may not help at all until it is much larger or smaller.
+  const isThreshold = last.factor.role === 'setting' && last.isStated;
   const hasFreeRemedy = attempts.some(
     (each) => isClear(each) && each.moves.every(({ candidate }) => isFree(candidate)),
   );

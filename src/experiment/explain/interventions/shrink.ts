@@ -1,8 +1,9 @@
 /**
  * Shrinks a variant that passes, as a counterexample is shrunk: changes that it does not need are taken back, and the others
- * are bisected to their smallest round size.
+ * are reduced to their smallest round size.
  */
 
+import { findBoundary, ordinalRange } from '../../../analysis/stats/crossing.js';
 import { compareCosts, type Score } from './score.js';
 import { type Attempt, canJoin, extended, pressureIn, relieves, type Search } from './search.js';
 
@@ -66,13 +67,20 @@ export async function smallest(
 ): Promise<Attempt> {
   let best = generous;
   for (const { candidate, step } of generous.moves)
-    for (let tooSmall = -1, enough = step; enough - tooSmall > 1; ) {
-      const middle = (tooSmall + enough) >> 1;
-      const smaller = await attempt(
-        best.moves.map((move) => (move.candidate === candidate ? { candidate, step: middle } : move)),
-      );
-      if (smaller !== undefined && isEnough(smaller)) [best, enough] = [smaller, middle];
-      else tooSmall = middle;
-    }
+    await findBoundary(
+      ordinalRange(-1, step),
+      'smallest',
+      [
+        [step, true],
+        [-1, false],
+      ],
+      async (own) => {
+        const smaller = await attempt(
+          best.moves.map((move) => (move.candidate === candidate ? { candidate, step: own } : move)),
+        );
+        if (smaller !== undefined && isEnough(smaller)) best = smaller;
+        return best === smaller;
+      },
+    );
   return best;
 }

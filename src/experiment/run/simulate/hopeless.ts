@@ -16,26 +16,33 @@ import type { World } from '../../../sim/world/world.js';
 import { rateOf } from '../load.js';
 import { listen } from './subjects.js';
 
-/** A run that misses by less is completed, because its metrics help to choose the next value. */
-const EXCESS = 20;
+/** Fewer bad operations may be chance. */
 const MISSES_MIN = 200;
 const RATE_SAMPLES = 200;
 
 /** Calls `stop` when a bound on open-loop clients cannot be met any more. Operations count if they end while `isCounting` says so. */
 export function stopIfHopeless(
   world: World,
-  { expect, clients, warmUp, duration }: Scenario,
+  { expect, clients, warmUp, duration, stopsIfHopeless }: Scenario,
   isCounting: () => boolean,
   stop: (reason: string) => void,
 ): void {
+  if (!stopsIfHopeless) return;
+  const { factor, misses } = stopsIfHopeless;
   for (const bound of expect.map(withoutWindow)) {
     if (bound.kind !== 'bound' || !limitsMisses(bound)) continue;
     const group = clients.find(({ name }) => name === bound.of);
     if (group === undefined) continue;
-    let left = Math.max(MISSES_MIN, EXCESS * allowedBy(bound) * plannedOperations(group, warmUp, duration));
+    let [seen, bad, allowed] = [0, 0, Math.max(MISSES_MIN, misses)];
     listen(world, bound, (at, value) => {
-      if (at >= warmUp && at < duration && isBadFor(bound, value) && isCounting() && --left < 0)
-        stop(`cannot meet ${bound.text}`);
+      if (at < warmUp || at >= duration || !isCounting()) return;
+      seen += 1;
+      if (!isBadFor(bound, value) || ++bad <= allowed) return;
+      // A bound on one operation covers the same share of the remaining arrivals as of those so far.
+      const share =
+        bound.operation === undefined ? 1 : Math.min(1, seen / plannedOperations(group, warmUp, at)) || 1;
+      allowed = factor * allowedBy(bound) * share * plannedOperations(group, warmUp, duration) || 0;
+      if (bad > allowed) stop(`cannot meet ${bound.text}`);
     });
   }
 }

@@ -1,4 +1,5 @@
 /** Varies several values of a scenario to find the cheapest design that meets the SLO. All designs use the same seeds. */
+
 import { costUnit, formatCost, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { CheapestResult, TestedDesign } from '../../../analysis/results/cheapest.js';
@@ -10,24 +11,26 @@ import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
+import { SEEDS } from '../../evaluate/budget.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
-import { decideValue, isProvisional } from '../size/decide.js';
-import { evaluateValue } from '../size/find.js';
+import { isProvisional } from '../size/decide.js';
+import type { EvidenceOptions } from '../size/evidence.js';
+import { evidenceFor } from '../size/evidence.js';
 import {
   assumedAround,
   decidingBound,
   lengthNote,
-  likelyVerdict,
   overBudget,
   step,
   type TestedValue,
   unevaluatedIn,
 } from '../size/outcome.js';
-import { type Loss, RUNS_MAX, rerunOf, type Sizing, sloFields, TOLERANCE } from '../size/run.js';
+import { type Loss, rerunOf, type Sizing, sloFields } from '../size/run.js';
 import { requireHardware } from '../size/unstated-hardware.js';
+import type { Position } from '../size/value-runs.js';
 import { createValueRuns } from '../size/value-runs.js';
 import { withPeriod } from '../variant-verdict.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
@@ -50,12 +53,12 @@ export async function findCheapest(
   runner: Runner,
 ): Promise<CheapestResult | undefined> {
   const { file } = source;
-  const { confidence, tolerance = TOLERANCE, slo, surviving, unevaluated = [] } = request;
+  const { confidence, slo, surviving, unevaluated = [] } = request;
   const base = await source.load([
     ...fixed,
     ...(plan ? [...plan.fixed, ...settingsOf(axes, plan.prior.first.at)] : []),
   ]);
-  const seeds = seedsOf(request.seed ?? base.scenario.seed, Math.max(2, request.runs ?? RUNS_MAX));
+  const seeds = seedsOf(request.seed ?? base.scenario.seed, Math.max(2, request.runs ?? SEEDS.max));
 
   const designs = plan?.designs ?? designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf, plan?.prior);
@@ -66,7 +69,8 @@ export async function findCheapest(
     runner,
   );
   const trials: DesignTrial[] = [];
-  const evaluation = { seeds, confidence, tolerance, isCostApart: true, run, decide };
+  const hasStatedRuns = request.runs !== undefined;
+  const evaluation = { seeds, confidence, hasStatedRuns, isCostApart: true, run, decide };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
   const testLosses: TestLosses = async (design, more, isFinal) => {
     const value = { number: designs.indexOf(design), tried: trials.length };
@@ -79,8 +83,7 @@ export async function findCheapest(
           ...settingsOf(axes, designs[index]!.at),
           ...more,
         ]).scenario;
-      const measured = await evaluateValue(value, [], { ...evaluation, scenarioAt, loadsOf });
-      const tried = measured && isFinal(measured) ? await decideValue(measured, evaluation) : measured;
+      const tried = await testedUntil(isFinal, value, { ...evaluation, scenarioAt, loadsOf });
       if (tried === undefined) return undefined;
       const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
       all.push(trialOf(design, tried, loss, surcharge));
@@ -111,16 +114,35 @@ export async function findCheapest(
     file,
     ...sloFields(slo, expected),
     confidence,
-    tolerance,
     ...(left.length > 0 && { unevaluated: left }),
     ...(surviving && { surviving }),
     ...(worstPlace && { worstPlace }),
     ...(interrupted && { interrupted }),
     ...outcome,
-    ...trafficOf(withPeriod(base.scenario, (outcome.answer ?? outcome.designs[0]!).period)),
+    ...trafficOf(withPeriod(base.scenario, (outcome.answer ?? outcome.variants[0]!).period)),
     rerun: rerunOf('size', file, { ...request, vary: varied }, seeds, runner.options),
     files: {},
   };
+}
+
+/** Neighbours on a grid differ about as much as four nodes and five. */
+const DESIGN_WORTH = 4;
+
+/** Gathers evidence until the side of a design is known or, if `isFinal` asks for it, until its verdict is final. */
+async function testedUntil(
+  isFinal: (measured: TestedValue) => boolean,
+  position: Position,
+  options: EvidenceOptions,
+) {
+  for await (const each of evidenceFor(position, DESIGN_WORTH, options, {
+    isMisled: false,
+    isCostly: false,
+  })) {
+    const lacksTime =
+      each.evaluation.verdict === 'inconclusive' && each.probe.runs >= SEEDS.min && isProvisional(each);
+    if (each.probe.isFinal || ((each.probe.side || lacksTime) && !isFinal(each))) return each;
+  }
+  return undefined;
 }
 
 /**
@@ -170,8 +192,9 @@ function trialOf(design: Design, tried: TestedValue, { place }: Loss, surcharge:
   // Rounded as `costMin` is, so that designs of equal cost compare as equal.
   const cost = surcharge === 0 ? bill : Number((bill + surcharge).toPrecision(12));
   const isOverBudget = overBudget(evaluation).length > 0;
+  const verdict = isProvisional(tried) && tried.probe.excess < 0 ? 'pass' : evaluation.verdict;
   const pending = evaluation.reasons.some(isPending) ? 'alone' : undefined;
-  return { ...tried, design, pending, verdict: likelyVerdict(tried), cost, bill, costs, isOverBudget, place };
+  return { ...tried, design, pending, verdict: verdict, cost, bill, costs, isOverBudget, place };
 }
 
 /** Returns the worst trial over all losses. If memory is sized, a design that passes is tested again with its limit. */
@@ -293,7 +316,7 @@ function outcomeOf(searched: Searched) {
     ...(budgets.length > 0 && { budget: Math.min(...budgets) }),
     answer: best === undefined ? null : tested(best),
     nextCheaper: best === undefined || nearest === undefined ? null : tested(nearest),
-    designs: trials.map(tested),
+    variants: trials.map(tested),
     grid: {
       designs: designs.length,
       costMore: count('costs more'),

@@ -5,8 +5,9 @@
  * costs more. It then tests the design whose result excludes the most others, until none is left. Last, it tests the
  * neighbours of the answer, because the exclusions assume that the results are monotonic.
  */
+
+import type { Verdict } from '../../../analysis/verdict.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
-import type { SizeVerdict } from '../size/search.js';
 
 export interface Design {
   /** The index of the design's value on each axis. */
@@ -18,7 +19,7 @@ export interface Design {
 export interface Trial {
   readonly design: Design;
   /** The verdict on the SLO, without the bounds on cost. */
-  readonly verdict: SizeVerdict;
+  readonly verdict: Verdict;
   readonly cost: number;
   readonly isOverBudget: boolean;
   /**
@@ -65,7 +66,7 @@ export function createDesignSearch<T extends Trial>(
   const trials = new Map<Design, T>();
   const ends = prior ? [] : endsOf(designs);
   const trends = prior?.trends.slice() ?? ends.map((): Trend => ({ safer: 0, costsMore: false }));
-  const those = (verdict: SizeVerdict) => [...trials.values()].filter((each) => each.verdict === verdict);
+  const those = (verdict: Verdict) => [...trials.values()].filter((each) => each.verdict === verdict);
   const failures = () => those('fail').filter(({ pending }) => pending === undefined);
   const isAsSafe = (a: Design, b: Design) =>
     trends.every(({ safer }, i) => a.at[i] === b.at[i] || safer * (a.at[i]! - b.at[i]!) > 0);

@@ -62,14 +62,13 @@ export async function runFailureModes(
   const found = new Map<Mode, FailureMode>();
   const line = runner.progress({ label: source.file, runs: undefined });
   let runs = 0;
-  const executor = await runner.executor(modes.length);
+  const executor = await runner.executor(SEEDS.min * modes.length, true);
   // Each mode needs its runs one after the other, so several modes share the threads and one line of progress.
   const shared: Runner = {
     ...runner,
     get stopped() {
       return runner.stopped;
     },
-    executor: async () => executor,
     progress() {
       let counted = 0;
       return {
@@ -95,7 +94,7 @@ export async function runFailureModes(
       onMode?.(soFar());
     }
   };
-  await Promise.all(numbersFrom(0, Math.max(1, executor.atOnce)).map(work)).finally(line.end);
+  await Promise.all(numbersFrom(0, Math.max(2, executor.atOnce)).map(work)).finally(line.end);
   return soFar();
 }
 

@@ -1,14 +1,14 @@
 /** Maps the margin of a design: the smallest size of each trigger after which the system stays down, by load. */
 
 import type { Threshold, Trigger } from '../../../analysis/results/stability.js';
-import { roundedDown } from '../../../kernel/samples.js';
+import { findBoundary } from '../../../analysis/stats/crossing.js';
 import { SECOND } from '../../../kernel/time.js';
-import { type Examination, type Examined, examine, hasSurvived, observe } from '../../collapse/examine.js';
+import { type Examined, examine, hasSurvived, observe } from '../../collapse/examine.js';
 import { type Design, TRIGGER_OPERATIONS, trialOf } from '../../collapse/triggers.js';
 import type { Laboratory } from './laboratory.js';
 
-/** The range of sizes, relative to the usual size of a trigger, and the ratio to which a threshold is bracketed. */
-const SIZES = { smallest: 1 / 256, largest: 4, precision: 1.25 };
+/** The range of sizes, relative to the usual size of a trigger, and the precision of a threshold. */
+const SIZES = { smallest: 1 / 256, largest: 4, precision: 0.25 };
 
 export interface Margin {
   readonly thresholds: readonly Threshold[];
@@ -29,7 +29,7 @@ export async function marginOf(
   for (const trigger of triggers)
     for (const load of loads) {
       const design = lab.designAt(load);
-      const found = await lab.run(design, bisect(design, trigger));
+      const found = await thresholdOf(lab, design, trigger);
       if (found === undefined) break;
       const { down, survived } = found;
       thresholds.push({
@@ -56,26 +56,37 @@ interface Bracket {
 }
 
 /** The first collapse is confirmed by a longer run. Smaller triggers lead to the same state. */
-function* bisect(design: Design, trigger: Trigger): Examination<Bracket> {
+async function thresholdOf(lab: Laboratory, design: Design, trigger: Trigger): Promise<Bracket | undefined> {
   const usual = trialOf(design, trigger, TRIGGER_OPERATIONS).size;
   const trialAt = (size: number) => trialOf(design, trigger, TRIGGER_OPERATIONS, size);
-  let largest = yield* examine(design, trialAt(usual));
-  if (hasSurvived(largest) && usual > 0) {
-    const longer = yield* examine(design, trialAt(SIZES.largest * usual));
-    if (longer.outcome !== 'unknown') largest = longer;
+  let largest = await lab.run(design, examine(design, trialAt(usual)));
+  if (largest && hasSurvived(largest) && usual > 0) {
+    const longer = await lab.run(design, examine(design, trialAt(SIZES.largest * usual)));
+    if (longer?.outcome !== 'unknown') largest = longer;
   }
-  if (largest.outcome !== 'collapses') return hasSurvived(largest) ? { survived: largest } : {};
+  if (largest?.outcome !== 'collapses') return largest && (hasSurvived(largest) ? { survived: largest } : {});
   const bracket: Bracket = { down: largest };
-  const { counts } = largest.trial;
-  let low = SIZES.smallest * usual;
-  let high = largest.trial.size;
-  while (high > SIZES.precision * low) {
-    const size = roundedDown(Math.ceil(Math.sqrt(low * high)), 2);
-    const first = yield* observe(design, { ...trialAt(size), ...(counts && { counts }) });
-    const found = first.outcome === 'unknown' ? yield* examine(design, first.trial) : first;
-    if (found.outcome === 'collapses') [bracket.down, high] = [found, size];
-    else low = size;
-    if (hasSurvived(found)) bracket.survived = found;
-  }
-  return bracket;
+  const { counts, size: to } = largest.trial;
+  if (to === 0) return bracket;
+  const range = { from: SIZES.smallest * usual, to, whole: false, precision: SIZES.precision };
+  const crossing = await findBoundary(
+    range,
+    'largest',
+    [
+      [range.from, true],
+      [to, false],
+    ],
+    async (size) => {
+      const first = await lab.run(
+        design,
+        observe(design, { ...trialAt(Math.ceil(size)), ...(counts && { counts }) }),
+      );
+      const found =
+        first?.outcome === 'unknown' ? await lab.run(design, examine(design, first.trial)) : first;
+      if (found?.outcome === 'collapses') bracket.down = found;
+      if (found && hasSurvived(found)) bracket.survived = found;
+      return found && found.outcome !== 'collapses';
+    },
+  );
+  return crossing && bracket;
 }

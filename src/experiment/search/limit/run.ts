@@ -1,13 +1,9 @@
 /**
  * Finds the limit of a design: searches along the load or another parameter, then confirms the bottleneck
  * and tests whether the design is vulnerable to a collapse.
- *
- * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
- * highest load that is proven to be sustained.
  */
 
 import type { LimitResult, Needs } from '../../../analysis/results/limit.js';
-import { SATURATED } from '../../../analysis/results/subject.js';
 import { isBracketed, type SizingResult } from '../../../analysis/results/sweep.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { UsageError } from '../../../kernel/thrown.js';
@@ -20,7 +16,6 @@ import { accepts, ifMistake, type LoadedScenario, sweepOf } from '../../../scena
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { isResized } from '../../collapse/triggers.js';
-import { ALLOWANCE, CEILING, effortOf } from '../../evaluate/budget.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
@@ -30,9 +25,9 @@ import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axi
 import { bottleneckOf } from '../size/bottleneck.js';
 import { type CurveMeasurement, curveAt, loadsAround, valuesAround } from '../size/curve.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
-import { isCostly } from '../size/guide.js';
+import { PRECISION } from '../size/find.js';
 import { searchAtEnd } from '../size/measured-inputs.js';
-import { type TestedValue, verdictsOf } from '../size/outcome.js';
+import type { TestedValue } from '../size/outcome.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
 import { withPeriod } from '../variant-verdict.js';
 import { createLaboratory } from './laboratory.js';
@@ -63,10 +58,6 @@ export type LimitRequest = Omit<Sizing, 'axis'> & {
 const CUT_SHORT =
   'The limit was found, but --for or an interrupt stopped the tests for a collapse and of the required size. The exit code therefore does not report a pass';
 
-const SPENT =
-  'The search reached its budget of simulated work before the requested precision. A smaller --precision or more --runs raises the budget';
-/** Default maximum number of runs per value. */
-const RUNS_MAX = 20;
 /** Below this utilisation, queues hardly add to latency. */
 const IDLE = 0.05;
 
@@ -82,14 +73,9 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Fo
   const axis = search.axis ?? defaultAxis(source.file, scenario, load);
   const ofLoad = search.axis === undefined && load !== undefined;
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
-  const request = { runs: RUNS_MAX, ...search.request, ...(!search.axis && { goal: 'largest' as const }) };
-  const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
-  let wasSpent = false;
-  const isSpent = (tried: readonly TestedValue[]) => (wasSpent ||= exceedsBudget(tried, request));
-  const sized = await runSizing(
-    { ...sizing, command: 'limit', ...(ofLoad && { isEndless, isSpent }) },
-    runner,
-  );
+  const request = { ...search.request, ...(!search.axis && { goal: 'largest' as const }) };
+  const sizing = { source, fixed, axis, request };
+  const sized = await runSizing({ ...sizing, command: 'limit', ...(ofLoad && { isEndless }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
   const hasTimedFaults = ofLoad && scenario.faults.some(({ at }) => at > 0);
@@ -97,11 +83,10 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Fo
   let result: LimitResult = {
     ...found,
 
-    ...(await searchAtEnd(ofLoad ? economical(sizing) : sizing, sized, runner)),
+    ...(await searchAtEnd(sizing, sized, runner)),
     kind: 'limit',
     rerun: found.rerun + flagsOf(search.request),
     notes: [
-      ...(wasSpent && !sized.interrupted && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),
       ...(ofLoad ? loadNotes(base, found) : sessionNotes(scenario, axis.parameter.path)),
     ],
@@ -180,14 +165,16 @@ async function explained(
 /** Adds the load and the resources of `sustained`, which is the scenario at the limit. */
 function withSustained(
   result: LimitResult,
-  { chosen, tried }: Sized,
+  { chosen, measured }: Sized,
   stated: Scenario,
   sustained: Scenario,
   ofLoad: boolean,
 ): LimitResult {
   const { metrics, job } = chosen!.evaluation;
   const held = loadOf(sustained);
-  const beyond = tried.flatMap(({ evaluation }) => (evaluation.verdict === 'fail' ? evaluation.metrics : []));
+  const beyond = measured.flatMap(({ evaluation }) =>
+    evaluation.verdict === 'fail' ? evaluation.metrics : [],
+  );
   const daily = ofLoad && dailyLoadOf(sustained, held);
   const burst = held && burstIn(withPeriod(sustained, result.answer!.period));
   return {
@@ -200,7 +187,7 @@ function withSustained(
 }
 
 /** A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive. */
-const isUndecided = ({ undecided, result: { parameter, steps } }: Sized): boolean =>
+const isUndecided = ({ undecided, result: { parameter, variants: steps } }: Sized): boolean =>
   undecided &&
   !(parameter.path === 'load' && steps.some(({ verdict, load }) => verdict === 'fail' && (load ?? 0) < IDLE));
 
@@ -246,7 +233,10 @@ function dailyLoadOf({ clients }: Scenario, load: Load | undefined): LimitResult
   return { mean: rounded(all.reduce((sum, { mean }) => sum + mean, 0)), peak: rounded(peak) };
 }
 
-function loadNotes({ scenario: stated, models }: LoadedScenario, { steps }: SizingResult): readonly string[] {
+function loadNotes(
+  { scenario: stated, models }: LoadedScenario,
+  { variants: steps }: SizingResult,
+): readonly string[] {
   const scenario = withPeriod(stated, steps[0]!.period);
   const { groups } = loadOf(scenario) ?? loadOf(stated)!;
   const names = (of: Scenario['clients']) => of.map(({ name }) => name).join(', ');
@@ -276,62 +266,12 @@ const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
 
 /** Number of operations in a run that takes one or two seconds to simulate. */
 const MANY = 200_000;
-/** The same for operations that each take many events. */
-const MANY_EVENTS = 1_400_000;
-
-/** A bracket counts as narrow if it is at most this many times as wide as the precision. */
-const NARROW = 2.5;
-
-/**
- * Runs may be lengthened by a factor of 3, or more if that gives at most `MANY` operations. Saturated runs are not
- * lengthened if a passing and a failing value already bracket the limit narrowly.
- */
-const farthestFor =
-  (precision: number) =>
-  (evaluated: SizeEvaluation, tried: readonly TestedValue[]): number => {
-    const withVerdict = (wanted: string) =>
-      verdictsOf(tried).flatMap(({ number, verdict }) => (verdict === wanted ? number : []));
-    const isBracketed = withVerdict('pass').some((passed) =>
-      withVerdict('fail').some((failed) => Math.abs(failed - passed) <= NARROW * precision * passed),
-    );
-    if (isBracketed && (evaluated.load ?? 0) >= SATURATED) return 1;
-    return Math.max(3, Math.min(MANY / operationsPerRun(evaluated), MANY_EVENTS / evaluated.events));
-  };
-
 /** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
 function isEndless(tried: readonly TestedValue[]): boolean {
-  const { evaluation: evaluated, isForShares, requestedDuration, duration } = tried.at(-1)!;
-  const operations = operationsPerRun(evaluated) * (isForShares ? requestedDuration / duration : 1);
+  const { evaluation: evaluated } = tried.at(-1)!;
+  const operations = operationsPerRun(evaluated);
   return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
 }
-
-/** The events after which a search of large runs economises: a share of the ceiling, and a multiple of the first run. */
-const BUDGET = { runs: 12, precision: 0.03 };
-
-/** The budget grows with the effort that the options ask for. */
-function exceedsBudget(
-  tried: readonly TestedValue[],
-  { runs = RUNS_MAX, precision = 0 }: Sizing['request'],
-): boolean {
-  if (!isCostly(tried)) return false;
-  const effort = Math.max(1, runs / RUNS_MAX) * Math.max(1, BUDGET.precision / precision);
-  const spent = sumOf(tried, ({ evaluation }) => evaluation.events * evaluation.runs);
-  const { trial, events } = tried[0]!.evaluation;
-  return (
-    spent >
-    effort * effortOf(trial.scenario) * (ALLOWANCE.precaution * CEILING.general + BUDGET.runs * events)
-  );
-}
-
-const economical = (sizing: Sizing): Sizing => ({
-  ...sizing,
-  isSpent: (tried) => exceedsBudget(tried, sizing.request),
-});
-
-const isWide = ({ answer, nextCheaper }: SizingResult, precision = 0): boolean =>
-  answer !== null &&
-  nextCheaper !== null &&
-  (nextCheaper.verdict !== 'fail' || nextCheaper.number - answer.number > precision * nextCheaper.number);
 
 /** The search tries at most this multiple of the node count that linear scaling predicts. */
 const BEYOND = 2;
@@ -340,7 +280,7 @@ const BEYOND = 2;
 async function needsOf(
   sizing: Sizing,
   load: Load,
-  { bottleneck, answer, steps }: LimitResult,
+  { bottleneck, answer, variants: steps }: LimitResult,
   runner: Runner,
 ): Promise<Needs | undefined> {
   const { group } = bottleneck?.find(({ role }) => role === 'hardware' || role === 'limit') ?? {};
@@ -366,7 +306,13 @@ async function needsOf(
   const fixed = [...sizing.fixed, ...load.settingsAt(highest.load)];
   if (!accepts(source, [...fixed, ...axis.settingsAt(range.to)])) return undefined;
   const sized = await runSizing(
-    { ...sizing, fixed, axis, request: { ...request, goal: 'smallest', precision: 0 }, isFollowUp: true },
+    {
+      ...sizing,
+      fixed,
+      axis,
+      request: { ...request, goal: 'smallest', precision: PRECISION },
+      isFollowUp: true,
+    },
     runner,
   );
   if (sized === undefined || sized.interrupted || sized.undecided) return undefined;

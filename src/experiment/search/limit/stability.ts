@@ -3,7 +3,8 @@
 import { succeededOf, windowsOf } from '../../../analysis/metrics/metrics.js';
 import type { Advised } from '../../../analysis/results/advice.js';
 import type { Stability, TrialResult } from '../../../analysis/results/stability.js';
-import { sumOf } from '../../../kernel/collect.js';
+import { findBoundary, ordinalRange } from '../../../analysis/stats/crossing.js';
+import { numbersFrom, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import {
   type Examination,
@@ -30,8 +31,8 @@ export interface StabilityRequest {
 /** The operations of all trials, unless one shows a collapse: a multiple of those in a run, within a range. */
 const BUDGET = { runs: 8, min: 36_000, max: 130_000 };
 const TRIGGERS = { min: 2, max: 4, operationsMin: 1500 };
-/** The load that ends a collapse is found to within this share of the tested load. */
-const SHED_PRECISION = 1 / 40;
+/** The load that ends a collapse is found among this many equal steps up to the tested load. */
+const SHED_STEPS = 48;
 /** A load ends a collapse if it does so in this many runs. */
 const SHED_RUNS = 6;
 
@@ -100,22 +101,34 @@ function planOf(design: Design, triggers: ReturnType<typeof triggersOf>) {
   return { planned, spare: (budget - sumOf(planned, costOf)) / planned.length };
 }
 
-/** Bisects for the highest load at which an established collapse ends. */
+/** Finds the highest load at which an established collapse ends. */
 async function shedOf(lab: Laboratory, design: Design, trial: Trial): Promise<Stability['shed']> {
   const after = Math.max(trial.after, patienceOf(design));
-  let low = 0;
-  let high = lab.load;
-  let shown: Examined | undefined;
-  while (high - low > SHED_PRECISION * lab.load) {
-    const load = lab.rounded((low + high) / 2);
-    if (load <= low || load >= high) break;
-    const found = await lab.run(design, worstOfRepeats(design, { ...trial, after, shedTo: load / lab.load }));
-    if (found === undefined) return undefined;
-    if (hasSurvived(found)) low = load;
-    else high = load;
-    if (hasSurvived(found) || low === 0) shown = found;
-  }
-  return shown && { load: low || null, persists: high, replay: lab.keep('shed', shown) };
+  const steps = numbersFrom(0, SHED_STEPS).map((i) => lab.rounded((i * lab.load) / SHED_STEPS));
+  const loads = [...new Set(steps.filter((load) => load < lab.load)), lab.load];
+  const examined = new Map<number, Examined | undefined>();
+  const last = loads.length - 1;
+  const crossing = await findBoundary(
+    ordinalRange(0, last),
+    'largest',
+    [
+      [0, true],
+      [last, false],
+    ],
+    async (i) => {
+      const shed = { ...trial, after, shedTo: loads[i]! / lab.load };
+      const found = put(examined, i, await lab.run(design, worstOfRepeats(design, shed)));
+      return found && hasSurvived(found);
+    },
+  );
+  const shown = crossing && examined.get(crossing.answer || crossing.failure!);
+  return (
+    shown && {
+      load: loads[crossing.answer!] || null,
+      persists: loads[crossing.failure!]!,
+      replay: lab.keep('shed', shown),
+    }
+  );
 }
 
 /** Just above the load that always ends a collapse, some runs recover by chance. */

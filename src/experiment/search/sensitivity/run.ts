@@ -7,8 +7,10 @@
 import type { Remedy } from '../../../analysis/results/advice.js';
 import type { ExpectationResult, ReportData } from '../../../analysis/results/result.js';
 import type { Gain, Headroom } from '../../../analysis/results/sensitivity.js';
+import { findBoundary, ordinalRange } from '../../../analysis/stats/crossing.js';
 import { greatest } from '../../../kernel/collect.js';
 import { cluesOf, effectOf } from '../../explain/interventions/advise.js';
+import { freshSeeds } from '../../explain/interventions/bench.js';
 import type { Candidate, Editable } from '../../explain/interventions/candidate.js';
 import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Observation } from '../../explain/interventions/observation.js';
@@ -29,7 +31,6 @@ const NEGLIGIBLE = 0.02;
 
 interface Study extends Gauge {
   readonly budget: typeof SMALL_BUDGET;
-  readonly freshSeeds: readonly string[];
   /** The unchanged design, on the seed that screens changes and on the first fresh seeds. */
   readonly screen: Observation;
   readonly base: Observation;
@@ -81,9 +82,8 @@ function subjectIn(expectations: readonly ExpectationResult[]): ExpectationResul
 async function studyOf(gauge: Gauge, seed: string): Promise<Study | undefined> {
   const [screen] = await gauge.bench.observe([[]], [seed]);
   const budget = screen && screen.events <= CHEAP_EVENTS_MAX ? LARGE_BUDGET : SMALL_BUDGET;
-  const freshSeeds = gauge.bench.freshSeeds(budget.seedsMax);
-  const [base] = await gauge.bench.observe([[]], freshSeeds.slice(0, budget.seeds));
-  return screen && base && { ...gauge, budget, freshSeeds, screen, base };
+  const [base] = await gauge.bench.observe([[]], freshSeeds(budget.seeds));
+  return screen && base && { ...gauge, budget, screen, base };
 }
 
 async function gainsOf(candidates: readonly Candidate[], study: Study): Promise<Gain[]> {
@@ -126,20 +126,27 @@ function keepsMargins(before: Observation, after: Observation | undefined): bool
     .every((score) => score(after).tightness <= Math.max(1, (1 + NEGLIGIBLE) * score(before).tightness));
 }
 
-/** Bisects to the least hardware. One seed can make that too little, so the next size also gets a chance on fresh seeds. */
+/** Finds the least hardware. One seed can make that too little, so the next size also gets a chance on fresh seeds. */
 async function savingOf(candidate: Candidate, study: Study): Promise<Remedy[]> {
-  const { bench, budget, screen, base, freshSeeds } = study;
+  const { bench, budget, screen, base } = study;
   const sizes = candidate.steps.map((_, step) => [{ candidate, step }]);
   const valid = sizes.filter((moves) => bench.load(settingsOf(moves)));
-  let passing = 0;
-  for (let failing = valid.length; passing < failing; ) {
-    const middle = (passing + failing) >> 1;
-    const [after] = await bench.observe([settingsOf(valid[middle]!)], screen.seeds);
-    if (keepsMargins(screen, after)) passing = middle + 1;
-    else failing = middle;
-  }
+  const beyond = valid.length + 1;
+  const crossing = await findBoundary(
+    ordinalRange(0, beyond),
+    'largest',
+    [
+      [0, true],
+      [beyond, false],
+    ],
+    async (steps) => {
+      const [after] = await bench.observe([settingsOf(valid[steps - 1]!)], screen.seeds);
+      return keepsMargins(screen, after);
+    },
+  );
+  const passing = crossing!.answer!;
   for (const moves of valid.slice(0, passing).slice(-2).reverse()) {
-    const [after] = await bench.observe([settingsOf(moves)], freshSeeds, ({ wanted }) =>
+    const [after] = await bench.observe([settingsOf(moves)], freshSeeds(budget.seedsMax), ({ wanted }) =>
       Math.max(budget.seeds, wanted),
     );
     const costsMore = (after?.cost?.value ?? 0) > (1 + NEGLIGIBLE) * (base.cost?.value ?? 0);

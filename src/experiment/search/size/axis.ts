@@ -1,6 +1,8 @@
 /** Describes the parameter that a search varies (its axis): its range, and the settings for each value. */
 
 import type { SizingResult } from '../../../analysis/results/sweep.js';
+import type { Range } from '../../../analysis/stats/crossing/range.js';
+import { valueBetween } from '../../../analysis/stats/crossing/range.js';
 import { TOTAL_MAX } from '../../../scenario/fields.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -11,7 +13,6 @@ import { SESSIONS_MAX } from '../../../sim/sessions/spec.js';
 import type { Load } from '../../run/load.js';
 import { labelsOf } from '../sweep.js';
 import type { Describe } from './outcome.js';
-import { type Range, valueBetween } from './search.js';
 
 export interface Axis {
   readonly parameter: SizingResult['parameter'];

@@ -36,7 +36,9 @@ export async function bottleneckOf(
     // Other expectations, such as a recovery, may be invalid without the faults.
     ...(hasPass || texts.length === 0 ? [] : [{ path: 'expect', value: JSON.stringify(texts) }]),
   ];
-  const bench = createBench({ source, settings }, 'confirming the bottleneck', runner);
+  const { scenario: timed } = evaluation.trial;
+  const shown = hasPass && times.length === 0 && timed.timing?.isChosen ? timed : undefined;
+  const bench = createBench({ source, settings }, 'confirming the bottleneck', runner, shown);
   const { scenario } = bench.load([]) ?? {};
   if (scenario === undefined) return {};
   // A budget is no resource, and the price of a node does not grow with its hardware.

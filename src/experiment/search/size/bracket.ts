@@ -1,5 +1,19 @@
-/** Finds verdicts of a search that contradict each other. */
-import { cheapestFirst, type Goal, type Verdicts } from './search.js';
+/** Reads the answer of a search, and any contradiction, from the verdicts of its values. */
+
+import type { Goal } from '../../../analysis/stats/crossing/range.js';
+import type { Crossing } from '../../../analysis/stats/crossing.js';
+import type { Verdict } from '../../../analysis/verdict.js';
+
+export type Verdicts = readonly { readonly number: number; readonly verdict: Verdict }[];
+
+export const cheapestFirst = (goal: Goal, tried: Verdicts): Verdicts =>
+  tried.toSorted((a, b) => (goal === 'smallest' ? a.number - b.number : b.number - a.number));
+
+/** The nearest value beyond the answer, or `null` if there is none. */
+export function nextCheaperOf({ goal, answer }: Crossing, tried: Verdicts): number | null {
+  const sorted = cheapestFirst(goal, tried);
+  return sorted[sorted.findIndex(({ number }) => number === answer) - 1]?.number ?? null;
+}
 
 /**
  * Finds the closest pair of values in which the cheaper one passes and the more expensive one fails.

@@ -2,8 +2,9 @@
 
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
+import type { Range } from '../../../analysis/stats/crossing/range.js';
+import { valueBetween } from '../../../analysis/stats/crossing/range.js';
 import type { SizeEvaluation } from './evaluate.js';
-import { type Range, valueBetween } from './search.js';
 
 interface Tested {
   readonly number: number;

@@ -1,10 +1,10 @@
-/** Measures the curve around the answer of `size` or `limit`. A search tests too few values for a chart. */
+/** The curve around the answer of `size` or `limit`: the runs of the search, and further values where it has left gaps. */
 
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import type { LimitResult } from '../../../analysis/results/limit.js';
 import type { Row } from '../../../analysis/results/result.js';
 import type { CurvePoint } from '../../../analysis/results/study.js';
-import { numbersFrom } from '../../../kernel/collect.js';
+import { greatest, numbersFrom } from '../../../kernel/collect.js';
 import { boundedBy, isBounded } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { accepts } from '../../../scenario/source.js';
@@ -19,8 +19,10 @@ import { changeOf } from '../../run/constant-load.js';
 import type { Point, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
+import { isComplete } from '../../verdict/trials.js';
 import { runVariants } from '../../verdict/variants.js';
 import type { Axis } from './axis.js';
+import { hasMetric } from './evaluate.js';
 import type { TestedValue } from './outcome.js';
 import type { Sized, Sizing } from './run.js';
 
@@ -38,7 +40,7 @@ const FACTORS = [0.5, 0.7, 0.85, 1, 1.2, 1.5, 2];
 const EVENTS = 60_000;
 
 /** Even steps from a light load to an overload, and the load in the file. */
-export function loadsAround({ answer, steps, resources, load }: LimitResult): number[] {
+export function loadsAround({ answer, variants: steps, resources, load }: LimitResult): number[] {
   const { stated, unit } = load!;
   const limit = answer?.number ?? stated;
   const failures = steps.flatMap(({ verdict, number }) =>
@@ -63,22 +65,42 @@ export function valuesAround({ range }: Axis, { chosen }: Sized): number[] {
     : values.map((value) => (value === chosen.number ? value : Number(value.toPrecision(2))));
 }
 
-/** All points have the times of the answer, so that maxima can be compared. Invalid values are skipped. */
+/** A value of the search takes the place of one that differs by less than this share. */
+const SAME_POINT = 0.06;
+
+/** Further values have the times of the answer, so that maxima can be compared. Invalid values are skipped. */
 export const curveAt =
   (
     { source, fixed, axis }: Sizing,
-    { chosen, tried, result }: Sized,
+    { chosen, tried, measured, result }: Sized,
     values: readonly number[],
   ): CurveMeasurement =>
   async (runner) => {
     const reference = chosen ?? tried[0]!;
-    const variants = [...new Set(values)]
+    const known = new Map(
+      measured.flatMap(({ number, evaluation: { trial } }) =>
+        trial.evaluator.runs.length >= SEEDS.min && isComplete(trial)
+          ? [[number, trial.scenario] as const]
+          : [],
+      ),
+    );
+    const points = values.map((value) => {
+      const nearest = greatest(known.keys(), (each) => -Math.abs(each - value)) ?? value;
+      const isSame = (each: number) => Math.abs(nearest - each) < SAME_POINT * each;
+      return isSame(value) && values.filter(isSame).length === 1 ? nearest : value;
+    });
+    const variants = [...new Set(points)]
       .sort((a, b) => a - b)
       .flatMap((value) => {
         const settings = [...fixed, ...axis.settingsAt(value)];
         if (!accepts(source, settings)) return [];
         const loaded = source.loadAgain(settings);
-        return { ...loaded, scenario: withTimesOf(reference, loaded.scenario), name: source.file, value };
+        return {
+          ...loaded,
+          scenario: known.get(value) ?? withTimesOf(reference, loaded.scenario),
+          name: source.file,
+          value,
+        };
       });
     const collect = ({ scenario, models }: Point) => {
       const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
@@ -92,14 +114,14 @@ export const curveAt =
     };
     const seeds = seedsOf(result.seeds[0]!, SEEDS.min);
     const plan = { variants, seeds, collect, isPart: true, label: `${source.file}: measuring the curve` };
-    const points: CurvePoint[] = [];
+    const curve: CurvePoint[] = [];
     for await (const { variant, collector, isComplete } of runVariants(plan, runner))
       if (isComplete && collector.aggregate.evaluator.runs.length > 0)
-        points.push({
+        curve.push({
           ...axis.describe(variant.value),
           ...metricsOf(variant.scenario, collector.aggregate, collector.rough),
         });
-    return points;
+    return curve;
   };
 
 function withTimesOf({ evaluation: { trial, events } }: TestedValue, scenario: Scenario): Scenario {
@@ -144,7 +166,7 @@ function metricsOf(
     scenario.faults.some(({ at }) => at > 0),
   );
   return {
-    expectations,
+    expectations: expectations.filter(hasMetric),
     runs: seeds.length,
     period: periodOf(scenario),
     rows: [

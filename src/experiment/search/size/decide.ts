@@ -1,4 +1,5 @@
 /** Gives a value the verdict of `foretell run`. Until then, it has only the verdict of its measured period. */
+
 import type { Reason } from '../../../analysis/results/reason.js';
 import { verdictOfReason } from '../../evaluate/reasons.js';
 import { durationWanted } from '../../verdict/needs.js';
@@ -12,6 +13,7 @@ import {
   type SizeEvaluatorOptions,
 } from './evaluate.js';
 import { overBudget, type TestedValue } from './outcome.js';
+import { probeAt } from './probe.js';
 
 /** Runs `decide` for a value. Returns `undefined` if it is interrupted. */
 export type Decide = (
@@ -26,8 +28,8 @@ export const needsTime = (reason: Reason, trial: Trial): boolean =>
 
 /** Whether longer runs or other times of the faults may still change the verdict. */
 export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
-  const { verdict, reasons, longer, trial } = evaluation;
-  if (followUp !== undefined || longer !== undefined || overBudget(evaluation).length > 0) return false;
+  const { verdict, reasons, trial } = evaluation;
+  if (followUp !== undefined || overBudget(evaluation).length > 0) return false;
   const firm = reasons.filter((each) => !needsTime(each, trial));
   return (
     verdict === 'pass' ||
@@ -35,16 +37,15 @@ export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
   );
 }
 
-/** Returns `undefined` if it is interrupted. With `isScouting`, a value that misses a bound later counts as scouted. */
+/** Returns `undefined` if it is interrupted. With `isScouting`, the result is not final, and only a pass is confirmed. */
 export async function decideValue(
-  tested: TestedValue,
-  options: SizeEvaluatorOptions & { readonly decide?: Decide },
-  isScouting = false,
+  value: TestedValue,
+  options: SizeEvaluatorOptions & { readonly decide?: Decide; readonly hasStatedRuns?: boolean },
+  { isScouting = false, sampleWork }: Pick<Question, 'isScouting' | 'sampleWork'>,
 ): Promise<TestedValue | undefined> {
-  const { decide, confidence, tolerance, seeds } = options;
-  const { leaning: _, ...value } = tested;
-  if (!isProvisional(value)) return value;
-  if (decide === undefined) return { ...value, followUp: {} };
+  const { decide, confidence, seeds, hasStatedRuns } = options;
+  if (!isProvisional(value) || decide === undefined)
+    return { ...value, probe: { ...value.probe, isFinal: true } };
   const { trial, budget, unevaluated } = value.evaluation;
   const isApart = (reason: Reason) =>
     reason.kind === 'expectation'
@@ -52,19 +53,33 @@ export async function decideValue(
         (reason.expectation.verdict !== 'fail' &&
           unevaluated.some(({ text }) => text === reason.expectation.text))
       : !concernsValue(reason, trial.scenario);
-  const stopping = { confidence, tolerance, runsMax: seeds.length };
+  const stopping = { confidence, isScreening: isScouting, ...(hasStatedRuns && { runsMax: seeds.length }) };
   const decision = await decide(
-    { scenario: value.stated, stopping, isApart, isScouting },
+    { scenario: value.stated, stopping, isApart, isScouting, sampleWork },
     trial,
     value.number,
   );
   if (decision === undefined) return undefined;
   const { followUp, shown, settings } = decision;
+  const evaluation = evaluationAfter(decision, value.evaluation);
+  const isConfirmed = !isScouting || followUp.heldUntil_s === undefined;
+  const { excess, side } = probeAt(value.number, evaluation, isConfirmed);
+  // The metric of another period lies on another curve.
+  const probe = {
+    ...value.probe,
+    excess: isElsewhere(decision) ? Infinity : excess,
+    side,
+    isFinal: !isScouting,
+  };
+  const [before, after] = [value.probe.excess, probe.excess];
   return {
     ...value,
-    evaluation: evaluationAfter(decision, value.evaluation),
+    evaluation,
+    probe,
     followUp,
-    ...(isScouting && followUp.heldUntil_s !== undefined && { leaning: 'fail', isScouted: true }),
+    ...(Math.min(before, after) < 0 &&
+      Math.max(before, after) === Infinity &&
+      side && { isOverturned: true }),
     times: [...value.times, ...settings],
     ...(!isElsewhere(decision) && { duration: shown.scenario.duration }),
   };
@@ -83,7 +98,6 @@ function evaluationAfter(
     bounds: own.bounds.map(
       (bound) => expectations.filter(hasMetric).find(({ text }) => text === bound.text) ?? bound,
     ),
-    longer: undefined,
     budget,
     costs,
     billed,

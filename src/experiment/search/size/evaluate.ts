@@ -1,8 +1,7 @@
 /**
  * Evaluates the measured period of one candidate value of a search.
  *
- * The verdicts on the bounds are those of `foretell run`. A search adds two things. It checks the cost apart from the
- * other bounds, and it asks for longer runs if these end before the queues reach a steady state.
+ * The verdicts on the bounds are those of `foretell run`. A search checks the cost apart from the other bounds.
  */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
@@ -11,32 +10,21 @@ import type { Assumed } from '../../../analysis/results/assumed.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
-import { SATURATED } from '../../../analysis/results/subject.js';
 import { mean } from '../../../analysis/stats/interval.js';
-import { roundUp } from '../../../analysis/stats/round-up.js';
 import { type Verdict, worst } from '../../../analysis/verdict.js';
 import { warningText } from '../../../analysis/warnings.js';
-import { put, sumOf } from '../../../kernel/collect.js';
-import { type Duration, SECOND } from '../../../kernel/time.js';
+import { put } from '../../../kernel/collect.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
-import { isBounded, isCorrectness, isStatistical } from '../../../scenario/expectations/bounded.js';
+import { isBounded, isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { ceilingOf, SEEDS } from '../../evaluate/budget.js';
-import {
-  createEvaluator,
-  type Evaluator,
-  type EvaluatorOptions,
-  type KeptRun,
-} from '../../evaluate/evaluator.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../../evaluate/evaluator.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
-import { isSteady } from '../../evaluate/statistics/shares.js';
-import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { warningsOf } from '../../evaluate/warnings.js';
 import { resourcesOf, utilisationDuring } from '../../explain/utilisation.js';
@@ -48,15 +36,13 @@ import type { Trial } from '../../verdict/trials.js';
 import type { Collector } from '../../verdict/variants.js';
 import { nearMissWarnings } from './near-misses.js';
 
-export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads' | 'tolerance'> {
+export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads'> {
   /** All seeds that may be used. */
   readonly seeds: readonly string[];
   /** One-sided confidence of each verdict, 0.5..1. */
   readonly confidence: number;
   /** Whether bounds on cost are reported in `budget` and do not affect the verdict, if there are other bounds. */
   readonly isCostApart?: boolean;
-  /** Returns false if runs that are too short will not be lengthened. The value is then given up early. */
-  readonly mayLengthen?: (evaluation: SizeEvaluation) => boolean;
 }
 
 export type BoundResult = ExpectationResult & { readonly metric: MetricResult };
@@ -91,10 +77,6 @@ export interface SizeEvaluation extends Busiest {
   readonly metrics: Metrics;
   readonly warnings: readonly string[];
   readonly assumed?: readonly Assumed[];
-  /** Recommended duration, if runs end before queues are in a steady state. */
-  readonly longer: Duration | undefined;
-  /** Recommended duration, if all runs together have too few operations for a bound on a share. */
-  readonly longerForShares: Duration | undefined;
 }
 
 export interface SizeEvaluator extends Collector {
@@ -102,8 +84,6 @@ export interface SizeEvaluator extends Collector {
   evaluation(): SizeEvaluation;
 }
 
-/** A safety property, or the trend of a saturated queue, gets this many runs even if the bounds are clear. */
-const THOROUGH_RUNS = 5;
 const NO_LOAD = { kind: 'check', explanation: 'no operation arrived in the measured time' } as const;
 
 export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOptions): SizeEvaluator {
@@ -135,17 +115,8 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
         );
     },
     get wanted() {
-      const { wanted } = evaluator;
-      const done = evaluator.runs.length + evaluator.lost.length;
-      if (wanted > done && (done < 2 || longerRuns(scenario, evaluator) === undefined)) return wanted;
-      const { verdict, reasons, longer, load } = evaluation();
-      if (reasons.some(isOfInvalidRun)) return done;
-      if (verdict === 'fail') return wanted;
-      if (longer !== undefined)
-        return options.mayLengthen?.(evaluation()) === false ? done : Math.max(done, THOROUGH_RUNS);
-      const isThorough = !expect.every(isStatistical) || (load ?? 1) >= SATURATED;
-      const least = isThorough ? THOROUGH_RUNS : SEEDS.min;
-      return Math.max(wanted, least);
+      last = undefined;
+      return evaluator.wanted;
     },
   };
 }
@@ -191,16 +162,10 @@ export function evaluationOf(
   const reasons = withoutNeedlessGuard(found.filter((each) => concernsValue(each, scenario)));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);
   const verdict = isInvalid ? 'inconclusive' : worst(reasons.map(verdictOfReason));
-  const longer = verdict === 'fail' || isInvalid ? undefined : longerRuns(scenario, evaluator);
-  const needsSample =
-    verdict === 'inconclusive' && !isInvalid && longer === undefined && isSteady(steadiness);
   return {
     trial: { scenario, evaluator },
-    verdict: longer === undefined ? verdict : 'inconclusive',
-    reasons:
-      longer === undefined
-        ? reasons
-        : [{ kind: 'too short', needs_s: longer < Infinity ? longer / SECOND : null }],
+    verdict,
+    reasons,
     bounds,
     budget: all.filter(hasMetric).filter((each) => !own.includes(each)),
     unevaluated,
@@ -222,14 +187,12 @@ export function evaluationOf(
       ...nearMissWarnings(scenario, evaluator),
       ...idleFaultWarnings(found, scenario),
     ],
-    longer,
-    longerForShares: needsSample ? durationForShares(bounds, scenario, runs) : undefined,
   };
 }
 
 export const hasMetric = (result: ExpectationResult): result is BoundResult => result.metric !== undefined;
 
-/** A timed fault may find nothing to hit at some values, and a search makes up for a late warm-up with longer runs. */
+/** A timed fault may find nothing to hit at some values, and a late warm-up leaves its bounds open anyway. */
 export const concernsValue = (reason: Reason, { faults }: Scenario): boolean =>
   reason.kind === 'idle fault'
     ? faults.some((fault) => fault.text === reason.fault && isPermanent(fault) && !isOfPlace(fault))
@@ -241,17 +204,6 @@ const idleFaultWarnings = (reasons: readonly Reason[], { faults }: Scenario): re
       ? `The fault "${each.fault}" affected nothing in some runs of this design, which foretell run reports as a failure`
       : [],
   );
-
-/** The duration that each run needs if starting with empty queues distorts the metrics, or `undefined` if it does not. */
-function longerRuns(
-  { duration, warmUp }: Scenario,
-  { runs, steadiness: { spans } }: Evaluator,
-): Duration | undefined {
-  const span = duration - warmUp;
-  if (spans(runs.length).start <= span) return undefined;
-  // Uses fewer but longer runs, with the same total duration.
-  return roundUp(warmUp + Math.max((runs.length * span) / LONGER_RUNS, spans(LONGER_RUNS).start));
-}
 
 /**
  * Whether a fault targets a zone or region. Such a fault may hit nothing, because a small group may have no node there.
@@ -293,48 +245,4 @@ function busiest(scenario: Scenario, metrics: Metrics, growing: boolean, job: Pe
     .map(({ group, resource }) => all.find((each) => each.group === group && each.name === resource)!)
     .sort((a, b) => loadOf(b) - loadOf(a));
   return { load: found[0] ? loadOf(found[0]) : null, busiest: found, job };
-}
-
-/**
- * Runs are lengthened at most until an error rate equal to the bound would produce this many errors. That sample is
- * large enough to pass a rate that is 30 % below the bound.
- */
-const FAILURES_MAX = 200;
-/** Runs are lengthened by this factor at a time, because most values are decided long before the maximum length. */
-const STEP = 20;
-const GROWTH_MIN = 1.5;
-/** Limits on the effort for one value. */
-const RUN_OPERATIONS_MAX = 1_000_000;
-const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
-
-/** Returns the duration of the next, longer runs of a steady system, or `undefined` if the limits on the effort are reached. */
-function durationForShares(
-  results: readonly ExpectationResult[],
-  scenario: Scenario,
-  all: readonly KeptRun[],
-): Duration | undefined {
-  const { duration, warmUp, maxEvents } = scenario;
-  const runs = all.length;
-  const events = sumOf(all, (run) => run.events);
-  const span = duration - warmUp;
-  const growths = results.map(({ reason, metric, checked: count }) => {
-    if (
-      metric?.unit !== 'ratio' ||
-      metric.maximum ||
-      (reason?.kind !== 'too few' && reason?.kind !== 'close')
-    )
-      return 0;
-    const { bound } = metric;
-    const failures = count * Math.min(bound, 1 - bound);
-    let growth = Math.min(
-      FAILURES_MAX / failures,
-      (RUN_OPERATIONS_MAX * runs) / count,
-      Math.min(ceilingOf(scenario), (runs * maxEvents) / 2) / events,
-      DURATION_MAX / span,
-    );
-    while (growth / STEP >= GROWTH_MIN) growth /= STEP;
-    return growth;
-  });
-  const growth = Math.max(0, ...growths);
-  return growth < GROWTH_MIN ? undefined : roundUp(warmUp + growth * span);
 }

@@ -1,13 +1,12 @@
 /**
- * Predicts from the runs so far where a resource saturates, and where a metric reaches its bound.
+ * Predicts where a resource saturates, from runs or from the estimate.
  *
  * By the utilisation law, utilisation is proportional to the arrival rate and inversely proportional to the capacity.
  * Caches, batching and retries break this proportion, so a prediction only chooses the next value. It never decides one.
  */
 
 import { utilisationsOf } from '../../../analysis/metrics/resource.js';
-import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
-import { log } from '../../../kernel/math/log.js';
+import type { Goal, Range } from '../../../analysis/stats/crossing/range.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { isListener } from '../../../sim/workload/client-group.js';
@@ -15,60 +14,18 @@ import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import type { Axis } from './axis.js';
-import { areOpposed } from './conflict.js';
-import { type TestedValue, usedAt } from './outcome.js';
-import type { Goal, Guide, Range } from './search.js';
+import type { TestedValue } from './outcome.js';
 
-/** A run with this many events takes a noticeable part of a second. */
-const COSTLY_EVENTS = 80_000;
 /** A metric that uses this share of its bound may be close to failing. */
 const NEAR_BOUND = 0.5;
-/** Runs whose values differ by a larger share, or whose metrics by a larger factor, say little about those between. */
-const INTERPOLATED_MAX = { values: 0.3, metrics: 8 };
-
-export const isCostly = (tried: readonly TestedValue[]): boolean =>
-  tried.some(({ evaluation }) => evaluation.events >= COSTLY_EVENTS);
-
-/** `tried` grows as the search goes on. */
-export function guideOf(
-  tried: readonly TestedValue[],
-  saturation?: (value: TestedValue) => number | undefined,
-): Guide {
-  const at = (value: number) => tried.find(({ number }) => number === value)!;
-  return {
-    saturation: (value) => saturation?.(at(value)),
-    crossing: (passed, failed) => crossingOf(at(passed), at(failed)),
-    used: (value) => usedAt(at(value)),
-    areOpposed: (low, high) => areOpposed(at(low).evaluation, at(high).evaluation),
-    isCostly: () => isCostly(tried),
-  };
-}
-
-/** Interpolates the logarithm of each metric, because queues make it rise ever faster. */
-function crossingOf(passed: TestedValue, failed: TestedValue): number | undefined {
-  const { isGrowing, reasons } = failed.evaluation;
-  const isWide = Math.abs(failed.number - passed.number) > INTERPOLATED_MAX.values * passed.number;
-  if (isWide || isGrowing || reasons.some(isOfInvalidRun)) return undefined;
-  const shares = failed.evaluation.bounds.flatMap((bound, i) => {
-    const below = usedBy(passed.evaluation.bounds[i]!);
-    const above = usedBy(bound);
-    return above > 1 && below < 1 && above < INTERPOLATED_MAX.metrics * below
-      ? log(below) / log(below / above)
-      : [];
-  });
-  return shares.length === 0
-    ? undefined
-    : passed.number + Math.min(...shares) * (failed.number - passed.number);
-}
-
 /** Returns `undefined` unless the parameter is the arrival rate, or the node count or capacity of a busiest resource. */
 export function saturationOf(
   { path, unit }: Axis['parameter'],
   scenario: Scenario,
-  { number, evaluation: { load, busiest, bounds, verdict, metrics }, leaning }: TestedValue,
+  { number, evaluation: { load, busiest, bounds, metrics }, probe }: TestedValue,
 ): number | undefined {
   // A design that is near its bound may be limited by its busiest period, such as that of a fault.
-  const isNear = (leaning ?? verdict) === 'pass' && bounds.some((each) => usedBy(each) >= NEAR_BOUND);
+  const isNear = probe.excess < 0 && bounds.some((each) => usedBy(each) >= NEAR_BOUND);
   if (load && isNear && path === 'load' && unit === '1/s' && changeOf(scenario))
     return (
       number /

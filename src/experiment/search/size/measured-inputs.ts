@@ -3,6 +3,7 @@
  *
  * The favourable end is not searched. It is not the opposite point, because relieving one bottleneck exposes the next.
  */
+
 import type { SearchUncertainty } from '../../../analysis/results/uncertainty.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import {
@@ -15,11 +16,10 @@ import {
 import { measuredInputs } from '../../explain/uncertainty/inputs.js';
 import type { Runner } from '../../run/runs.js';
 import { axisNear } from './axis.js';
+import { PRECISION } from './find.js';
 import type { TestedValue } from './outcome.js';
 import { runSizing, type Sized, type Sizing } from './run.js';
 
-/** The ends of an interval are rough, so a finer search would only cost runs. */
-const PRECISION_MIN = 0.03;
 /** The search ends at this factor from the answer, because no value may help if the inputs alone violate a bound. */
 const REACH = 8;
 const STRIDE = 1.1;
@@ -44,7 +44,7 @@ export async function searchAtEnd(
   if (!chosen || !end) return {};
   const { number } = chosen;
   const { from, to, whole } = axis.range;
-  const precision = Math.max(whole ? 0 : PRECISION_MIN, request.precision ?? 0);
+  const precision = Math.max(PRECISION, request.precision ?? 0);
   const reach = result.goal === 'smallest' ? REACH * number || to : number / REACH;
   const last = Math.min(to, Math.max(from, whole ? Math.round(reach) : Number(reach.toPrecision(3))));
   const search = (shift: Shift, start: number) => {

@@ -6,16 +6,17 @@ import { isOfBandwidth } from '../../../analysis/results/assumed.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
+import type { Probe } from '../../../analysis/stats/crossing/fit.js';
+import type { Goal, Range } from '../../../analysis/stats/crossing/range.js';
+import type { Crossing } from '../../../analysis/stats/crossing.js';
 import { greatest } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { periodOf } from '../../explain/aggregate.js';
-import { usedBy } from '../../explain/interventions/score.js';
-import { contradiction } from './bracket.js';
+import { contradiction, nextCheaperOf } from './bracket.js';
 import { conflictIn, isUnused } from './conflict.js';
 import type { BoundResult, SizeEvaluation } from './evaluate.js';
-import { bestSoFar, type Found, type Goal, type Range } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
@@ -26,9 +27,10 @@ export type SizingOutcome = Pick<
   | 'deciding'
   | 'goal'
   | 'answer'
+  | 'crossing'
   | 'nextCheaper'
   | 'conflict'
-  | 'steps'
+  | 'variants'
   | 'notes'
   | 'assumed'
   | 'unevaluated'
@@ -37,8 +39,10 @@ export type SizingOutcome = Pick<
   readonly undecided: boolean;
   /** Whether the search was interrupted. */
   readonly interrupted: boolean;
-  /** All values that were tried, in the order of `steps`, and the value that is the answer. */
+  /** The values that have a verdict, in the order of the search. */
   readonly tried: readonly TestedValue[];
+  /** Also includes the values whose few runs give no verdict. */
+  readonly measured: readonly TestedValue[];
   readonly chosen: TestedValue | undefined;
 };
 
@@ -54,11 +58,9 @@ export interface TestedValue {
   /** The duration of each run in ns. It exceeds `requestedDuration` if the runs were lengthened. */
   readonly duration: number;
   readonly requestedDuration: number;
-  /** Whether the runs were last lengthened to get enough operations for a bound on a share. */
-  readonly isForShares?: boolean;
-  /** Set if the value has only been scouted, or its runs lacked time: the verdict that its first runs suggest. */
-  readonly leaning?: 'pass' | 'fail';
-  readonly isScouted?: true;
+  readonly probe: Probe;
+  /** Set if a later period, or another time of the faults, has reversed the result of the measured period. */
+  readonly isOverturned?: true;
   /** Set if its nodes stay pending because it requests too much. The search continues below it, as if it had passed. */
   readonly isTooLarge?: true;
 }
@@ -66,14 +68,13 @@ export interface TestedValue {
 /** Converts a candidate value to its text and to a number in the parameter's unit. */
 export type Describe = (number: number) => { readonly text: string; readonly number: number };
 
-/** Builds the outcome; `finished` is `undefined` if the search was interrupted. */
 export function outcomeOf(
-  finished: Found | undefined,
+  crossing: Crossing,
   tried: readonly TestedValue[],
   describe: Describe,
-  goals: { readonly goal: Goal | undefined; readonly goalByDefault: Goal; readonly range?: Range },
-): SizingOutcome {
-  const found = finished ?? bestSoFar(verdictsOf(tried), goals.goal, goals.goalByDefault);
+  range?: Range,
+): Omit<SizingOutcome, 'interrupted' | 'measured'> {
+  const found = { ...crossing, nextCheaper: nextCheaperOf(crossing, verdictsOf(tried)) };
   const { goal } = found;
   const at = (number: number | null | undefined) => tried.find((each) => each.number === number);
   const deciding = decidingBound(telling(at(found.nextCheaper), goal, tried), tried);
@@ -85,7 +86,7 @@ export function outcomeOf(
     smallest === undefined || (!smallest.isTooLarge && overBudget(smallest.evaluation).length === 0);
   const answer = isAffordable ? smallest : undefined;
   const unevaluated = unevaluatedIn(answer);
-  const conflict = found.answer === null && goals.range && conflictIn(tried, goals.range, describe);
+  const conflict = found.answer === null && range && conflictIn(tried, range, describe);
   return {
     ...(metric && { metric: metric.name }),
     unit: metric?.unit ?? 'ratio',
@@ -94,9 +95,10 @@ export function outcomeOf(
     ...(text !== undefined && bounds.length + budget.length > 1 && { deciding: text }),
     goal,
     answer: stepOf(answer),
+    ...(answer && intervalOf(crossing, describe, range)),
     nextCheaper: isAffordable ? stepOf(at(found.nextCheaper)) : null,
     ...(conflict && { conflict }),
-    steps: tried.map((each) => step(each, deciding, describe)),
+    variants: tried.map((each) => step(each, deciding, describe)),
     notes: [
       // Use the warnings of the answer if there is one, because warnings about other candidates do not apply to it.
       ...((answer ?? at(found.nextCheaper) ?? tried.at(-1))?.evaluation.warnings ?? []),
@@ -107,9 +109,26 @@ export function outcomeOf(
     undecided:
       found.answer === null &&
       tried.some(({ evaluation: evaluated }) => evaluated.verdict === 'inconclusive'),
-    interrupted: finished === undefined,
     tried,
     chosen: answer,
+  };
+}
+
+/** Neighbouring whole numbers leave nothing to estimate. */
+function intervalOf(
+  { answer, failure, estimate }: Crossing,
+  describe: Describe,
+  range?: Range,
+): Pick<SizingResult, 'crossing'> {
+  if (failure === null || (range?.whole && Math.abs(failure - answer!) === 1)) return {};
+  const [low, high] = [answer!, failure].map((each) => describe(each).number).sort((a, b) => a - b) as [
+    number,
+    number,
+  ];
+  const digits = Math.max(3, Math.floor(high / (high - low)).toString().length + 1);
+  const round = estimate && Number(estimate.toPrecision(digits));
+  return {
+    crossing: { low, high, estimate: round && describe(range?.whole ? Math.round(round) : round).number },
   };
 }
 
@@ -130,18 +149,10 @@ export function assumedAround(
   return own.length + beyond.length === 0 ? {} : { assumed: [...beyond, ...own] };
 }
 
-/** The share of its bound that the tightest metric uses. It is infinite if the value fails for another reason. */
-export function usedAt({ evaluation: { bounds, verdict, isGrowing } }: TestedValue): number {
-  const used = Math.max(0, ...bounds.map(usedBy));
-  return isGrowing || (verdict === 'fail' && used <= 1) ? Infinity : used;
-}
-
-export const likelyVerdict = ({ leaning, evaluation }: TestedValue) => leaning ?? evaluation.verdict;
-
 export const verdictsOf = (tried: readonly TestedValue[]) =>
   tried.map((each) => ({
     number: each.number,
-    verdict: each.isTooLarge ? ('pass' as const) : likelyVerdict(each),
+    verdict: each.isTooLarge ? ('pass' as const) : each.evaluation.verdict,
   }));
 
 /**
@@ -159,7 +170,7 @@ function telling(
   const nearest = greatest(failed, (each) => -beyond(each));
   const fails = nearest?.evaluation.bounds.map(({ verdict }) => verdict === 'fail') ?? [];
   const isAnother = fails.includes(true) && !fails[decidingBound(next, tried)];
-  return isAnother || next.evaluation.longer !== undefined ? nearest : next;
+  return isAnother ? nearest : next;
 }
 
 /** The index of the bound that the next cheaper value violates or, if it violates none, of the bound that changes most. */
@@ -251,7 +262,7 @@ function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe):
     const meets = describe(clash.meets).text;
     const fails = describe(clash.fails).text;
     const passed = tried.filter(({ evaluation }) => evaluation.verdict === 'pass');
-    const best = passed.length > 1 ? greatest(passed, (each) => -usedAt(each)) : undefined;
+    const best = passed.length > 1 ? greatest(passed, (each) => -each.probe.excess) : undefined;
     const failed = tried.find(({ number }) => number === clash.fails)!.evaluation.bounds;
     const bound = failed.find(({ verdict }) => verdict === 'fail')?.text ?? 'although it should be safer';
     const next =
@@ -277,10 +288,6 @@ export function lengthNote(tried: readonly TestedValue[], describe: Describe): r
   const requested = formatDuration(longest.requestedDuration);
   const lasts = formatDuration(longest.duration);
   const at = describe(longest.number).text;
-  if (longest.isForShares)
-    return [
-      `Runs of ${requested} have too few operations to decide the SLO, so they were lengthened (up to ${lasts}, for the value ${at})`,
-    ];
   return [
     `Runs of ${requested} end before ${longest.followUp?.extendedFrom_s ? 'the SLO is decided' : 'the system reaches a steady state'}, so they were lengthened (up to ${lasts}, for the value ${at})`,
   ];

@@ -1,7 +1,9 @@
 /** Sizing: varies one number of a scenario to find the smallest or largest value that meets the bounds. */
+
 import { costUnit } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
+import type { Goal, Range } from '../../../analysis/stats/crossing/range.js';
 import { listed, quoted } from '../../../kernel/text.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -11,6 +13,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { withTimes } from '../../../scenario/timing.js';
+import { SEEDS } from '../../evaluate/budget.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { seedsText } from '../../evaluate/until-ci.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -24,11 +27,9 @@ import { hasOpenTimes } from '../../verdict/horizon.js';
 import { collectFinished } from '../../verdict/variants.js';
 import { withPeriod, withVariedFaultsPinned } from '../variant-verdict.js';
 import type { Axis } from './axis.js';
-import { isProvisional } from './decide.js';
-import { type EffortLimits, findSize, type SizingOptions } from './find.js';
+import { findSize, PRECISION, type SizingOptions } from './find.js';
 import { estimatedStart, saturationOf } from './guide.js';
 import type { SizingOutcome, TestedValue } from './outcome.js';
-import type { Goal, Range } from './search.js';
 import { isLoad } from './slo.js';
 import { requireHardware } from './unstated-hardware.js';
 import { createValueRuns, type RunValue } from './value-runs.js';
@@ -45,10 +46,8 @@ export interface SizingRequest {
   readonly surviving?: readonly string[];
   readonly goal?: Goal;
   readonly confidence: number;
-  /** The relative precision of the answer. By default, whole numbers are exact and other values are within 1 %. */
+  /** The relative precision of the answer. The default is {@link PRECISION}. */
   readonly precision?: number;
-  /** A metric within this share of its bound may get either verdict. The default is {@link TOLERANCE}. */
-  readonly tolerance?: number;
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly runs?: number;
@@ -64,12 +63,13 @@ export interface Loss {
   readonly place?: string;
 }
 
-export interface Sized extends Pick<SizingOutcome, 'undecided' | 'interrupted' | 'tried' | 'chosen'> {
+export interface Sized
+  extends Pick<SizingOutcome, 'undecided' | 'interrupted' | 'tried' | 'measured' | 'chosen'> {
   readonly result: SizingResult;
 }
 
 /** The definition of a sizing search over a scenario file. */
-export interface Sizing extends EffortLimits {
+export interface Sizing extends Pick<SizingOptions, 'isEndless'> {
   readonly source: ScenarioFile;
   /** Settings that are the same for all values, including the bounds. */
   readonly fixed: readonly Setting[];
@@ -81,37 +81,32 @@ export interface Sizing extends EffortLimits {
   readonly isFollowUp?: true;
 }
 
-/** Default maximum number of runs per value. */
-export const RUNS_MAX = 100;
-export const TOLERANCE = 0.05;
-const PRECISION = 0.01;
 const UNCONFIRMED = 'The answer has passed only its measured period, and may fail in a longer run';
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
-  { source, fixed, axis, request, isFollowUp, command = 'size', ...effortLimits }: Sizing,
+  { source, fixed, axis, request, isFollowUp, command = 'size', isEndless }: Sizing,
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
-  const { confidence, tolerance = TOLERANCE, slo, surviving } = request;
+  const { confidence, slo, surviving } = request;
   const precision = request.precision ?? precisionOf(axis);
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
-  const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
+  const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? SEEDS.max));
 
   const { parameter, describe } = axis;
   const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
   const { run, decide, end } = createValueRuns(file, base, nameOf, runner);
   const options: SizingOptions = {
-    ...effortLimits,
+    isEndless,
+    hasStatedRuns: request.runs !== undefined,
     range: { ...axis.range, precision },
-    precisionIfMisled: request.precision ?? Math.max(precision, PRECISION),
     goal: request.goal,
     isCostApart: !isLoad(parameter.path),
     goalByDefault: parameter.unit === '1/s' || PAYLOAD_PATH.test(parameter.path) ? 'largest' : 'smallest',
     seeds,
     confidence,
-    tolerance,
     scenarioAt: (number) =>
       withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
         parameter.path,
@@ -124,15 +119,15 @@ export async function runSizing(
     onPass: ({ number, evaluation }) => isFollowUp || requireHardware(file, nameOf(number), evaluation),
   };
   const [sized, same] = await searchFromEstimate(options, base.models).finally(end);
-  const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;
-  const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
+  const { undecided, interrupted, tried, measured, chosen, notes, ...outcome } = sized;
+  const after = `interrupted after ${formatCount(outcome.variants.length, 'value')}`;
   if (interrupted && !isFollowUp) runner.report(after);
-  if (outcome.steps.length === 0) return undefined;
+  if (outcome.variants.length === 0) return undefined;
   const { scenarioAt } = options;
   const cautions = [
     ...(same === undefined ? [] : adviceOnMinimum(scenarioAt(chosen!.number), scenarioAt(same), base.models)),
     ...(interrupted ? [`${after}, before the search finished`] : []),
-    ...(interrupted && chosen && isProvisional(chosen) ? [UNCONFIRMED] : []),
+    ...(interrupted && chosen && !chosen.probe.isFinal ? [UNCONFIRMED] : []),
     ...notes!,
     ...(axis.notes ?? []),
     ...(surviving === undefined || interrupted ? [] : survivalNotes(tried, scenarioAt)),
@@ -145,7 +140,7 @@ export async function runSizing(
     scenario,
     question,
     version: runner.version,
-    seeds: seeds.slice(0, Math.max(...outcome.steps.map(({ runs }) => runs))),
+    seeds: seeds.slice(0, Math.max(...outcome.variants.map(({ runs }) => runs))),
     file,
     parameter,
     ...sloFields(slo, expected),
@@ -153,21 +148,20 @@ export async function runSizing(
     ...(surviving && { surviving }),
     ...(interrupted && { interrupted }),
     confidence,
-    tolerance,
     ...outcome,
     ...(same !== undefined && { identicalTo: describe(same).number }),
     ...(unevaluated.length > 0 && { unevaluated }),
     ...(cautions.length > 0 && { notes: cautions }),
-    ...trafficOf(withPeriod(base.scenario, (outcome.answer ?? outcome.steps[0]!).period)),
+    ...trafficOf(withPeriod(base.scenario, (outcome.answer ?? outcome.variants[0]!).period)),
     rerun: rerunOf(command, file, request, seeds, runner.options),
     files: {},
   };
-  return { result, undecided, interrupted, tried, chosen };
+  return { result, undecided, interrupted, tried, measured, chosen };
 }
 
 /** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */
-const precisionOf = ({ range, parameter: { unit } }: Axis): number =>
-  range.whole ? 0 : unit === 'cores' || unit === 'MiB' ? 0.1 : PRECISION;
+const precisionOf = ({ parameter: { unit } }: Axis): number =>
+  unit === 'cores' || unit === 'MiB' ? 0.1 : PRECISION;
 
 /** The fields of a result that say what a value must meet. */
 export const sloFields = (slo: readonly string[], expected: readonly string[]) => ({
@@ -196,7 +190,7 @@ export function rerunOf(
     goal,
     confidence,
     precision,
-    tolerance,
+    runs,
     set = [],
     surviving = [],
   }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] | undefined },
@@ -211,10 +205,9 @@ export function rerunOf(
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
     ...(goal === undefined ? [] : [`--goal ${goal}`]),
     `--confidence ${percentNotation(confidence)}`,
-    ...(tolerance === undefined ? [] : [`--tolerance ${percentNotation(tolerance)}`]),
     ...(precision === undefined ? [] : [`--precision ${percentNotation(precision)}`]),
   ];
-  return `${args.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
+  return `${args.join(' ')}${runs === undefined ? ` --seed ${quoted(seeds[0]!)}` : seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
 }
 
 /** Returns at most one warning, and none unless every tested value fails. */

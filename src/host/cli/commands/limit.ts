@@ -7,6 +7,7 @@ import type { LimitResult } from '../../../analysis/results/limit.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import type { Runner } from '../../../experiment/run/runs.js';
+import { inAdvance } from '../../../experiment/run/runs.js';
 import { type Limited, runLimit } from '../../../experiment/search/limit/run.js';
 import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
@@ -92,10 +93,12 @@ export async function limit(file: string, options: LimitOptions): Promise<number
         ),
     });
     const output = createOutput(options);
+    const curveOf = options.report && inAdvance(runner, () => first.measureCurve(runner));
     if (!first.interrupted) await output.write(versionOf(first));
     const limited = await first.explain(first.result, (soFar) => output.show(versionOf(soFar)));
     markVerdictFinal();
-    const curve = options.report && !limited.interrupted && { curve: await limited.measureCurve(runner) };
+    const points = curveOf && (await curveOf());
+    const curve = points && !limited.interrupted && { curve: points };
     await output.finish(versionOf({ ...limited, result: { ...limited.result, ...curve } }));
     return limited;
   });

@@ -5,6 +5,7 @@ import { sizingSummary } from '../../../../reports/pages/search-pages.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import type { Runner } from '../../../experiment/run/runs.js';
+import { inAdvance } from '../../../experiment/run/runs.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
 import { curveAt, valuesAround } from '../../../experiment/search/size/curve.js';
 import { searchAtEnd } from '../../../experiment/search/size/measured-inputs.js';
@@ -94,6 +95,9 @@ async function present(
   output.show(current());
   result = { ...result, ...(await bottleneckOf(sizing, sized, runner)) };
   const hasCurve = options.report && sized.chosen !== undefined && !interrupted;
+  const curveOf = inAdvance(runner, () =>
+    curveAt(sizing, sized, hasCurve ? valuesAround(axis, sized) : [])(runner),
+  );
   if (options.sensitivity || hasCurve) await output.write(current());
   if (options.sensitivity) {
     const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
@@ -103,7 +107,7 @@ async function present(
   }
   if (options.report && !interrupted) {
     markVerdictFinal();
-    result = { ...result, curve: await curveAt(sizing, sized, valuesAround(axis, sized))(runner) };
+    result = { ...result, curve: await curveOf() };
   }
   return { ...sized, interrupted, result: await output.finish(current()) };
 }

@@ -1,18 +1,17 @@
-/** Tests the search for a size on synthetic systems whose correct size is known. */
+/** Tests the search for a crossing on synthetic responses whose crossing is known. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { contradiction } from '../../../src/experiment/search/size/bracket.js';
-import {
-  bestSoFar,
-  type Found,
-  type Goal,
-  type Guide,
-  type Range,
-  resumeSearch,
-  type SizeVerdict,
-  searchSize,
-} from '../../../src/experiment/search/size/search.js';
+import type { Probe } from '../../../src/analysis/stats/crossing/fit.js';
+import { NO_NOISE } from '../../../src/analysis/stats/crossing/fit.js';
+import type { Goal, Range } from '../../../src/analysis/stats/crossing/range.js';
+import type { Problem } from '../../../src/analysis/stats/crossing.js';
+import { findBoundary, findCrossing, ordinalRange } from '../../../src/analysis/stats/crossing.js';
+import type { Verdict } from '../../../src/analysis/verdict.js';
+import { contradiction, nextCheaperOf } from '../../../src/experiment/search/size/bracket.js';
+import { median, numbersFrom, sumOf } from '../../../src/kernel/collect.js';
+import { normalQuantile } from '../../../src/kernel/math/normal.js';
+import { createStreams } from '../../../src/kernel/random.js';
 
 const whole = (from: number, to: number, open = false): Range => ({
   from,
@@ -27,36 +26,47 @@ const quantity = (from: number, to: number, open = false): Range => ({
   precision: 0.01,
 });
 
-interface Searched extends Found {
-  readonly tried: readonly { readonly number: number; readonly verdict: SizeVerdict }[];
-}
-
-function search(
-  range: Range,
-  evaluate: (value: number) => SizeVerdict,
-  goal?: Goal,
-  byDefault: Goal = 'smallest',
-  saturation: Guide['saturation'] = () => undefined,
-  guide: Guide = {},
-): Searched {
-  const tried: { number: number; verdict: SizeVerdict }[] = [];
-  const steps = searchSize(range, goal, byDefault, { saturation, ...guide });
-  for (let step = steps.next(); ; ) {
-    if (step.done) return { ...step.value, tried };
-    expect(tried.map(({ number }) => number)).not.toContain(step.value); // no value is evaluated twice
-    const verdict = evaluate(step.value);
-    tried.push({ number: step.value, verdict });
-    step = steps.next(verdict);
+/** Runs a search to its end. `next` returns what is known about a value after one more stage. */
+function drive(problem: Omit<Problem, 'probes'>, next: (value: number, before?: Probe) => Probe) {
+  const known = new Map<number, Probe>();
+  const steps = findCrossing({ ...problem, probes: () => [...known.values()] });
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done) return { ...step.value, probes: [...known.values()] };
+    for (const value of step.value) {
+      if (known.get(value)?.isFinal || !(value >= problem.range.from && value <= problem.range.to))
+        throw new Error(`${value} is final, or outside the range`);
+      known.set(value, next(value, known.get(value)));
+    }
   }
 }
 
+/** Searches a response of which only the verdict is known. */
+function search(
+  range: Range,
+  evaluate: (value: number) => Verdict,
+  goal?: Goal,
+  goalByDefault: Goal = 'smallest',
+  predict?: () => number,
+) {
+  const found = drive({ range, goal, goalByDefault }, (value) => {
+    const verdict = evaluate(value);
+    const excess = { pass: -Infinity, fail: Infinity, inconclusive: Number.NaN }[verdict];
+    const side = verdict === 'inconclusive' ? undefined : verdict;
+    return { value, excess, side, isFinal: true, runs: 1, noise: NO_NOISE, saturation: predict?.() };
+  });
+  const tried = found.probes.map(({ value }) => ({ number: value, verdict: evaluate(value) }));
+  return { ...found, tried, nextCheaper: nextCheaperOf(found, tried) };
+}
+
+type Searched = ReturnType<typeof search>;
+
 const from =
   (least: number) =>
-  (value: number): SizeVerdict =>
+  (value: number): Verdict =>
     value >= least ? 'pass' : 'fail';
 const upTo =
   (most: number) =>
-  (value: number): SizeVerdict =>
+  (value: number): Verdict =>
     value <= most ? 'pass' : 'fail';
 
 test('finds exactly the smallest or largest passing integer, and its neighbour', () => {
@@ -122,7 +132,7 @@ describe('the ends of the range', () => {
 describe('undecided values', () => {
   const inconclusiveBetween =
     (low: number, high: number) =>
-    (value: number): SizeVerdict =>
+    (value: number): Verdict =>
       value < low ? 'fail' : value >= high ? 'pass' : 'inconclusive';
 
   test('count as failing, so that the answer is safe', () => {
@@ -133,8 +143,7 @@ describe('undecided values', () => {
   });
 
   test('at the lower end do not reverse the direction of the search', () => {
-    const evaluate = (value: number): SizeVerdict =>
-      value < 5 ? 'inconclusive' : value <= 70 ? 'pass' : 'fail';
+    const evaluate = (value: number): Verdict => (value < 5 ? 'inconclusive' : value <= 70 ? 'pass' : 'fail');
     expect(search(quantity(2, 2048, true), evaluate, undefined, 'largest')).toMatchObject({
       goal: 'largest',
     });
@@ -152,7 +161,7 @@ describe('responses that are not monotone', () => {
   test('are detected if a cheaper value passes and a more expensive one fails', () => {
     const hump =
       (low: number, high: number) =>
-      (value: number): SizeVerdict =>
+      (value: number): Verdict =>
         value < low || (value > high && value < 2000) ? 'fail' : 'pass';
     const wide = search(whole(1, 4096), hump(10, 60));
     expect(wide).toMatchObject({ answer: 10, nextCheaper: 9 });
@@ -162,8 +171,7 @@ describe('responses that are not monotone', () => {
   });
 
   test('a quorum that survives the loss of one of three zones has three nodes, for every range', () => {
-    const survives = (nodes: number): SizeVerdict =>
-      nodes - Math.ceil(nodes / 3) > nodes / 2 ? 'pass' : 'fail';
+    const survives = (nodes: number): Verdict => (nodes - Math.ceil(nodes / 3) > nodes / 2 ? 'pass' : 'fail');
     expect([2, 3, 4, 5].map(survives)).toEqual(['fail', 'pass', 'fail', 'pass']);
     for (let to = 3; to <= 40; to++)
       for (const range of [whole(1, to), whole(2, to), whole(1, 1000, true)])
@@ -171,7 +179,7 @@ describe('responses that are not monotone', () => {
   });
 
   test('the middle of the range is tried if both ends fail', () => {
-    const between = (value: number): SizeVerdict => (value >= 7 && value <= 30 ? 'pass' : 'fail');
+    const between = (value: number): Verdict => (value >= 7 && value <= 30 ? 'pass' : 'fail');
     expect(search(whole(1, 100), between)).toMatchObject({ answer: 7, nextCheaper: 6 });
     expect(search(whole(1, 100), between, 'largest')).toMatchObject({ answer: 30, nextCheaper: 31 });
   });
@@ -218,7 +226,6 @@ describe('with a predicted saturation', () => {
   test('a right prediction leads straight to the boundary', () => {
     const nodes = search(whole(1, 4096, true), from(21), undefined, 'smallest', () => 20.2);
     expect(numbers(nodes)).toEqual([1, 21, 20]);
-    expect(nodes.distant).toBeGreaterThan(40);
     expect(numbers(search(load, upTo(715), 'largest', 'largest', () => 722))).toEqual([250, 700, 740, 720]);
     expect(numbers(search(load, upTo(715), 'largest')).length).toBeGreaterThan(6);
   });
@@ -242,56 +249,130 @@ describe('with a predicted saturation', () => {
   });
 });
 
-test('an unfinished search has a best answer and a bracket', () => {
-  const tried = (evaluate: (value: number) => SizeVerdict) =>
-    [1, 32, 8, 16].map((number) => ({ number, verdict: evaluate(number) }));
-  const found = bestSoFar(tried(from(11)), undefined, 'largest');
-  expect(found).toEqual({ goal: 'smallest', answer: 16, nextCheaper: 8 });
-  expect(bestSoFar(tried(upTo(11)), undefined, 'smallest')).toEqual({
-    goal: 'largest',
-    answer: 8,
-    nextCheaper: 16,
-  });
-  expect(bestSoFar(tried(from(99)), undefined, 'smallest')).toMatchObject({
-    answer: null,
-    nextCheaper: null,
-  });
-});
+describe('a noisy response', () => {
+  const range = { ...quantity(1, 1e5, true), precision: 0.03, near: { value: 100, stride: 2 } };
+  const STAGES = [1, 3, 10, 20, 40];
 
-describe('with large runs', () => {
-  const costly = { isCostly: () => true };
-  const numbersOf = ({ tried }: Searched) => tried.map(({ number }) => number);
-
-  test('no value beyond the answer is tried', () => {
-    const tried = (guide: Guide) =>
-      numbersOf(search(whole(3, 5), from(4), undefined, 'smallest', undefined, guide));
-    expect(tried(costly)).toEqual([3, 4]);
-    expect(tried({})).toContain(5);
-  });
-
-  test('a right crossing ends a bisection in two steps, and a wrong one does not change the answer', () => {
-    const range = {
-      from: 100,
-      to: 200,
-      whole: false,
-      open: false,
-      precision: 0.01,
-      near: { value: 100, stride: 2 },
+  /** The excess rises linearly. Half of its variance is common to all values, and `claimed` is the deviation that intervals assume. */
+  function noisy(seed: number, slope: number, { claimed = 0.05, spent = 0 } = {}) {
+    const deviation = 0.05;
+    const streams = createStreams(String(seed));
+    const truth = 30 + 900 * streams.named('truth')();
+    const luck = (name: string, runs: number) => {
+      const uniform = createStreams(String(seed)).named(name);
+      return sumOf(numbersFrom(0, runs), () => normalQuantile(uniform())) / runs / Math.SQRT2;
     };
-    const guided = (at: number) =>
-      search(range, upTo(137), 'largest', 'largest', undefined, { crossing: () => at });
-    expect(guided(137).tried).toHaveLength(4);
-    for (const at of [101, 137, 150, 199])
-      expect(Math.abs(guided(at).answer! - 136.3)).toBeLessThanOrEqual(0.7);
+    const margin = (runs: number) => ((runs < 40 ? 2.58 : 1.96) * claimed) / Math.sqrt(runs);
+    const both = (runs: number) => ({ pass: margin(runs), fail: margin(runs) });
+    const found = drive(
+      { range, goal: 'largest', goalByDefault: 'largest', spent: () => spent },
+      (value, before) => {
+        const runs = STAGES.find((each) => each > (before?.runs ?? 0))!;
+        const excess =
+          slope * Math.log(value / truth) + deviation * (luck('common', runs) + luck(`${value}`, runs));
+        const side = runs === 1 || Math.abs(excess) < margin(runs) ? undefined : excess < 0 ? 'pass' : 'fail';
+        const isFinal = runs === 40 || side === 'fail' || (side === 'pass' && runs >= 10);
+        const earlier = new Map(before && [...before.earlier!, [before.runs, before.excess]]);
+        return {
+          value,
+          excess,
+          side,
+          runs,
+          isFinal,
+          earlier,
+          noise: before && { usual: both(10), most: both(40) },
+        };
+      },
+    );
+    return {
+      ...found,
+      truth,
+      width: found.failure! / found.answer! - 1,
+      runs: sumOf(found.probes, ({ runs }) => runs),
+    };
+  }
+
+  const SEEDS = numbersFrom(1, 200);
+
+  test.each([
+    { slope: 100, widthMax: 0.03, runsMax: 30 },
+    { slope: 5, widthMax: 0.06, runsMax: 40 },
+    { slope: 1, widthMax: 0.06, runsMax: 160 },
+    { slope: 0.2, widthMax: 0.3, runsMax: 240 },
+  ])(
+    'with the slope $slope has a safe answer, and its crossing in the interval',
+    ({ slope, widthMax, runsMax }) => {
+      const all = SEEDS.map((seed) => noisy(seed, slope));
+      expect(all.filter(({ answer, truth }) => answer! > truth).length).toBeLessThanOrEqual(4);
+      expect(all.filter(({ failure, truth }) => failure! < truth).length).toBeLessThanOrEqual(10);
+      console.log(
+        'STAT',
+        slope,
+        all.filter(({ answer, truth }) => answer! > truth).length,
+        median(all.map(({ width }) => width)),
+        median(all.map(({ runs }) => runs)),
+        Math.max(...all.map(({ runs }) => runs)),
+      );
+      expect(median(all.map(({ width }) => width))).toBeLessThan(widthMax);
+      expect(median(all.map(({ runs }) => runs))).toBeLessThan(runsMax);
+    },
+  );
+
+  test('negative control: intervals that are too narrow give unsafe answers', () => {
+    const all = SEEDS.map((seed) => noisy(seed, 0.2, { claimed: 0.005 }));
+    expect(all.filter(({ answer, truth }) => answer! > truth).length).toBeGreaterThan(40);
+  });
+
+  test('gets a wider interval from fewer runs once the budget is spent', () => {
+    const [usual, late] = [noisy(1, 1), noisy(1, 1, { spent: 2 })];
+    expect(late.width).toBeGreaterThan(2 * usual.width);
+    expect(late.runs).toBeLessThan(usual.runs / 2);
   });
 });
 
-test('a resumed search goes on to a failure if the only one was corrected to inconclusive', () => {
-  const tried = [
-    { number: 100, verdict: 'pass' },
-    { number: 101, verdict: 'inconclusive' },
-  ] as const;
-  const resumed = resumeSearch(whole(1, 1000), 'largest', tried, 101, {});
-  expect(resumed.next().value).toBe(107);
-  expect(resumed.next('fail').value).toEqual({ goal: 'largest', answer: 100, nextCheaper: 101 });
+test('the search ends for any response, even a random one', () => {
+  for (let seed = 0; seed < 600; seed++) {
+    const uniform = createStreams(String(seed)).named('response');
+    const pick = <T>(...all: T[]) => all[Math.floor(all.length * uniform())]!;
+    const range = {
+      ...pick(whole, quantity)(pick(0, 1, 7), pick(8, 5000), pick(true, false)),
+      precision: 0.03,
+    };
+    const near = pick({}, { near: { value: 7, stride: 2 } });
+    const problem = {
+      range: { ...range, ...near },
+      goal: pick<Goal | undefined>('smallest', 'largest', undefined),
+    };
+    const { probes, answer } = drive({ ...problem, goalByDefault: 'largest' }, (value, before) => {
+      const excess = pick(-Infinity, -uniform(), uniform(), Infinity, Number.NaN);
+      const side = Number.isNaN(excess)
+        ? undefined
+        : pick<Probe['side']>(undefined, excess < 0 ? 'pass' : 'fail');
+      return {
+        value,
+        excess,
+        side,
+        runs: 3 * (before?.runs ?? 1),
+        isFinal: uniform() < 0.4,
+        noise: pick(NO_NOISE, undefined),
+      };
+    });
+    expect(probes.find(({ value }) => value === answer)?.isFinal, `seed ${seed}`).not.toBe(false);
+  }
+});
+
+test('an exact test of a list takes as many steps as a bisection', async () => {
+  for (let first = 1; first <= 32; first++) {
+    let tests = 0;
+    const found = await findBoundary(
+      ordinalRange(0, 32),
+      'smallest',
+      [
+        [0, false],
+        [32, true],
+      ],
+      async (i) => ++tests > 0 && i >= first,
+    );
+    expect([found!.answer, found!.failure, tests]).toEqual([first, first - 1, 5]);
+  }
 });

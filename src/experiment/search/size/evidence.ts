@@ -1,0 +1,131 @@
+/** Gathers the evidence for one value of a search in stages, so that the search can leave the value after any of them. */
+
+import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
+import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { ALLOWANCE, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS } from '../../evaluate/budget.js';
+import type { StatedQueue } from '../../evaluate/steadiness/station.js';
+import { needsPilots } from '../../run/warm-up.js';
+import { hasOpenTimes } from '../../verdict/horizon.js';
+import { costOf, isComplete, seedsForPass, type Trial } from '../../verdict/trials.js';
+import { type Decide, decideValue, isProvisional } from './decide.js';
+import type { SizeEvaluator } from './evaluate.js';
+import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
+import type { TestedValue } from './outcome.js';
+import { probeAt } from './probe.js';
+import type { Position, RunValue } from './value-runs.js';
+
+export interface EvidenceOptions extends Omit<SizeEvaluatorOptions, 'loads'> {
+  /** Whether the user has chosen the number of seeds. Otherwise a budget limits the runs of a close value. */
+  readonly hasStatedRuns?: boolean;
+  /** Builds the scenario for a value, with the bounds as expectations. */
+  readonly scenarioAt: (number: number) => Scenario;
+  readonly run: RunValue;
+  /** Without it, the verdicts of the measured period are final. */
+  readonly decide?: Decide;
+  /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
+  readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
+}
+
+/** What a search has learned from its other values. */
+interface SearchState {
+  /** Whether a later period, or another time of the faults, has overturned the result of a measured period. */
+  readonly isMisled: boolean;
+  readonly isCostly: boolean;
+}
+
+/** The share of a verdict's ceiling that a value close to the crossing may use, and the most by which its worth raises that. */
+const CLOSE_VALUE = { share: 1 / 16, worthMax: 8 };
+
+/** A run of this much work takes a noticeable part of a second. Smaller ones are made three at a time. */
+const COSTLY_WORK = 80_000;
+
+/** A run that misses a bound by less is completed, because its metrics help to choose the next value. */
+const HOPELESS = { factor: 20, misses: 0 };
+
+export const isCostly = (trial: Trial): boolean => costOf(trial) >= COSTLY_WORK;
+
+/**
+ * Yields the value after one run, after three, after the floor, after each doubling, and with the verdict of
+ * `foretell run`. It ends early if the command is interrupted.
+ *
+ * @param worth a factor on the budget
+ */
+export async function* evidenceFor(
+  position: Position,
+  worth: number,
+  options: EvidenceOptions,
+  state: SearchState,
+): AsyncGenerator<TestedValue, void, void> {
+  const { seeds } = options;
+  const { number } = position;
+  const stated = options.scenarioAt(number);
+  const { isMisled } = state;
+  const work = CLOSE_VALUE.share * Math.min(worth, CLOSE_VALUE.worthMax) * ceilingOf(stated);
+  const earlier = new Map<number, number>();
+  const testedOf = (
+    evaluation: SizeEvaluation,
+    isDecided: boolean,
+    effort?: ByEffort<number>,
+  ): TestedValue => {
+    const { duration } = evaluation.trial.scenario;
+    const probe = { ...probeAt(number, evaluation, isDecided, effort), earlier: new Map(earlier) };
+    return { number, evaluation, probe, stated, times: [], duration, requestedDuration: duration };
+  };
+  // Pilot runs must reach their end.
+  if (state.isCostly && !needsPilots(stated) && !hasOpenTimes(stated)) {
+    const first = await createSample({ ...stated, stopsIfHopeless: HOPELESS }, position, options)(1);
+    if (first && !isComplete(first.evaluation().trial)) yield testedOf(first.evaluation(), false);
+  }
+  const extend = createSample(stated, position, options);
+  for (let wanted = 1; ; ) {
+    const sample = await extend(wanted);
+    if (sample === undefined) return;
+    const needed = sample.wanted;
+    const evaluation = sample.evaluation();
+    const { runs, trial, verdict, reasons } = evaluation;
+    const usual = Math.min(seeds.length, seedsForPass(trial));
+    const within = (budget: number) =>
+      options.hasStatedRuns
+        ? seeds.length
+        : Math.min(seeds.length, Math.max(usual, Math.floor(budget / (costOf(trial) + RUN_OVERHEAD))));
+    // Another value would have too few operations as well, so only a close one is left at its budget.
+    const isClose = verdict !== 'inconclusive' || reasons.some(isCloseCall);
+    const most = within(isClose ? work : ALLOWANCE.sample * ceilingOf(stated));
+    const isDecided = needed <= runs || runs >= most || !isComplete(trial);
+    const tested = testedOf(evaluation, isDecided, { usual, most: within(work) });
+    const isLast = isDecided && (verdict !== 'pass' || runs >= usual);
+    const isEarly = runs < SEEDS.min && (isMisled || !isCostly(trial));
+    const sampleWork = isClose && verdict !== 'pass' ? work : undefined;
+    if (isMisled && runs <= SEEDS.min && (isLast || !isEarly) && isProvisional(tested)) {
+      const scouted = await decideValue(tested, options, { isScouting: true, sampleWork });
+      if (scouted === undefined) return;
+      yield scouted;
+    } else if (isLast ? isProvisional(tested) : !isEarly && !Number.isNaN(tested.probe.excess))
+      if (!isMisled || runs <= SEEDS.min) yield tested;
+    if (isLast) {
+      const decided = await decideValue(tested, options, { sampleWork });
+      if (decided !== undefined) yield decided;
+      return;
+    }
+    earlier.set(runs, tested.probe.excess);
+    wanted = Math.min(most, runs < SEEDS.min ? needed : isDecided ? usual : Math.max(FLOOR.seeds, 2 * runs));
+  }
+}
+
+/** Returns a function that brings the runs of a scenario up to a number. It returns `undefined` if it is interrupted. */
+function createSample(stated: Scenario, position: Position, options: EvidenceOptions) {
+  const { run, seeds, loadsOf } = options;
+  let sample: SizeEvaluator | undefined;
+  let scenario = stated;
+  let done = 0;
+  return async (runs: number): Promise<SizeEvaluator | undefined> => {
+    const collector = await run(scenario, seeds.slice(done), position, (timed) => {
+      scenario = timed;
+      sample ??= createSizeEvaluator(timed, { ...options, loads: loadsOf?.(timed) });
+      return { add: sample.add, wanted: runs - done };
+    });
+    done = runs;
+    return collector && sample;
+  };
+}

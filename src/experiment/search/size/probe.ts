@@ -1,0 +1,83 @@
+/** Reduces the runs of a value to what the search for a crossing needs: how far it is from its bounds, and how noisy. */
+
+import { isUnbounded } from '../../../../reports/charts/unmeasured.js';
+import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
+import { usedShare } from '../../../analysis/results/subject.js';
+import { type ByEffort, EPSILON, NO_NOISE, type Probe } from '../../../analysis/stats/crossing/fit.js';
+import { CONFIDENCE } from '../../../analysis/stats/interval.js';
+import { studentQuantile } from '../../../analysis/stats/student.js';
+import { log } from '../../../kernel/math.js';
+import { SEEDS } from '../../evaluate/budget.js';
+import { earlyStandardOf, standardOf } from '../../evaluate/stopping.js';
+import { usedBy } from '../../explain/interventions/score.js';
+import type { SizeEvaluation } from './evaluate.js';
+
+/**
+ * @param isDecided whether the stopping rule accepts the verdict of these runs
+ * @param effort the numbers of runs for which the noise is predicted
+ */
+export function probeAt(
+  value: number,
+  evaluation: SizeEvaluation,
+  isDecided: boolean,
+  effort?: ByEffort<number>,
+): Probe {
+  const { verdict, runs } = evaluation;
+  const excess = excessOf(evaluation);
+  return {
+    value,
+    excess,
+    side: isDecided && verdict !== 'inconclusive' ? verdict : undefined,
+    isFinal: false,
+    runs: Math.max(1, runs),
+    // Only the last check of the stopping rule has the lower confidence.
+    ...(effort &&
+      runs >= SEEDS.min &&
+      excess < Infinity && {
+        noise:
+          excess === -Infinity
+            ? NO_NOISE
+            : {
+                usual: noiseOf(evaluation, excess, widthAt(effort.usual, effort.usual < effort.most)),
+                most: noiseOf(evaluation, excess, widthAt(effort.most, false)),
+              },
+      }),
+  };
+}
+
+function excessOf({ verdict, reasons, bounds, isGrowing }: SizeEvaluation): number {
+  if ((isGrowing && verdict !== 'pass') || reasons.some(isOfInvalidRun)) return Infinity;
+  const known = bounds.filter(
+    (each) =>
+      each.verdict !== 'inconclusive' || each.metric.value !== null || isUnbounded(each.metric.missing),
+  );
+  const excess = log(Math.max(0, ...known.map(usedBy)));
+  if (excess > 0 && verdict !== 'pass') return excess;
+  if (verdict === 'fail') return Infinity;
+  return known.length < bounds.length ? Number.NaN : Math.min(excess, -EPSILON);
+}
+
+/** The half-width of an interval from this many runs, in standard deviations of one run. */
+function widthAt(runs: number, isEarly: boolean): number {
+  const standard = standardOf(CONFIDENCE);
+  const { confidence } = isEarly ? earlyStandardOf(standard) : standard;
+  return studentQuantile((1 + confidence) / 2, runs - 1) / Math.sqrt(runs);
+}
+
+/** How far the confidence limits would lie from the excess, if the intervals had this width. */
+function noiseOf({ bounds, runs }: SizeEvaluation, excess: number, width: number) {
+  const limits = bounds.flatMap(({ metric, reason }) => {
+    const { value, ciLow, ciHigh, isSequential = false } = metric;
+    if (value === null || reason?.kind === 'too few') return [];
+    const factor = width / widthAt(runs, isSequential);
+    return [
+      [ciLow, ciHigh].map((end) =>
+        usedShare({ ...metric, value: value + factor * ((end ?? value) - value) }),
+      ),
+    ];
+  });
+  return {
+    pass: Math.max(0, log(Math.max(0, ...limits.flat())) - excess),
+    fail: Math.max(0, excess - log(Math.max(EPSILON, ...limits.map((ends) => Math.min(...ends))))),
+  };
+}
