@@ -10,15 +10,14 @@ import { axisOf } from '../../experiment/search/size/axis.js';
 import { labelsOf } from '../../experiment/search/sweep.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { currencyIn } from '../../scenario/price.js';
-import { amountKindAt, readAmount } from '../../scenario/swept-amount.js';
 import { tryFolder } from '../files/read-write.js';
 import { version } from '../files/version.js';
 import { EXIT, UsageError } from './exit.js';
 import { createOutput } from './output.js';
 import { hashOf, homeOf, type OutputOptions, originOf, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from './runner.js';
-import { formatInOption } from './settings.js';
 import { readVaried } from './sizing.js';
+import { listIn } from './varied-values.js';
 
 type Search = Omit<CheapestSearch, 'axes' | 'varied' | 'plan'>;
 
@@ -83,9 +82,6 @@ function axesOf(search: Search, varied: readonly string[]): readonly GridAxis[] 
   return axes.map((axis, i) => ({ ...axis, parameter: { ...axis.parameter, label: labels[i]! } }));
 }
 
-/** A list of numbers with a common unit, such as `cores=1,2,4` or `target=50%,70%`. */
-const LIST = /^([^=]+)=\s*([\d.]+([^\d\s,.()]*)(?:\s*,\s*[\d.]+\3)+)\s*$/;
-
 /** Parses `path=range` or `path=list`. */
 function gridAxisOf({ source, fixed }: Search, text: string): GridAxis {
   const listed = listIn(text);
@@ -95,24 +91,4 @@ function gridAxisOf({ source, fixed }: Search, text: string): GridAxis {
       `with several --vary, each needs a range or a list, as in ${read.path}=1..8 or ${read.path}=1,2,4,8`,
     );
   return { ...axisOf(read), numbers: listed?.numbers ?? numbersIn(read) };
-}
-
-/** Returns the numbers of `path=list` in ascending order, and the range that covers them. Amounts may differ in their units. */
-function listIn(text: string) {
-  const [path = '', list = ''] = text.split('=');
-  const amount = amountKindAt(path.trim());
-  if (amount === undefined ? !LIST.test(text) : !list.includes(',')) return undefined;
-  const items = list.split(',').map((item) => {
-    const read = amount && readAmount(amount, item);
-    if (read?.ok === false)
-      throw new UsageError(
-        formatInOption('--vary', text, { ...read.problem, offset: text.indexOf(item, path.length) }),
-      );
-    return { text: item.trim(), number: read?.value ?? Number.parseFloat(item) };
-  });
-  items.sort((a, b) => a.number - b.number);
-  return {
-    numbers: [...new Set(items.map(({ number }) => number))],
-    range: `${path}=${items[0]!.text}..${items.at(-1)!.text}`,
-  };
 }

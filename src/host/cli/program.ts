@@ -95,8 +95,12 @@ estimates(program.command('estimate'))
 
 runs(program.command('sweep'))
   .description('run a scenario at every point of a grid of values')
-  .showHelpAfterError('(sweep takes the values to vary with --set; see foretell sweep --help)')
   .argument('<file>', 'scenario file')
+  .option(
+    '--vary <path>',
+    'a value to sweep, as for size: a range (nodes.db.count=3..6), a list (nodes.db.count=1,2,4), or only a path, for a quarter to four times its value; repeat the option to form a grid',
+    several('--vary'),
+  )
   .option(
     '--set <path=values>',
     'the values to sweep: a list (nodes.db.count=3,5,7), a range (clients.app.arrivals=poisson(100/s..900/s:9)) or a logarithmic range (1..1000:4log); repeat the option to form a grid. Several values replace the file’s sweep; a single value keeps that sweep and applies to every point',

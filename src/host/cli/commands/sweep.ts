@@ -25,8 +25,10 @@ import { type Contents, hashOf, homeOf, type OutputOptions, originOf, withReport
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
+import { withVaried } from '../varied-values.js';
 
 export interface SweepOptions extends Omit<SweepRequest, 'report'>, OutputOptions, RunnerOptions {
+  readonly vary?: readonly string[];
   readonly resume?: boolean;
 }
 
@@ -35,7 +37,8 @@ const VALUES_MAX = 8;
 /** Returns the exit code. */
 export async function sweep(file: string, options: SweepOptions): Promise<number> {
   const source = openScenario(file);
-  const plan = await planSweep(source, sweptOf(options.set ?? []), options);
+  const set = await withVaried(source, options.set ?? [], options.vary ?? []);
+  const plan = await planSweep(source, sweptOf(set), { ...options, set });
   const place = { home: homeOf(options.out, file), name: `sweep-${hashOf(partsOf(source, plan, options))}` };
   const { resume = false } = options;
   const stored = join(place.home, place.name, 'points.jsonl');
