@@ -15,7 +15,7 @@ import {
   scalable,
   withChanges,
 } from '../../src/model/index.js';
-import { serverParams, shared } from '../kit/params.js';
+import { noChanges, serverParams, shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { headersOf, injectedResponse } from './http-head.js';
 import { relayedOf, responseOf, withStatus } from './http-proxy/response.js';
@@ -39,7 +39,7 @@ export const httpOrigin = defineModel({
         'If set, these groups supply the content of the responses. Their errors are passed on without cache headers',
       ),
     },
-    { service: change.work(), threads: change.limit('workers') },
+    { service: change.work(), threads: change.limit('workers'), ...noChanges('status') },
   ),
   checkParams: (_, groupsOf) => [
     groupsOf('upstream').some(({ isOwn }) => isOwn) && {

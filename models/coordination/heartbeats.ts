@@ -29,6 +29,7 @@ const params = withChanges(definitions, {
   heartbeat: change.less(['faults', 'errors']),
   nodeTimeout: FAILURE_TIMEOUT_CHANGES,
   phiThreshold: FAILURE_TIMEOUT_CHANGES,
+  detector: change.to('phi', 'errors', { givesUp: 'a fixed detection time' }),
 });
 
 interface Peer extends Heartbeats {

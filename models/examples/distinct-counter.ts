@@ -8,7 +8,7 @@ const definitions = {
   window: shared.window('1s', 'Each window has a new sketch'),
 };
 
-const params = withChanges(definitions, { precision: change.more('errors') });
+const params = withChanges(definitions, { precision: change.more('errors'), window: [] });
 
 interface Window {
   readonly sketch: hyperLogLog.HyperLogLog;

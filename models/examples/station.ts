@@ -19,6 +19,7 @@ const params = withChanges(definitions, {
   servers: change.hardware('servers'),
   service: change.work(),
   queueLimit: change.more('errors'),
+  reply: [],
 });
 
 type Served = { readonly kind: 'served'; readonly request: Request };

@@ -19,7 +19,7 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { itemsIn, readsFromDisk } from './engine/store.js';
-import { shared } from './params.js';
+import { SHORTER_QUEUE, shared } from './params.js';
 
 /** The connection limit of a node, and the queue in front of it. */
 export const connectionParams = (
@@ -41,7 +41,7 @@ export const connectionParams = (
     },
     {
       maxConnections: change.limit('connections'),
-      queueLimit: change.more('errors', { start: 100 }),
+      queueLimit: [change.more('errors', { start: 100 }), SHORTER_QUEUE],
     },
   );
 

@@ -41,12 +41,15 @@ const definitions = {
 };
 
 export const overloadParams = withChanges(definitions, {
-  lifoAfter: change.to('50ms', ['faults', 'collapse'], { givesUp: 'the order of waiting requests' }),
+  lifoAfter: change.to('50ms', ['faults', 'retries', 'collapse'], {
+    givesUp: 'the order of waiting requests',
+  }),
   codelTarget: [
-    change.to('20ms', ['faults', 'collapse'], { givesUp: 'requests that wait too long' }),
+    change.to('20ms', ['faults', 'retries', 'collapse'], { givesUp: 'requests that wait too long' }),
     change.more('errors'),
   ],
   shed: change.to('by-priority', 'errors', { givesUp: 'requests of low priority' }),
+  codelInterval: [change.less('collapse', { givesUp: 'requests that wait too long' }), change.more('errors')],
 });
 
 type Params = ParamsOf<typeof overloadParams>;

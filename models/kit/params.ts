@@ -141,6 +141,18 @@ export const shared = {
   like: sharedChoice('Real program whose defaults and behaviour the model reproduces'),
 };
 
+/**
+ * Declares that a search leaves these parameters alone. They are facts about the work, the environment or the product, or
+ * they define what is measured, or only a proposal of the family can change them.
+ */
+export const noChanges = <K extends string>(...params: readonly K[]) =>
+  Object.fromEntries(params.map((name) => [name, []])) as Record<K, never[]>;
+
+export const IF_STATED = { ifStated: true };
+
+/** Rare heartbeats delay retransmissions and cause false suspicions. */
+export const HEARTBEAT_CHANGES = [change.less(['faults', 'errors', 'latency'], IF_STATED)];
+
 /** The change to a setting that delays the reaction to a failed node. */
 export const FASTER_DETECTION = change.less('faults', { givesUp: 'tolerance of short pauses' });
 
@@ -156,11 +168,14 @@ export const FASTER_FAILOVER = {
     'tolerance of short pauses, which then cause a failover; writes that were not yet replicated are lost in it',
 };
 
+export const SHORTER_QUEUE = change.less(['faults', 'retries', 'collapse'], {
+  start: 100,
+  reach: 10,
+  givesUp: 'requests that find the queue full',
+});
+
 /** A short queue rejects bursts, and a long queue keeps a server busy with requests that have timed out. */
-export const QUEUE_LIMIT_CHANGES = [
-  change.more('errors', { start: 10 }),
-  change.less(['faults', 'collapse'], { start: 100, givesUp: 'requests that find the queue full' }),
-];
+export const QUEUE_LIMIT_CHANGES = [change.more('errors', { start: 10 }), SHORTER_QUEUE];
 
 /** The thread pool of a server and its queue, which is unlimited by default. */
 export const serverParams = (threads: number | 'unlimited' = 'unlimited') =>
@@ -190,7 +205,10 @@ export const upstreamParams = <const D extends string>(timeout: D, more?: string
       timeout: shared.timeout(timeout, undefined, UNLIMITED),
     },
     {
-      timeout: [change.more('errors'), change.less('faults', { givesUp: 'slow responses' })],
+      timeout: [
+        change.more('errors'),
+        change.less('faults', { start: '10s', reach: '100ms', givesUp: 'slow responses' }),
+      ],
     },
   );
 

@@ -1,5 +1,6 @@
 /** Adds `applyTime` and the measure `replication-lag` to a store whose followers apply the log of one leader. */
 import type { Context, Model, ModelTypes, Monitor, MonitoredGroup } from '../../src/model/index.js';
+import { change, withChanges } from '../../src/model/index.js';
 import { applyTime, LagMeter, measuresLag, REPLICATION_LAG, type Replay, replayResources } from './replay.js';
 
 type LogStore = ModelTypes & { readonly state: { readonly replay: Replay | undefined } };
@@ -25,7 +26,10 @@ interface Log<T extends LogStore> extends LogView<T['state']> {
 export const withReplay = <T extends LogStore>(store: Model<T>, log: Log<T>): Model<T> =>
   ({
     ...store,
-    params: { ...store.params, applyTime: applyTime('0ms') },
+    params: {
+      ...store.params,
+      ...withChanges({ applyTime: applyTime('0ms') }, { applyTime: change.work() }),
+    },
     measures: { ...store.measures, 'replication-lag': REPLICATION_LAG },
     resources: replayResources,
     on: {

@@ -18,7 +18,7 @@ import {
 } from '../../src/model/index.js';
 import { checkWeights, FAIR, turnOf } from './fairness.js';
 import { checkOverload, overloadOf, overloadParams } from './overload.js';
-import { serverParams, shared } from './params.js';
+import { noChanges, serverParams, shared } from './params.js';
 import { rule } from './rule.js';
 
 const definitions = {
@@ -39,9 +39,13 @@ const definitions = {
 };
 
 export const serviceParams = withChanges(definitions, {
-  discipline: change.to('fair', 'latency', { from: ['fifo'], givesUp: 'the order of waiting requests' }),
+  discipline: [
+    change.to('fair', 'latency', { from: ['fifo'], givesUp: 'the order of waiting requests' }),
+    change.to('fifo', 'latency', { from: ['lifo'] }),
+  ],
   cores: change.hardware('cores'),
   operations: change.work(['latency', 'overload', 'errors']),
+  ...noChanges('keyWeights'),
 });
 
 type Params = ParamsOf<typeof serviceParams>;

@@ -42,7 +42,7 @@ const params = withChanges(definitions, {
     change.to('wait', 'safety', { from: ['read-stale'] }),
     change.to('read-database', ['latency', 'safety']),
   ],
-  maxWait: change.less('latency'),
+  maxWait: [change.less('latency'), change.more(['errors', 'overload'])],
 });
 
 interface State {

@@ -52,7 +52,8 @@ const params = withChanges(definitions, {
   service: change.work(),
   servicePerItem: change.work(),
   queueLimit: QUEUE_LIMIT_CHANGES,
-  cacheKeys: change.more(['latency', 'overload']),
+  cacheKeys: change.more(['latency', 'overload'], { start: 1000 }),
+  cacheService: change.work(),
 });
 
 interface State {

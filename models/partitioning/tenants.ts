@@ -19,7 +19,7 @@ import {
   type NodeId,
   withChanges,
 } from '../../src/model/index.js';
-import { shared } from '../kit/params.js';
+import { noChanges, shared } from '../kit/params.js';
 import { keyOf, layoutOf, member, partitionerOf } from '../kit/partitioners/index.js';
 import { nodesIn, withinGroup } from '../kit/rule.js';
 import { measureAffected, measures, type Odds, oddsOf, type TenantStats } from './tenants/harm.js';
@@ -44,6 +44,7 @@ const definitions = {
 const params = withChanges(definitions, {
   sharding: change.to('shuffle', ['errors', 'faults']),
   workersPerTenant: [change.more('errors'), change.less('faults')],
+  ...noChanges('measureFrom'),
 });
 
 /** Policy for calls to workers, unless the scenario sets one. */

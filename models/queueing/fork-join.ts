@@ -21,7 +21,7 @@ import {
   shuffleFront,
   withChanges,
 } from '../../src/model/index.js';
-import { shared } from '../kit/params.js';
+import { noChanges, shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { nodesIn, rule, withinGroup } from '../kit/rule.js';
 
@@ -64,6 +64,7 @@ const params = withChanges(definitions, {
   hedgeAfter: [change.less('latency', { start: '50ms' }), change.more('overload')],
   cancelLosers: change.to(true, 'overload'),
   timeout: change.more('errors'),
+  ...noChanges('fanOut'),
 });
 
 interface State {

@@ -15,7 +15,7 @@ import {
   SECOND,
   withChanges,
 } from '../../src/model/index.js';
-import { shared } from '../kit/params.js';
+import { noChanges, shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 
 const definitions = {
@@ -30,6 +30,7 @@ const definitions = {
 
 const params = withChanges(definitions, {
   balance: change.to('round-robin', 'latency'),
+  ...noChanges('interarrival', 'batch'),
 });
 
 interface Tick {

@@ -29,7 +29,10 @@ const definitions = {
 };
 
 const params = withChanges(definitions, {
-  ttl: change.less('faults'),
+  ttl: [
+    change.less('faults'),
+    change.more(['latency', 'overload'], { ifStated: true, givesUp: 'a fast failover' }),
+  ],
   negativeTtl: change.less('faults'),
 });
 

@@ -9,6 +9,7 @@ import {
   structured,
   withChanges,
 } from '../../src/model/index.js';
+import { IF_STATED } from '../kit/params.js';
 
 const MEBIBYTE = 1024 * 1024;
 
@@ -35,6 +36,7 @@ const params = withChanges(
   {
     allocatableCpu: change.hardware('CPU'),
     allocatableMemory: { ...change.more('overload'), role: 'hardware' },
+    maxPods: change.more('overload', IF_STATED),
   },
 );
 

@@ -17,6 +17,7 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { KEY_IGNORED, serveOnce } from '../kit/idempotency.js';
+import { noChanges } from '../kit/params.js';
 import {
   followSchedule,
   runTick,
@@ -45,7 +46,10 @@ const definitions = {
   ),
 };
 
-const params = withChanges(definitions, { idempotencyKeyTtl: change.more('safety') });
+const params = withChanges(definitions, {
+  idempotencyKeyTtl: change.more('safety'),
+  ...noChanges('schedule', 'kind'),
+});
 
 interface Service {
   readonly params: typeof params;

@@ -46,6 +46,10 @@ export interface ChangeOptions {
   readonly within?: string;
   /** The value to scale if the parameter has no number above 0, because it is absent, `none` or `unlimited`. */
   readonly start?: Scalar;
+  /** A number or duration up to which values are tried, even if it is beyond the usual factor of 100 for a setting. */
+  readonly reach?: Scalar;
+  /** The change is tried only if the scenario sets the parameter. This saves runs where the default is rarely at fault. */
+  readonly ifStated?: boolean;
   /** Other parameters of the same group that the new value needs. */
   readonly with?: Readonly<Record<string, Scalar>>;
 }

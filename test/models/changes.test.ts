@@ -1,7 +1,7 @@
-/** The changes that the built-in models declare refer to values and resources that exist. */
+/** The changes that the built-in models declare are complete, and refer to values and resources that exist. */
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { type AnyModel, change, withChanges } from '../../src/model/index.js';
+import { type AnyModel, change, count, withChanges } from '../../src/model/index.js';
 import type { ParamSpec } from '../../src/model/params.js';
 import { models } from '../support/small-scenario.js';
 
@@ -39,9 +39,7 @@ function unknownNames(model: AnyModel): readonly unknown[] {
 }
 
 test.each(builtinModels)('$name declares changes with known names', (model) => {
-  // The only parameter of a real server is the user's schema, which has no other value to try.
-  const isTunable = model.name !== 'databases/postgres-server';
-  expect(specsOf(model).some(([, { changes }]) => changes !== undefined)).toBe(isTunable);
+  expect(specsOf(model).filter(([, { kind }]) => kind === undefined)).toEqual([]);
   expect(unknownNames(model)).toEqual([]);
 });
 
@@ -52,4 +50,22 @@ test('a misspelt resource, option or parameter is found', () => {
     discipline: change.to('filo', 'latency', { with: { core: 1 } }),
   });
   expect(unknownNames({ ...service, params })).toEqual(['workers', 'filo', 'core']);
+});
+
+/** Lists have no nearby value to try, and `like` states which product is used. */
+const LISTS: readonly ParamSpec['kind'][] = ['nodes', 'routes', 'names', 'counts', 'durations', 'list'];
+
+const undeclared = (model: AnyModel): readonly string[] =>
+  specsOf(model)
+    .filter(([name, { kind, changes }]) => changes === undefined && name !== 'like' && !LISTS.includes(kind))
+    .map(([name]) => `${model.name}: ${name}`);
+
+test('every parameter declares its changes, or is listed in noChanges', () => {
+  expect(builtinModels.flatMap(undeclared)).toEqual([]);
+});
+
+test('a parameter without a declaration is found', () => {
+  const service = models.get('service')!;
+  const params = { ...service.params, spares: count(1, 'Number of spares') };
+  expect(undeclared({ ...service, params })).toEqual(['service: spares']);
 });

@@ -19,7 +19,7 @@ import {
 } from '../../../src/model/index.js';
 import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams, checkCacheParams } from '../../kit/cache.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { hitRatio, unlessPlainRatio } from '../plain-ratio.js';
 import { start } from '../start.js';
@@ -103,12 +103,19 @@ export const patternParams = withChanges(definitions, {
     change.less(['errors', 'safety'], { start: '5s', givesUp: 'cache hits for missing keys' }),
   ],
   writePolicy: change.to('through', ['latency', 'safety']),
-  flushAfter: change.less('faults'),
+  flushAfter: [
+    change.less('faults'),
+    change.more('overload', { givesUp: 'more buffered writes in a crash' }),
+  ],
   invalidation: change.to('sync', 'safety', { from: ['event', 'ttl'] }),
   leases: change.to(true, 'safety'),
   holdOff: change.more('safety', { start: '500ms' }),
   stampede: change.to('single-flight', ['overload', 'latency', 'collapse']),
   refreshAhead: change.more('latency', { start: '1s' }),
+  lockRetry: change.less('latency'),
+  lockTimeout: [change.more('overload'), change.less('faults')],
+  beta: change.more(['latency', 'overload']),
+  ...noChanges('hitRatio', 'start', 'eventDelay', 'eventLoss'),
 });
 
 export const measures = {

@@ -13,7 +13,7 @@ import {
 } from '../../../src/model/index.js';
 import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams } from '../../kit/cache.js';
-import { shared, upstreamParams } from '../../kit/params.js';
+import { noChanges, shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { HEADERS } from '../http-head.js';
 import { hitRatio } from '../plain-ratio.js';
@@ -104,18 +104,33 @@ const definitions = {
 };
 
 export const params = withChanges(definitions, {
-  attempts: change.more('faults'),
+  attempts: [
+    change.more('faults'),
+    change.less('retries', { givesUp: 'some tolerance of transient errors' }),
+  ],
   invalidate: change.to(true, 'safety'),
   ttl: [change.more(['overload', 'latency'], { start: '10s', givesUp: 'freshness' }), change.less('safety')],
-  negativeTtl: change.more('overload', { start: '5s', givesUp: 'freshness' }),
+  negativeTtl: [
+    change.more('overload', { start: '5s', givesUp: 'freshness' }),
+    change.less('errors', { givesUp: 'cache hits for missing keys' }),
+  ],
   staleWhileRevalidate: change.more('latency', { start: '30s', givesUp: 'freshness' }),
   backgroundUpdate: change.to(true, 'latency'),
   staleIfError: change.more('faults', { start: '5min', givesUp: 'freshness' }),
   staleIfDown: change.more('faults', { start: '5min', givesUp: 'freshness' }),
   errorsReplace: change.to(false, 'faults'),
   collapse: change.to(true, ['overload', 'collapse']),
-  lockTimeout: change.more('overload'),
+  lockTimeout: [change.more('overload'), change.less(['latency', 'faults'], { ifStated: true, start: '1s' })],
   uncacheableTtl: change.more('latency', { start: '60s' }),
+  errorTtl: [
+    change.less(['errors', 'faults']),
+    change.more('collapse', { start: '1s', givesUp: 'a prompt recovery from errors' }),
+  ],
+  lockAge: [change.more('overload'), change.less('faults', { ifStated: true, start: '1s' })],
+  lockPoll: change.less('latency'),
+  rush: change.more('latency'),
+  inactive: change.more(['latency', 'overload']),
+  ...noChanges('hitRatio', 'start'),
 });
 
 export type Params = ParamsOf<typeof params>;

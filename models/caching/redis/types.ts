@@ -24,7 +24,10 @@ const definitions = {
 
 export const params = withChanges(definitions, {
   persistence: change.to(true, 'safety'),
-  failoverAfter: FASTER_FAILOVER,
+  failoverAfter: [
+    FASTER_FAILOVER,
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
 });
 
 export interface State {

@@ -10,7 +10,7 @@ import {
 } from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
 import type { Synced } from '../../kit/group-commit.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, shared } from '../../kit/params.js';
 import type { Outbox } from '../replica/outbox.js';
 import { CONDITIONS, type Command, type Replica } from '../replica/replica.js';
 
@@ -29,6 +29,7 @@ export const params = withChanges(definitions, {
   electionTimeout: FAILURE_TIMEOUT_CHANGES,
   fencing: change.to(true, 'safety'),
   flaw: change.to('none', 'safety'),
+  heartbeat: HEARTBEAT_CHANGES,
 });
 
 export const conditions = [

@@ -6,6 +6,7 @@
  */
 import {
   type Context,
+  change,
   count,
   type NodeId,
   type Received,
@@ -13,7 +14,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, IF_STATED, shared } from '../../kit/params.js';
 import type { Command, Replica } from '../replica/replica.js';
 
 export const params = withChanges(
@@ -32,7 +33,11 @@ export const params = withChanges(
       { min: 1 },
     ),
   },
-  { electionTimeout: FAILURE_TIMEOUT_CHANGES },
+  {
+    electionTimeout: FAILURE_TIMEOUT_CHANGES,
+    heartbeat: HEARTBEAT_CHANGES,
+    checkpointPeriod: change.more(['overload', 'latency'], IF_STATED),
+  },
 );
 
 export const conditions = [

@@ -13,7 +13,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, shared } from '../../kit/params.js';
 import { CONDITIONS, type Command, type Replica } from '../replica/replica.js';
 
 const definitions = {
@@ -34,6 +34,7 @@ export const params = withChanges(definitions, {
   electionTimeout: FAILURE_TIMEOUT_CHANGES,
   fencing: change.to(true, 'safety'),
   flaw: change.to('none', 'safety'),
+  heartbeat: HEARTBEAT_CHANGES,
 });
 
 export const conditions = [

@@ -8,7 +8,7 @@
 import { type Context, change, type NodeId, type Request, withChanges } from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
 import type { Synced } from '../../kit/group-commit.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, shared } from '../../kit/params.js';
 import type { Outbox } from '../replica/outbox.js';
 import { CONDITIONS, type Command, type Replica } from '../replica/replica.js';
 
@@ -27,6 +27,7 @@ const definitions = {
 export const params = withChanges(definitions, {
   electionTimeout: FAILURE_TIMEOUT_CHANGES,
   fencing: change.to(true, 'safety'),
+  heartbeat: HEARTBEAT_CHANGES,
 });
 
 export const conditions = [

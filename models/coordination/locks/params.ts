@@ -9,7 +9,7 @@ import {
   SECOND,
   withChanges,
 } from '../../../src/model/index.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, IF_STATED, shared } from '../../kit/params.js';
 import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
@@ -84,9 +84,15 @@ export const params = withChanges(definitions, {
   renewEvery: change.less('errors'),
   onLoss: change.to('stop', 'safety'),
   releaseOnShutdown: change.to(true, 'latency'),
-  timeout: change.more('errors'),
+  timeout: [change.more('errors'), change.less('faults', IF_STATED)],
   persistence: change.to(true, 'safety'),
   defect: change.to('none', 'safety'),
+  expiryCheck: change.less(['latency', 'faults'], IF_STATED),
+  failoverGrace: [change.less('faults'), change.more('errors', { ifStated: true, start: '1s' })],
+  renewDeadline: change.more(['errors', 'faults']),
+  retryPeriod: change.less(['latency', 'faults']),
+  driftBound: change.more('safety', IF_STATED),
+  randomBackoff: [change.less('latency', IF_STATED), change.more('overload', IF_STATED)],
 });
 
 export type Params = ParamsOf<typeof params>;

@@ -41,13 +41,19 @@ const definitions = {
 };
 
 export const params = withChanges(definitions, {
-  probeInterval: change.less(['latency', 'faults']),
+  probeInterval: [
+    change.less(['latency', 'faults']),
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
   probeTimeout: change.more('errors'),
   indirectProbes: change.more('errors', { start: 2 }),
   tcpFallback: change.to(true, 'errors'),
   suspicionMultiplier: FAILURE_TIMEOUT_CHANGES,
   suspicionMaxMultiplier: change.more('errors'),
   healthScoreMax: change.more('errors', { start: 4 }),
+  gossipInterval: change.less('latency', { start: '200ms' }),
+  antiEntropy: change.less('faults', { ifStated: true, start: '30s' }),
+  reconnectInterval: change.less('faults', { start: '30s' }),
 });
 
 export const DEFAULTS_LIKE = { 'serf@0.9': { tcpFallback: true } };

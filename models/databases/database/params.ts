@@ -16,7 +16,7 @@ import { contentionParams } from '../../kit/contention.js';
 import { fencing } from '../../kit/fencing.js';
 import { REPLICATION_CHANGES, params as replicationParams } from '../../kit/leader-follower/params.js';
 import { measures as replicationMeasures } from '../../kit/leader-follower/types.js';
-import { FASTER_FAILOVER, shared } from '../../kit/params.js';
+import { FASTER_FAILOVER, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { applyTime, REPLICATION_LAG } from '../../kit/replay.js';
 import { acksWithinGroup, rule } from '../../kit/rule.js';
 import {
@@ -148,7 +148,10 @@ export const params = withChanges(definitions, {
   applyTime: change.work(),
   reads: change.to('token', 'safety'),
   failover: change.to('automatic', 'faults'),
-  failoverAfter: FASTER_FAILOVER,
+  failoverAfter: [
+    FASTER_FAILOVER,
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
   backupEvery: change.less('faults'),
   restoreTime: change.work('faults'),
   isolation: [
@@ -157,7 +160,10 @@ export const params = withChanges(definitions, {
     change.to('read-committed', 'errors', { givesUp: 'isolation' }),
   ],
   lockOrder: change.to('fifo', ['latency', 'overload']),
-  statementTimeout: change.more('errors'),
+  statementTimeout: [
+    change.more('errors'),
+    change.less('collapse', { start: '1s', givesUp: 'statements that take longer' }),
+  ],
   connectionCheck: change.to('100ms', 'retries', { from: ['unlimited'] }),
   fencing: change.to(true, 'safety'),
   outbox: change.to('cdc', ['latency', 'overload'], { from: ['poll'] }),
@@ -165,6 +171,12 @@ export const params = withChanges(definitions, {
   maxBatch: change.limit('outbox'),
   inbox: change.to(true, 'safety'),
   inboxSize: change.more('safety'),
+  promotable: change.more('faults', { givesUp: 'control over the location of the primary' }),
+  failback: change.less('latency', { ifStated: true, start: '1min' }),
+  captureDelay: change.work('latency'),
+  checkpointEvery: change.less('faults', IF_STATED),
+  backoff: change.less(['latency', 'faults'], IF_STATED),
+  ...noChanges('migration'),
 });
 
 export type Params = ParamsOf<typeof params>;

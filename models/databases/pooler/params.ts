@@ -8,7 +8,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { database } from '../database.js';
 
@@ -67,13 +67,26 @@ export const params = withChanges(definitions, {
   poolSize: [change.limit('server connections'), change.less('errors', { givesUp: 'concurrent queries' })],
   maxConnections: { ...change.limit('connections'), against: ['overload', 'errors'] },
   reserveAfter: change.less('latency'),
-  queryWaitTimeout: change.more('errors'),
-  timeout: change.less('faults', { start: '10s', givesUp: 'queries that take longer' }),
+  queryWaitTimeout: [
+    change.more('errors'),
+    change.less(['retries', 'collapse'], {
+      start: '1s',
+      reach: '100ms',
+      givesUp: 'requests that wait too long',
+    }),
+  ],
+  timeout: [
+    change.less('faults', { start: '10s', givesUp: 'queries that take longer' }),
+    change.more('errors', IF_STATED),
+  ],
   loginRetry: change.less(['faults', 'errors'], {
     givesUp: 'the protection of a starting database from logins',
   }),
   promotionDelay: change.less('faults'),
   service: change.work(),
+  reserveSize: change.more('overload'),
+  serverIdleTimeout: change.more('latency', IF_STATED),
+  serverLifetime: [change.more('latency', IF_STATED), change.less('faults', IF_STATED)],
 });
 
 /** The defaults of PgBouncer that differ from those above. */

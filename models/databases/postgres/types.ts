@@ -7,7 +7,9 @@ import {
   type ServerHost,
   type Socket,
   structured,
+  withChanges,
 } from '../../../src/model/index.js';
+import { noChanges } from '../../kit/params.js';
 import {
   type Awaited,
   FILE_COMMENT,
@@ -18,13 +20,15 @@ import {
 import type { Statement } from './sql.js';
 import type { Timeouts } from './timeouts.js';
 
-export const params = {
+const definitions = {
   schema: structured(
     'The path of a file that ends in `.sql`, or SQL text. psql runs it once, and each run begins with the resulting database',
     (given) => given.textOrFile('.sql', FILE_COMMENT),
     'file or text',
   ),
 };
+
+export const params = withChanges(definitions, noChanges('schema'));
 
 export interface Postgres {
   params: typeof params;

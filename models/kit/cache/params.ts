@@ -13,7 +13,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import { POLICIES, type PolicyName, REDIS_EMPTY_BYTES } from '../eviction/index.js';
-import { shared } from '../params.js';
+import { IF_STATED, noChanges, shared } from '../params.js';
 
 const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
 
@@ -56,6 +56,10 @@ export const cacheParams = withChanges(definitions, {
   ttl: [change.more(['latency', 'overload'], { givesUp: 'freshness' }), change.less('safety')],
   jitter: change.more('overload', { start: '10%' }),
   admitAfter: change.less('latency'),
+  admitShare: change.to('100%', ['latency', 'overload']),
+  admitSize: change.more(['latency', 'overload']),
+  samples: change.more('latency', IF_STATED),
+  ...noChanges('valueSize'),
 });
 
 // Cache servers and HTTP proxies share the next three parameters. Each model appends its own details in `more`.

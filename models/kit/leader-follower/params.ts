@@ -1,6 +1,6 @@
 /** Parameters of leader-follower replication. */
 import { change, choice, count, duration, flag, withChanges } from '../../../src/model/index.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, IF_STATED, noChanges, shared } from '../params.js';
 
 const definitions = {
   replication: shared.replication(
@@ -69,4 +69,8 @@ export const params = withChanges(definitions, {
   promote: change.to('most-up-to-date', 'safety'),
   electionTimeout: FAILURE_TIMEOUT_CHANGES,
   syncTimeout: change.less('faults'),
+  phiThreshold: FAILURE_TIMEOUT_CHANGES,
+  heartbeat: HEARTBEAT_CHANGES,
+  electionWait: [change.less('faults', IF_STATED), change.more('errors', IF_STATED)],
+  ...noChanges('detector'),
 });

@@ -2,7 +2,7 @@
 
 import { change, count, duration, flag, orNone, withChanges } from '../../../src/model/index.js';
 import { fencing } from '../fencing.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, IF_STATED, noChanges, shared } from '../params.js';
 
 const definitions = {
   electionTimeout: shared.electionTimeout(
@@ -55,4 +55,17 @@ export const params = withChanges(definitions, {
   fencing: change.to(true, 'safety'),
   maxBatch: change.limit('replication'),
   pipeline: change.limit('replication'),
+  heartbeat: HEARTBEAT_CHANGES,
+  driftBound: change.more('safety', IF_STATED),
+  snapshotEvery: [
+    change.more(['latency', 'faults', 'overload'], {
+      ifStated: true,
+      reach: 10000,
+      givesUp: 'a short log, which saves disk space and time at a restart',
+    }),
+    change.less('faults', { from: ['none'], start: 10000 }),
+  ],
+  catchUpTimeout: change.more('faults', IF_STATED),
+  // The lease ends before the election timeout, so it never delays a failover.
+  ...noChanges('lease', 'initialMembers'),
 });

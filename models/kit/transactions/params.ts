@@ -26,7 +26,14 @@ export const lockParams = <const D extends string, const W extends string>(
     {
       roundTrip: change.work(),
       deadlockTimeout: change.less('latency'),
-      waitTimeout: change.more('errors'),
+      waitTimeout: [
+        change.more('errors'),
+        change.less(['faults', 'collapse'], {
+          ifStated: true,
+          start: '1s',
+          givesUp: 'transactions that wait longer for a lock',
+        }),
+      ],
     },
   );
 

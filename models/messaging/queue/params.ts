@@ -18,7 +18,7 @@ import {
   type ParamsOf,
   withChanges,
 } from '../../../src/model/index.js';
-import { FASTER_DETECTION, shared } from '../../kit/params.js';
+import { FASTER_DETECTION, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
@@ -287,7 +287,10 @@ export const params = withChanges(definitions, {
   ],
   lateAck: change.to('accept', 'overload'),
   onDisconnect: change.to('requeue', 'faults'),
-  heartbeatTimeout: { ...FASTER_DETECTION, start: '60s' },
+  heartbeatTimeout: [
+    { ...FASTER_DETECTION, start: '60s' },
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
   ordering: [change.to('key', 'safety'), change.to('none', 'overload', { givesUp: 'the order of messages' })],
   discipline: change.to('fair', 'latency', { givesUp: 'the order between keys' }),
   ttl: change.more('safety'),
@@ -299,9 +302,32 @@ export const params = withChanges(definitions, {
   replication: change.to('raft', 'safety'),
   confirm: [change.to('disk', 'safety', { from: ['memory'] }), change.to('mirrors', 'safety')],
   deliverEarly: change.to(false, 'safety'),
-  nodeTimeout: FASTER_DETECTION,
+  nodeTimeout: [
+    FASTER_DETECTION,
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
   partitionHandling: change.to('pause-minority', 'safety', { givesUp: 'availability in a minority' }),
   defect: change.to('none', 'safety'),
+  backoffFactor: [change.less('latency'), change.more('errors', IF_STATED)],
+  backoffMax: change.less('latency', { reach: '1s' }),
+  renewEvery: change.less(['errors', 'overload']),
+  checkEvery: change.less('faults'),
+  maxStalls: change.more('errors'),
+  electionAfterCrash: change.less('faults', IF_STATED),
+  ...noChanges(
+    'copyPer',
+    'unlimitedPrefetch',
+    'pull',
+    'onTimeout',
+    'keyWeights',
+    'deliveryDelay',
+    'delayEnds',
+    'messageTtl',
+    'deduplicateBy',
+    'queueLimitCounts',
+    'softLimit',
+    'connectTo',
+  ),
 });
 
 export type Params = ParamsOf<typeof params>;

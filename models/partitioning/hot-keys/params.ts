@@ -1,6 +1,6 @@
 /** The parameters of the hot-key router. */
 import { change, choice, count, flag, orNone, ratio, withChanges } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, noChanges, shared } from '../../kit/params.js';
 
 const definitions = {
   upstream: shared.upstream('The nodes must use the model partitioning/shard'),
@@ -61,4 +61,13 @@ export const params = withChanges(definitions, {
   cleanReads: change.to(true, 'safety'),
   ttl: change.more('overload', { givesUp: 'freshness' }),
   hotAbove: change.less('overload'),
+  partitioner: change.to('rendezvous', 'imbalance', IF_STATED),
+  virtualNodes: change.more('imbalance', IF_STATED),
+  coldBelow: change.less('overload', IF_STATED),
+  window: [change.less('overload', IF_STATED), change.more('overload', IF_STATED)],
+  requestsMin: change.less('overload', IF_STATED),
+  sketchWidth: change.more('overload', IF_STATED),
+  sketchDepth: change.more('overload', IF_STATED),
+  topK: change.more('overload', IF_STATED),
+  ...noChanges('processes'),
 });

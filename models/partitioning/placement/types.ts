@@ -9,7 +9,7 @@ import {
   share,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 import { ALGORITHMS, HASHES, type HashName, type Layout } from '../../kit/partitioners/index.js';
 import { METRICS, type PlacementMetrics } from './measure.js';
 
@@ -48,6 +48,11 @@ export const params = withChanges(definitions, {
   partitioner: change.to('rendezvous', 'overload'),
   virtualNodes: change.more('overload'),
   cacheKeys: change.more('overload'),
+  hash: change.to('murmur3-128', 'overload'),
+  probes: change.more('overload'),
+  tableSize: change.to(65537, 'overload'),
+  maxImbalance: change.less('overload'),
+  ...noChanges('members', 'keys', 'metrics'),
 });
 
 export const measures = {

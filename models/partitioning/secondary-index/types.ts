@@ -11,7 +11,7 @@ import {
   share,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 
 const definitions = {
   upstream: shared.upstream(
@@ -35,6 +35,7 @@ export const params = withChanges(definitions, {
     change.to('global', ['latency', 'overload'], { givesUp: 'writes to a single shard' }),
     change.to('local', 'latency'),
   ],
+  ...noChanges('rows', 'slowAfter'),
 });
 
 /** A message from the router to itself. Its handler sends one subrequest to a shard. */

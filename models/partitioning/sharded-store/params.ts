@@ -1,6 +1,12 @@
 /** Parameters of the sharded store. */
 import { bandwidth, change, choice, count, delay, withChanges } from '../../../src/model/index.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import {
+  FAILURE_TIMEOUT_CHANGES,
+  HEARTBEAT_CHANGES,
+  IF_STATED,
+  noChanges,
+  shared,
+} from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
 const definitions = {
@@ -71,9 +77,9 @@ const definitions = {
 } as const;
 
 export const params = withChanges(definitions, {
-  partitioner: change.to('rendezvous', 'overload'),
-  virtualNodes: change.more('overload'),
-  slots: change.more('overload'),
+  partitioner: change.to('rendezvous', ['overload', 'imbalance']),
+  virtualNodes: change.more(['overload', 'imbalance'], { reach: 1000 }),
+  slots: change.more(['overload', 'imbalance']),
   replicas: change.more(['faults', 'safety']),
   moveRate: [change.more('faults'), change.less('latency', { givesUp: 'fast rebalancing' })],
   service: change.work(),
@@ -82,4 +88,8 @@ export const params = withChanges(definitions, {
   applyTime: change.work(),
   routing: change.to('redirect', 'latency'),
   nodeTimeout: FAILURE_TIMEOUT_CHANGES,
+  chunk: [change.more('faults', IF_STATED), change.less('latency', IF_STATED)],
+  moveService: change.work(['latency', 'overload'], IF_STATED),
+  heartbeat: HEARTBEAT_CHANGES,
+  ...noChanges('initialMembers', 'valueSize'),
 });

@@ -10,7 +10,7 @@ import {
   type Request,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, shared } from '../../kit/params.js';
 import { layoutOf, member, rangeOf } from '../../kit/partitioners/index.js';
 
 const definitions = {
@@ -40,6 +40,8 @@ const definitions = {
 export const params = withChanges(definitions, {
   keyedBy: change.to('prefix', 'overload', { from: ['time'], givesUp: 'scans in time order' }),
   splitAbove: change.less('overload', { start: 1000 }),
+  mergeBelow: change.less('overload'),
+  window: change.more('overload', IF_STATED),
 });
 
 interface Balance extends Message {

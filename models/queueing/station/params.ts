@@ -3,7 +3,7 @@ import { change, choice, count, ratio, routes, withChanges } from '../../../src/
 import { contentionParams } from '../../kit/contention.js';
 import { FAIR } from '../../kit/fairness.js';
 import { overloadParams } from '../../kit/overload.js';
-import { QUEUE_LIMIT_CHANGES, shared } from '../../kit/params.js';
+import { noChanges, QUEUE_LIMIT_CHANGES, shared } from '../../kit/params.js';
 
 const definitions = {
   servers: shared.servers(1, undefined, { unlimited: true }),
@@ -61,5 +61,11 @@ export const params = withChanges(definitions, {
   queueLimit: QUEUE_LIMIT_CHANGES,
   discipline: change.to('fifo', 'latency', { from: ['lifo', 'random'] }),
   service: change.work(),
-  queueTimeout: change.more('errors'),
+  queueTimeout: [
+    change.more('errors'),
+    change.less('collapse', { start: '1s', givesUp: 'requests that wait too long' }),
+  ],
+  retries: [change.more('errors'), change.less('overload', { givesUp: 'requests that find the queue full' })],
+  randomBackoff: [change.more('errors'), change.less('latency')],
+  ...noChanges('keyWeights', 'balking', 'balkLength', 'balkShare', 'reply'),
 });

@@ -10,7 +10,7 @@ import {
   type ParamsOf,
   withChanges,
 } from '../../../src/model/index.js';
-import { FASTER_DETECTION, shared } from '../../kit/params.js';
+import { FASTER_DETECTION, IF_STATED, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 
 export const routingParams = (routing: 'failover' | 'latency') =>
@@ -61,8 +61,21 @@ export const routingParams = (routing: 'failover' | 'latency') =>
       routing: change.to('latency', 'latency', { givesUp: 'control over which group serves a caller' }),
       check: [change.to('connect', 'faults', { from: ['none'] }), change.to('request', 'faults')],
       checkInterval: change.less('faults'),
-      fall: FASTER_DETECTION,
+      fall: [
+        FASTER_DETECTION,
+        change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+      ],
       failoverDelay: { ...FASTER_DETECTION, start: '1min' },
+      checkTimeout: [
+        change.less('faults', { ifStated: true, givesUp: 'tolerance of short pauses' }),
+        change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+      ],
+      rise: [change.less('faults', IF_STATED), change.more('errors', IF_STATED)],
+      failback: [
+        change.less('latency', { ifStated: true, start: '1min' }),
+        change.more('faults', { ifStated: true, start: '1min' }),
+      ],
+      allDown: change.to('all', 'faults'),
     },
   );
 

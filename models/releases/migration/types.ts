@@ -14,7 +14,7 @@ import {
   share,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, noChanges, shared } from '../../kit/params.js';
 
 const definitions = {
   from: nodes('The node group of the old store'),
@@ -57,6 +57,8 @@ export const params = withChanges(definitions, {
   // The family proposes a lower rate, because that also needs smaller batches and a longer run.
   backfillRate: change.more('latency'),
   shadowReads: change.less(['latency', 'overload'], { givesUp: 'the comparison of some reads' }),
+  maxBatch: [change.less('latency', IF_STATED), change.more('latency', IF_STATED)],
+  ...noChanges('startAt', 'cutOverSteps', 'stepTime'),
 });
 
 export const measures = {

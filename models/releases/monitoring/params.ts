@@ -12,7 +12,7 @@ import {
   structured,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { checkWindow, durationOf, isGauge, type Query, readMetric, readThreshold } from './query.js';
 
@@ -160,6 +160,7 @@ export const params = withChanges(definitions, {
   scrapeInterval: change.less('latency'),
   evaluationInterval: change.less('latency'),
   initialised: change.to(true, 'errors'),
+  ...noChanges('targets', 'alerts', 'slo', 'evaluationOffset'),
 });
 
 export type Params = ParamsOf<typeof params>;

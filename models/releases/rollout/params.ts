@@ -17,7 +17,7 @@ import {
   structured,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { sloParam } from '../monitoring/params.js';
 import { durationOf } from '../monitoring/query.js';
@@ -167,6 +167,7 @@ export const params = withChanges(definitions, {
     change.less('latency', { givesUp: 'evidence for the gate' }),
   ],
   gateInterval: change.less(['errors', 'latency'], { start: '1min' }),
+  ...noChanges('version', 'at', 'gate', 'propagation', 'progressDeadline', 'slo'),
 });
 
 export type Params = ParamsOf<typeof params>;

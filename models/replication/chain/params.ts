@@ -2,7 +2,7 @@
 
 import { change, withChanges } from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
 const definitions = {
@@ -30,4 +30,5 @@ export const params = withChanges(definitions, {
   lease: FAILURE_TIMEOUT_CHANGES,
   driftBound: change.more('safety'),
   applyTime: change.work(),
+  heartbeat: HEARTBEAT_CHANGES,
 });

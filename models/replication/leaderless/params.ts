@@ -10,7 +10,7 @@ import {
   orNone,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
 const definitions = {
@@ -117,7 +117,10 @@ export const params = withChanges(definitions, {
   sendTo: [change.to('all', 'latency'), change.to('quorum', 'overload', { from: ['all'] })],
   conflicts: change.to('version-vector', 'safety'),
   context: change.to('quorum', 'safety'),
-  readRepair: change.to('blocking', 'safety'),
+  readRepair: [
+    change.to('blocking', 'safety'),
+    change.to('background', 'latency', { from: ['blocking'], givesUp: 'monotonic reads' }),
+  ],
   hintedHandoff: [
     change.to(true, ['faults', 'safety']),
     change.to(false, 'collapse', { givesUp: 'the prompt repair of replicas that missed writes' }),
@@ -126,10 +129,27 @@ export const params = withChanges(definitions, {
     change.to(false, 'safety'),
     change.to(true, 'faults', { givesUp: 'the overlap of read and write quorums' }),
   ],
-  antiEntropy: change.less('safety', { start: '2s' }),
+  antiEntropy: [
+    change.less('safety', { start: '2s' }),
+    change.more('overload', { ifStated: true, givesUp: 'the prompt repair of replicas' }),
+  ],
   tombstoneTtl: change.to('unlimited', 'safety'),
   timeout: change.more('errors'),
   service: change.work(),
   servicePerItem: change.work(),
   applyTime: change.work(),
+  replicas: [
+    change.more('faults', {
+      ifStated: true,
+      givesUp: 'consistent reads, unless r + w still exceeds the number of replicas',
+    }),
+    change.less('overload', { ifStated: true, givesUp: 'copies of the data' }),
+  ],
+  replicaTimeout: [change.less(['latency', 'faults'], { reach: '5ms' }), change.more('overload', IF_STATED)],
+  handoffEvery: change.less('faults', IF_STATED),
+  writeDelay: change.work(),
+  ackDelay: change.work(),
+  readDelay: change.work(),
+  responseDelay: change.work(),
+  ...noChanges('readResult'),
 });

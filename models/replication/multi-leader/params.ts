@@ -1,6 +1,6 @@
 /** Parameters of multi-leader replication. */
 import { change, choice, count, orNone, withChanges } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
 const definitions = {
@@ -44,7 +44,11 @@ export const params = withChanges(definitions, {
   conflicts: change.to('crdt', 'safety'),
   timestamps: change.to('hybrid', 'safety'),
   delivery: change.to('causal', 'safety'),
-  antiEntropy: change.less(['faults', 'safety'], { start: '2s' }),
+  antiEntropy: [
+    change.less(['faults', 'safety'], { start: '2s' }),
+    change.more('overload', { ifStated: true, givesUp: 'the prompt repair of replicas' }),
+  ],
   maxBatch: change.more('overload'),
   applyTime: change.work(),
+  ...noChanges('object', 'elements'),
 });

@@ -15,7 +15,7 @@ import {
   structured,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import {
   outlastsNodes,
@@ -152,11 +152,17 @@ export const params = withChanges(definitions, {
   min: { ...change.more(['overload', 'latency', 'errors'], { start: 1 }), role: 'hardware' },
   max: [change.more(['overload', 'latency', 'errors']), change.less('cost', { givesUp: 'headroom' })],
   target: [change.less(['overload', 'latency']), change.more('cost', { givesUp: 'headroom' })],
-  cooldown: change.less('overload'),
+  cooldown: [
+    change.less('overload'),
+    change.more('cost', { ifStated: true, givesUp: 'a fast response to load' }),
+  ],
   decisionInterval: change.less('overload'),
   pollingInterval: change.less('latency'),
   cooldownPeriod: [change.more('latency'), change.less('cost', { givesUp: 'a fast response to load' })],
-  window: change.less('overload'),
+  window: [
+    change.less('overload'),
+    change.more('cost', { ifStated: true, givesUp: 'a fast response to load' }),
+  ],
   scaleUpWindow: [
     change.less('overload'),
     change.more('cost', { start: '1min', givesUp: 'a fast response to load' }),
@@ -170,6 +176,12 @@ export const params = withChanges(definitions, {
   spec: ['minReplicas', 'maxReplicas', 'spec.minReplicas', 'spec.maxReplicas'].map((within) =>
     change.more('overload', { within }),
   ),
+  delay: change.less('overload', IF_STATED),
+  tolerance: [
+    change.less('overload', IF_STATED),
+    change.more('cost', { ifStated: true, givesUp: 'a fast response to load' }),
+  ],
+  ...noChanges('metric', 'adjustments', 'schedule', 'activation', 'metricNames'),
 });
 
 export const measures = { zero: overTime(share('decisions at which every metric was zero')) };

@@ -42,7 +42,14 @@ export const params = withChanges(definitions, {
   ],
   provisioned: [change.more('latency', { start: 4 }), change.less('cost', { givesUp: 'warm instances' })],
   idleTimeout: change.more('latency'),
-  timeout: change.more('errors'),
+  timeout: [
+    change.more('errors'),
+    change.less(['faults', 'cost'], { ifStated: true, givesUp: 'invocations that take longer' }),
+  ],
+  instanceConcurrency: [
+    change.more(['overload', 'cost'], { ifStated: true, givesUp: 'isolation between requests' }),
+    change.less('latency'),
+  ],
 });
 
 export const measures = { cold: overTime(share('requests that waited for a cold start')) };

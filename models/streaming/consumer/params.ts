@@ -15,7 +15,7 @@ import {
   structured,
   withChanges,
 } from '../../../src/model/index.js';
-import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { checkService, serviceParams } from '../../kit/service.js';
 import { type Params as LogParams, topicsOf } from '../log/params.js';
@@ -214,7 +214,19 @@ export const params = withChanges(definitions, {
     change.more('safety'),
     change.less('latency', { start: 4, givesUp: 'records that keep failing' }),
   ],
-  backoff: change.less('latency'),
+  backoff: [change.less('latency'), change.more(['errors', 'retries'], { ifStated: true, start: '100ms' })],
+  fetchMaxWait: change.less('latency', IF_STATED),
+  autoCommitInterval: change.less('faults'),
+  isolationLevel: change.to('read-committed', 'safety', IF_STATED),
+  ...noChanges(
+    'subscribe',
+    'processBy',
+    'pollTimeoutFactor',
+    'pollAfter',
+    'fetchAhead',
+    'retryTopics',
+    'deadLetterTopic',
+  ),
 });
 
 export type Params = ParamsOf<typeof params>;

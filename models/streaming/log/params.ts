@@ -15,7 +15,7 @@ import {
   structured,
   withChanges,
 } from '../../../src/model/index.js';
-import { FASTER_DETECTION, shared } from '../../kit/params.js';
+import { FASTER_DETECTION, HEARTBEAT_CHANGES, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { withinGroup } from '../../kit/rule.js';
 import { GROUP_OPERATIONS } from '../coordinator/operations.js';
 import { TRANSACTION_OPERATIONS } from '../coordinator/transactions.js';
@@ -138,9 +138,19 @@ export const params = withChanges(definitions, {
   flushInterval: change.to('0s', 'safety'),
   retention: change.more(['safety', 'faults']),
   retentionSize: change.more('safety'),
-  nodeTimeout: FASTER_DETECTION,
-  replicaLagTime: FASTER_DETECTION,
+  nodeTimeout: [
+    FASTER_DETECTION,
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
+  replicaLagTime: [
+    FASTER_DETECTION,
+    change.more('errors', { ifStated: true, givesUp: 'fast detection of failures' }),
+  ],
   flaw: change.to('none', 'safety'),
+  recordSize: change.work('overload', IF_STATED),
+  heartbeat: HEARTBEAT_CHANGES,
+  leaderRebalance: change.less('imbalance', { ifStated: true, start: '300s' }),
+  ...noChanges('topics', 'partitioner', 'eventAge'),
 });
 
 export type Params = ParamsOf<typeof params>;

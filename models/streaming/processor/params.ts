@@ -8,7 +8,7 @@ import {
   type ParamsOf,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { noChanges, shared } from '../../kit/params.js';
 
 const definitions = {
   upstream: shared.upstream('This is the log. The processor reads every partition of its first topic'),
@@ -47,6 +47,7 @@ export const params = withChanges(definitions, {
   idleness: change.less('latency', { start: '10s', givesUp: 'late events of idle partitions' }),
   checkpointInterval: change.less('faults'),
   sink: change.to('idempotent', 'safety'),
+  ...noChanges('windowSize'),
 });
 
 export type Params = ParamsOf<typeof params>;

@@ -12,7 +12,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
-import { shared, upstreamParams } from '../../kit/params.js';
+import { IF_STATED, noChanges, shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { isWindow } from './rule.js';
 
@@ -92,8 +92,12 @@ export const params = withChanges(definitions, {
     change.to('key', 'errors', { from: ['all'], givesUp: 'the limit on the total rate' }),
   ],
   divide: change.to(true, 'overload', { givesUp: 'requests above the limit' }),
-  storeTimeout: change.less('faults'),
+  storeTimeout: [change.less('faults'), change.more('errors', IF_STATED)],
   onStoreFailure: change.to('local', 'faults', { givesUp: 'an exact limit while the store is down' }),
+  undelayedBurst: change.more('latency', { ifStated: true, start: 10, givesUp: 'the smoothing of bursts' }),
+  refuseAs: change.to('throttled', 'retries', { from: ['error'] }),
+  retryAfterHeader: change.to('exact', ['retries', 'latency'], IF_STATED),
+  ...noChanges('period'),
 });
 
 export const DEFAULTS_LIKE = {

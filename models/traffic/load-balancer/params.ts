@@ -16,7 +16,15 @@ import {
   type SettingsOf,
   withChanges,
 } from '../../../src/model/index.js';
-import { FAILURE_TIMEOUT_CHANGES, shared, upstreamParams } from '../../kit/params.js';
+import {
+  FAILURE_TIMEOUT_CHANGES,
+  FASTER_DETECTION,
+  IF_STATED,
+  noChanges,
+  SHORTER_QUEUE,
+  shared,
+  upstreamParams,
+} from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 
 export const NGINX = 'nginx@1.22';
@@ -225,24 +233,48 @@ const changes = {
   balancePer: change.to('request', ['latency', 'overload'], { givesUp: 'sticky sessions' }),
   connections: change.to('keep-alive', 'latency', { from: ['close'] }),
   resolve: change.to('ttl', 'faults'),
-  connectTimeout: change.less('faults'),
+  connectTimeout: [change.less('faults'), change.more('errors', IF_STATED)],
   maxRequests: change.limit('requests'),
   maxConnections: change.limit('connection slots', { givesUp: 'protection of the upstream' }),
-  queueLimit: change.more('errors', { start: 100 }),
-  queueTimeout: change.more('errors'),
-  attempts: [change.more(['faults', 'errors']), change.less('overload')],
+  queueLimit: [change.more('errors', { start: 100 }), SHORTER_QUEUE],
+  queueTimeout: [
+    change.more('errors'),
+    change.less(['faults', 'collapse'], {
+      ifStated: true,
+      start: '1s',
+      givesUp: 'requests that wait too long',
+    }),
+  ],
+  attempts: [change.more(['faults', 'errors']), change.less(['overload', 'retries'], { start: 3 })],
   redispatch: change.to(true, 'faults'),
-  retryTimeouts: change.to(true, 'faults'),
-  retryErrors: change.to(true, 'errors'),
+  retryTimeouts: [
+    change.to(true, 'faults'),
+    change.to(false, 'retries', { givesUp: 'the retry of requests that time out' }),
+  ],
+  retryErrors: [
+    change.to(true, 'errors'),
+    change.to(false, 'retries', { givesUp: 'the retry of requests that fail' }),
+  ],
   resend: change.to('idempotent', 'safety'),
   check: [change.to('connect', 'faults'), change.to('request', 'faults')],
   checkInterval: change.less('faults'),
-  checkTimeout: change.more('errors'),
+  checkTimeout: [change.more('errors'), FASTER_DETECTION],
   fall: FAILURE_TIMEOUT_CHANGES,
   maxFails: [change.less('faults', { start: 6 }), change.more('errors')],
-  failTimeout: change.less('errors'),
+  failTimeout: [change.less('errors'), change.more('faults')],
   panicBelow: change.to('50%', 'errors'),
-  slowStart: change.more('faults', { start: '15s' }),
+  slowStart: [change.more('faults', { start: '15s' }), change.less('overload')],
+  backups: change.to('all', ['overload', 'faults']),
+  spillBelow: change.to('70%', ['overload', 'faults'], { ifStated: true, givesUp: 'locality' }),
+  choices: change.more(['latency', 'imbalance']),
+  decay: change.less(['latency', 'faults']),
+  keepAliveRequests: change.less('imbalance', { start: 100 }),
+  abortOnClose: change.to(true, ['overload', 'collapse']),
+  queueScope: change.to('common', ['latency', 'errors']),
+  retryResets: change.to(true, 'faults'),
+  rise: [change.less('faults', IF_STATED), change.more('errors', IF_STATED)],
+  maxEjected: [change.more('faults', IF_STATED), change.less('overload', IF_STATED)],
+  ...noChanges('hashBy', 'keepAliveTimeout', 'priorityOffset'),
 };
 
 export const params = withChanges(definitions, changes);

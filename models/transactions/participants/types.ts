@@ -14,7 +14,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
-import { shared } from '../../kit/params.js';
+import { IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { retryParams } from '../saga/events.js';
 import type { Result, Saga } from '../saga/flow.js';
 
@@ -68,7 +68,10 @@ const definitions = {
 export const params = withChanges(definitions, {
   service: change.work(),
   threads: change.limit('servers'),
-  expiresAfter: change.more('errors'),
+  expiresAfter: [
+    change.more('errors'),
+    change.less('faults', { ifStated: true, start: '10s', givesUp: 'reservations of slow sagas' }),
+  ],
   lateConfirm: change.to('refuse', 'safety'),
   compensation: change.to('commutative', 'safety'),
   semanticLock: [
@@ -76,6 +79,8 @@ export const params = withChanges(definitions, {
     change.to(false, 'errors', { givesUp: 'isolation between sagas' }),
   ],
   idempotencyKeyTtl: change.to('unlimited', 'safety'),
+  randomBackoff: [change.less('latency', IF_STATED), change.more('retries', IF_STATED)],
+  ...noChanges('available', 'rejectShare'),
 });
 
 /** A participant's record of one saga. */

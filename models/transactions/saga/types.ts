@@ -12,6 +12,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
+import { IF_STATED, noChanges } from '../../kit/params.js';
 import { retryParams } from './events.js';
 import type { Saga } from './flow.js';
 
@@ -47,8 +48,9 @@ const definitions = {
 
 export const params = withChanges(definitions, {
   stepDeadline: [change.more('errors'), change.less('faults', { start: '4s' })],
-  randomBackoff: change.less('latency'),
+  randomBackoff: [change.less('latency'), change.more('retries', IF_STATED)],
   onKeyConflict: change.to('reject', 'safety'),
+  ...noChanges('style', 'reusedKeys'),
 });
 
 export const CONDITIONS = [

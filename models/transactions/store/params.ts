@@ -55,4 +55,6 @@ export const params = withChanges(definitions, {
   servicePerItem: change.work(),
   cores: change.hardware('cores'),
   backoff: change.less('faults'),
+  // More replicas also need a multiple of the node count.
+  replicas: [],
 });

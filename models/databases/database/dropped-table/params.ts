@@ -1,5 +1,6 @@
 /** The parameters of the recovery from a dropped table. */
 import { change, choice, duration, withChanges } from '../../../../src/model/index.js';
+import { noChanges } from '../../../kit/params.js';
 import { rule } from '../../../kit/rule.js';
 
 export const tableRecoveryParams = withChanges(
@@ -18,6 +19,7 @@ export const tableRecoveryParams = withChanges(
   {
     noticeAfter: change.less('faults'),
     replicaDelay: [change.more('faults'), change.less('faults')],
+    ...noChanges('tableRecovery'),
   },
 );
 

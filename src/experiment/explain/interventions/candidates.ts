@@ -36,7 +36,7 @@ import {
   MORE_NODES,
   policyChanges,
 } from './core-changes.js';
-import { ladderOf, type Rung, totalDuration } from './ladder.js';
+import { factorBetween, ladderOf, type Rung, totalDuration } from './ladder.js';
 import { podCandidates } from './pod-changes.js';
 
 export function candidatesOf(design: Editable): readonly Candidate[] {
@@ -517,6 +517,7 @@ function ofSite(site: Site, declared: Change, stated: Stated): Candidate[] {
   const { section, key, subject, group, callee, byDefault, weight = 1 } = site;
   const { role, to, against, givesUp, from, resource } = declared;
   const inFile = stated.values.get(`${section}.${key}`);
+  if (declared.ifStated && inFile === undefined) return [];
   const value = inFile ?? (typeof byDefault === 'object' ? undefined : byDefault?.toString());
   // A value with arguments, such as `zone(pending=20)`, counts as its keyword.
   if (from !== undefined && !from.map(String).includes(value?.split('(')[0] ?? '')) return [];
@@ -565,19 +566,22 @@ function oppositesOf(site: Site, role: ChangeRole, stated: Stated): Candidate[] 
 
 function rungsOf(
   { isDistribution = false, factorMax }: Site,
-  { to, role, start }: Change,
+  { to, role, start, reach }: Change,
   value = '',
 ): readonly Rung[] {
   if (typeof to === 'object')
     return String(to.value) === value ? [] : [{ text: String(to.value), factor: 1 }];
   if (to === 'more' && value === 'unlimited') return [];
-  if (start === undefined || numbersIn(value).some(({ number }) => number > 0))
-    return ladderOf(value, to, factorMax ?? FACTOR_MAX[role], isDistribution);
+  const ladderFrom = (text: string) => {
+    const needed = reach === undefined ? 0 : factorBetween(text, String(reach), to);
+    return ladderOf(text, to, Math.max(factorMax ?? FACTOR_MAX[role], needed), isDistribution);
+  };
+  if (start === undefined || numbersIn(value).some(({ number }) => number > 0)) return ladderFrom(value);
   const below = to === 'more' ? ladderOf(String(start), 'less', FACTOR_MAX[role], isDistribution) : [];
   return [
     ...below.map(({ text, factor }) => ({ text, factor: 1 / factor })).reverse(),
     { text: String(start), factor: 1 },
-    ...ladderOf(String(start), to, factorMax ?? FACTOR_MAX[role], isDistribution),
+    ...ladderFrom(String(start)),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** The changes that the keys common to all models declare: node counts, call policies, life cycles and disks. */
 
 import { durationNotation } from '../../../language/quantity-format.js';
-import { type Change, change } from '../../../model/change.js';
+import { type Change, type ChangeOptions, change } from '../../../model/change.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
@@ -12,9 +12,12 @@ import { connectionChanges, orderChanges, RECONNECT_CHANGES } from './connection
 
 export type Changes = Readonly<Record<string, readonly Change[]>>;
 
+type ChangesOf<K extends keyof Policy> = Readonly<Record<K, readonly Change[]>>;
+
 export const MORE_NODES: Change = { role: 'hardware', to: 'more', against: ['overload', 'faults'] };
 
 const OFF = { from: ['none'] };
+const REPEATED = { givesUp: 'at-most-once execution, so the operation must be idempotent' };
 const BACKOFF = 'full-jitter(100ms, 2s)';
 const BLIND_BALANCERS = ['random', 'round-robin', 'weighted'];
 const FIXED_BALANCERS = ['sticky', 'pinned', 'in-order', 'pick-first'];
@@ -39,33 +42,19 @@ export function policyChanges(edge: Edge): Changes {
   return { ...(!isListener && ofOperations), connection, reconnect: RECONNECT_CHANGES };
 }
 
-function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edge): Changes {
-  const longer = isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
-  const retries = policy.attempts > 1;
-  const ifRetrying = (...changes: Change[]) => (retries ? changes : []);
-  const repeated = { givesUp: 'at-most-once execution, so the operation must be idempotent' };
+/** The result has every key, so that a new key of policies does not compile until it declares its changes. */
+function callChanges({
+  callee,
+  policy,
+  isClient,
+  isCache,
+  hasOtherCallees,
+}: Edge): ChangesOf<Exclude<keyof Policy, 'connection'>> {
   return {
-    timeout: [
-      change.more(['errors', 'collapse'], longer),
-      retries
-        ? change.less(['faults', 'latency'])
-        : change.less('faults', { ...repeated, with: { attempts: 3 } }),
-    ],
-    deadline: [change.more('errors', longer)],
+    like: [],
+    ...timeChanges(policy, isClient),
     passDeadline: policy.timeout < Infinity ? [passedDeadline(policy)] : [],
-    attempts: [
-      change.more(['errors', 'faults'], retries ? {} : repeated),
-      change.less(['retries', 'safety'], { givesUp: 'some tolerance of transient errors' }),
-    ],
-    retry: ifRetrying(
-      change.to('safe', 'safety', { from: ['any'], givesUp: 'the retry of writes that time out' }),
-    ),
-    backoff: ifRetrying(
-      change.to(BACKOFF, ['retries', 'faults'], OFF),
-      change.more('faults'),
-      change.less('latency'),
-    ),
-    budget: ifRetrying(change.to('share(10%)', 'retries', OFF), change.more('errors')),
+    ...retryChanges(policy),
     breaker: [
       change.to('share(50%, last=50, open=5s)', ['retries', 'faults'], {
         givesUp: 'the calls that the open breaker rejects, which fail without being tried',
@@ -73,19 +62,29 @@ function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edg
       change.less('errors', { givesUp: 'some of the time in which an open breaker lets the callee recover' }),
     ],
     hedge: [
-      change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated }),
+      change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...REPEATED }),
+      change.less('latency', { from: ['after'] }),
       ...(policy.hedge.kind === 'none' ? [] : FEWER_HEDGES),
     ],
+    cancel:
+      policy.hedge.kind === 'none'
+        ? []
+        : [change.to('on-answer', ['overload', 'latency'], { from: ['never'] })],
     // A callee whose requests slow each other down does more with fewer connections.
-    limit: [change.limit(`connections to ${callee.name}`), change.less('overload'), ...orderChanges(policy)],
-    ...(keepsTrying(policy.connection) && { reconnect: [change.less(['faults', 'errors'])] }),
+    limit: [
+      change.limit(`connections to ${callee.name}`),
+      change.less('overload'),
+      ...orderChanges(policy),
+      ...(hasOtherCallees ? [BULKHEAD] : []),
+    ],
+    reconnect: [change.less(['faults', 'errors'], { ifStated: !keepsTrying(policy.connection) })],
     keyLimit: [
       change.limit(`limit per key to ${callee.name}`, {
         givesUp: 'some protection of the callee from a busy key',
       }),
       change.less('overload'),
     ],
-    ...((callee.count > 1 || callee.lifecycle) && ROUTING_CHANGES),
+    ...(callee.count > 1 || callee.lifecycle ? ROUTING_CHANGES : { balance: [], prefer: [], eject: [] }),
     resolve: [change.to('ttl', 'faults')],
     // A fallback for a call that has no other way to the data would only relabel failures as successes.
     fallback:
@@ -102,6 +101,60 @@ function callChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edg
   };
 }
 
+function timeChanges({ attempts, fallback }: Policy, isClient: boolean): ChangesOf<'timeout' | 'deadline'> {
+  const longer = isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
+  const range = { start: '10s', reach: '10ms' };
+  // A node that gives up sooner frees its threads and memory, or uses its fallback. A client would only fail sooner.
+  const against = ['faults', fallback.kind === 'none' ? 'errors' : 'latency'] as const;
+  const sooner = (options: ChangeOptions) =>
+    isClient ? [] : [change.less(against, { ...options, givesUp: 'slow responses' })];
+  return {
+    timeout: [
+      change.more(['errors', 'collapse'], longer),
+      ...(attempts > 1
+        ? [change.less(['faults', 'latency'], range)]
+        : [...sooner(range), change.less('faults', { ...range, ...REPEATED, with: { attempts: 3 } })]),
+    ],
+    deadline: [change.more('errors', longer), ...sooner({ reach: range.reach })],
+  };
+}
+
+function retryChanges(
+  policy: Policy,
+): ChangesOf<'attempts' | 'retry' | 'backoff' | 'budget' | 'pushback' | 'pace'> {
+  const retries = policy.attempts > 1;
+  const ifRetrying = (...changes: Change[]) => (retries ? changes : []);
+  return {
+    attempts: [
+      change.more(['errors', 'faults'], retries ? {} : REPEATED),
+      change.less(policy.attempts < Infinity ? ['retries', 'safety'] : 'retries', {
+        start: 3,
+        givesUp: 'some tolerance of transient errors',
+      }),
+    ],
+    retry: ifRetrying(
+      change.to('safe', 'safety', { from: ['any'], givesUp: 'the retry of writes that time out' }),
+    ),
+    backoff: ifRetrying(
+      change.to(BACKOFF, ['retries', 'faults'], OFF),
+      change.to(BACKOFF, 'retries', { from: ['constant', 'linear'] }),
+      change.more('faults'),
+      change.less('latency'),
+    ),
+    budget: ifRetrying(
+      change.to('share(10%)', 'retries', OFF),
+      change.more('errors'),
+      change.less('retries', { from: ['share', 'tokens'] }),
+    ),
+    pushback: ifRetrying(
+      change.to('at-least(extra=5s)', 'errors', { from: ['ignore', 'exactly'], ifStated: true }),
+    ),
+    pace: [
+      change.to('none', ['latency', 'errors'], { givesUp: 'the protection of a callee that throttles' }),
+    ],
+  };
+}
+
 /** Callees drop work whose deadline has passed. Without a deadline, the change allows the time of one attempt. */
 const passedDeadline = ({ timeout, deadline }: Policy): Change =>
   change.to(true, 'collapse', {
@@ -112,13 +165,20 @@ const passedDeadline = ({ timeout, deadline }: Policy): Change =>
     }),
   });
 
+/** Keeps one slow callee from holding all threads of a caller that has other work. */
+const BULKHEAD = change.less('faults', {
+  ...OFF,
+  start: 'pool(50, queueLimit=0)',
+  givesUp: 'calls that find the pool full',
+});
+
 /** Hedged requests multiply the load on a slow callee, as retries do. */
 const FEWER_HEDGES: readonly Change[] = [
   change.to('none', 'retries', { givesUp: 'the protection of hedged requests against a slow response' }),
   change.more('retries', { from: ['after'] }),
 ];
 
-const ROUTING_CHANGES: Changes = {
+const ROUTING_CHANGES: ChangesOf<'balance' | 'prefer' | 'eject'> = {
   balance: [
     change.to('round-robin', 'imbalance', { from: FIXED_BALANCERS }),
     change.to('least-connections', ['latency', 'faults'], { from: BLIND_BALANCERS }),

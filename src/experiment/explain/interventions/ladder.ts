@@ -46,6 +46,16 @@ export function ladderOf(
     .map(({ value, factor }) => ({ text: scaledText(text, changed, value / current), factor }));
 }
 
+/** The factor that leads from the first number of `text` to that of `target`, or 0 if either has no number above 0. */
+export function factorBetween(text: string, target: string, direction: 'more' | 'less'): number {
+  const [from, to] = [text, target].map((each) => {
+    const [first] = numbersIn(each);
+    return first && (durationOf(first) ?? first.number);
+  });
+  if (!from || !to) return 0;
+  return direction === 'more' ? to / from : from / to;
+}
+
 /** The sum of the durations in a text, in ns. */
 export const totalDuration = (text: string): number =>
   sumOf(numbersIn(text), (each) => durationOf(each) ?? 0);
