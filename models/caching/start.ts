@@ -24,6 +24,7 @@ export const start = {
     'Contents of the cache at time 0. With `warm`, the cache holds the entries that it would hold after a long time under the initial load. With `cold`, it is empty. The default in hunts is `cold`. A restart always empties a node',
   ),
   coldStart: 'cold',
+  changes: [],
 };
 
 /** The properties of a node that determine its steady state. */

@@ -45,11 +45,17 @@ export const overloadParams = withChanges(definitions, {
     givesUp: 'the order of waiting requests',
   }),
   codelTarget: [
-    change.to('20ms', ['faults', 'retries', 'collapse'], { givesUp: 'requests that wait too long' }),
+    change.to('20ms', ['faults', 'retries', 'collapse'], {
+      givesUp: 'requests that wait too long',
+      shedsLoad: true,
+    }),
     change.more('errors'),
   ],
   shed: change.to('by-priority', 'errors', { givesUp: 'requests of low priority' }),
-  codelInterval: [change.less('collapse', { givesUp: 'requests that wait too long' }), change.more('errors')],
+  codelInterval: [
+    change.less('collapse', { givesUp: 'requests that wait too long', shedsLoad: true }),
+    change.more('errors'),
+  ],
 });
 
 type Params = ParamsOf<typeof overloadParams>;

@@ -171,6 +171,7 @@ export const FASTER_FAILOVER = {
 export const SHORTER_QUEUE = change.less(['faults', 'retries', 'collapse'], {
   start: 100,
   reach: 10,
+  shedsLoad: true,
   givesUp: 'requests that find the queue full',
 });
 

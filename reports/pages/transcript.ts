@@ -121,6 +121,7 @@ const remediesIn = (blocks: readonly Block[]) => remarksOf(blocks, 'step').filte
 function remedyAdded<R extends Remark>(remedy: R, isBest: boolean, printed: readonly R[]): R | undefined {
   const position = printed.findIndex(({ options }) => options === remedy.options);
   if (!isBest || printed.length === 0 || position === 0) return position < 0 ? remedy : undefined;
+  if (printed.some(({ text }) => text === remedy.options)) return undefined;
   return position < 0
     ? { ...remedy, label: 'Best' }
     : { ...remedy, ...command('Best', remedy.options!), options: undefined };

@@ -40,6 +40,8 @@ type Scalar = string | number | boolean;
 export interface ChangeOptions {
   /** What the design loses, as a phrase that completes "This gives up …". */
   readonly givesUp?: string;
+  /** Set if it gives up only requests. Runs count those, so it is as good as free if no more fail than before. */
+  readonly shedsLoad?: true;
   /** The change is tried only if the parameter has one of these values. The empty string stands for no value. */
   readonly from?: readonly Scalar[];
   /** For a structured parameter, the path of the value within it, such as `disk.iops`. */

@@ -14,6 +14,7 @@ export const CAMPAIGNS = {
   advice: [BUILD, `${FULL} --maxWorkers 1 test/campaigns/advice`],
   agreement: [BUILD, `${FULL} --maxWorkers 1 test/campaigns/agreement`],
   'bad-input': [BUILD, `${FULL} test/campaigns/bad-input`],
+  searches: [BUILD, `${FULL} --maxWorkers 1 test/campaigns/searches`],
   collapse: [BUILD, `${FULL} test/experiment/collapse`],
   conformance: ['node test/campaigns/conformance/run.mjs'],
   coverage: [BUILD, 'node test/campaigns/coverage/intervals.mjs'],

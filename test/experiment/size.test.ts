@@ -126,13 +126,13 @@ test('a size with too few successes is rejected, however low their latency', asy
   ]);
 });
 
-test('after a predicted answer, a distant value is listed only if its single run violates a bound', async () => {
+test('after a predicted answer, a distant value shows whether the response is monotone', async () => {
   const options = {
     range: { from: 1, to: 64, whole: true, precision: 0, open: true },
     saturationOf: () => 3.1,
   };
   const plain = await size({ took: (value) => (value < 4 ? 20 : 5) }, options);
-  expect(plain.variants.map(({ number }) => number)).toEqual([1, 4, 3]);
+  expect([plain.answer?.number, plain.notes]).toEqual([4, []]);
   const odd = await size({ took: (value) => (value < 4 || value > 8 ? 20 : 5) }, options);
   expect(odd.answer?.number).toBe(4);
   expect(odd.notes).toEqual([expect.stringContaining('10 servers fails mean(app) < 10ms')]);

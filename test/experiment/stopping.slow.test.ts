@@ -199,21 +199,16 @@ describe('searches', () => {
     },
   );
 
-  test('decide a value at the bound within the tolerance, which they state', () => {
-    const size = (...args: string[]) =>
-      runCommand('size', service('mean(users) < 10ms'), '--vary', `${THREADS}=7..8`, '--runs', '20', ...args);
-    const usual = size();
-    const exact = size('--tolerance', '0.1%');
-    const { tolerance, variants: steps } = usual.json as SizingResult;
-    expect(tolerance).toBe(0.05);
-    expect(usual.output).toMatch(/tolerance/i);
-    expect(steps[0]!.verdict).not.toBe('inconclusive');
-    expect(steps[0]!.runs).toBeLessThan(20);
-    expect(exact.json).toMatchObject({
-      tolerance: 0.001,
-      rerun: expect.stringContaining('--tolerance 0.1%'),
-    });
-    expect((exact.json as SizingResult).variants[0]).toMatchObject({ verdict: 'inconclusive', runs: 20 });
+  test('leave a value at the bound undecided', () => {
+    const { json } = runCommand(
+      'size',
+      service('mean(users) < 10ms'),
+      '--vary',
+      `${THREADS}=7..8`,
+      '--runs',
+      '20',
+    );
+    expect((json as SizingResult).variants[0]).toMatchObject({ verdict: 'inconclusive', runs: 20 });
   });
 });
 

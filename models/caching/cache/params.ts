@@ -115,7 +115,7 @@ export const patternParams = withChanges(definitions, {
   lockRetry: change.less('latency'),
   lockTimeout: [change.more('overload'), change.less('faults')],
   beta: change.more(['latency', 'overload']),
-  ...noChanges('hitRatio', 'start', 'eventDelay', 'eventLoss'),
+  ...noChanges('hitRatio', 'eventDelay', 'eventLoss'),
 });
 
 export const measures = {

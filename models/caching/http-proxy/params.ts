@@ -130,7 +130,7 @@ export const params = withChanges(definitions, {
   lockPoll: change.less('latency'),
   rush: change.more('latency'),
   inactive: change.more(['latency', 'overload']),
-  ...noChanges('hitRatio', 'start'),
+  ...noChanges('hitRatio'),
 });
 
 export type Params = ParamsOf<typeof params>;

@@ -63,7 +63,7 @@ export const params = withChanges(definitions, {
   service: change.work(),
   queueTimeout: [
     change.more('errors'),
-    change.less('collapse', { start: '1s', givesUp: 'requests that wait too long' }),
+    change.less('collapse', { start: '1s', givesUp: 'requests that wait too long', shedsLoad: true }),
   ],
   retries: [change.more('errors'), change.less('overload', { givesUp: 'requests that find the queue full' })],
   randomBackoff: [change.more('errors'), change.less('latency')],

@@ -314,7 +314,8 @@ function endOf(side: Side, view: View, fit: Fit): number | undefined {
   if (usable.length > 0) return greatest(usable.reverse(), ({ runs }) => runs)!.value;
   // Beyond runs that were too large to end, there are only larger ones.
   if (side === 'fail' && open?.excess === Infinity && open === all.at(-1)) return undefined;
-  const value = roundAt(fit.at + direction * (start + step), Math.max(step / 5, width / 5));
+  const slack = Math.max(step / AIM - step, width / 5.5);
+  const value = roundAt(fit.at + direction * (start + step / AIM - slack), 0.95 * slack);
   if (distanceOf(value) > start) return value === decided?.value && range.whole ? value - sense : value;
   return range.whole && neighbour >= range.from && neighbour <= range.to ? neighbour : undefined;
 }

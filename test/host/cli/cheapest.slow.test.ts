@@ -77,10 +77,7 @@ test('with one --vary, a budget does not hide the values between too slow and to
 
 test('limit finds the highest load within the budget', () => {
   const { answer } = limitResult.parse(
-    JSON.parse(
-      run('limit', 'requests.yaml', '--slo', 'cost < $600/month', '--tolerance', '1%', '--set', 'expect=[]')
-        .stdout,
-    ),
+    JSON.parse(run('limit', 'requests.yaml', '--slo', 'cost < $600/month', '--set', 'expect=[]').stdout),
   );
   // $600 a month pay for 22.8 requests a second. The search has a precision of 3 %.
   expect(answer!.number).toBeLessThanOrEqual(60e6 / (730 * 3600));

@@ -54,10 +54,8 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
     station('service: exponential(10ms)', 'arrivals: poisson(30/s), timeout: 1min', '60s'),
     '--slo',
     'p90(users) < 100ms',
-    '--tolerance',
-    '2%',
   );
-  // The tolerance is 3 % for the precision of the search, plus 3 % for loads that 20 runs cannot decide.
+  // The tolerance is 3 % for the precision of the search, plus 3 % for the error of its estimate.
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
   expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
   expectFluidRecovery(found, 100, 0.2);

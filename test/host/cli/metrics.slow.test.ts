@@ -326,7 +326,7 @@ test('compare uses three seeds by default, and suggests --runs after a single on
     );
   const stepsOf = (json: unknown) =>
     leadOf(composeComparison(comparisonResult.parse(json), { charts: [], missing: [] }))
-      .variants.map(({ text }) => text)
+      .steps.map(({ text }) => text)
       .join();
   const { json } = compare();
   expect(comparisonResult.parse(json).seeds).toHaveLength(3);

@@ -68,7 +68,7 @@ test('a sizing repeats the warnings about its answer, and not those about a reje
       { number: 2, evaluation: { verdict: 'pass', ...rest, warnings } },
     ] as unknown as TestedValue[];
     const describe = (number: number) => ({ text: String(number), number });
-    return outcomeOf(undefined, tried, describe, { goal: 'smallest', goalByDefault: 'smallest' }).notes;
+    return outcomeOf({ goal: 'smallest', answer: 2, failure: 1, estimate: null }, tried, describe).notes;
   };
   expect(notesWith([])).toEqual([]);
   expect(notesWith(['own'])).toEqual(['own']);

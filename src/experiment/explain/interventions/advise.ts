@@ -44,8 +44,6 @@ interface SafetyChecks {
 
 /** A search may do as much work as the sample of a verdict in the general engine, within these numbers of runs. */
 const SEARCH_RUNS = { runsMin: 28, runsMax: 120 };
-/** With runs of this many events, a search takes long enough to confirm its first pass before it looks for better ones. */
-const LONG_SEARCH_EVENTS = 300_000;
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
 const SCREEN_SEEDS_MAX = 8;
 /** The runs of a confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
@@ -79,32 +77,15 @@ export async function withAdvice(
   const benchOf = (own: Editable, label: string) => createBench(own, label, runner, times);
   const clues = cluesOf(benchOf(design, '').load([])!, report);
   const seeds = [...new Set([detail.seed, ...result.seeds, ...seedsOf(result.seeds[0]!, SCREEN_SEEDS_MAX)])];
-  const createTrials = async () => {
-    const bench = benchOf(design, 'searching for a remedy');
-    const screen = await screenOf(bench, clues, seeds);
-    return (
-      screen &&
-      trialsOf({
-        design,
-        bench,
-        benchOf,
-        clues,
-        screen,
-        result,
-        runner,
-        safety: hunt?.(bench, clues, detail.seed),
-      })
-    );
-  };
-  const trials = await createTrials();
+  const bench = benchOf(design, 'searching for a remedy');
+  const screen = await screenOf(bench, clues, seeds);
+  const safety = screen && hunt?.(bench, clues, detail.seed);
+  const trials = screen && trialsOf({ design, bench, benchOf, clues, screen, result, runner, safety });
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
   if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const candidates = candidatesOf(design).filter(isWanted);
   const { onAdvice } = design;
-  const isLong = trials.base.observation.events >= LONG_SEARCH_EVENTS;
-  // The early confirmation has its own budget and seeds, so that the result does not depend on who listens.
-  const early = onAdvice && isLong ? await createTrials() : undefined;
-  const advised = await searchRemedies(candidates, clues, trials, onAdvice && { onAdvice, trials: early });
+  const advised = await searchRemedies(candidates, clues, trials, onAdvice && { onAdvice });
   const [cause] = advised.diagnosis.causes;
   return {
     ...report,

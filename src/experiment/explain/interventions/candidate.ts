@@ -20,7 +20,7 @@ export interface Intervention {
 }
 
 /** One thing to change, in one direction. */
-export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
+export interface Candidate extends Pick<Change, 'against' | 'givesUp' | 'shedsLoad'> {
   readonly factor: Factor;
   /** The sizes of the change, the smallest first. The parser may reject some. */
   readonly steps: readonly Intervention[];
@@ -43,9 +43,18 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
 export const addsCapacity = ({ factor: { role }, direction }: Candidate): boolean =>
   (role === 'limit' || role === 'hardware') && direction !== 'less';
 
-/** Whether the candidate needs neither hardware nor new code. It may give something up only if the file chose the value, or if it curbs repeats. */
-export const isFree = ({ factor: { role }, givesUp, isStated, curbsRepeats }: Candidate): boolean =>
-  curbsRepeats || role === 'limit' || (role === 'setting' && (givesUp === undefined || isStated));
+/** Whether the candidate needs neither hardware nor new code. It may give something up only if the file chose the value, or if it curbs repeats or sheds load. */
+export const isFree = ({
+  factor: { role },
+  givesUp,
+  isStated,
+  curbsRepeats,
+  shedsLoad,
+}: Candidate): boolean =>
+  curbsRepeats ||
+  shedsLoad ||
+  role === 'limit' ||
+  (role === 'setting' && (givesUp === undefined || isStated));
 
 /** Whether the candidate is a free change to the policy of an edge. */
 export const isFreePolicy = (candidate: Candidate): boolean =>

@@ -545,6 +545,7 @@ function ofSite(site: Site, declared: Change, stated: Stated): Candidate[] {
     },
     against,
     ...(givesUp && { givesUp }),
+    ...(declared.shedsLoad && { shedsLoad: true }),
     steps,
     direction: typeof to === 'string' ? to : 'other',
     isStated: inFile !== undefined,

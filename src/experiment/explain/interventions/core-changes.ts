@@ -107,7 +107,7 @@ function timeChanges({ attempts, fallback }: Policy, isClient: boolean): Changes
   // A node that gives up sooner frees its threads and memory, or uses its fallback. A client would only fail sooner.
   const against = ['faults', fallback.kind === 'none' ? 'errors' : 'latency'] as const;
   const sooner = (options: ChangeOptions) =>
-    isClient ? [] : [change.less(against, { ...options, givesUp: 'slow responses' })];
+    isClient ? [] : [change.less(against, { ...options, givesUp: 'slow responses', shedsLoad: true })];
   return {
     timeout: [
       change.more(['errors', 'collapse'], longer),
@@ -170,6 +170,7 @@ const BULKHEAD = change.less('faults', {
   ...OFF,
   start: 'pool(50, queueLimit=0)',
   givesUp: 'calls that find the pool full',
+  shedsLoad: true,
 });
 
 /** Hedged requests multiply the load on a slow callee, as retries do. */

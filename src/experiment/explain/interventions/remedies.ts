@@ -78,7 +78,7 @@ type Remaining = Pick<
 const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
 /** Confirmations may exceed the budget by this factor, so that a late find is not lost. */
-const OVERDRAFT = { first: 2, further: 1.25 };
+const OVERDRAFT = { first: 2, further: 1.5 };
 /** A change with this priority is a likely one. */
 const LIKELY = 0.15;
 /**
@@ -94,39 +94,22 @@ const RACE = {
 export interface Listener {
   /** Receives the remedies so far, in the order of their confirmation. The result of the search may have better ones. */
   onAdvice(soFar: Advised): void;
-  /** If set, the first clear pass is confirmed at once, with these trials. */
-  readonly trials?: Trials | undefined;
 }
 
 interface Hooks {
-  passed(attempt: Attempt): Promise<void>;
+  passed(): void;
   tested(all: readonly Tested[]): void;
 }
 
-function hooksFor(
-  { trials, onAdvice }: Listener,
-  clues: Clues,
-  runs: Trials['runs'],
-): Hooks & { readonly early: readonly Tested[] } {
-  const early: Tested[] = [];
+/** Returns a function that passes each new remedy to the listener. */
+function announcerFor({ onAdvice }: Listener, runs: Trials['runs']): Hooks['tested'] {
   let advice: readonly Remedy[] = [];
-  let isFirst = true;
-  const tested: Hooks['tested'] = (all) => {
+  return (all) => {
     for (const remedy of all.filter((each) => isRemedy(each) && !isNarrow(each)).map(remedyOf)) {
       if (advice.some(({ label }) => label === remedy.label)) continue;
       advice = [...advice, remedy];
       onAdvice({ advice, diagnosis: { causes: [], tried: [], runs: runs(), complete: false } });
     }
-  };
-  return {
-    early,
-    tested,
-    async passed(attempt) {
-      if (!trials || !isFirst || !isClear(attempt) || isOfWork(attempt.moves)) return;
-      isFirst = false;
-      early.push(...(await test(attempt, createSearch([], clues, trials), trials)));
-      tested(early);
-    },
   };
 }
 
@@ -149,15 +132,13 @@ export async function searchRemedies(
     trials,
   );
   let runsToFirst: number | undefined;
-  const hooks = listener && hooksFor(listener, clues, trials.runs);
+  const announce = listener && announcerFor(listener, trials.runs);
   const tested = await testPassing(search, trials, {
-    async passed(attempt) {
+    passed() {
       runsToFirst ??= trials.runs();
-      await hooks?.passed(attempt);
     },
-    tested: (all) => hooks?.tested(all),
+    tested: (all) => announce?.(all),
   });
-  if (trials.isStopped()) tested.push(...(hooks?.early.filter(isRemedy) ?? []));
   if (!tested.some(isRemedy))
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), search, trials)));
   const remedies = withoutExtensions(withoutNarrow(tested.filter(isRemedy)).sort(betterFirst));
@@ -283,7 +264,7 @@ async function shrunkPasses(attempt: Attempt, search: Search, onPass: Hooks['pas
   );
   const fitting = attempt.isHarmful && !extendsPass ? await smallest(attempt, search) : attempt;
   if (fitting.isHarmful) return [];
-  await onPass(fitting);
+  onPass();
   const needed = await withoutNeedless(fitting, search);
   return [await cheapest(needed, search), needed];
 }
@@ -389,7 +370,7 @@ const rankOf = (moves: readonly Move[]): number =>
         ? RANK.curbsRepeats
         : Math.max(
             RANK[candidate.factor.role],
-            candidate.givesUp && !addsCapacity(candidate) ? RANK.givesUp : 0,
+            candidate.givesUp && !candidate.shedsLoad && !addsCapacity(candidate) ? RANK.givesUp : 0,
           ),
     ),
   );
