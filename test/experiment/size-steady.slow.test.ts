@@ -3,9 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
-import { runOne } from '../../src/experiment/run-one.js';
+import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
 import { findSize, type SizingOptions } from '../../src/experiment/search/size/find.js';
 import type { SizingOutcome } from '../../src/experiment/search/size/outcome.js';
+import { decide } from '../../src/experiment/verdict/verdict.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { runValuesBy } from '../support/runner.js';
 import { models, parsed, type QueueText, queueText } from './queues.js';
@@ -41,6 +42,7 @@ function size({
       const text = { ...at(number), warmUp: '0s', duration: '5s' };
       return parsed(queueText({ ...text, more: `expect: [ "${slo}" ]` }));
     },
+    decide: async (question, measured) => runProcedureHere(decide({ ...question, models }, measured), models),
     run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
   });
 }
@@ -112,6 +114,6 @@ describe('runs that end before queues have settled', () => {
       verdict: 'inconclusive',
       expectations: [{ metric: { isRough: true } }],
     });
-    expect(found.variants[0]!.reasons).toMatchObject([{ kind: 'too short' }]);
+    expect(found.variants[0]!.reasons).toMatchObject([{ expectation: { reason: { kind: 'too short' } } }]);
   });
 });

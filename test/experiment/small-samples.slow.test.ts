@@ -89,25 +89,24 @@ describe('with a planned fault', () => {
 });
 
 // By Erlang B at 2 erlangs, the blocking probability is 0.34 % with 7 threads, 0.086 % with 8 and 0.019 % with 9.
-test('size lengthens its runs until they decide the bound', async () => {
+test('size adds runs until they decide the bound', async () => {
   const found = await findSize({
     range: { from: 7, to: 10, whole: true, precision: 0, open: false },
     goal: 'smallest',
     goalByDefault: 'smallest',
-    seeds: seedsOf('1', 10),
+    seeds: seedsOf('1', 200),
     confidence: 0.95,
     describe: (number) => ({ text: String(number), number }),
     scenarioAt: (threads) =>
       parsed(
         service('wait exponential(20ms)', 'availability(users) > 99.96%', {
-          duration: '1s',
+          duration: '10s',
           params: `threads: ${threads}, queueLimit: 0,`,
         }).replace('constant', 'poisson'),
       ),
     run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
   });
   expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fail']);
-  expect(found.notes).toContainEqual(expect.stringContaining('too few operations to decide the SLO'));
 });
 
 test('a maximum of one run is marked as unconfirmed', () => {

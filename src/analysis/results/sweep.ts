@@ -314,13 +314,19 @@ export type SizingResult = TypeOf<typeof sizingResult>;
 export type Search = Omit<SizingResult, 'kind' | 'sensitivity'>;
 export type SizingStep = TypeOf<typeof sizingStep>;
 
-/** A failure within this factor of the answer shows where the limit is. */
+/** A failure within this factor of the estimate, or else of the answer, shows where the limit is. */
 const BRACKET_MAX = 2;
 
 /** Whether a load close above the answer fails. Otherwise the limit may be much higher than the answer. */
-export const isBracketed = ({ answer, variants }: Pick<SizingResult, 'answer' | 'variants'>): boolean =>
+export const isBracketed = ({
+  answer,
+  crossing,
+  variants,
+}: Pick<SizingResult, 'answer' | 'crossing' | 'variants'>): boolean =>
   answer !== null &&
   variants.some(
     ({ verdict, number }) =>
-      verdict === 'fail' && number > answer.number && number <= Math.ceil(BRACKET_MAX * answer.number),
+      verdict === 'fail' &&
+      number > answer.number &&
+      number <= Math.ceil(BRACKET_MAX * (crossing?.estimate ?? answer.number)),
   );

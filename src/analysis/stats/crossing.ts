@@ -282,9 +282,16 @@ function endOf(side: Side, view: View, fit: Fit): number | undefined {
   const { precision, width, range, positionOf, valueAt, roundAt } = view;
   const direction = directionOf(side);
   const distanceOf = (value: number) => direction * (positionOf(value) - fit.at);
-  const all = view.probes
+  const sorted = view.probes
     .map((each) => ({ ...each, distance: distanceOf(each.value) }))
     .sort((a, b) => a.distance - b.distance);
+  // If the response turns back, only the values before the turn can become the end.
+  const likely = sorted.find(
+    ({ distance, excess, isFinal }) => distance >= 0 && direction * excess > 0 && !isFinal,
+  );
+  const isTurn = (each: Placed) => (each.side ? each.side !== side : Number.isNaN(each.excess));
+  const turn = (likely && sorted.slice(sorted.indexOf(likely)).find(isTurn)?.distance) ?? Infinity;
+  const all = sorted.filter(({ distance }) => distance < turn);
   const decided = all.find((each) => each.distance >= 0 && each.side === side);
   const nearer = all.filter(({ distance }) => distance >= 0 && distance < (decided?.distance ?? Infinity));
   const open = nearer.findLast(({ isFinal }) => isFinal);
@@ -316,6 +323,7 @@ function endOf(side: Side, view: View, fit: Fit): number | undefined {
   if (side === 'fail' && open?.excess === Infinity && open === all.at(-1)) return undefined;
   const slack = Math.max(step / AIM - step, width / 5.5);
   const value = roundAt(fit.at + direction * (start + step / AIM - slack), 0.95 * slack);
+  if (distanceOf(value) >= turn) return likely!.value;
   if (distanceOf(value) > start) return value === decided?.value && range.whole ? value - sense : value;
   return range.whole && neighbour >= range.from && neighbour <= range.to ? neighbour : undefined;
 }

@@ -184,6 +184,17 @@ describe('responses that are not monotone', () => {
     expect(search(whole(1, 100), between, 'largest')).toMatchObject({ answer: 30, nextCheaper: 31 });
   });
 
+  test('a value between two failures gets its verdict, although it needs more runs than they do', () => {
+    const found = drive(
+      { range: whole(1, 100), goal: 'smallest', goalByDefault: 'smallest' },
+      (value, before) =>
+        value < 7 || value > 12
+          ? { value, excess: 1, side: 'fail', isFinal: true, runs: 1 }
+          : { value, excess: -1, side: before && 'pass', isFinal: Boolean(before), runs: before ? 10 : 1 },
+    );
+    expect([found.answer, found.failure]).toEqual([7, 6]);
+  });
+
   test('control: monotone responses are never flagged', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.boolean(), (threshold, open) => {

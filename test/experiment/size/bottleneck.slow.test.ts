@@ -40,6 +40,12 @@ test('limit names the cores for which threads wait, and sizes their group', () =
   expect(found.output).toContain('Bottleneck: The cores');
 });
 
+test('limit names the cores behind threads that fill first, and of which more would help a little', () => {
+  const nodes = tiers(5, 4).replace('compute 15ms', 'compute exponential(15ms)');
+  const found = limit(design(nodes, 'mean(users) < 40ms'));
+  expect(named(found)).toEqual(['the cores of db']);
+});
+
 test('limit names the threads if the cores suffice, and nothing with --no-advice', () => {
   const text = design(tiers(1, 4), 'mean(users) < 30ms');
   expect(named(limit(text))).toEqual(['the threads of api']);

@@ -43,17 +43,17 @@ async function size(vary: string, { atOnce = 1, stopAt = '' }) {
 }
 
 test('an interrupted search reports the best value so far and the nearest failure', async () => {
-  const result = await size('nodes.api.params.threads=2..8', { stopAt: '5' });
+  const result = await size('nodes.api.params.threads=2..8', { stopAt: '3' });
   expect(result).toMatchObject({
     interrupted: true,
-    answer: { number: 8 },
+    answer: { number: 5 },
     nextCheaper: { number: 2, verdict: 'fail' },
   });
   expect(sizingFinding(result)).toContain('so far');
 });
 
 test('a search that is stopped without an answer says so first', async () => {
-  const result = await size('nodes.api.params.threads=2..8', { stopAt: '8' });
+  const result = await size('nodes.api.params.threads=2..8', { stopAt: '5' });
   expect(result).toMatchObject({ interrupted: true, answer: null, variants: [{ number: 2 }] });
   expect(sizingFinding(result)).toMatch(/^The time limit .* 1 value,/);
 });

@@ -233,7 +233,7 @@ nodes:
 clients: { users: { target: api, arrivals: poisson(30/s), operations: { read: 100% }, balance: round-robin, history: false } }
 expect: [ p99(users) < 600ms ]`).load(),
   });
-  const result = (await compareScenarios([await sideOf(3), await sideOf(2)], {}, runnerOf()))!;
+  const result = (await compareScenarios([await sideOf(3), await sideOf(2)], { runs: 5 }, runnerOf()))!;
   expect(result.rows.filter(({ of }) => of === 'api CPU limit')).toMatchObject([{ verdict: 'higher' }]);
   expect(JSON.stringify(comparisonOverview(result).numbers).match(/CPU limit was reached/g)).toHaveLength(1);
   expect(comparisonFinding(result)).toMatch(

@@ -185,7 +185,7 @@ test('if no load passes, the finding names the bound that fails at most loads', 
     };
   };
   const steps = [step(4, 'over budget'), step(2, 'over budget'), step(1, 'nothing was checked', 'lag')];
-  const none = { ...result, answer: null, deciding: 'cost < $1/month', steps };
+  const none = { ...result, answer: null, deciding: 'cost < $1/month', variants: steps };
   expect(limitFinding(none)).toMatch(/cost < \$1\/month fails at 2 of 3 loads$/);
   expect(beyondText(none)).toBe('2/s fails: over budget');
 });

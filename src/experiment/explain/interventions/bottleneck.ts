@@ -13,7 +13,15 @@ import { freshSeeds } from './bench.js';
 import { addsCapacity, type Candidate } from './candidate.js';
 import type { Clues } from './priority.js';
 import { type Score, usedBy } from './score.js';
-import { type Attempt, BATCH_SIZE, createSearch, gainOf, type Screen, settingsOf } from './search.js';
+import {
+  type Attempt,
+  BATCH_SIZE,
+  createSearch,
+  gainOf,
+  relieves,
+  type Screen,
+  settingsOf,
+} from './search.js';
 import { withoutNeedless } from './shrink.js';
 
 /** Gains as shares of the failed metric: the least that counts, one that ends the search, and a negligible difference. */
@@ -104,6 +112,10 @@ async function bestAttempt(
   await search.advance({ priorityMin: 0, size: BATCH_SIZE - 1 });
   while (search.attempts.length < ATTEMPTS_MAX && most() < GAIN.decisive)
     if (!(await search.advance({ priorityMin: most() > 0 ? RIVAL_PRIORITY : 0 }))?.length) break;
+  // Threads that wait for busy hardware fill first, but more of them would hardly move the limit.
+  const isBusyHardware = (each: Candidate) => rankOf(each) === 1 && relieves(each, screen.base);
+  if (most() > 0 && !passed().some(({ moves }) => moves.every(({ candidate }) => isBusyHardware(candidate))))
+    await search.advance({ priorityMin: 0, size: BATCH_SIZE / 2, isWanted: isBusyHardware });
   const alike = passed().filter((each) => gain(each) >= most() - GAIN.alike);
   const best = greatest(
     alike,

@@ -2,6 +2,7 @@
 
 import { isPending } from '../../../analysis/results/reason-kinds.js';
 import type { Probe } from '../../../analysis/stats/crossing/fit.js';
+import type { Range } from '../../../analysis/stats/crossing/range.js';
 import {
   type Crossing,
   crossingSoFar,
@@ -43,7 +44,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     range,
     goal,
     goalByDefault,
-    probes: () => tried().map((each) => probeOf(each, options)),
+    probes: () => tried().map((each) => probeOf(each, tried(), options)),
     spent: () => spentOn(tried()) / (fineness * fineness),
     isEndless: () => options.isEndless?.(tried()) === true,
     areOpposed: (low, high) =>
@@ -85,10 +86,37 @@ function spentOn(tried: readonly TestedValue[]): number {
   return sumOf(trials, (each) => each.evaluator.runs.length * costOf(each)) / budget;
 }
 
-const probeOf = (tested: TestedValue, { saturationOf }: SizingOptions): Probe =>
-  tested.isTooLarge
-    ? { ...tested.probe, excess: -Infinity, side: 'pass' }
-    : { ...tested.probe, saturation: saturationOf?.(tested) };
+function probeOf(
+  tested: TestedValue,
+  all: readonly TestedValue[],
+  { range, saturationOf }: SizingOptions,
+): Probe {
+  if (tested.isTooLarge) return { ...tested.probe, excess: -Infinity, side: 'pass' };
+  if (isAtOverload(tested, all, range))
+    return { ...tested.probe, excess: Infinity, side: undefined, isFinal: true };
+  return { ...tested.probe, saturation: saturationOf?.(tested) };
+}
+
+/**
+ * Whether a value holds with its busiest resource so nearly full that it lies at the crossing into an overload. A backlog
+ * grows ever more slowly towards that point, so no run could show on which side it is.
+ */
+function isAtOverload(
+  tested: TestedValue,
+  all: readonly TestedValue[],
+  { whole, precision }: Range,
+): boolean {
+  const isFull = ({ evaluation }: TestedValue) =>
+    (evaluation.load ?? 0) > 1 - Math.min(precision, PRECISION) / 3;
+  const isNear = ({ number }: TestedValue) => Math.abs(number / tested.number - 1) < 3 * precision;
+  return (
+    !whole &&
+    tested.probe.excess < 0 &&
+    isFull(tested) &&
+    all.some((each) => isNear(each) && each.evaluation.isGrowing) &&
+    all.some((each) => isNear(each) && !isFull(each))
+  );
+}
 
 /** Values that have only led to others have no verdict. Without an answer, they are all that there is to show. */
 function reported(
@@ -102,7 +130,7 @@ function reported(
   return {
     ...outcomeOf(
       found,
-      all.filter((each) => isShown(each) || each.isTooLarge),
+      all.filter((each) => (isShown(each) && !isAtOverload(each, all, options.range)) || each.isTooLarge),
       options.describe,
       options.range,
     ),
