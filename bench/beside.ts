@@ -4,7 +4,8 @@
  *     npm run bench -- beside [rows] [--turns 9] [--commit HEAD]
  *
  * The two builds run each benchmark alternately, each time in a new process. The result is the median ratio of their
- * CPU times, with a confidence interval. The command fails if a benchmark is significantly slower than in that commit.
+ * CPU times (for the page, elapsed times), with a confidence interval.
+ * The command fails if a benchmark is significantly slower than in that commit.
  */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

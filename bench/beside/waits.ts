@@ -1,4 +1,4 @@
-/** Benchmarks of the browser page and of the npm scripts. They read CPU times from `/proc`, so they need Linux. */
+/** Benchmarks of the browser page and of the npm scripts. The latter read CPU times from `/proc`, so they need Linux. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,23 +9,29 @@ import { sumOf } from '../../src/kernel/collect.js';
 
 interface WaitRow {
   readonly unit: string;
-  /** Returns CPU seconds. `checkout` is measured, `old` supplies the scenario, and `folder` is empty. */
+  /** Returns seconds. `checkout` is measured, `old` supplies the scenario, and `folder` is empty. */
   readonly measure: (checkout: string, folder: string, old: string) => Promise<number>;
 }
 
 const VERDICT = '#verdict .badge:not([data-verdict=pending])';
 const FINAL_VERDICT = `${VERDICT}:not(.provisional)`;
+/** An edit marks the chart as outdated at once, and only a chart of the edited scenario removes the mark. */
+const CHART = '#lead figure:not(.outdated) svg';
+const FINAL_CHART =
+  ':is([data-stage=complete], [data-stage=refined]) #lead figure:not(.outdated, .provisional) svg';
 const TICKS_PER_SECOND = 100;
 const TIMEOUT_MS = 300_000;
 
 export const WAITS: Readonly<Record<string, WaitRow>> = {
+  'page-chart': { unit: 'slider step', measure: sliderUntil(CHART) },
+  'page-chart-up': { unit: 'slider step', measure: sliderUntil(CHART, 'ArrowRight') },
   'page-first': { unit: 'slider step', measure: sliderUntil(VERDICT) },
   'page-final': { unit: 'slider step', measure: sliderUntil(FINAL_VERDICT) },
   'npm-start': { unit: 'fresh clone', measure: script('start') },
   'npm-test': { unit: 'fresh clone', measure: script('test') },
 };
 
-/** The CPU nanoseconds that the row takes with `build`. Both builds are given as their `dist` folders. */
+/** The nanoseconds that the row takes with `build`. Both builds are given as their `dist` folders. */
 export async function measureWait(name: string, build: string, old: string): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-bench-'));
   try {
@@ -35,8 +41,11 @@ export async function measureWait(name: string, build: string, old: string): Pro
   }
 }
 
-/** Opens the web stack, waits for its verdict and chart, and lowers the load by one step. */
-function sliderUntil(selector: string): WaitRow['measure'] {
+/**
+ * Opens the web stack, waits for its final chart, and changes the load by one step. Measures the elapsed time, because
+ * the page's workers run in parallel.
+ */
+function sliderUntil(selector: string, key = 'ArrowLeft'): WaitRow['measure'] {
   return async (checkout, folder, old) => {
     const scenario = `${old}/scenarios/designs/web-stack.yaml`;
     const file = `${folder}/page.html`;
@@ -46,9 +55,6 @@ function sliderUntil(selector: string): WaitRow['measure'] {
       args: ['--disable-gpu'],
     });
     try {
-      const devTools = await browser.newBrowserCDPSession();
-      const used = async () =>
-        sumOf((await devTools.send('SystemInfo.getProcessInfo')).processInfo, ({ cpuTime }) => cpuTime);
       const page = await browser.newPage();
       page.setDefaultTimeout(TIMEOUT_MS);
       // Playwright's own waiting for selectors polls only twice a second.
@@ -57,13 +63,12 @@ function sliderUntil(selector: string): WaitRow['measure'] {
           polling: 20,
         });
       await page.goto(pathToFileURL(file).href);
-      await shown(FINAL_VERDICT);
-      await shown('#lead img');
+      await shown(FINAL_CHART);
       await page.focus('#load input');
-      const before = await used();
-      await page.keyboard.press('ArrowLeft');
+      const before = performance.now();
+      await page.keyboard.press(key);
       await shown(selector);
-      return (await used()) - before;
+      return (performance.now() - before) / 1000;
     } finally {
       await browser.close();
     }
