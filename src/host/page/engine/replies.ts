@@ -12,7 +12,7 @@ import { createExperiment } from '../../../experiment/experiment.js';
 import { createLocalRunner } from '../../../experiment/local-runner.js';
 import { isSystem } from '../../../experiment/run/is-system.js';
 import { simulate } from '../../../experiment/run/simulate.js';
-import { runOne } from '../../../experiment/run-one.js';
+import { evaluateRecord } from '../../../experiment/run-one.js';
 import type { Source } from '../../../experiment/run-scenario.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import type { Problem } from '../../../language/problem.js';
@@ -21,6 +21,7 @@ import { parseVariant } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, type Setting, valuesIn } from '../../../scenario/settings.js';
 import { NO_MODEL_FILES } from '../../../scenario/source.js';
+import { asSimulated } from '../../../scenario/timing.js';
 import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
 import { metricsOf } from './metrics.js';
@@ -65,7 +66,7 @@ export async function* replies(request: PendingRequest): Replies {
     follow,
     seeds: [start.seed],
   });
-  preview.add(runOne(start, MODELS, start.seed, RUN_OPTIONS));
+  preview.add(evaluateRecord(start, MODELS, preview.simulate(start.seed), RUN_OPTIONS));
   yield metricsOf('preview', start, preview.conclude().report);
 }
 
@@ -74,7 +75,9 @@ function startOf(scenario: Scenario): Scenario {
   const plain: Scenario = { ...scenario, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], observe: [] };
   const { endedAt } = simulate({ ...plain, maxEvents: PREVIEW_EVENTS }, MODELS, { seed: plain.seed }).record;
   const duration = Math.min(Math.max(1e6, endedAt), scenario.duration);
-  return { ...plain, duration, faults: plain.faults.filter(({ at }) => at < duration) };
+  // Daily traffic depends on the duration. If it stays the same, the caches need not be prepared again.
+  const { clients } = asSimulated(plain, plain.seed);
+  return { ...plain, clients, duration, faults: plain.faults.filter(({ at }) => at < duration) };
 }
 
 function parse({ file, text, data, varied }: PendingRequest, settings: readonly Setting[]) {
