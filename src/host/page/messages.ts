@@ -119,6 +119,8 @@ export interface Picture {
   readonly finding: string;
   readonly howToRead: string;
   readonly spec: Spec;
+  /** Whether the file's runs are not complete yet. */
+  readonly isProvisional: boolean;
 }
 
 export type Painted = { readonly svg: string } | { readonly error: string };

@@ -59,7 +59,7 @@ test.each([
   'with a timeout of %s, the verdict %s precedes the metrics and agrees with them',
   async (timeout, verdict) => {
     const { all } = await untilRefined(HASTY.replace('6ms', timeout), false);
-    const [first, measured, final, metrics] = all.filter((each) => 'stage' in each);
+    const [first, , measured, final, metrics] = all.filter((each) => 'stage' in each);
     expect(measured).toMatchObject({ stage: 'partial', report: { result: { seeds: ['1', '2'] } } });
     expect(first).toMatchObject({ kind: 'answer', stage: 'partial' });
     expect(final).toMatchObject({ kind: 'answer', stage: 'complete', report: { result: { verdict } } });
@@ -70,9 +70,19 @@ test.each([
   },
 );
 
-test('provisional metrics are sent while many runs remain', async () => {
-  const { all } = await untilRefined(HASTY.replace('runs: 2', 'runs: 9'), false);
-  expect(all.filter((each) => each.kind === 'metrics' && each.stage === 'partial')).toHaveLength(1);
+test.each([
+  [1, []],
+  [2, [1]],
+  [10, [1, 2]],
+])('with %i runs, charts are marked as provisional after the runs %j', async (runs, expected) => {
+  const { all } = await untilRefined(HASTY.replace('runs: 2', `runs: ${runs}`), false);
+  const metrics = all.filter((each) => each.kind === 'metrics');
+  const partial = metrics.filter(({ stage }) => stage === 'partial');
+  expect(partial.map(({ report }) => report.result.seeds.length)).toEqual(expected);
+  for (const { stage, charts } of metrics) {
+    const marked = charts.map(({ spec }) => JSON.stringify(spec).includes('Provisional result'));
+    expect(new Set(marked)).toEqual(new Set([stage === 'partial']));
+  }
 });
 
 test('there is no search if it is off, or if the scenario passes', async () => {

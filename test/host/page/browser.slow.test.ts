@@ -150,6 +150,23 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await resultOfPage();
   });
 
+  test('an edit shows a provisional chart, which the final chart replaces', async () => {
+    await resultOfPage();
+    await page.waitForSelector('#lead figure:not(.outdated, .provisional) svg');
+    const first = await page.evaluate(`new Promise((done) => {
+      document.querySelector('#load input').dispatchEvent(new Event('input'));
+      new MutationObserver((_, observer) => {
+        const figure = lead.querySelector('figure:not(.outdated):has(svg)');
+        if (!figure) return;
+        observer.disconnect();
+        done([getComputedStyle(figure).outlineStyle, figure.textContent]);
+      }).observe(lead, { subtree: true, childList: true });
+    })`);
+    expect(first).toEqual(['dashed', expect.stringContaining('Provisional result after 1 run.')]);
+    await resultOfPage();
+    expect(await page.textContent('#lead figure:not(.provisional) svg')).not.toContain('Provisional');
+  });
+
   test('faults are added at the selected time, by mouse and by keyboard', async () => {
     await page.getByRole('tab', { name: 'Inspector' }).press('ArrowRight');
     await page.fill('#time', '1');

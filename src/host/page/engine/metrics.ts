@@ -1,4 +1,5 @@
 /** Prepares a result for the page: the answer, the report's blocks and the charts' specifications. */
+import { withSubtitle } from '../../../../reports/charts/frame.js';
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
@@ -7,6 +8,7 @@ import { answerOf } from '../../../../reports/pages/run-answer.js';
 import { checksOf } from '../../../../reports/pages/run-overview.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
 import { variantsOfRun } from '../../../../reports/pages/system-page.js';
+import { formatCount } from '../../../analysis/format.js';
 import type { ReportData, Result } from '../../../analysis/results/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Answer, Metrics, Picture } from '../messages.js';
@@ -28,13 +30,20 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
     return { kind: 'metrics', stage, report: lightened(report), blocks: table ? [table] : [], charts: [] };
   }
   const source: Source = { ...result, seeds: [detail.seed] };
+  const caveat =
+    stage === 'partial' ? `Provisional result after ${formatCount(result.seeds.length, 'run')}.` : undefined;
   const charts = [
     ...pictures(
       chooseCharts(report, scenario.report.length > 0 ? scenario.report : undefined, scenario.families),
       report,
+      caveat,
     ),
     ...(result.system
-      ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
+      ? pictures(
+          choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined),
+          source,
+          caveat,
+        )
       : []),
   ];
   const { blocks } = composePage(report, { charts: [], missing: [] });
@@ -54,9 +63,10 @@ const lightened = ({
   latencyPercentiles: [],
 });
 
-const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[] =>
+/** @param caveat marks the charts as provisional. It is drawn in them, so that a saved image has it too. */
+const pictures = <Data>({ drawn }: Choice<Data>, data: Data, caveat?: string): readonly Picture[] =>
   drawn.map(({ name, title, question, howToRead, spec: specOf }) => {
-    const spec = specOf(data);
+    const spec = caveat ? withSubtitle(specOf(data), caveat) : specOf(data);
     const { title: drawnTitle, usermeta } = spec as {
       title?: { text: string[] };
       usermeta?: { notes: string[] };
@@ -69,5 +79,6 @@ const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[]
       finding: [drawnTitle?.text ?? question].flat().join(' '),
       howToRead: notes,
       spec,
+      isProvisional: caveat !== undefined,
     };
   });

@@ -11,7 +11,7 @@ import type { Reply } from '../messages.js';
 import { earlyAnswerOf, metricsOf } from './metrics.js';
 import type { Send } from './steps.js';
 
-/** Provisional charts delay the final verdict, so they are prepared only if at least this many runs remain. */
+/** Provisional charts delay the final verdict, so those of the first run are renewed only if this many runs remain. */
 const RUNS_LEFT_MIN = 8;
 
 export async function sendRuns(
@@ -41,7 +41,8 @@ export async function sendRuns(
       status = done < total ? { ...status, done, total } : { kind: 'checking', done: 0 };
       if (done < total && !Number.isInteger(Math.log2(done))) return;
       send(earlyAnswerOf('partial', experiment.result()));
-      if (total - done >= RUNS_LEFT_MIN) send(metricsOf('partial', scenario, experiment.conclude().report));
+      if (total - done >= (done === 1 ? 1 : RUNS_LEFT_MIN))
+        send(metricsOf('partial', scenario, experiment.conclude().report));
     },
     async onDecision(result) {
       if (status.kind !== 'searching') await send(earlyAnswerOf('complete', result));

@@ -29,6 +29,7 @@ export function createCharts() {
       const element = elementOf(chart);
       refill(element, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
       element.classList.toggle('outdated', drawn !== version);
+      element.classList.toggle('provisional', chart.isProvisional);
       isBusy = false;
       drawNext();
     };
@@ -83,10 +84,10 @@ function showValues({ target, clientX, clientY }: PointerEvent): void {
 }
 
 function contentOf(
-  { name, title, question, finding, howToRead }: Picture,
+  { name, title, question, finding, howToRead, isProvisional }: Picture,
   svg: string,
 ): readonly HTMLElement[] {
-  const image = () => imageOf(svg, `${title}: ${finding}`);
+  const image = () => imageOf(svg, `${title}${isProvisional ? ' (provisional)' : ''}: ${finding}`);
   const dialog = byId<HTMLDialogElement>('enlarged');
   const caption = (...more: readonly HTMLElement[]) =>
     html(

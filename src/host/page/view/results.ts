@@ -17,6 +17,8 @@ export function createResults() {
   return {
     outdate: figures.outdate,
     show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
+      // The charts come first, so that their worker draws while this thread updates the page.
+      if (stage !== 'preview') figures.show(charts);
       const runs = formatCount(result.seeds.length, 'run');
       const length =
         stage !== 'preview' && result.period
@@ -44,7 +46,6 @@ export function createResults() {
         sections.filter((each) => !isOpen(each)),
         false,
       );
-      figures.show(charts);
     },
   };
 }
