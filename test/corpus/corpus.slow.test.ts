@@ -32,7 +32,10 @@ function disagreement(path: string, answer: string): string | undefined {
     return found.some((each) => each.startsWith(sought)) ? undefined : [printed, ...found].join(' ');
   }
   const [least, most = least] = answer.split('..').map(Number);
-  return printed === answer || (printed >= least! && printed <= most!) ? undefined : String(printed);
+  // A range states where the limit is. The answer keeps a margin from that, and the estimate does not.
+  const isWithin = (value: number) => value >= least! && value <= most!;
+  const isEstimated = most !== least && isWithin(result.crossing?.estimate ?? Number.NaN);
+  return printed === answer || isWithin(printed) || isEstimated ? undefined : String(printed);
 }
 
 test.each(partOf(effort(SAMPLE, QUESTIONS)))('%s gets its known answer', (path) => {

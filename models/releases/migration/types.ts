@@ -57,7 +57,7 @@ export const params = withChanges(definitions, {
   // The family proposes a lower rate, because that also needs smaller batches and a longer run.
   backfillRate: change.more('latency'),
   shadowReads: change.less(['latency', 'overload'], { givesUp: 'the comparison of some reads' }),
-  maxBatch: [change.less('latency', IF_STATED), change.more('latency', IF_STATED)],
+  maxBatch: change.more('latency', IF_STATED),
   ...noChanges('startAt', 'cutOverSteps', 'stepTime'),
 });
 

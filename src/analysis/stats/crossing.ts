@@ -79,7 +79,7 @@ export function* findCrossing(problem: Problem): Generator<readonly number[], Cr
     invariant(round < ROUNDS_MAX, 'a search comes to an end');
     const view = viewOf(problem, goal);
     const { probes } = view;
-    const fit = fitOf(probes);
+    const fit = fitOf(probes, view.precision);
     const isNew = (value?: number): value is number =>
       value !== undefined && probes.every((each) => each.value !== value);
     const hasFailure = probes.some(

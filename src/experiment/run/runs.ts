@@ -171,7 +171,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       begin();
     }
   };
-  const loops = loopsOf(runner);
+  const loops = loopsOf(executor);
   loops.open += 1;
   try {
     for (begin(); begun.length > 0; begin()) {
@@ -194,7 +194,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   }
 }
 
-const loopsOf = cached((_: Runner) => ({ open: 0 }));
+const loopsOf = cached((_: Executor) => ({ open: 0 }));
 
 const isOf = <K extends Outcome['kind']>(outcome: Outcome, kind: K): outcome is Wanted<K> =>
   outcome.kind === kind || outcome.kind === 'lost';

@@ -60,8 +60,9 @@ const EXCESS_MAX = 4;
  * Fits the crossing beyond the cheapest probe that holds. Returns `undefined` if none does.
  *
  * @param probes in ascending order of position
+ * @param reach how far the band is trusted beyond a probe that it leaves undecided
  */
-export function fitOf(probes: readonly Placed[]): Fit | undefined {
+export function fitOf(probes: readonly Placed[], reach = 0): Fit | undefined {
   const all = probes.map((each) => ({ ...each, excess: correctedExcess(each, probes) }));
   const cheapest = all.findLast(({ excess }) => excess < 0);
   if (cheapest === undefined) return undefined;
@@ -77,7 +78,13 @@ export function fitOf(probes: readonly Placed[]): Fit | undefined {
   const clearance = (side: Side, effort: keyof ByEffort<number>) => {
     const noiseAt = (probe: Placed) => nearest(noisy, probe)?.noise?.[effort][side] ?? 0;
     const band = curve.map((each) => ({ ...each, excess: each.excess - directionOf(side) * noiseAt(each) }));
-    return Math.max(0, directionOf(side) * ((rootOf(band)?.at ?? -Infinity) - at));
+    const distanceOf = (position = -Infinity) => Math.max(0, directionOf(side) * (position - at));
+    const distance = distanceOf(rootOf(band)?.at);
+    // Noise falls faster than a straight line to a distant probe suggests.
+    const blurred = Math.max(0, ...band.map((each) => distanceOf(each.at)).filter((each) => each < distance));
+    return blurred > 0 && distance < Infinity
+      ? Math.min(distance, blurred + Math.max(blurred, reach))
+      : distance;
   };
   return {
     at,

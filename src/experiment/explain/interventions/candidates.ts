@@ -187,6 +187,8 @@ function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: 
     key: `clock.${key}`,
     subject: `the clock ${key} of ${name}`,
     isDistribution: true,
+    // A tenth of a large error can still break a guarantee.
+    factorMax: FACTOR_MAX.setting,
   });
   const ofLifecycle = (key: string) => ({
     ...site,

@@ -2,10 +2,12 @@
 
 import { isUnbounded } from '../../../../reports/charts/unmeasured.js';
 import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
+import type { MetricResult } from '../../../analysis/results/result.js';
 import { usedShare } from '../../../analysis/results/subject.js';
 import { type ByEffort, EPSILON, NO_NOISE, type Probe } from '../../../analysis/stats/crossing/fit.js';
 import { CONFIDENCE } from '../../../analysis/stats/interval.js';
 import { studentQuantile } from '../../../analysis/stats/student.js';
+import { pow } from '../../../kernel/math/pow.js';
 import { log } from '../../../kernel/math.js';
 import { SEEDS } from '../../evaluate/budget.js';
 import { earlyStandardOf, standardOf } from '../../evaluate/stopping.js';
@@ -51,11 +53,15 @@ function excessOf({ verdict, reasons, bounds, isGrowing }: SizeEvaluation): numb
     (each) =>
       each.verdict !== 'inconclusive' || each.metric.value !== null || isUnbounded(each.metric.missing),
   );
-  const excess = log(Math.max(0, ...known.map(usedBy)));
+  const excess = log(Math.max(0, ...known.map((each) => usedOf(each.metric, usedBy(each)))));
   if (excess > 0 && verdict !== 'pass') return excess;
   if (verdict === 'fail') return Infinity;
   return known.length < bounds.length ? Number.NaN : Math.min(excess, -EPSILON);
 }
+
+/** Reports leave a cost within its budget unranked, but a search needs its distance too. */
+const usedOf = (metric: MetricResult, share = usedShare(metric)): number =>
+  share < 0 ? metric.value! / metric.bound : share;
 
 /** The half-width of an interval from this many runs, in standard deviations of one run. */
 function widthAt(runs: number, isEarly: boolean): number {
@@ -70,11 +76,11 @@ function noiseOf({ bounds, runs }: SizeEvaluation, excess: number, width: number
     const { value, ciLow, ciHigh, isSequential = false } = metric;
     if (value === null || reason?.kind === 'too few') return [];
     const factor = width / widthAt(runs, isSequential);
-    return [
-      [ciLow, ciHigh].map((end) =>
-        usedShare({ ...metric, value: value + factor * ((end ?? value) - value) }),
-      ),
-    ];
+    const used = usedOf(metric);
+    // The long side of a skewed interval shrinks as its logarithm does.
+    const scaled = (end: number) =>
+      end > used && used > 0 ? used * pow(end / used, factor) : used + factor * (end - used);
+    return [[ciLow, ciHigh].map((end) => scaled(usedOf({ ...metric, value: end ?? value })))];
   });
   return {
     pass: Math.max(0, log(Math.max(0, ...limits.flat())) - excess),
